@@ -38,6 +38,7 @@ export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elect
 export { logPlan, type PlanRecord } from './plans/log-plan.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';
+export { securePortFlags, serveSecurePort } from './platform/secure-port.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';

@@ -1,3 +1,4 @@
+import { securePortFlags } from '@wherry/client';
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, isKnownController } from './controllers.ts';
@@ -19,13 +20,12 @@ const maskSize = (max: number, subject: string) =>
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
   'bind-address': {
-    kind: 'string',
-    default: '127.0.0.1',
-    help: 'address for health checks and metrics (upstream defaults to 0.0.0.0)',
+    kind: 'list',
+    default: ['127.0.0.1'],
+    help: 'addresses for health checks and metrics (upstream defaults to 0.0.0.0)',
   },
   'secure-port': { kind: 'integer', default: 10257, min: 0, max: 65535, help: 'port for health checks and metrics' },
-  'tls-cert-file': { kind: 'string', optional: true, help: 'certificate for --secure-port; plain HTTP if not set' },
-  'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
+  ...securePortFlags,
   'leader-elect': { kind: 'boolean', default: true, help: 'run controllers only while holding the leader lease' },
   'leader-elect-lease-duration': {
     kind: 'duration',

@@ -11,6 +11,7 @@ runDaemon({
   flags,
   featureGates: ['DynamicResourceAllocation'],
   cachesPods: true,
+  hasBuildInfo: true,
   start: (values, host) =>
     runControllerManager(values, host, {
       ...nodePlatform(host),

@@ -1,4 +1,4 @@
-import { type ApiClient, LeaderElector, type Platform } from '@wherry/client';
+import { type ApiClient, LeaderElector, type Platform, serveSecurePort } from '@wherry/client';
 import { bugParts, Health, type Host } from '@wherry/daemon';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
@@ -21,17 +21,9 @@ export async function runControllerManager(
   const options = parseOptions(values, readFiles(values, platform));
   const parts = bugParts(bugs, values.bug, host.faults);
   const client = platform.connect(values.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
-  const health = new Health();
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
   leading.set({ name: NAME }, 0);
-  const tls = readServingCertificate(values, platform);
-  await platform.serveOps({
-    host: values['bind-address'],
-    port: values['secure-port'],
-    health,
-    metrics,
-    ...(tls !== undefined && { tls }),
-  });
+  await serveSecurePort(values, host, platform, new Health());
   const gated = host.disabledGates?.has('DynamicResourceAllocation') ? ['-resourceclaim-controller'] : [];
   const controllers = chosenControllers([...values.controllers, ...gated]);
   const lead = (): void => {
@@ -74,13 +66,4 @@ function readFiles(values: Flags, { readFile }: Platform): Files {
     serviceAccountKey: text(values['service-account-private-key-file']),
     clusterSigning: cert === undefined || key === undefined ? undefined : { cert, key },
   };
-}
-
-function readServingCertificate(
-  values: Flags,
-  { readFile }: Platform,
-): { readonly cert: string; readonly key: string } | undefined {
-  const { 'tls-cert-file': cert, 'tls-private-key-file': key } = values;
-  if (cert === undefined || key === undefined) return undefined;
-  return { cert: String(readFile(cert)), key: String(readFile(key)) };
 }

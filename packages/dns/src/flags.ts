@@ -25,6 +25,13 @@ export const flags = {
     default: '127.0.0.1:10054',
     help: 'address of /healthz, /livez, /readyz, /health, /ready and /metrics',
   },
+  'metrics-port': {
+    kind: 'integer',
+    optional: true,
+    min: 1,
+    max: 65_535,
+    help: 'also serve /metrics on this port of the bind addresses, and publish it as the port "metrics" of kube-dns',
+  },
 } as const satisfies FlagSpec;
 
 export type Flags = FlagValues<typeof flags>;

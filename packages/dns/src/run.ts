@@ -76,7 +76,7 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
   if (usable.length < published.length) {
     logger.warn({ addresses: published }, 'not published: the API refuses loopback addresses as endpoints');
   }
-  const own = ownSlices(flags['publish-name'], usable, port);
+  const own = ownSlices(flags['publish-name'], usable, port, flags['metrics-port']);
   if (own.length === 0) return;
   for (const wanted of own) {
     new EndpointPublisher({ name: 'dns-endpoint', client, slices, wanted, clock, logger }).run(scope);
@@ -151,6 +151,9 @@ async function serveHealth(flags: Flags, { metrics }: Host, platform: Platform, 
   const address = parseBindAddress('healthz-bind-address', flags['healthz-bind-address']);
   const health = new Health();
   health.addReady('kubernetes', () => (view.isComplete ? undefined : 'services and endpoints are not known yet'));
+  const port = flags['metrics-port'];
+  if (port !== undefined)
+    for (const host of flags['bind-address']) await platform.serveOps({ host, port, health, metrics });
   await platform.serveOps({
     ...address,
     health,

@@ -2,10 +2,11 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Lease, Node } from '@wherry/api';
-import { seededRandom } from '@wherry/daemon';
+import { createMetrics, seededRandom } from '@wherry/daemon';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { runCommand } from './host/commands.ts';
+import { meteredRuntime } from './runtime/metered-runtime.ts';
 import { FakeApi } from './testing/fake-api.ts';
 import {
   containerOf,
@@ -61,6 +62,26 @@ describe('kubelet', () => {
     const lease = api.get('leases', 'kube-node-lease', 'n1') as unknown as Lease;
     expect(lease.spec).toMatchObject({ holderIdentity: 'n1', leaseDurationSeconds: 40 });
     expect(reasons(api)).toContain('Starting');
+  });
+
+  it('measures the start of a pod once, its syncs, and the calls of the runtime', async () => {
+    const [metrics, runtime] = [createMetrics(), newRuntime()];
+    vi.spyOn(runtime, 'createContainer').mockRejectedValueOnce(new Error('busy'));
+    const { api } = await start({ runtime: meteredRuntime(runtime, metrics, hollowClock), adapters: { metrics } });
+    putPod(api, { name: 'web' });
+    await until('it runs', () => isReady(api, 'web'));
+    await eventually('the sync has ended', async () =>
+      /start_duration_seconds_count 1/.test(await metrics.registry.metrics()),
+    );
+    expect((await metrics.registry.metrics()).split('\n')).toEqual(
+      expect.arrayContaining([
+        'kubelet_node_name{node="n1"} 1',
+        'kubelet_pod_worker_duration_seconds_count{operation_type="create"} 1',
+        'kubelet_pleg_relist_duration_seconds_count 1',
+        'kubelet_runtime_operations_total{operation_type="create_container"} 2',
+        'kubelet_runtime_operations_errors_total{operation_type="create_container"} 1',
+      ]),
+    );
   });
 
   it('retries a sandbox that does not start, and cleans up the failed attempt', async () => {

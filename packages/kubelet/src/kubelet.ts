@@ -18,6 +18,7 @@ import { MergedPodSource } from './pods/merged-pod-source.ts';
 import { keepMirrorPods } from './pods/mirror-pods.ts';
 import { PodAdmission } from './pods/pod-admission.ts';
 import type { PodDirectory } from './pods/pod-directory.ts';
+import { podTimings } from './pods/pod-timings.ts';
 import { RunningCounts } from './pods/running-counts.ts';
 import { StatusManager } from './pods/status-manager.ts';
 import { GracefulShutdown } from './shutdown/graceful-shutdown.ts';
@@ -31,11 +32,14 @@ export interface Kubelet {
 
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
-  const { client, runtime, machine, statics, clock, random, logger } = adapters;
+  const { client, runtime, machine, statics, clock, random, logger, metrics } = adapters;
   // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
   );
+  metrics
+    .gauge('kubelet_node_name', "The node's name. The count is always 1.", ['node'])
+    .set({ node: config.nodeName }, 1);
   const description = describeNode(config, machine);
   const factory = new InformerFactory({ client, clock, random, logger, scope });
   const informers = {
@@ -58,7 +62,8 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     services: () => informers.services.list(),
     events,
     status,
-    counts: new RunningCounts(adapters.metrics),
+    counts: new RunningCounts(metrics),
+    timings: podTimings(metrics),
     admission: new PodAdmission({
       node: () => informers.nodes.get(config.nodeName) ?? newNode(description, nodeResources(description)),
       freshNode: () => client.get(resources.nodes, config.nodeName),

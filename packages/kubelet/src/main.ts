@@ -7,6 +7,7 @@ import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
 import { connectToApi } from './certificates/client-credentials.ts';
 import { servingCredentials } from './certificates/serving-credentials.ts';
+import { cgroupTimer } from './cgroups/cgroup-timer.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
 import { criOptions } from './config/cri-options.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
@@ -28,6 +29,7 @@ import { StaticPods } from './pods/static-pods.ts';
 import { checkFlags, configOf, type Flags, runKubelet } from './run.ts';
 import { speaksCri } from './runtime/detect.ts';
 import { connectDocker } from './runtime/docker/connect.ts';
+import { meteredRuntime } from './runtime/metered-runtime.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
 import { Logind } from './shutdown/logind.ts';
@@ -37,6 +39,7 @@ runDaemon({
   flags: kubeletFlags,
   configFormat: kubeletConfigFormat,
   featureGates: kubeletGates,
+  hasBuildInfo: true,
   check: checkFlags,
   start,
 });
@@ -56,6 +59,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
     owner,
     nodeContainer: flags['node-container'],
     podPidsMax: flags['pod-max-pids'],
+    timeCgroups: cgroupTimer(host.metrics, host.clock),
     podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes },
     clock: host.clock,
     logger: host.logger,
@@ -90,10 +94,10 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
   const machine = await machineInfo(config.rootDirectory);
   const common = { client, machine, statics, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
-    const runtime = new HollowRuntime({ clock, random });
+    const runtime = meteredRuntime(new HollowRuntime({ clock, random }), metrics, clock);
     return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
   }
-  const runtime = await connectRuntime(flags, config, machine, host);
+  const runtime = meteredRuntime(await connectRuntime(flags, config, machine, host), metrics, clock);
   const firewall = new NodeFirewall(commandRunner(), logger);
   return {
     ...common,

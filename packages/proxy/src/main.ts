@@ -24,7 +24,7 @@ import { runProxy } from './run.ts';
 import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
 
-runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigFormat, check, start });
+runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigFormat, hasBuildInfo: true, check, start });
 
 function check(flags: Flags): readonly string[] {
   if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler']))
@@ -51,7 +51,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, scope } = host;
   // On a node that joined by token these are the node's credentials, which the kubelet rotates.
   const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });
-  const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults });
+  const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults, metrics: host.metrics });
   await runProxy(flags, host, {
     client,
     dataplane: (ranges) =>

@@ -71,7 +71,9 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
     checkPeriodMs: flags[`${dataplane.mode === 'userspace' ? 'nftables' : dataplane.mode}-sync-period`],
     clock,
     logger,
-    metrics: createSyncMetrics(metrics, dataplane.mode),
+    metrics: createSyncMetrics(metrics, dataplane.mode, () =>
+      IP_FAMILIES.filter((family) => ranges.serviceCidrs.some((cidr) => cidr.includes(':') === (family === 'IPv6'))),
+    ),
   });
   await platform.serve(() => {
     const updatedMs = proxy.lastUpdatedMs;

@@ -1,9 +1,10 @@
+import { securePortFlags } from '@wherry/client';
 import type { FlagSpec, FlagValues } from '@wherry/daemon';
 
 export const flags = {
   config: { kind: 'string', optional: true, help: 'KubeSchedulerConfiguration file; its settings override flags' },
   kubeconfig: { kind: 'string', optional: true, help: 'kubeconfig of the API server' },
-  'bind-address': { kind: 'string', default: '0.0.0.0', help: 'address of /healthz, /livez, /readyz and /metrics' },
+  'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses of /healthz, /livez, /readyz and /metrics' },
   'secure-port': {
     kind: 'integer',
     default: 10259,
@@ -11,13 +12,7 @@ export const flags = {
     max: 65535,
     help: 'port for health checks, metrics and /attempts',
   },
-  'tls-cert-file': { kind: 'string', optional: true, help: 'certificate for --secure-port; plain HTTP if not set' },
-  'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
-  'client-ca-file': {
-    kind: 'string',
-    optional: true,
-    help: 'CA for client certificates on /attempts; bearer tokens are accepted too',
-  },
+  ...securePortFlags,
   'leader-elect': { kind: 'boolean', default: true, help: 'schedule only while holding the lease' },
   'leader-elect-lease-duration': {
     kind: 'duration',

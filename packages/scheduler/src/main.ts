@@ -9,6 +9,7 @@ runDaemon({
   flags,
   featureGates: ['DynamicResourceAllocation'],
   cachesPods: true,
+  hasBuildInfo: true,
   start: (values, host) =>
     runScheduler(values, host, {
       ...nodePlatform(host),

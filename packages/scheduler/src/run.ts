@@ -5,8 +5,9 @@ import {
   LeaderElector,
   type Platform,
   SeriesRecorder,
+  serveSecurePort,
 } from '@wherry/client';
-import { Health, type Host, type Loaded, type OpsServerOptions } from '@wherry/daemon';
+import { Health, type Host, type Loaded } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
@@ -49,17 +50,10 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   const scheduling = startScheduling({ ...parts, loaded: platform.loaded });
   const health = new Health();
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
-  const secure = tlsOptions(flags, platform);
-  const extra = platform.attemptsEndpoint?.(attempts, new DelegatedAccess(client, clock), secure.tls?.clientCa);
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
-  await platform.serveOps({
-    host: flags['bind-address'],
-    port: flags['secure-port'],
-    health,
-    metrics,
-    ...(extra && { extra }),
-    ...secure,
-  });
+  await serveSecurePort(flags, host, platform, health, (clientCa) =>
+    platform.attemptsEndpoint?.(attempts, new DelegatedAccess(client, clock), clientCa),
+  );
   const { election } = settings;
   if (!election.enabled) {
     scheduling.lead();
@@ -118,13 +112,4 @@ async function readSettings(flags: Flags, { disabledGates }: Host, platform: Sch
       },
     },
   };
-}
-
-function tlsOptions(flags: Flags, { readFile }: Platform): Pick<OpsServerOptions, 'tls'> {
-  const cert = flags['tls-cert-file'];
-  const key = flags['tls-private-key-file'];
-  if (cert === undefined || key === undefined) return {};
-  const caFile = flags['client-ca-file'];
-  const clientCa = caFile === undefined ? {} : { clientCa: String(readFile(caFile)) };
-  return { tls: { cert: String(readFile(cert)), key: String(readFile(key)), ...clientCa } };
 }

@@ -1,5 +1,14 @@
 import type { FrontProxy } from '@wherry/client';
-import type { Clock, FaultRegistry, Health, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  type FaultRegistry,
+  type Health,
+  type Logger,
+  type Metrics,
+  type Random,
+  type Scope,
+  versionInfo,
+} from '@wherry/daemon';
 import { AdmissionMetrics } from '../admission/admission-metrics.ts';
 import { AdmissionChain } from '../admission/chain.ts';
 import { type AdmissionOptions, admissionPlugins } from '../admission/plugins/enabled-plugins.ts';
@@ -23,7 +32,6 @@ import type { UserInfo } from '../auth/user.ts';
 import { ObjectReader } from '../cache/object-reader.ts';
 import { WatchCache } from '../cache/watch-cache.ts';
 import type { Aggregation, ControllerContext } from '../controllers/context.ts';
-import { versionInfo } from '../discovery/version.ts';
 import { FlowControl } from '../flowcontrol/flow-control.ts';
 import { type InflightLimits, MaxInFlight } from '../flowcontrol/max-in-flight.ts';
 import { Dispatcher } from '../handler/dispatch.ts';

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { checkSignature, type Host } from '@wherry/daemon';
+import { checkSignature, type Host, platformName } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
@@ -9,11 +9,9 @@ import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { HttpServer } from '../transport/server.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
-const architectures: Readonly<Record<string, string>> = { x64: 'amd64' };
-
 export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatform {
   return {
-    name: `${process.platform}/${architectures[process.arch] ?? process.arch}`,
+    name: platformName(),
     nodeVersion: process.version,
     defer: (fn) => void setImmediate(fn),
     checkSignature,

@@ -1,7 +1,6 @@
 import { type APIService, resources } from '@wherry/api';
-import type { Metrics } from '@wherry/daemon';
+import { type Metrics, registerBuildInfo, type VersionInfo } from '@wherry/daemon';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import type { VersionInfo } from '../discovery/version.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 
 export interface ServerMetricsSources {
@@ -15,22 +14,6 @@ export function registerServerMetrics(metrics: Metrics, { kinds, reader, version
   registerBuildInfo(metrics, version);
   registerObjectCounts(metrics, kinds);
   registerApiServices(metrics, reader);
-}
-
-function registerBuildInfo(metrics: Metrics, version: VersionInfo): void {
-  const { major, minor, gitVersion, gitCommit, gitTreeState, buildDate, goVersion, compiler, platform } = version;
-  const build = {
-    major,
-    minor,
-    git_version: gitVersion,
-    git_commit: gitCommit,
-    git_tree_state: gitTreeState,
-    build_date: buildDate,
-    go_version: goVersion,
-    compiler,
-    platform,
-  };
-  metrics.gauge('kubernetes_build_info', 'Always 1; its labels tell the version', Object.keys(build)).set(build, 1);
 }
 
 function registerObjectCounts(metrics: Metrics, kinds: KindTable): void {

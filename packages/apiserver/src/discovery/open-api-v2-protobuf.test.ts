@@ -1,8 +1,8 @@
 import { customOpenApiV2Part, openApiV2Document, type ServedResource } from '@wherry/api';
+import { KUBERNETES_VERSION } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { OpenApiV2 } from './open-api-v2.ts';
 import { openApiV2Protobuf } from './open-api-v2-protobuf.ts';
-import { KUBERNETES_VERSION } from './version.ts';
 
 /** Fields of one message: number → raw contents of the length-delimited ones. */
 function fieldsOf(bytes: Buffer): ReadonlyMap<number, readonly Buffer[]> {

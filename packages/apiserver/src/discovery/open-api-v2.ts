@@ -1,9 +1,10 @@
 // The OpenAPI v2 document covers all kinds and changes with every CRD. Each kind's part is therefore encoded once, and
 // the document is concatenated from the parts.
+
 import { type CustomKind, customOpenApiV2Part, openApiV2Document, type ServedResource } from '@wherry/api';
+import { KUBERNETES_VERSION } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import { openApiV2Protobuf } from './open-api-v2-protobuf.ts';
-import { KUBERNETES_VERSION } from './version.ts';
 
 /** Fields as JSON, without the braces around them. */
 interface Texts {

@@ -1,5 +1,5 @@
 import { groupVersion } from '@wherry/api';
-import type { Health, Loaded, Metrics } from '@wherry/daemon';
+import type { Health, Loaded, Metrics, VersionInfo } from '@wherry/daemon';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/negotiate.ts';
@@ -7,7 +7,6 @@ import { encodeObject } from '../codecs/protobuf/encode.ts';
 import { bytesResponse, jsonBytesResponse, textResponse, valueResponse } from '../codecs/respond.ts';
 import { buildDiscovery, type Discovery, type Document } from '../discovery/discovery.ts';
 import { OpenApi } from '../discovery/open-api.ts';
-import type { VersionInfo } from '../discovery/version.ts';
 import type { FlowControl } from '../flowcontrol/flow-control.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
 import { isTrue } from '../request/request-info.ts';

@@ -1,5 +1,6 @@
-import { type Clock, type FaultInjector, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, type FaultInjector, type Logger, type Metrics, pause, type Scope } from '@wherry/daemon';
 import { ApiClient } from '../api/api-client.ts';
+import { countedTransport } from '../transport/counted-transport.ts';
 import { SwitchingTransport } from '../transport/switching-transport.ts';
 import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
 
@@ -13,6 +14,8 @@ export interface ReloadingClientOptions {
   readonly logger: Logger;
   readonly scope: Scope;
   readonly faults?: FaultInjector | undefined;
+  /** The registry that counts its requests. */
+  readonly metrics?: Metrics;
   readonly connect?: typeof undiciTransport;
 }
 
@@ -22,7 +25,7 @@ export interface ReloadingClientOptions {
  * @throws the error of the first `read`; later errors are logged, and the current credentials stay in use
  */
 export function createReloadingClient(options: ReloadingClientOptions): ApiClient {
-  const { read, clock, logger, scope, faults } = options;
+  const { read, clock, logger, scope, faults, metrics } = options;
   let current = read();
   const transport = new SwitchingTransport({ ...current, faults }, clock, options.connect ?? undiciTransport);
   scope.onClose(() => transport.close());
@@ -39,5 +42,5 @@ export function createReloadingClient(options: ReloadingClientOptions): ApiClien
       }
     }
   });
-  return new ApiClient(transport);
+  return new ApiClient(metrics ? countedTransport(transport, current.server, metrics, clock) : transport);
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { type Host, startOpsServer } from '@wherry/daemon';
+import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { readConnection } from '../kubeconfig/read-connection.ts';
 import type { Platform } from './platform.ts';
@@ -8,6 +9,7 @@ import type { Platform } from './platform.ts';
 export function nodePlatform({ scope, faults, logger }: Host): Platform {
   return {
     hostname: hostname(),
+    callerOf,
     readFile: (path) => readFileSync(path),
     connect(kubeconfig, { metrics, ...options }) {
       const client = createClient({ ...readConnection(kubeconfig), faults, ...options }, metrics);

@@ -1,4 +1,5 @@
 import type { Metrics, OpsServerOptions } from '@wherry/daemon';
+import type { callerOf } from '../access/caller-of.ts';
 import type { ApiClient } from '../api/api-client.ts';
 
 export interface ConnectOptions {
@@ -18,4 +19,6 @@ export interface Platform {
   connect(kubeconfig: string, options: ConnectOptions): ApiClient;
   /** Serves health checks and metrics. */
   serveOps(options: OpsServerOptions): Promise<void>;
+  /** Absent where there is no HTTP server. */
+  readonly callerOf?: typeof callerOf;
 }

@@ -1,40 +1,59 @@
 // The `workqueue_*` metrics for all queues of a process.
 // Upstream: k8s.io/component-base/metrics/prometheus/workqueue/metrics.go.
-import type { Metrics } from '@wherry/daemon';
+import { exponentialBuckets, type Metrics, metricAtScrape, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import type { WorkQueue } from './work-queue.ts';
 
-const workSeconds = [0.001, 0.01, 0.1, 1, 10];
+const BUCKETS = exponentialBuckets(1e-8, 10, 10);
+
+/** What a worker calls when it takes a key and when it is done with it. */
+interface WorkerHooks {
+  taken(waitedMs?: number): void;
+  done(tookMs: number, isRetried: boolean): void;
+}
 
 export class QueueMetrics {
-  readonly #adds: ReturnType<Metrics['counter']>;
-  readonly #retries: ReturnType<Metrics['counter']>;
-  readonly #depth: ReturnType<Metrics['gauge']>;
-  readonly #work: ReturnType<Metrics['histogram']>;
+  readonly #queues: { readonly name: string; readonly queue: WorkQueue }[] = [];
+  readonly #retries: QuickCounter;
+  readonly #waits: QuickHistogram;
+  readonly #work: QuickHistogram;
 
   constructor(metrics: Metrics) {
-    const labels = ['name'];
-    this.#adds = metrics.counter('workqueue_adds_total', 'Total number of adds handled by workqueue', labels);
-    this.#retries = metrics.counter('workqueue_retries_total', 'Total number of retries handled by workqueue', labels);
-    this.#depth = metrics.gauge('workqueue_depth', 'Current depth of workqueue', labels);
-    const help = 'How long in seconds processing an item from workqueue takes.';
-    this.#work = metrics.histogram('workqueue_work_duration_seconds', help, workSeconds, labels);
+    const { registry } = metrics;
+    // Queues that share a name share a series.
+    const sums = (field: 'adds' | 'depth') => () =>
+      [...Map.groupBy(this.#queues, ({ name }) => name)].map(([name, queues]) => ({
+        labels: { name },
+        value: queues.reduce((sum, { queue }) => sum + queue[field], 0),
+      }));
+    metricAtScrape(
+      metrics,
+      'counter',
+      'workqueue_adds_total',
+      'Total number of adds handled by workqueue',
+      sums('adds'),
+    );
+    metricAtScrape(metrics, 'gauge', 'workqueue_depth', 'Current depth of workqueue', sums('depth'));
+    this.#retries = new QuickCounter(
+      registry,
+      'workqueue_retries_total',
+      'Total number of retries handled by workqueue',
+    );
+    const waits = 'How long in seconds an item stays in workqueue before being requested.';
+    this.#waits = new QuickHistogram(registry, 'workqueue_queue_duration_seconds', waits, BUCKETS);
+    const work = 'How long in seconds processing an item from workqueue takes.';
+    this.#work = new QuickHistogram(registry, 'workqueue_work_duration_seconds', work, BUCKETS);
   }
 
-  /** @returns the hooks that a worker calls when it takes a key and when it is done with it */
-  of(name: string, queue: WorkQueue): { taken(): void; done(tookMs: number, isRetried: boolean): void } {
-    const adds = this.#adds.labels(name);
-    const retries = this.#retries.labels(name);
-    const depth = this.#depth.labels(name);
-    const work = this.#work.labels(name);
+  of(name: string, queue: WorkQueue): WorkerHooks {
+    this.#queues.push({ name, queue });
+    const retries = this.#retries.labels({ name });
+    const waits = this.#waits.labels({ name });
+    const work = this.#work.labels({ name });
     return {
-      taken: () => {
-        adds.inc();
-        depth.set(queue.depth);
-      },
+      taken: (waitedMs = 0) => waits.observe(waitedMs / 1000),
       done: (tookMs, isRetried) => {
         work.observe(tookMs / 1000);
-        if (isRetried) retries.inc();
-        depth.set(queue.depth);
+        retries.inc(isRetried ? 1 : 0);
       },
     };
   }

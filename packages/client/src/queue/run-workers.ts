@@ -40,8 +40,8 @@ export function runWorkers(options: WorkersOptions): void {
   for (let worker = 0; worker < options.workers; worker++) {
     scope.run(`${name} worker ${worker}`, async (signal) => {
       for (let key = await queue.take(); key !== undefined; key = await queue.take()) {
-        hooks?.taken();
         const startedMs = metrics?.clock.monotonicMs() ?? 0;
+        hooks?.taken(startedMs - (queue.addedMs(key) ?? startedMs));
         const isRetried = await processKey(options, key, signal);
         hooks?.done((metrics?.clock.monotonicMs() ?? 0) - startedMs, isRetried);
       }

@@ -25,6 +25,11 @@ export interface BackoffLimits {
   readonly maxMs?: number;
 }
 
+interface Entry {
+  readonly key: string;
+  readonly addedMs: number;
+}
+
 /** For how long a backlog is handed out before timers and I/O get their turn. */
 const SLICE_MS = 20;
 
@@ -37,16 +42,17 @@ export class WorkQueue {
   readonly #baseMs: number;
   readonly #maxMs: number;
   /** The keys that wait for a worker. Invariant: none of them is in `#processing`. */
-  readonly #queue = new Fifo<string, string>();
+  readonly #queue = new Fifo<string, Entry>();
   /** The keys that were taken and are not done. */
-  readonly #processing = new Set<string>();
+  readonly #processing = new Map<string, Entry>();
   /** The keys that were added again while they were processed. Invariant: all of them are in `#processing`. */
-  readonly #dirty = new Set<string>();
+  readonly #dirty = new Map<string, Entry>();
   readonly #delayed = new Map<string, { readonly atMs: number; readonly timer: Timer }>();
   readonly #failures = new Map<string, number>();
   /** Invariant: while there is one, `#queue` is empty. */
   readonly #idleWorkers: ((key: string | undefined) => void)[] = [];
   #closed = false;
+  #adds = 0;
   /** Undefined while there is no backlog. */
   #sliceEndMs: number | undefined;
   #nextTurn: Promise<void> | undefined;
@@ -62,19 +68,28 @@ export class WorkQueue {
     return this.#queue.size;
   }
 
+  /** Number of adds so far, without those of a key that was already waiting. */
+  get adds(): number {
+    return this.#adds;
+  }
+
+  /** When a key that is being processed was added, on the monotonic clock. */
+  addedMs(key: string): number | undefined {
+    return this.#processing.get(key)?.addedMs;
+  }
+
   add(key: string): void {
-    if (this.#closed) return;
-    if (this.#processing.has(key)) {
-      this.#dirty.add(key);
-      return;
-    }
+    if (this.#closed || this.#queue.has(key) || this.#dirty.has(key)) return;
+    this.#adds++;
+    const entry = { key, addedMs: this.#clock.monotonicMs() };
+    if (this.#processing.has(key)) this.#dirty.set(key, entry);
+    else this.#enqueue(entry);
+  }
+
+  #enqueue(entry: Entry): void {
     const worker = this.#idleWorkers.shift();
-    if (worker === undefined) {
-      this.#queue.set(key, key);
-      return;
-    }
-    this.#processing.add(key);
-    worker(key);
+    (worker === undefined ? this.#queue : this.#processing).set(entry.key, entry);
+    worker?.(entry.key);
   }
 
   /** Adds the key after `ms`. If the key is already delayed, the earlier time wins. */
@@ -119,11 +134,11 @@ export class WorkQueue {
   take(): Promise<string | undefined> {
     if (this.#closed) return Promise.resolve(undefined);
     if (this.#isSliceOver()) return this.#startSliceInNextTurn().then(() => this.take());
-    const key = this.#queue.shift();
+    const entry = this.#queue.shift();
     if (this.#queue.size === 0) this.#sliceEndMs = undefined;
-    if (key === undefined) return new Promise((resolve) => this.#idleWorkers.push(resolve));
-    this.#processing.add(key);
-    return Promise.resolve(key);
+    if (entry === undefined) return new Promise((resolve) => this.#idleWorkers.push(resolve));
+    this.#processing.set(entry.key, entry);
+    return Promise.resolve(entry.key);
   }
 
   #isSliceOver(): boolean {
@@ -142,7 +157,9 @@ export class WorkQueue {
 
   done(key: string): void {
     this.#processing.delete(key);
-    if (this.#dirty.delete(key)) this.add(key);
+    const entry = this.#dirty.get(key);
+    this.#dirty.delete(key);
+    if (entry !== undefined && !this.#closed) this.#enqueue(entry);
   }
 
   close(): void {

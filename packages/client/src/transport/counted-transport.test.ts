@@ -1,4 +1,4 @@
-import { createMetrics } from '@wherry/daemon';
+import { createMetrics, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
 import { countedTransport } from './counted-transport.ts';
@@ -12,4 +12,15 @@ it('counts responses by status code, and requests without one', async () => {
   const text = await metrics.registry.metrics();
   expect(text).toContain('rest_client_requests_total{code="404",host="10.0.0.1:6443",method="GET"} 1');
   expect(text).toContain('rest_client_requests_total{code="<error>",host="10.0.0.1:6443",method="GET"} 1');
+});
+
+it('measures the latency of requests other than watches', async () => {
+  const [metrics, clock] = [createMetrics(), new VirtualClock()];
+  const slow = new ScriptedTransport(() => clock.sleep(250).then(() => json({})));
+  const transport = countedTransport(slow, 'https://api', metrics, clock);
+  const sent = ['/api', '/api/v1/pods?watch=true'].map((path) => transport.request({ method: 'GET', path }));
+  await Promise.all([...sent, clock.advance(250)]);
+  expect(await metrics.registry.metrics()).toContain(
+    'rest_client_request_duration_seconds_sum{host="api",verb="GET"} 0.25\n',
+  );
 });

@@ -1,24 +1,43 @@
-import type { Metrics } from '@wherry/daemon';
+import { type Clock, type Count, type Metrics, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
 import type { Transport } from './transport.ts';
 
-/** Counts requests in client-go's `rest_client_requests_total`. Call it at most once per registry. */
-export function countedTransport(transport: Transport, server: string, metrics: Metrics): Transport {
+const DURATION_BUCKETS = [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2, 4, 8, 15, 30, 60];
+
+/**
+ * Counts requests in client-go's `rest_client_*` metrics. Call it at most once per registry.
+ * @param clock measures the time until a response's headers, except for watches
+ */
+export function countedTransport(transport: Transport, server: string, metrics: Metrics, clock?: Clock): Transport {
   const { host } = new URL(server);
-  const requests = metrics.counter(
+  const requests = new QuickCounter(
+    metrics.registry,
     'rest_client_requests_total',
     'Number of HTTP requests, partitioned by status code, method, and host.',
-    ['code', 'host', 'method'],
   );
+  const duration = new QuickHistogram(
+    metrics.registry,
+    'rest_client_request_duration_seconds',
+    'Request latency in seconds. Broken down by verb, and host.',
+    DURATION_BUCKETS,
+  );
+  const counts = new Map<string, Count>();
+  const durations = new Map<string, Observer>();
   return {
     request: async (request) => {
-      const { method } = request;
+      const { method, path } = request;
+      const startMs = clock?.monotonicMs() ?? 0;
+      let code = '<error>';
       try {
         const response = await transport.request(request);
-        requests.inc({ code: String(response.status), host, method });
+        code = String(response.status);
         return response;
-      } catch (error) {
-        requests.inc({ code: '<error>', host, method });
-        throw error;
+      } finally {
+        getOrInsert(counts, method + code, () => requests.labels({ code, host, method })).inc();
+        if (clock !== undefined && !/[?&]watch=/.test(path)) {
+          const series = getOrInsert(durations, method, () => duration.labels({ host, verb: method }));
+          series.observe((clock.monotonicMs() - startMs) / 1000);
+        }
       }
     },
     close: () => transport.close(),

@@ -11,10 +11,12 @@ import type { Configurable, Configured } from '../flags/configure.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
+import { registerBuildInfo, versionInfo } from '../ops/version.ts';
 import type { Random } from '../random/random.ts';
 import { Scope, SHUTDOWN_MS_MAX } from '../scope/scope.ts';
 import { collectWhenIdle } from './idle-heap.ts';
 import { createLogger } from './pino-logger.ts';
+import { platformName } from './platform-name.ts';
 import { addProcessMetrics } from './process-metrics.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
@@ -46,6 +48,8 @@ export interface Daemon<S extends FlagSpec> extends Configurable {
   readonly faultKinds?: readonly FaultKind[];
   /** It keeps every pod of the cluster in memory, so its heap may get large. With `serving`, requests wait during its pauses. */
   readonly cachesPods?: true | 'serving';
+  /** Its metrics include `kubernetes_build_info`, as those of upstream's components do. */
+  readonly hasBuildInfo?: true;
   /** Checks what the flags' kinds cannot, also for `--check-flags`. @returns warnings @throws Error */
   check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
   start(flags: FlagValues<S>, host: Host): Promise<void>;
@@ -129,6 +133,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
   process.on('unhandledRejection', (error) => crash(error, 'unhandled rejection'));
   const metrics = createMetrics();
   addProcessMetrics(metrics.registry);
+  if (daemon.hasBuildInfo) registerBuildInfo(metrics, versionInfo(platformName(), process.version));
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
   const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
   const clock = faults === undefined ? systemClock : faultyClock(systemClock, faults.registry);

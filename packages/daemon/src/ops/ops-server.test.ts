@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { text } from 'node:stream/consumers';
+import { connect as connectTls } from 'node:tls';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { testAuthority } from '../testing/certificates.ts';
 import { Health } from './health.ts';
 import { createMetrics } from './metrics.ts';
@@ -24,6 +26,20 @@ it('closes a connection that has not finished its TLS handshake', async () => {
   await once(open().end('not TLS'), 'close');
   await Promise.all([server.close(), once(silent, 'close')]);
   expect(silent.destroyed).toBe(true);
+});
+
+it('serves TLS and plain HTTP on one port to loopback, without credentials', async () => {
+  const tls = { ...(await (await testAuthority()).issue('daemon')), alsoPlain: true };
+  const refuse = async () => ({ code: 403, message: 'refused' });
+  const options = { host: '127.0.0.1', port: 0, health: new Health(), metrics: createMetrics(), tls, refuse };
+  const server = await startOpsServer(options);
+  onTestFinished(() => server.close());
+  const to = { host: '127.0.0.1', port: server.address.port, rejectUnauthorized: false };
+  await once(connect(to).end().resume(), 'close');
+  for (const socket of [connect(to), connectTls(to)]) {
+    socket.write('GET /livez HTTP/1.1\r\nhost: a\r\n\r\nGET /metrics HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n');
+    expect((await text(socket)).match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 200', 'HTTP/1.1 200']);
+  }
 });
 
 describe('startOpsServer', () => {

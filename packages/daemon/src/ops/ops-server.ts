@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { serverOptions } from '../tls/options.ts';
 import type { Health } from './health.ts';
@@ -19,7 +19,14 @@ export interface OpsServerOptions {
     readonly key: string;
     /** Requests client certificates of this CA without requiring them. Handlers read them from the socket. */
     readonly clientCa?: string;
+    /** Clients that `refuse` is not asked about may also use plain HTTP on the same port. */
+    readonly alsoPlain?: boolean;
   };
+  /** Asked about each request that does not come from loopback. @returns undefined to allow it */
+  readonly refuse?: (
+    request: IncomingMessage,
+    path: string,
+  ) => Promise<{ readonly code: number; readonly message: string } | undefined>;
   /** Handles other paths, which otherwise return 404. */
   readonly extra?: RequestListener;
 }
@@ -28,6 +35,9 @@ export interface OpsServer {
   readonly address: AddressInfo;
   close(): Promise<void>;
 }
+
+/** The content type of the record that begins a TLS connection (RFC 8446, 5.1). */
+const TLS_HANDSHAKE = 22;
 
 /** Serves `/healthz`, `/livez`, `/readyz` and `/metrics` of a daemon. */
 export async function startOpsServer(options: OpsServerOptions): Promise<OpsServer> {
@@ -39,12 +49,37 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
   };
   const { host, port, tls } = options;
   const server: Server = tls ? createTlsServer(serverOptions(tls, [tls.clientCa]), listener) : createServer(listener);
+  if (tls?.alsoPlain) acceptPlain(server, options.refuse === undefined ? () => true : isLoopback);
   const close = closerOf(server);
   return { address: await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port)), close };
 }
 
+const isLoopback = ({ remoteAddress = '' }: Socket): boolean => /^(::ffff:)?127\.|^::1$/.test(remoteAddress);
+
+/** Tells TLS from HTTP by a connection's first byte. An HTTPS server reads requests from what `secureConnection` gives it. */
+function acceptPlain(server: Server, isAllowed: (socket: Socket) => boolean): void {
+  const [handshake] = server.listeners('connection');
+  server.removeAllListeners('connection').on('connection', (socket: Socket) => {
+    const secure = () => handshake?.call(server, socket);
+    if (!isAllowed(socket)) return secure();
+    const drop = () => socket.destroy();
+    socket.on('error', drop).setTimeout(server.headersTimeout, drop);
+    socket.once('readable', () => {
+      const first: Buffer | null = socket.read(1);
+      if (first === null) return drop();
+      socket.setTimeout(0, drop).unshift(first);
+      return first[0] === TLS_HANDSHAKE ? secure() : server.emit('secureConnection', socket);
+    });
+  });
+}
+
 async function handle(options: OpsServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://daemon');
+  const refusal = isLoopback(request.socket) ? undefined : await options.refuse?.(request, url.pathname);
+  if (refusal !== undefined) {
+    response.writeHead(refusal.code, { 'content-type': 'text/plain; charset=utf-8' }).end(`${refusal.message}\n`);
+    return;
+  }
   if (url.pathname === '/metrics' || url.pathname === '/metrics/slis') {
     const { registry } = options.metrics;
     response.setHeader('content-type', registry.contentType);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createMetrics } from './metrics.ts';
-import { QuickHistogram } from './quick-histogram.ts';
+import { exponentialBuckets, QuickHistogram } from './quick-histogram.ts';
 
 it('is written as any other histogram', async () => {
   const { registry } = createMetrics();
@@ -23,4 +23,13 @@ it('formats its bucket bounds as Go does', async () => {
   new QuickHistogram(registry, 'size_bytes', 'how much', [1000, 604_800, 2_592_000, 1e9]).labels({}).observe(1);
   const bounds = [...(await registry.metrics()).matchAll(/le="(.*?)"/g)].map(([, bound]) => bound);
   expect(bounds).toEqual(['1000', '604800', '2.592e+06', '1e+09', '+Inf']);
+});
+
+it('has the bounds of the official workqueue histograms', async () => {
+  const { registry } = createMetrics();
+  new QuickHistogram(registry, 'wait_seconds', 'how long', exponentialBuckets(1e-8, 10, 10)).labels({}).observe(1);
+  const bounds = [...(await registry.metrics()).matchAll(/le="(.*?)"/g)].map(([, bound]) => bound);
+  expect(bounds.join(' ')).toBe(
+    '1e-08 1e-07 1e-06 9.999999999999999e-06 9.999999999999999e-05 0.001 0.01 0.1 1 10 +Inf',
+  );
 });

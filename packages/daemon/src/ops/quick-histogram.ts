@@ -71,5 +71,11 @@ export class QuickHistogram {
 /** Formats a bucket bound as Go does (`1e+06`), because dashboards select buckets by this text. */
 function boundText(bound: number | undefined): string {
   if (bound === undefined) return '+Inf';
-  return bound < 1e6 ? String(bound) : bound.toExponential().replace(/\+(\d)$/, '+0$1');
+  const isPlain = bound === 0 || (bound >= 1e-4 && bound < 1e6);
+  return isPlain ? String(bound) : bound.toExponential().replace(/(?<=[+-])\d$/, '0$&');
+}
+
+/** Multiplies as Prometheus' ExponentialBuckets does, so that the bounds have the same rounding errors. */
+export function exponentialBuckets(start: number, factor: number, count: number): readonly number[] {
+  return count === 0 ? [] : [start, ...exponentialBuckets(start * factor, factor, count - 1)];
 }

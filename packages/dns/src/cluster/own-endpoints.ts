@@ -24,7 +24,12 @@ export function publishedAddresses(texts: readonly string[]): readonly Address[]
 /**
  * One EndpointSlice for each address, since a slice holds one family. The first has `name`; the second gets a suffix.
  */
-export function ownSlices(name: string, addresses: readonly Address[], port: number): readonly EndpointSlice[] {
+export function ownSlices(
+  name: string,
+  addresses: readonly Address[],
+  port: number,
+  metricsPort?: number,
+): readonly EndpointSlice[] {
   return addresses.map(({ family, text }, index) =>
     ownSlice({
       name: index === 0 ? name : `${name}-${family === 'A' ? 'ipv4' : 'ipv6'}`,
@@ -35,6 +40,7 @@ export function ownSlices(name: string, addresses: readonly Address[], port: num
       ports: [
         { name: 'dns', port, protocol: 'UDP' },
         { name: 'dns-tcp', port, protocol: 'TCP' },
+        ...(metricsPort === undefined ? [] : [{ name: 'metrics', port: metricsPort, protocol: 'TCP' as const }]),
       ],
     }),
   );

@@ -11,6 +11,7 @@ import type { NodeDescription } from '../node/plan/node-object.ts';
 import { Pleg } from '../pods/pleg.ts';
 import type { PodAdmission } from '../pods/pod-admission.ts';
 import type { PodEnvironment } from '../pods/pod-environment.ts';
+import type { PodTimings } from '../pods/pod-timings.ts';
 import { PodWorkers } from '../pods/pod-workers.ts';
 import type { RunningCounts } from '../pods/running-counts.ts';
 import type { StaticPods } from '../pods/static-pods.ts';
@@ -26,6 +27,7 @@ export interface SharedDependencies {
   readonly events: EventSink;
   readonly status: StatusManager;
   readonly counts: RunningCounts;
+  readonly timings: PodTimings;
   readonly statics?: StaticPods | undefined;
   readonly apiReady?: (signal: AbortSignal) => Promise<void>;
   /** Undefined when every bound pod is accepted (hollow nodes). */
@@ -50,7 +52,7 @@ export async function assemble(
   scope: Scope,
 ): Promise<Parts> {
   const { runtime, clock, random, logger, cni } = adapters;
-  const { services, status, counts } = shared;
+  const { services, status, counts, timings } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
   const parts = { description, events, services, isOver, scope };
@@ -62,6 +64,7 @@ export async function assemble(
     logger,
     scope,
     counts,
+    timings,
     relistMs,
     complete: cni && ((pod) => cni.withAddresses(pod)),
     onChange: wake,

@@ -1,6 +1,6 @@
 // Connects the eviction manager and image garbage collection to this machine's statistics.
 import type { BoundPod } from '@wherry/api';
-import type { Clock, Logger, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Scope } from '@wherry/daemon';
 import type { EventSink } from '../apiclient/pod-events.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { EvictionManager } from '../eviction/eviction-manager.ts';
@@ -41,10 +41,16 @@ export interface EvictionDependencies {
 /** Starts the eviction manager and image garbage collection. @returns a getter for the current pressure conditions */
 export function startEviction(
   config: KubeletConfig,
-  adapters: { readonly runtime: Runtime; readonly run: RunCommand; readonly clock: Clock; readonly logger: Logger },
+  adapters: {
+    readonly runtime: Runtime;
+    readonly run: RunCommand;
+    readonly clock: Clock;
+    readonly logger: Logger;
+    readonly metrics: Metrics;
+  },
   parts: EvictionDependencies,
 ): () => readonly string[] {
-  const { runtime, run, clock, logger } = adapters;
+  const { runtime, run, clock, logger, metrics } = adapters;
   const { workers, cache, events, onConditions, scope } = parts;
   const { nodeName, rootDirectory, eviction } = config;
   const disk = async () => {
@@ -79,6 +85,7 @@ export function startEviction(
     nodeName,
     clock,
     logger,
+    metrics,
   });
   scope.run('image garbage collection', (signal) => images.run(signal));
   scope.run('evictions', (signal) => manager.run(signal));

@@ -26,7 +26,9 @@ import type { ContainerServices, KubeletAdapters, NodeAdapters, ServiceParts } f
 import { startEviction } from './eviction.ts';
 import { processServices } from './process-services.ts';
 
-type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logger'> & { readonly run: RunCommand };
+type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logger' | 'metrics'> & {
+  readonly run: RunCommand;
+};
 
 const resyncMs = 60_000;
 const relistMs = 30_000;
@@ -83,7 +85,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
 
 async function diskVolumes(
   config: KubeletConfig,
-  { client, clock, runtime, logger, run }: Base,
+  { client, clock, runtime, logger, metrics, run }: Base,
   sources: PayloadSources,
   draDrivers: DraDrivers,
   scope: Scope,
@@ -96,7 +98,17 @@ async function diskVolumes(
   const registry = new PluginRegistry({ rootDirectory, publish, registerDra, clock, logger, scope });
   const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run, logger });
   const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
-  const volumes = new DiskVolumes({ rootDirectory, sources, csi, persistentVolumes, runtime, run, clock, logger });
+  const volumes = new DiskVolumes({
+    rootDirectory,
+    sources,
+    csi,
+    persistentVolumes,
+    runtime,
+    run,
+    clock,
+    logger,
+    metrics,
+  });
   await volumes.prepare();
   await registry.start();
   return volumes;

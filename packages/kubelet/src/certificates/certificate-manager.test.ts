@@ -1,11 +1,12 @@
 import { mkdtemp, readdir, readlink, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Scope, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
+import { createMetrics, Scope, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { SigningApi } from '../testing/signing-api.ts';
 import { CertificateManager } from './certificate-manager.ts';
+import { certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
 import type { ParsedKeyPair } from './key-pair.ts';
 
@@ -36,7 +37,7 @@ afterEach(async () => {
 
 const storeOf = () => new CertificateStore(join(folder, 'pki'), 'kubelet-client', clock);
 
-function start(current?: ParsedKeyPair): CertificateManager {
+function start(current?: ParsedKeyPair, metrics = createMetrics()): CertificateManager {
   const manager = new CertificateManager(
     {
       name: 'client',
@@ -49,6 +50,7 @@ function start(current?: ParsedKeyPair): CertificateManager {
         return work(api.client);
       },
       onChange: (pair) => changes.push(pair),
+      metrics: certificateMetrics('client', metrics, clock),
       clock,
       random: seededRandom(1),
       logger: silentLogger,
@@ -128,6 +130,21 @@ describe('a certificate', () => {
     expect(changes).toEqual([]);
     api.decision = 'sign';
     await until('it is there', () => changes.length === 1);
+  });
+
+  it('has its failed renewals and its remaining life in the metrics', async () => {
+    const metrics = createMetrics();
+    const value = async (name: string) =>
+      new RegExp(`^kubelet_certificate_manager_client_${name} (.*)`, 'm').exec(await metrics.registry.metrics())?.[1];
+    api.decision = 'refuse';
+    start(undefined, metrics);
+    await until('it was asked for', () => asked.length >= 2);
+    expect(await value('ttl_seconds')).toBe('+Inf');
+    api.decision = 'sign';
+    await until('it is there', () => changes.length === 1);
+    expect(await value('expiration_renew_errors')).toBe(String(asked.length - 1));
+    await clock.advance((changes[0]?.info.notAfterMs ?? 0) - 500_000 - clock.now());
+    expect(await value('ttl_seconds')).toBe('500');
   });
 
   it('waits for a manual approval with a single request', async () => {

@@ -3,6 +3,7 @@
 import type { ApiClient } from '@wherry/client';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
+import type { CertificateMetrics } from './certificate-metrics.ts';
 import type { CertificateStore } from './certificate-store.ts';
 import { newRequest } from './generate.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
@@ -22,6 +23,7 @@ export interface CertificateManagerOptions {
    */
   readonly withClient: <T>(current: ParsedKeyPair | undefined, work: (client: ApiClient) => Promise<T>) => Promise<T>;
   readonly onChange: (pair: ParsedKeyPair) => void;
+  readonly metrics: CertificateMetrics;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -68,6 +70,7 @@ export class CertificateManager {
         return;
       } catch (error) {
         if (signal.aborted) return;
+        this.#options.metrics.renewalFailed();
         logger.warn({ err: error, certificate: name }, 'cannot get a certificate, trying again');
       }
       await pause(clock, jitter(random, waitMs, RETRY_JITTER), signal);
@@ -88,6 +91,7 @@ export class CertificateManager {
     if (renewAt === Number.NEGATIVE_INFINITY) throw new Error('the certificate does not match the request');
     await store.update(pair);
     this.#current = pair;
+    this.#options.metrics.use(pair);
     this.#renewAtMs = Math.max(renewAt, clock.now() + BETWEEN_RENEWALS_MS);
     const [until, next] = [rfc3339(pair.info.notAfterMs), rfc3339(this.#renewAtMs)];
     logger.info({ certificate: name, until, renewAt: next }, 'got a certificate');

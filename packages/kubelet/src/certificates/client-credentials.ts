@@ -23,6 +23,7 @@ import {
 } from '@wherry/daemon';
 import { dump } from 'js-yaml';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
+import { type CertificateMetrics, certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { nodeTemplate } from './plan/rotation.ts';
@@ -53,13 +54,15 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const { kubeconfig, clock, scope, logger, rotate, faults } = options;
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-client', clock);
   const found = await initialCredentials(options, store);
+  const metrics = certificateMetrics('client', options.metrics, clock);
+  metrics.use(found.pair);
   if (found.kind === 'ready' && !rotate) {
     const client = createClient({ ...found.connection, faults }, options.metrics);
     scope.onClose(() => client.close());
     return client;
   }
   let transport: SwitchingTransport | undefined;
-  const manager = newCertificateManager(options, store, found, (pair) =>
+  const manager = newCertificateManager(options, store, found, metrics, (pair) =>
     transport?.use({ ...withPair(found.connection, pair), faults }),
   );
   if (found.kind === 'bootstrap') {
@@ -73,7 +76,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   transport = switching;
   scope.onClose(() => switching.close());
   if (rotate) scope.run('client certificate', (signal) => manager.run(signal));
-  return new ApiClient(countedTransport(switching, first.server, options.metrics));
+  return new ApiClient(countedTransport(switching, first.server, options.metrics, clock));
 }
 
 type InitialCredentials =
@@ -115,6 +118,7 @@ function newCertificateManager(
   options: ClientCredentialsOptions,
   store: CertificateStore,
   found: InitialCredentials,
+  metrics: CertificateMetrics,
   onChange: (pair: ParsedKeyPair) => void,
 ): CertificateManager {
   const { nodeName, bootstrapKubeconfig, clock, random, logger } = options;
@@ -130,7 +134,7 @@ function newCertificateManager(
     const client = createClient({ ...connectionFor(current), faults: options.faults });
     return work(client).finally(() => client.close());
   };
-  const request = { name: 'client', template, signerName: SIGNER, usages: USAGES };
+  const request = { name: 'client', template, signerName: SIGNER, usages: USAGES, metrics };
   return new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, found.pair);
 }
 

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SigningApi } from '../testing/signing-api.ts';
@@ -31,6 +31,7 @@ const serve = (api: SigningApi, more: Partial<Parameters<typeof servingCredentia
     clock: systemClock,
     random: seededRandom(1),
     logger: silentLogger,
+    metrics: createMetrics(),
     scope,
     ...more,
   });

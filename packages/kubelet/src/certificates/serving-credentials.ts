@@ -4,8 +4,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
-import { type Clock, type Logger, type Random, type Scope, writeAtomically } from '@wherry/daemon';
+import { type Clock, type Logger, type Metrics, type Random, type Scope, writeAtomically } from '@wherry/daemon';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
+import { certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
 import { newSelfSigned } from './generate.ts';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
@@ -22,6 +23,7 @@ export interface ServingCredentialsOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly metrics: Metrics;
   readonly scope: Scope;
 }
 
@@ -37,8 +39,10 @@ const SIGNER = 'kubernetes.io/kubelet-serving';
 
 export async function servingCredentials(options: ServingCredentialsOptions): Promise<ServingCredentials> {
   const { given, client, clock, random, logger, scope } = options;
+  const metrics = certificateMetrics('server', options.metrics, clock);
   if (given !== undefined) {
     const [cert, key] = await Promise.all([readFile(given.cert, 'utf8'), readFile(given.key, 'utf8')]);
+    metrics.use(readPair({ cert, key }));
     return { pair: { cert, key }, follow: () => undefined };
   }
   // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
@@ -47,8 +51,9 @@ export async function servingCredentials(options: ServingCredentialsOptions): Pr
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-server', clock);
   const stored = await store.current();
   const current = stored !== undefined && stored.info.notAfterMs > clock.now() ? stored : undefined;
+  metrics.use(current);
   const follow = (onChange: (pair: Pair) => void): void => {
-    const request = { name: 'server', template, signerName: SIGNER, usages: USAGES };
+    const request = { name: 'server', template, signerName: SIGNER, usages: USAGES, metrics };
     const withClient: CertificateManagerOptions['withClient'] = (_, work) => work(client);
     const manager = new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, current);
     scope.run('serving certificate', (signal) => manager.run(signal));

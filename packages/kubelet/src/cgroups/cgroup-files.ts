@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasCode, unlessSystemError } from '../host/errors.ts';
+import { parseDisksV1, parseDisksV2 } from './plan/disk-counters.ts';
 import {
   type CgroupMount,
   type CgroupPaths,
@@ -13,6 +14,7 @@ import {
   parseCpuNanosV2,
   parseMemoryV1,
   parseMemoryV2,
+  parseThrottling,
   type ResourceUsage,
 } from './plan/resource-usage.ts';
 
@@ -50,9 +52,18 @@ function processesIn(folder: string): number {
   return text === '' ? 0 : text.split('\n').length - 1;
 }
 
+/** Empty if the file cannot be read, as where the kernel lacks its controller. */
+function optional(folder: string | undefined, name: string): string {
+  try {
+    return folder === undefined ? '' : read(folder, name);
+  } catch (error) {
+    return unlessSystemError(error) ?? '';
+  }
+}
+
 export function usageAt(place: CgroupPaths): Omit<ResourceUsage, 'atMs'> {
   if (place.version === 1) {
-    const { cpu, memory } = place;
+    const { cpu, quota, memory, blkio } = place;
     return {
       cpuNanos: Number(read(cpu, 'cpuacct.usage')),
       memory: parseMemoryV1(
@@ -61,13 +72,26 @@ export function usageAt(place: CgroupPaths): Omit<ResourceUsage, 'atMs'> {
         read(memory, 'memory.stat'),
       ),
       processes: processesIn(cpu),
+      throttling: parseThrottling(optional(quota, 'cpu.cfs_quota_us'), optional(quota, 'cpu.stat')),
+      disks: parseDisksV1(
+        optional(blkio, 'blkio.throttle.io_serviced_recursive'),
+        optional(blkio, 'blkio.throttle.io_service_bytes_recursive'),
+      ),
     };
   }
   const { path } = place;
+  const cpuStat = read(path, 'cpu.stat');
   return {
-    cpuNanos: parseCpuNanosV2(read(path, 'cpu.stat')),
-    memory: parseMemoryV2(read(path, 'memory.current'), read(path, 'memory.max'), read(path, 'memory.stat')),
+    cpuNanos: parseCpuNanosV2(cpuStat),
+    memory: parseMemoryV2(
+      read(path, 'memory.current'),
+      read(path, 'memory.max'),
+      read(path, 'memory.stat'),
+      optional(path, 'memory.swap.current'),
+    ),
     processes: processesIn(path),
+    throttling: parseThrottling(optional(path, 'cpu.max'), cpuStat),
+    disks: parseDisksV2(optional(path, 'io.stat')),
   };
 }
 

@@ -1,5 +1,6 @@
 // Maps containers to their pods' cgroups. Docker stores the mapping as CgroupParent, so it survives a kubelet restart.
 // Pods of releases without pod cgroups keep running without one.
+import type { CgroupTimer } from './cgroup-timer.ts';
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupLimits } from './plan/container-cgroup.ts';
 import type { CgroupState, PodCgroup } from './plan/pod-cgroup.ts';
@@ -12,6 +13,11 @@ export class ContainerCgroups {
   #opened = Promise.resolve();
   /** The pod's cgroup name by container ID, until the container is removed. */
   readonly #names = new Map<string, string>();
+  readonly #time: CgroupTimer;
+
+  constructor(time: CgroupTimer = (_, work) => work()) {
+    this.#time = time;
+  }
 
   /** Only pods wait for the setup; the node registers meanwhile. @param opening never rejects */
   open(opening: Promise<PodCgroups | undefined>): void {
@@ -46,12 +52,20 @@ export class ContainerCgroups {
   }
 
   async make(pod: PodCgroup, podUid: string): Promise<void> {
-    await this.#groups?.make(pod, podUid);
+    await this.#change('create', (groups) => groups.make(pod, podUid));
   }
 
   async resize(containerId: string, limits: CgroupLimits): Promise<void> {
     const name = this.nameOf(containerId);
-    if (name !== undefined) await this.#groups?.resize(name, limits);
+    if (name !== undefined) await this.#change('update', (groups) => groups.resize(name, limits));
+  }
+
+  #change(
+    operation: Parameters<CgroupTimer>[0],
+    work: (groups: PodCgroups) => Promise<void>,
+  ): Promise<void> | undefined {
+    const groups = this.#groups;
+    return groups && this.#time(operation, () => work(groups));
   }
 
   state(containerId: string): CgroupState | undefined {
@@ -82,7 +96,7 @@ export class ContainerCgroups {
     const name = this.nameOf(containerId);
     if (name === undefined) return;
     await this.#opened;
-    await this.#groups?.remove(name);
+    await this.#change('destroy', (groups) => groups.remove(name));
   }
 
   async removed(containerId: string): Promise<void> {

@@ -122,7 +122,7 @@ export class PodCgroups {
     const memory = this.#folder('memory', name);
     const place =
       this.#version === 1
-        ? ({ version: 1, cpu: this.#folder('cpuacct', name), memory } as const)
+        ? ({ version: 1, cpu: this.#folder('cpuacct', name), quota: this.#folder('cpu', name), memory } as const)
         : ({ version: 2, path: memory } as const);
     return ifThere(() => ({ atMs, ...usageAt(place) }));
   }

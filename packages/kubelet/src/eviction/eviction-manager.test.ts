@@ -1,5 +1,5 @@
 import type { Pod } from '@wherry/api';
-import { silentLogger, VirtualClock } from '@wherry/daemon';
+import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
 import { describe, expect, it } from 'vitest';
 import { EvictionManager } from './eviction-manager.ts';
 import { type Observations, type PodUsage, parseThresholds } from './plan/eviction.ts';
@@ -8,6 +8,7 @@ const well = { available: 90, capacity: 100 };
 
 function world(hard: readonly string[], soft: readonly string[] = []) {
   const clock = new VirtualClock();
+  const metrics = createMetrics();
   const state = {
     disk: 90,
     reclaims: 0,
@@ -54,8 +55,9 @@ function world(hard: readonly string[], soft: readonly string[] = []) {
     nodeName: 'n1',
     clock,
     logger: silentLogger,
+    metrics,
   });
-  return { manager, state, clock };
+  return { manager, state, clock, metrics };
 }
 
 describe('EvictionManager', () => {
@@ -63,6 +65,15 @@ describe('EvictionManager', () => {
     const { manager, state } = world(['nodefs.available<10%']);
     await manager.synchronize();
     expect(state).toMatchObject({ evicted: [], events: [], changes: 0 });
+  });
+
+  it('counts evictions by signal, from zero', async () => {
+    const { manager, state, metrics } = world(['nodefs.available<10%']);
+    const series = 'kubelet_evictions{eviction_signal="nodefs.available"}';
+    expect(await metrics.registry.metrics()).toContain(`${series} 0`);
+    state.disk = 5;
+    await manager.synchronize();
+    expect(await metrics.registry.metrics()).toContain(`${series} 1`);
   });
 
   it('evicts the largest consumer, never a critical pod, and keeps the condition for the transition period', async () => {

@@ -2,7 +2,7 @@
 // and, under pressure, one pod at a time by rank.
 // Upstream: pkg/kubelet/eviction/eviction_manager.go.
 import type { BoundPod } from '@wherry/api';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, type Logger, type Metrics, pause } from '@wherry/daemon';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import type { TerminationReason } from '../pods/plan/pod-status.ts';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
@@ -10,6 +10,7 @@ import {
   conditionOf,
   diskLimitViolation,
   isMet,
+  limitSignals,
   limitsDisk,
   mostUrgent,
   type Observations,
@@ -40,6 +41,7 @@ export interface EvictionOptions {
   readonly nodeName: string;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly metrics: Metrics;
 }
 
 /** Upstream's monitoring interval. */
@@ -47,6 +49,7 @@ const monitoringIntervalMs = 10_000;
 const hardGraceMs = 1_000;
 /** Upstream's podCleanupTimeout: how long past its grace period an evicted pod delays the next eviction. */
 const cleanupMsMax = 30_000;
+const signalName = ({ alias, signal }: Threshold): string => alias ?? signal;
 
 export class EvictionManager {
   readonly #options: EvictionOptions;
@@ -55,9 +58,15 @@ export class EvictionManager {
   readonly #lastTrueMs = new Map<string, number>();
   /** Evicted pods that may still hold their resources, by UID, with the time at which to stop waiting for them. */
   readonly #evicted = new Map<string, number>();
+  readonly #evictions: ReturnType<Metrics['counter']>;
 
   constructor(options: EvictionOptions) {
     this.#options = options;
+    const help = 'Cumulative number of pod evictions by eviction signal';
+    this.#evictions = options.metrics.counter('kubelet_evictions', help, ['eviction_signal']);
+    // A rate misses the first eviction of a series that begins with it.
+    for (const signal of [...options.thresholds.map(signalName), ...limitSignals])
+      this.#evictions.labels(signal).inc(0);
   }
 
   /** The current pressure conditions: `MemoryPressure`, … */
@@ -95,7 +104,8 @@ export class EvictionManager {
     return this.#evicted.size > 0;
   }
 
-  #evict({ metadata }: BoundPod, termination: TerminationReason, graceMs: number): void {
+  #evict({ metadata }: BoundPod, signal: string, termination: TerminationReason, graceMs: number): void {
+    this.#evictions.labels(signal).inc();
     const uid = metadata.uid;
     this.#evicted.set(uid, this.#options.clock.monotonicMs() + graceMs + cleanupMsMax);
     this.#options.evict(uid, termination, graceMs);
@@ -125,9 +135,9 @@ export class EvictionManager {
     const { pods, usage } = this.#options;
     let any = false;
     for (const podUsage of await usage(pods().filter(limitsDisk))) {
-      const message = diskLimitViolation(podUsage);
-      if (message === undefined || isCriticalPod(podUsage.pod)) continue;
-      this.#evict(podUsage.pod, { reason: 'Evicted', message }, hardGraceMs);
+      const violation = diskLimitViolation(podUsage);
+      if (violation === undefined || isCriticalPod(podUsage.pod)) continue;
+      this.#evict(podUsage.pod, violation.signal, { reason: 'Evicted', message: violation.message }, hardGraceMs);
       any = true;
     }
     return any;
@@ -148,6 +158,6 @@ export class EvictionManager {
     if (first === undefined) return;
     const message = pressureMessage(first, threshold, observed);
     const termination = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
-    this.#evict(first.pod, termination, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
+    this.#evict(first.pod, signalName(threshold), termination, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
   }
 }

@@ -1,11 +1,13 @@
 // Many hollow nodes in one process. They share one connection pool, one pod watch, one node watch, one set of status
 // writers and one event recorder.
+
 import { type Node, type NodeSystemInfo, resources, type Stored, type Taint } from '@wherry/api';
 import { ApiClient, EventRecorder, InformerFactory, type Transport } from '@wherry/client';
 import { type Clock, Health, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
 import { boundPods } from '../apiclient/pod-source.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
+import { podTimings } from '../pods/pod-timings.ts';
 import { RunningCounts } from '../pods/running-counts.ts';
 import { StatusManager } from '../pods/status-manager.ts';
 import type { ServedNode } from '../server/routes.ts';
@@ -99,7 +101,13 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const nodeWrites = new Semaphore(nodeWritesMax);
   const { defaults } = config;
   const common = { nodes, nodeWrites, defaults, architecture, systemInfo, clock, random, logger, metrics };
-  const shared = { services: () => [], status, counts: new RunningCounts(metrics), admission: undefined };
+  const shared = {
+    services: () => [],
+    status,
+    counts: new RunningCounts(metrics),
+    timings: podTimings(metrics),
+    admission: undefined,
+  };
   const events = new RateLimitedEvents(config.events, clock, metrics);
   const kubelets = new Map<string, HollowKubelet>();
   const byAddress = new Map<string, HollowKubelet>();

@@ -2,6 +2,7 @@ import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon
 import { expect, test } from 'vitest';
 import type { Runtime } from '../runtime/runtime.ts';
 import { Pleg } from './pleg.ts';
+import { podTimings } from './pod-timings.ts';
 import { RunningCounts } from './running-counts.ts';
 
 test('an engine that hangs or refuses makes the node not ready, until it answers again', async () => {
@@ -15,6 +16,7 @@ test('an engine that hangs or refuses makes the node not ready, until it answers
     logger: silentLogger,
     scope,
     counts: new RunningCounts(createMetrics()),
+    timings: podTimings(createMetrics()),
     relistMs: 30_000,
     onChange: () => undefined,
   });

@@ -1,9 +1,12 @@
 // The pod lifecycle event generator (PLEG) and its cache of the runtime's state. Runtime events are only hints that a
 // pod must be read again; a periodic relist finds what they missed.
 // Upstream: pkg/kubelet/pleg/generic.go and evented.go.
+
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { timed } from '../metrics/timed.ts';
 import { emptyRuntimePod, type RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { PodIdentity, Runtime, RuntimeHint } from '../runtime/runtime.ts';
+import type { PodTimings } from './pod-timings.ts';
 import type { RunningCounts } from './running-counts.ts';
 
 /** Upstream's relist threshold: the node is not ready if the runtime has not answered for this long. */
@@ -17,6 +20,7 @@ export interface PlegOptions {
   readonly logger: Logger;
   readonly scope: Scope;
   readonly counts: RunningCounts;
+  readonly timings: PodTimings;
   /** Relist interval; undefined for a runtime that never loses an event. */
   readonly relistMs: number | undefined;
   /** Adds what the runtime does not know of a pod. */
@@ -31,6 +35,7 @@ export class Pleg {
   #answeredAtMs: number;
   /** When the oldest call without a later success began. */
   #askedAtMs: number | undefined;
+  #relistedAtMs: number | undefined;
 
   constructor(options: PlegOptions) {
     this.#options = options;
@@ -64,7 +69,19 @@ export class Pleg {
   }
 
   /** Lists all pods, and calls `onChange` for those that changed. */
-  async refreshAll(): Promise<readonly RuntimePod[]> {
+  refreshAll(): Promise<readonly RuntimePod[]> {
+    const { clock, timings } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (this.#relistedAtMs !== undefined) timings.relistInterval.observe((nowMs - this.#relistedAtMs) / 1000);
+    this.#relistedAtMs = nowMs;
+    return timed(
+      clock,
+      () => this.#relist(),
+      (seconds) => timings.relist.observe(seconds),
+    );
+  }
+
+  async #relist(): Promise<readonly RuntimePod[]> {
     const pods = (await this.#callRuntime((runtime) => runtime.list())).map((pod) => this.#complete(pod));
     const gone = [...this.#pods.keys()].filter((uid) => !pods.some((pod) => pod.uid === uid));
     for (const pod of pods) {

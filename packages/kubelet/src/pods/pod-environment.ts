@@ -1,4 +1,5 @@
 // The dependencies of a pod worker, and the state that it keeps between two syncs.
+
 import type { BoundPod, PodStatus, Service } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
@@ -18,6 +19,7 @@ import { type PodStatusInputs, podStatus, type TerminationReason, withReported }
 import type { Allocation, PendingResize, ResizeInProgress } from './plan/resize.ts';
 import type { Pleg } from './pleg.ts';
 import type { PodAdmission } from './pod-admission.ts';
+import type { SyncOperation } from './pod-timings.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 import type { StatusManager } from './status-manager.ts';
 
@@ -96,6 +98,10 @@ export interface PodState {
    * Referenced objects must be read after this.
    */
   changedAtMs: number;
+  /** When the kubelet first saw the pod, on the monotonic clock. Undefined once it runs, or if it ran already. */
+  pendingSinceMs: number | undefined;
+  /** The label of its next sync in the metrics. */
+  operation: SyncOperation;
   /** Its volumes once they are set up. From then on a failed refresh does not block containers. */
   volumePaths: HostVolumes | undefined;
   volumeFailures: number;
@@ -130,6 +136,8 @@ export function newPodState(identity: PodIdentity, pod: BoundPod | undefined, no
     termination: undefined,
     graceMsMax: Number.POSITIVE_INFINITY,
     changedAtMs: nowMonotonicMs,
+    pendingSinceMs: (pod?.status?.phase ?? 'Pending') === 'Pending' ? nowMonotonicMs : undefined,
+    operation: 'create',
     volumePaths: undefined,
     volumeFailures: 0,
     volumesPending: false,

@@ -35,6 +35,7 @@ import {
   reportTerminating,
   syncTerminatingPod,
 } from './pod-termination.ts';
+import type { PodTimings } from './pod-timings.ts';
 import type { StaticPods } from './static-pods.ts';
 import { syncPod } from './sync-pod.ts';
 import { SyncQueue } from './sync-queue.ts';
@@ -44,6 +45,7 @@ export interface PodWorkersOptions {
   readonly statics?: StaticPods | undefined;
   /** Resolves once the API data that pods depend on (Services) has been listed. */
   readonly apiReady?: (signal: AbortSignal) => Promise<void>;
+  readonly timings: PodTimings;
   readonly scope: Scope;
   /** The node's maximum of pods. As many again may be terminating at the same time. */
   readonly podsMax: number;
@@ -213,6 +215,7 @@ export class PodWorkers {
     // ready.
     this.#environment.status.seen(pod);
     if (statusOnly) return;
+    if (state.operation === 'sync') state.operation = 'update';
     state.changedAtMs = this.#environment.clock.monotonicMs();
     this.wake(uid);
   }
@@ -277,13 +280,31 @@ export class PodWorkers {
     assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);
     stop.throwIfAborted();
     const { signal } = state.cancelSync;
+    const record = this.#beginSync(state);
     try {
       const outcome = await syncPod(state, this.#allocations.allocated(state, pod), this.#environment, signal);
       return outcome.kind === 'terminated' ? undefined : outcome.afterMs;
     } catch (error) {
       if (state.cancelSync.signal.aborted && !stop.aborted) return undefined;
       throw error;
+    } finally {
+      record();
     }
+  }
+
+  /** @returns a function that records the sync's duration, and that of the pod's start if it now runs */
+  #beginSync(state: PodState): () => void {
+    const { clock, status } = this.#environment;
+    const { timings } = this.#options;
+    const [worker, startMs] = [timings.worker[state.operation], clock.monotonicMs()];
+    state.operation = 'sync';
+    return () => {
+      const nowMs = clock.monotonicMs();
+      worker.observe((nowMs - startMs) / 1000);
+      if (state.pendingSinceMs === undefined || status.get(state.identity.uid)?.phase !== 'Running') return;
+      timings.start.observe((nowMs - state.pendingSinceMs) / 1000);
+      state.pendingSinceMs = undefined;
+    };
   }
 
   /** A static pod whose manifest changed waits until its predecessor is gone, since they may use the same ports. */

@@ -1,4 +1,5 @@
 // GET /metrics/cadvisor: those of cAdvisor's metrics that common dashboards and rules use and this kubelet can measure.
+
 import type { BoundPod } from '@wherry/api';
 import { podCgroupPath } from '../cgroups/plan/pod-cgroup.ts';
 import type { InterfaceCounters, ResourceUsage } from '../cgroups/plan/resource-usage.ts';
@@ -6,6 +7,7 @@ import type { PodDirectory } from '../pods/pod-directory.ts';
 import { qosClass } from '../podspec/qos.ts';
 import { counter, type Family, gauge, type Sample, single } from '../prometheus/exposition.ts';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
+import type { Machine } from './machine.ts';
 import type { Measured, MeasuredNode, MeasuredPod } from './node-meter.ts';
 
 const nanosPerSecond = 1e9;
@@ -16,7 +18,10 @@ interface Group {
   readonly startedAtMs: number;
 }
 
-const memoryMetrics: readonly (readonly [name: string, help: string, read: (usage: ResourceUsage) => number])[] = [
+/** Undefined where a group has no such series. */
+type Reader = (usage: ResourceUsage) => number | undefined;
+
+const memoryMetrics: readonly (readonly [name: string, help: string, read: Reader])[] = [
   [
     'container_memory_usage_bytes',
     'Current memory usage in bytes, including all memory regardless of when it was accessed',
@@ -24,8 +29,25 @@ const memoryMetrics: readonly (readonly [name: string, help: string, read: (usag
   ],
   ['container_memory_working_set_bytes', 'Current working set in bytes.', ({ memory }) => memory.workingSetBytes],
   ['container_memory_rss', 'Size of RSS in bytes.', ({ memory }) => memory.rssBytes],
+  ['container_memory_cache', 'Number of bytes of page cache memory.', ({ memory }) => memory.cacheBytes],
+  ['container_memory_swap', 'Container swap usage in bytes.', ({ memory }) => memory.swapBytes],
   ['container_spec_memory_limit_bytes', 'Memory limit for the container.', ({ memory }) => memory.limitBytes ?? 0],
 ];
+
+const throttlingMetrics = [
+  ['periods', 'Number of elapsed enforcement period intervals.', 'periods'],
+  ['throttled_periods', 'Number of throttled period intervals.', 'throttledPeriods'],
+  ['throttled_seconds', 'Total time duration the container has been throttled.', 'throttledSeconds'],
+] as const;
+
+const diskMetrics = [
+  ['reads', 'reads completed', 'reads'],
+  ['writes', 'writes completed', 'writes'],
+  ['reads_bytes', 'bytes read', 'readBytes'],
+  ['writes_bytes', 'bytes written', 'writtenBytes'],
+] as const;
+
+type Disks = ReturnType<Machine['disks']>;
 
 type Counter = Exclude<keyof InterfaceCounters, 'name'>;
 
@@ -85,14 +107,32 @@ function networkSamples(node: MeasuredNode, directory: PodDirectory, field: Coun
   ];
 }
 
-export function cadvisorMetrics(node: MeasuredNode, directory: PodDirectory, cpus: number): readonly Family[] {
+/** The node's series are those of the machine's disks that have been used. */
+function diskSamples(groups: readonly Group[], disks: Disks, field: (typeof diskMetrics)[number][2]) {
+  const paths = new Map(disks.map(({ device, path }) => [device, path]));
+  return groups.flatMap(({ labels, measured: { usage } }) =>
+    (labels['id'] === '/' ? disks.filter(({ reads, writes }) => reads + writes > 0) : (usage.disks ?? [])).map(
+      (disk) => ({
+        labels: { ...labels, device: paths.get(disk.device) ?? disk.device },
+        value: disk[field],
+        atMs: usage.atMs,
+      }),
+    ),
+  );
+}
+
+export function cadvisorMetrics(
+  node: MeasuredNode,
+  directory: PodDirectory,
+  cpus: number,
+  disks: Disks,
+): readonly Family[] {
   const groups = groupsOf(node);
-  const each = (read: (usage: ResourceUsage) => number, more: Sample['labels'] = {}): readonly Sample[] =>
-    groups.map(({ labels, measured: { usage } }) => ({
-      labels: { ...labels, ...more },
-      value: read(usage),
-      atMs: usage.atMs,
-    }));
+  const each = (read: Reader, more: Sample['labels'] = {}): readonly Sample[] =>
+    groups.flatMap(({ labels, measured: { usage } }) => {
+      const value = read(usage);
+      return value === undefined ? [] : [{ labels: { ...labels, ...more }, value, atMs: usage.atMs }];
+    });
   const cpu = each(({ cpuNanos }) => cpuNanos / nanosPerSecond, { cpu: 'total' });
   const failures = groups.flatMap(({ labels, measured: { usage } }) =>
     Object.entries({ pgfault: usage.memory.pageFaults, pgmajfault: usage.memory.majorPageFaults }).map(
@@ -108,6 +148,16 @@ export function cadvisorMetrics(node: MeasuredNode, directory: PodDirectory, cpu
   const lastSeen = each(({ atMs }) => Math.floor(atMs / 1000));
   return [
     counter('container_cpu_usage_seconds_total', 'Cumulative cpu time consumed in seconds.', cpu),
+    ...throttlingMetrics.map(([name, help, field]) =>
+      counter(
+        `container_cpu_cfs_${name}_total`,
+        help,
+        each(({ throttling }) => throttling?.[field]),
+      ),
+    ),
+    ...diskMetrics.map(([name, what, field]) =>
+      counter(`container_fs_${name}_total`, `Cumulative count of ${what}`, diskSamples(groups, disks, field)),
+    ),
     ...memoryMetrics.map(([name, help, read]) => gauge(name, help, each(read))),
     counter('container_memory_failures_total', 'Cumulative count of memory allocation failures.', failures),
     ...networkMetrics.map(([name, what, field]) =>

@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import type { Clock } from '@wherry/daemon';
-import { CgroupReader } from '../cgroups/cgroup-files.ts';
+import { CgroupReader, ifThere } from '../cgroups/cgroup-files.ts';
+import { parseDiskStats } from '../cgroups/plan/disk-counters.ts';
 import { type InterfaceCounters, interfaceCounters, type ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import { unlessSystemError } from '../host/errors.ts';
 
@@ -12,6 +13,8 @@ export interface Machine {
   total(): ResourceUsage;
   /** This kubelet process. */
   ownProcess(): ResourceUsage;
+  /** All block devices of the machine, which virtual nodes share. */
+  disks(): ReturnType<typeof parseDiskStats>;
   /** The interfaces in the network namespace of `pid`, by default the node's. Empty if the process has exited. */
   interfaces(pid?: number): readonly InterfaceCounters[];
 }
@@ -43,6 +46,8 @@ export function linuxMachine(clock: Clock): Machine {
           usageBytes,
           workingSetBytes: Math.max(0, usageBytes - bytes('Inactive\\(file\\)')),
           rssBytes: bytes('AnonPages'),
+          cacheBytes: bytes('Cached') + bytes('Buffers'),
+          swapBytes: bytes('SwapTotal') - bytes('SwapFree'),
           pageFaults: numberIn(faults, /^pgfault (\d+)/m),
           majorPageFaults: numberIn(faults, /^pgmajfault (\d+)/m),
           limitBytes: undefined,
@@ -67,6 +72,7 @@ export function linuxMachine(clock: Clock): Machine {
         processes: 1,
       };
     },
+    disks: () => parseDiskStats(ifThere(() => readFileSync('/proc/diskstats', 'utf8')) ?? ''),
     interfaces(pid) {
       try {
         return interfaceCounters(readFileSync(`/proc/${pid ?? 'self'}/net/dev`, 'utf8'));

@@ -75,9 +75,11 @@ const counters = {
   txErrors: 0,
   txDropped: 0,
 };
+const disk = { device: '8:0', reads: 3, writes: 0, readBytes: 0, writtenBytes: 0 };
 const machine: Machine = {
   total: () => usage(clock.now(), 1000, 1000),
   ownProcess: () => usage(clock.now(), 1, 10),
+  disks: () => [{ ...disk, reads: 70, path: '/dev/sda' }],
   interfaces: (pid) => [{ name: pid === 7 ? 'eth0' : 'node0', ...counters }],
 };
 
@@ -188,6 +190,19 @@ describe('NodeStats', () => {
     expect(text).toContain(`\ncontainer_cpu_usage_seconds_total{${labels},cpu="total"} 5 2000\n`);
     expect(text).toMatch(/\ncontainer_network_receive_bytes_total{container="POD",.*interface="eth0"} 5 /);
     expect(text).toContain('\nmachine_cpu_cores 2\n');
+  });
+
+  it('serves throttling only of containers with a limit, and disks by their names', async () => {
+    const throttling = { periods: 9, throttledPeriods: 4, throttledSeconds: 1 };
+    runtime.told.set('a', { ...usage(2_000, 5, 100), throttling, disks: [disk] });
+    const lines = (await answer('/metrics/cadvisor'))?.match(
+      /^container_(cpu_cfs_throttled_periods|fs_reads)_total.*/gm,
+    );
+    expect(lines?.map((line) => line.replace(/,id=.*pod="\w*"/, ''))).toEqual([
+      'container_cpu_cfs_throttled_periods_total{container="a"} 4 2000',
+      'container_fs_reads_total{container="",device="/dev/sda"} 70 2000',
+      'container_fs_reads_total{container="a",device="/dev/sda"} 3 2000',
+    ]);
   });
 
   it('reports the usage of claimed volumes', async () => {

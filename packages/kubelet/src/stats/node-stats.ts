@@ -48,7 +48,7 @@ export function nodeStats({ description, directory, runtime, clock, probes, plac
     async answer({ pathname, searchParams }) {
       if (pathname === '/metrics/resource') return asText(resourceMetrics(meter.measure()));
       if (pathname === '/metrics/cadvisor')
-        return asText(cadvisorMetrics(meter.measure(), directory, cpuMillis / 1000));
+        return asText(cadvisorMetrics(meter.measure(), directory, cpuMillis / 1000, place?.machine.disks() ?? []));
       if (pathname === '/metrics/probes') return asText(probes());
       if (pathname !== '/stats/summary') return undefined;
       const node = meter.measure();

@@ -27,6 +27,9 @@ export interface PersistentVolumesOptions {
   readonly logger: Logger;
 }
 
+/** Told the spec of a claim's PersistentVolume before that is mounted. */
+export type OnClaimed = (spec: PersistentVolume['spec']) => void;
+
 /** The mutex key that keeps one pod from mounting a device while another releases it. */
 const DEVICES = 'devices';
 
@@ -46,7 +49,7 @@ export class PersistentVolumes {
   }
 
   /** Sets up the volume, or refreshes it if it exists. @throws VolumeError */
-  async setUp(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
+  async setUp(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed?: OnClaimed): Promise<HostVolume> {
     const { uid } = pod.metadata;
     const known = this.#mounted.get(uid)?.get(volume.name);
     if (known !== undefined) {
@@ -54,18 +57,19 @@ export class PersistentVolumes {
       if (known.grows === true) await this.#grow(pod, volume, known, notOlderThanMs);
       return known;
     }
-    const mounted = await this.#make(pod, volume, notOlderThanMs);
+    const mounted = await this.#make(pod, volume, notOlderThanMs, onClaimed);
     const ofPod = this.#mounted.get(uid) ?? new Map<string, HostVolume>();
     this.#mounted.set(uid, ofPod.set(volume.name, mounted));
     return mounted;
   }
 
-  async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
+  async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed?: OnClaimed): Promise<HostVolume> {
     const { csi, run, objects } = this.#options;
     if (volume.csi !== undefined) return csi.ephemeral(pod, volume.name, notOlderThanMs);
     if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume));
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs);
     if (claimed === undefined) throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
+    onClaimed?.(claimed.volume.spec);
     const misused = volumeModeMismatch(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
     if (misused !== undefined) throw new VolumeError(misused);
     const group = annotatedGroup(claimed.volume);

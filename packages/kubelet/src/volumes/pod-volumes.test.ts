@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
-import { silentLogger, VirtualClock } from '@wherry/daemon';
+import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
 import type { HostVolume } from './mount/host-volume.ts';
 import { podPaths } from './mount/paths.ts';
@@ -19,7 +19,14 @@ it('DiskVolumes leaves no work behind when one of several volumes cannot be made
     },
   };
   const sources = { allocatable: () => ({ cpuMillis: 0, memoryBytes: 0, ephemeralStorageBytes: 0 }) };
-  const options = { rootDirectory, persistentVolumes, sources, clock: new VirtualClock(), logger: silentLogger };
+  const options = {
+    rootDirectory,
+    persistentVolumes,
+    sources,
+    clock: new VirtualClock(),
+    logger: silentLogger,
+    metrics: createMetrics(),
+  };
   const volumes = new DiskVolumes(options as unknown as DiskVolumesOptions);
   const mounts = ['bad', 'slow'].map((name) => ({ name, mountPath: `/${name}` }));
   const pod: Pod = {
@@ -56,6 +63,7 @@ async function configMapVolume(items: readonly { key: string; path: string }[]) 
     rootDirectory,
     sources,
     clock: new VirtualClock(),
+    metrics: createMetrics(),
   } as unknown as DiskVolumesOptions);
   const containers = [{ name: 'c', volumeMounts: [{ name: 'v', mountPath: '/v' }] }];
   const pod = {

@@ -4,7 +4,7 @@
 import { chmod, mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { BoundPod, Volume } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
+import type { Clock, Logger, Metrics } from '@wherry/daemon';
 import { CommandError, type RunCommand } from '../host/commands.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
@@ -18,8 +18,9 @@ import { files, type HostVolume, type HostVolumes, relabelled } from './mount/ho
 import { mountsBelow, mountTmpfs, shareMounts, unmountBelow } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
+import { MountMetrics } from './mount-metrics.ts';
 import { type PayloadSources, setUpFailure, volumePayload } from './payloads.ts';
-import type { PersistentVolumes } from './persistent-volumes.ts';
+import type { OnClaimed, PersistentVolumes } from './persistent-volumes.ts';
 import { type Payload, type PayloadFile, samePayload, type VolumeError } from './plan/volume-payload.ts';
 import { volumeUse } from './plan/volume-use.ts';
 
@@ -58,14 +59,17 @@ export interface DiskVolumesOptions {
   readonly run: RunCommand;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly metrics: Metrics;
 }
 
 export class DiskVolumes implements PodVolumes {
   readonly #options: DiskVolumesOptions;
+  readonly #metrics: MountMetrics;
   #versions = 0;
 
   constructor(options: DiskVolumesOptions) {
     this.#options = options;
+    this.#metrics = new MountMetrics(options.metrics, options.clock);
   }
 
   get inUse(): readonly string[] {
@@ -130,14 +134,15 @@ export class DiskVolumes implements PodVolumes {
   }
 
   async #setUpOne(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<readonly [string, HostVolume]> {
-    try {
-      return [volume.name, await this.#make(pod, volume, notOlderThanMs)];
-    } catch (error) {
-      throw setUpFailure(volume, error);
-    }
+    const mounted = await this.#metrics.mount(pod.metadata.uid, volume, (onClaimed) =>
+      this.#make(pod, volume, notOlderThanMs, onClaimed).catch((error: unknown) => {
+        throw setUpFailure(volume, error);
+      }),
+    );
+    return [volume.name, mounted];
   }
 
-  async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number): Promise<HostVolume> {
+  async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed: OnClaimed): Promise<HostVolume> {
     const { rootDirectory, run, sources, persistentVolumes } = this.#options;
     const { uid } = pod.metadata;
     if (volume.hostPath !== undefined) {
@@ -155,7 +160,7 @@ export class DiskVolumes implements PodVolumes {
     // As upstream, these volumes are always mounted read-only.
     if (payload !== undefined)
       return { ...relabelled(files(await this.#write(pod, volume, payload), true)), hasPayload: true };
-    return persistentVolumes.setUp(pod, volume, notOlderThanMs);
+    return persistentVolumes.setUp(pod, volume, notOlderThanMs, onClaimed);
   }
 
   async #write(pod: BoundPod, volume: Volume, plain: Payload): Promise<string> {
@@ -183,7 +188,11 @@ export class DiskVolumes implements PodVolumes {
     return { path: join(secretRoot(rootDirectory), podUid, volume.name), inMemory: true };
   }
 
-  async release(podUid: string): Promise<void> {
+  release(podUid: string): Promise<void> {
+    return this.#metrics.unmount(podUid, () => this.#release(podUid));
+  }
+
+  async #release(podUid: string): Promise<void> {
     const { rootDirectory, run, persistentVolumes, runtime } = this.#options;
     const { root, volumes } = podPaths(rootDirectory, podUid);
     await persistentVolumes.tearDown(podUid);

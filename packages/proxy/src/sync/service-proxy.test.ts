@@ -38,6 +38,7 @@ describe('ServiceProxy', () => {
   let calls: string[];
   let failures: number;
   let intact: boolean;
+  let metrics: ReturnType<typeof createMetrics>;
   let plans: PlanRecord[];
   let during: () => void = () => undefined;
 
@@ -55,6 +56,7 @@ describe('ServiceProxy', () => {
     calls = [];
     failures = 0;
     intact = true;
+    metrics = createMetrics();
     plans = [];
     const attempt = async (what: string) => {
       calls.push(what);
@@ -82,7 +84,7 @@ describe('ServiceProxy', () => {
       checkPeriodMs: 30_000,
       clock,
       logger: { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) },
-      metrics: createSyncMetrics(createMetrics()),
+      metrics: createSyncMetrics(metrics),
     });
     proxy.run(scope);
   });
@@ -117,6 +119,23 @@ describe('ServiceProxy', () => {
       'endpoint 10.244.0.2:8080 added, endpoint 10.244.0.1:8080 removed',
       'service port shop/web:80/tcp is gone',
     ]);
+  });
+
+  it('measures the latency of each change once, and of none from before its start', async () => {
+    const triggered = (name: string, ip: string, atMs: number) => {
+      const annotations = { 'endpoints.kubernetes.io/last-change-trigger-time': new Date(atMs).toISOString() };
+      return { ...slice(name, ip), metadata: { ...slice(name, ip).metadata, annotations } };
+    };
+    services.replace([service], '1');
+    slices.replace([triggered('old', '10.244.0.1', clock.now() - 60_000)], '1');
+    await clock.advance(5_000);
+    slices.upsert(triggered('a', '10.244.0.2', clock.now() - 2_000));
+    await clock.advance(5_000);
+    slices.upsert(triggered('b', '10.244.0.3', clock.now() - 1_000));
+    await clock.advance(0);
+    expect(await metrics.registry.metrics()).toContain(
+      'kubeproxy_network_programming_duration_seconds_sum{ip_family="IPv4"} 3\n',
+    );
   });
 
   it('logs the versions that the rules were made from, not those that arrived while they were written', async () => {

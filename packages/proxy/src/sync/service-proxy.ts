@@ -60,9 +60,13 @@ export class ServiceProxy {
   #resyncRequests = 0;
   #syncedAtMs: number | undefined;
   #unserved: ReadonlyMap<string, string> = new Map();
+  readonly #startedMs: number;
+  /** The versions of slices whose latency has been recorded. */
+  readonly #measured = new WeakSet<object>();
 
   constructor(options: ServiceProxyOptions) {
     this.#options = options;
+    this.#startedMs = options.clock.now();
   }
 
   /** When the rules were last current: now if no change is pending, and undefined before the first sync. */
@@ -217,8 +221,11 @@ export class ServiceProxy {
         actions: changes.map((change) => ({ verb: change.kind, key: ruleOf(change).key })),
       });
       for (const slice of slices) {
-        const trigger = slice.metadata.annotations?.[TRIGGER_TIME_ANNOTATION];
-        if (trigger !== undefined) metrics.programmed(clock.now() - Date.parse(trigger));
+        const triggerMs = Date.parse(slice.metadata.annotations?.[TRIGGER_TIME_ANNOTATION] ?? '');
+        // As upstream, each change counts once, and none from before the start.
+        if (triggerMs >= this.#startedMs && !this.#measured.has(slice))
+          metrics.programmed(slice.addressType, clock.now() - triggerMs);
+        this.#measured.add(slice);
       }
     }
     this.#reportUnserved();

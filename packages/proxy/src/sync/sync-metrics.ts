@@ -1,4 +1,5 @@
-import type { Metrics } from '@wherry/daemon';
+import { exponentialBuckets, type Metrics } from '@wherry/daemon';
+import type { IpFamily } from '@wherry/formats';
 import type { ProxyMode } from '../dataplane/dataplane.ts';
 
 /** The proxy's metrics, under kube-proxy's names. */
@@ -6,22 +7,30 @@ export interface SyncMetrics {
   synced(kind: 'full' | 'partial', durationMs: number, atMs: number): void;
   failed(): void;
   /** Records the time from a pod's change until its rules are programmed. */
-  programmed(latencyMs: number): void;
+  programmed(family: string, latencyMs: number): void;
 }
 
-const SYNC_BUCKETS_SECONDS = [0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 0.512, 1, 2, 4, 8, 16];
-const PROGRAMMING_BUCKETS_SECONDS = [0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30, 60];
+const SYNC_BUCKETS_SECONDS = exponentialBuckets(0.001, 2, 15);
+const steps = (first: number, step: number, length: number) => Array.from({ length }, (_, at) => first + at * step);
+const PROGRAMMING_BUCKETS_SECONDS = [0.25, 0.5, ...steps(1, 1, 59), ...steps(60, 5, 12), ...steps(120, 30, 7)];
 
-export function createSyncMetrics(metrics: Metrics, mode: ProxyMode = 'nftables'): SyncMetrics {
+/** @param families those of the cluster. One sync programs them all, so it is counted for each. */
+export function createSyncMetrics(
+  metrics: Metrics,
+  mode: ProxyMode = 'nftables',
+  families: () => readonly IpFamily[] = () => ['IPv4'],
+): SyncMetrics {
   const duration = metrics.histogram(
     'kubeproxy_sync_proxy_rules_duration_seconds',
     'SyncProxyRules latency in seconds',
     SYNC_BUCKETS_SECONDS,
+    ['ip_family'],
   );
   const fullDuration = metrics.histogram(
     'kubeproxy_sync_full_proxy_rules_duration_seconds',
     'SyncProxyRules latency in seconds for full resyncs',
     SYNC_BUCKETS_SECONDS,
+    ['ip_family'],
   );
   const last = metrics.gauge(
     'kubeproxy_sync_proxy_rules_last_timestamp_seconds',
@@ -35,14 +44,17 @@ export function createSyncMetrics(metrics: Metrics, mode: ProxyMode = 'nftables'
     'kubeproxy_network_programming_duration_seconds',
     'Latency of network programming, from the change of a pod until its rules are programmed',
     PROGRAMMING_BUCKETS_SECONDS,
+    ['ip_family'],
   );
   return {
     synced(kind, durationMs, atMs) {
-      duration.observe(durationMs / 1000);
-      if (kind === 'full') fullDuration.observe(durationMs / 1000);
+      for (const ip_family of families()) {
+        duration.observe({ ip_family }, durationMs / 1000);
+        if (kind === 'full') fullDuration.observe({ ip_family }, durationMs / 1000);
+      }
       last.set(atMs / 1000);
     },
     failed: () => failures.inc(),
-    programmed: (latencyMs) => programming.observe(Math.max(0, latencyMs) / 1000),
+    programmed: (ip_family, latencyMs) => programming.observe({ ip_family }, Math.max(0, latencyMs) / 1000),
   };
 }

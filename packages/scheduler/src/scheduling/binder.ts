@@ -49,7 +49,7 @@ export interface BinderOptions {
   readonly logger: Logger;
 }
 
-type Choice = Pick<Placed, 'nodeName' | 'row' | 'score' | 'feasible' | 'evaluated'>;
+type Choice = Pick<Placed, 'nodeName' | 'row' | 'score' | 'feasible' | 'evaluated'> & { readonly startMs: number };
 
 /** Runs the binding cycle of assumed pods. The scheduler limits how many run concurrently. */
 export class Binder {
@@ -81,13 +81,14 @@ export class Binder {
       cluster.forget(info);
       if (signal.aborted) return;
       queue.failed(queued, clock.monotonicMs());
-      metrics.attempted(info.schedulerName, 'error', 0);
+      metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
       failures.report(info, 'SchedulerError', bindingErrorMessage(error), []);
       return;
     } finally {
       for (const reservation of reservations) reservation.release();
     }
     queue.placed(queued);
+    metrics.attempted(info.schedulerName, 'scheduled', clock.monotonicMs() - attempt.startMs);
     metrics.bound(clock.monotonicMs() - queued.addedMs, queued.attempts);
     const message = `Successfully assigned ${info.key} to ${nodeName}`;
     const event = { type: 'Normal', reason: 'Scheduled', action: 'Binding', message } as const;

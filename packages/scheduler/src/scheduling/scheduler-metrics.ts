@@ -1,7 +1,10 @@
-import type { Metrics } from '@wherry/daemon';
+import { exponentialBuckets, type Metrics } from '@wherry/daemon';
 
 /** The scheduler's metrics under upstream's names. */
 export interface SchedulerMetrics {
+  /** The nodes have been filtered and scored, whether or not one fits. */
+  evaluated(durationMs: number): void;
+  /** A successful attempt ends with its binding. */
   attempted(profile: string, result: 'scheduled' | 'unschedulable' | 'error', durationMs: number): void;
   /** From the pod's arrival in the queue to its binding. */
   bound(waitedMs: number, attempts: number): void;
@@ -9,8 +12,8 @@ export interface SchedulerMetrics {
   leading(isLeader: boolean): void;
 }
 
-const ATTEMPT_BUCKETS = [0.0001, 0.0005, 0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.128, 0.256, 1];
-const SLI_BUCKETS = [0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56, 5.12, 10.24, 40, 160, 640];
+const ATTEMPT_BUCKETS = exponentialBuckets(0.001, 2, 15);
+const SLI_BUCKETS = exponentialBuckets(0.01, 2, 20);
 
 export function createSchedulerMetrics(metrics: Metrics): SchedulerMetrics {
   const attempts = metrics.counter(
@@ -20,9 +23,14 @@ export function createSchedulerMetrics(metrics: Metrics): SchedulerMetrics {
   );
   const duration = metrics.histogram(
     'scheduler_scheduling_attempt_duration_seconds',
-    'Scheduling attempt latency in seconds (scheduling algorithm)',
+    'Scheduling attempt latency in seconds (scheduling algorithm + binding)',
     ATTEMPT_BUCKETS,
     ['result', 'profile'],
+  );
+  const algorithm = metrics.histogram(
+    'scheduler_scheduling_algorithm_duration_seconds',
+    'Scheduling algorithm latency in seconds',
+    ATTEMPT_BUCKETS,
   );
   const sli = metrics.histogram(
     'scheduler_pod_scheduling_sli_duration_seconds',
@@ -37,6 +45,7 @@ export function createSchedulerMetrics(metrics: Metrics): SchedulerMetrics {
     ['name'],
   );
   return {
+    evaluated: (durationMs) => algorithm.observe(durationMs / 1000),
     attempted(profile, result, durationMs) {
       attempts.inc({ result, profile });
       duration.observe({ result, profile }, durationMs / 1000);

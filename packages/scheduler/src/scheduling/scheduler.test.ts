@@ -84,6 +84,8 @@ describe('Scheduler', () => {
     return { status: 201, headers: {}, body: text({ metadata: { name: 'x', resourceVersion: '7' } }) };
   };
 
+  let registered: ReturnType<typeof createMetrics>;
+
   beforeEach(() => {
     clock = new VirtualClock();
     scope = new Scope('test', silentLogger);
@@ -106,7 +108,8 @@ describe('Scheduler', () => {
     const component = 'default-scheduler';
     const events = new Map([[component, new SeriesRecorder({ client, clock, logger, scope, component })]]);
     const failures = new FailureReporter({ client, events, clock, logger, scope });
-    const metrics = createSchedulerMetrics(createMetrics());
+    registered = createMetrics();
+    const metrics = createSchedulerMetrics(registered);
     const cluster = new Cluster({
       queue,
       listers: { namespaceLabels: () => undefined, workloadSelector: () => undefined, storage: storageOf() },
@@ -274,6 +277,18 @@ describe('Scheduler', () => {
     expect(told.some((line) => line.startsWith('bind'))).toBe(false);
     await clock.advance(100);
     expect(told).toContain('bind a to n');
+  });
+
+  it('counts an attempt whose binding failed as an error alone', async () => {
+    refuseBinding = true;
+    nodes.upsert(node('n'));
+    pods.upsert(pod('p'));
+    await clock.advance(10);
+    const counts = (await registered.registry.metrics()).match(/^scheduler_(schedule_att|.*algorithm.*_count).*/gm);
+    expect(counts).toEqual([
+      'scheduler_schedule_attempts_total{result="error",profile="default-scheduler"} 1',
+      'scheduler_scheduling_algorithm_duration_seconds_count 1',
+    ]);
   });
 
   it('keeps a pod assumed while the outcome of its binding is unknown', async () => {

@@ -182,9 +182,9 @@ export class Scheduler {
 
   #place(state: CycleState, attempt: Placed, scope: Scope): void {
     const { cluster, binder, claims, metrics, clock } = this.#options;
-    const { queued } = state;
+    const { queued, startMs } = state;
     this.#record(state, attempt, {});
-    metrics.attempted(queued.info.schedulerName, 'scheduled', clock.monotonicMs() - state.startMs);
+    metrics.evaluated(clock.monotonicMs() - startMs);
     const { profile } = state.cycle;
     const reservations = [
       this.#options.reserve(queued.info, attempt.nodeName, profile),
@@ -197,7 +197,7 @@ export class Scheduler {
     // The binding gets only these fields, so that the results for each node can be freed while the request waits.
     const { nodeName, row, score, feasible, evaluated } = attempt;
     scope.run('bind', async (signal) => {
-      await binder.bind(queued, { nodeName, row, score, feasible, evaluated }, reservations, signal);
+      await binder.bind(queued, { nodeName, row, score, feasible, evaluated, startMs }, reservations, signal);
       this.#bindings -= slots;
       this.wake();
     });
@@ -207,6 +207,7 @@ export class Scheduler {
     const { queue, failures, claims, metrics, clock } = this.#options;
     const { queued } = state;
     const { info } = queued;
+    metrics.evaluated(clock.monotonicMs() - state.startMs);
     const error = [...attempt.refusals.values()].find(({ isError }) => isError);
     if (error !== undefined) {
       const message = `running "${error.plugin}" filter plugin: ${error.reasons.join(', ')}`;

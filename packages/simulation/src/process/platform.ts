@@ -13,7 +13,7 @@ export function simulatedPlatform(host: SimulatedHost, server: string, identity:
     connect(_kubeconfig, { userAgent, metrics }) {
       const transport = simulatedTransport(host, server, identity, userAgent);
       return new ApiClient(
-        metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics),
+        metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics, host.clock),
       );
     },
     async serveOps({ health }) {

@@ -7,6 +7,7 @@ import {
   parseCpuNanosV2,
   parseMemoryV1,
   parseMemoryV2,
+  parseThrottling,
   sumUsage,
 } from './resource-usage.ts';
 
@@ -21,7 +22,12 @@ describe('cgroupPaths', () => {
       'version 1, whose hierarchies may be split',
       version1,
       '8:cpu,cpuacct:/docker/a\n4:memory:/docker/a\n0::/docker/a\n',
-      { version: 1, cpu: '/sys/fs/cgroup/cpu,cpuacct/docker/a', memory: '/sys/fs/cgroup/memory/docker/a' },
+      {
+        version: 1,
+        cpu: '/sys/fs/cgroup/cpu,cpuacct/docker/a',
+        quota: '/sys/fs/cgroup/cpu,cpuacct/docker/a',
+        memory: '/sys/fs/cgroup/memory/docker/a',
+      },
     ],
     [
       'version 2',
@@ -59,11 +65,20 @@ describe('ownContainerCgroups', () => {
 
 describe('memory', () => {
   it('excludes reclaimable memory from the working set', () => {
-    const stat = 'rss 1\ninactive_file 2\ntotal_rss 30\ntotal_inactive_file 40\ntotal_pgfault 5\ntotal_pgmajfault 6\n';
-    const expected = { usageBytes: 100, workingSetBytes: 60, rssBytes: 30, pageFaults: 5, majorPageFaults: 6 };
+    const stat =
+      'rss 1\ninactive_file 2\ntotal_rss 30\ntotal_inactive_file 40\ntotal_pgfault 5\ntotal_pgmajfault 6\ntotal_cache 50\ntotal_swap 7\n';
+    const expected = {
+      usageBytes: 100,
+      workingSetBytes: 60,
+      rssBytes: 30,
+      cacheBytes: 50,
+      swapBytes: 7,
+      pageFaults: 5,
+      majorPageFaults: 6,
+    };
     expect(parseMemoryV1('100\n', '9223372036854771712\n', stat)).toEqual({ ...expected, limitBytes: undefined });
     const stat2 = 'anon 30\nfile 50\ninactive_file 40\npgfault 5\npgmajfault 6\n';
-    expect(parseMemoryV2('100\n', 'max\n', stat2)).toEqual({ ...expected, limitBytes: undefined });
+    expect(parseMemoryV2('100\n', 'max\n', stat2, '7\n')).toEqual({ ...expected, limitBytes: undefined });
     expect(parseMemoryV2('10\n', '4096\n', stat2)).toMatchObject({ workingSetBytes: 0, limitBytes: 4096 });
   });
 
@@ -102,4 +117,13 @@ it('interfaceCounters reads what the kernel counts, without loopback', () => {
       txDropped: 4,
     },
   ]);
+});
+
+it.each([
+  ['10000\n', 'throttled_time 1500000000', { periods: 9, throttledPeriods: 4, throttledSeconds: 1.5 }],
+  ['10000 100000\n', 'throttled_usec 1500000', { periods: 9, throttledPeriods: 4, throttledSeconds: 1.5 }],
+  ['-1\n', 'throttled_time 0', undefined],
+  ['max 100000\n', 'throttled_usec 0', undefined],
+])('reads the throttling under the quota %j', (quota, time, expected) => {
+  expect(parseThrottling(quota, `nr_periods 9\nnr_throttled 4\n${time}\n`)).toEqual(expected);
 });

@@ -1,12 +1,16 @@
 // Resource usage, and parsers for the cgroup and /proc files that report it.
 
 import { parseMountTable } from '../../host/plan/mount-table.ts';
+import type { DiskCounters } from './disk-counters.ts';
 
 export interface MemoryUsage {
   readonly usageBytes: number;
   /** Usage without file pages that the kernel could drop at once. */
   readonly workingSetBytes: number;
   readonly rssBytes: number;
+  /** Absent where they are not measured, as on hollow nodes. */
+  readonly cacheBytes?: number;
+  readonly swapBytes?: number;
   readonly pageFaults: number;
   readonly majorPageFaults: number;
   /** undefined without a limit. */
@@ -19,6 +23,16 @@ export interface ResourceUsage {
   readonly cpuNanos: number;
   readonly memory: MemoryUsage;
   readonly processes: number;
+  /** Undefined without a CPU limit. */
+  readonly throttling?: Throttling | undefined;
+  readonly disks?: readonly DiskCounters[];
+}
+
+/** What the CPU limit has done since the cgroup was created. */
+export interface Throttling {
+  readonly periods: number;
+  readonly throttledPeriods: number;
+  readonly throttledSeconds: number;
 }
 
 /** A mounted cgroup hierarchy. */
@@ -32,7 +46,14 @@ export interface CgroupMount {
 
 /** The cgroup directories of one process. */
 export type CgroupPaths =
-  | { readonly version: 1; readonly cpu: string; readonly memory: string }
+  | {
+      readonly version: 1;
+      /** That of the controller `cpuacct`, and that of `cpu`. They need not be mounted together. */
+      readonly cpu: string;
+      readonly quota?: string | undefined;
+      readonly memory: string;
+      readonly blkio?: string | undefined;
+    }
   | { readonly version: 2; readonly path: string };
 
 /** The kernel reports "no limit" as a value above this (cAdvisor's rule). */
@@ -63,7 +84,8 @@ export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: strin
     return group === undefined || mount === undefined ? undefined : below(mount, group.path);
   };
   const [cpu, memory, unified] = [folder('cpuacct'), folder('memory'), folder('')];
-  if (cpu !== undefined && memory !== undefined) return { version: 1, cpu, memory };
+  if (cpu !== undefined && memory !== undefined)
+    return { version: 1, cpu, memory, quota: folder('cpu'), blkio: folder('blkio') };
   return unified === undefined ? undefined : { version: 2, path: unified };
 }
 
@@ -112,17 +134,21 @@ export function parseMemoryV1(usage: string, limit: string, stat: string): Memor
   const total = (name: string) => numbers.get(`total_${name}`) ?? numbers.get(name) ?? 0;
   return memoryUsage(Number(usage), total('inactive_file'), {
     rssBytes: total('rss'),
+    cacheBytes: total('cache'),
+    swapBytes: total('swap'),
     pageFaults: total('pgfault'),
     majorPageFaults: total('pgmajfault'),
     limitBytes: Number(limit),
   });
 }
 
-/** @param current `memory.current` @param max `memory.max` @param stat `memory.stat` */
-export function parseMemoryV2(current: string, max: string, stat: string): MemoryUsage {
+/** @param current `memory.current` @param max `memory.max` @param stat `memory.stat` @param swap `memory.swap.current` */
+export function parseMemoryV2(current: string, max: string, stat: string, swap = '0'): MemoryUsage {
   const numbers = parseFlatKeyed(stat);
   return memoryUsage(Number(current), numbers.get('inactive_file') ?? 0, {
     rssBytes: numbers.get('anon') ?? 0,
+    cacheBytes: numbers.get('file') ?? 0,
+    swapBytes: Number(swap),
     pageFaults: numbers.get('pgfault') ?? 0,
     majorPageFaults: numbers.get('pgmajfault') ?? 0,
     limitBytes: max.trim() === 'max' ? undefined : Number(max),
@@ -132,6 +158,15 @@ export function parseMemoryV2(current: string, max: string, stat: string): Memor
 /** @param stat `cpu.stat` of version 2 */
 export function parseCpuNanosV2(stat: string): number {
   return (parseFlatKeyed(stat).get('usage_usec') ?? 0) * 1000;
+}
+
+/** @param quota `cpu.cfs_quota_us` or `cpu.max` @param stat `cpu.stat` @returns undefined without a limit */
+export function parseThrottling(quota: string, stat: string): Throttling | undefined {
+  if (!/^\d/.test(quota)) return undefined;
+  const numbers = parseFlatKeyed(stat);
+  const nanos = numbers.get('throttled_time') ?? (numbers.get('throttled_usec') ?? 0) * 1000;
+  const [periods = 0, throttledPeriods = 0] = [numbers.get('nr_periods'), numbers.get('nr_throttled')];
+  return { periods, throttledPeriods, throttledSeconds: nanos / 1e9 };
 }
 
 /** @param events `memory.events` or `memory.events.local` of version 2 */
@@ -149,6 +184,8 @@ export function sumUsage(usages: readonly ResourceUsage[]): ResourceUsage {
       usageBytes: sum(({ memory }) => memory.usageBytes),
       workingSetBytes: sum(({ memory }) => memory.workingSetBytes),
       rssBytes: sum(({ memory }) => memory.rssBytes),
+      cacheBytes: sum(({ memory }) => memory.cacheBytes ?? 0),
+      swapBytes: sum(({ memory }) => memory.swapBytes ?? 0),
       pageFaults: sum(({ memory }) => memory.pageFaults),
       majorPageFaults: sum(({ memory }) => memory.majorPageFaults),
       limitBytes: undefined,

@@ -120,7 +120,7 @@ describe('rankForEviction', () => {
     const pod = { spec: { containers: [], initContainers: [{ name: 'c', restartPolicy: 'Always', resources }] } };
     expect(pressureMessage({ ...usage, pod }, memory, observed({}))).toContain('request is 200Mi');
     const containers = [{ name: 'c', memoryBytes: 0, diskBytes: 2 * mib }];
-    expect(diskLimitViolation({ ...usage, pod, containers })).toContain('Container c exceeded');
+    expect(diskLimitViolation({ ...usage, pod, containers })?.message).toContain('Container c exceeded');
   });
 
   it('gives upstream’s eviction message', () => {
@@ -162,7 +162,7 @@ describe('diskLimitViolation', () => {
       usage: writes({ containers: limited, volumes }, { diskBytes: 4 * mib }),
       message: undefined,
     },
-  ])('names $name', ({ usage, message }) => expect(diskLimitViolation(usage)).toBe(message));
+  ])('names $name', ({ usage, message }) => expect(diskLimitViolation(usage)?.message).toBe(message));
 });
 
 it('memoryObservation is the pods’ unused share when the node is only part of its machine', () => {

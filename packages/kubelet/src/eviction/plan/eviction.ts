@@ -42,6 +42,9 @@ function parseSignal(name: string): Signal | undefined {
   return Object.hasOwn(signals, name) ? (name as Signal) : aliases.get(name);
 }
 
+/** The signals of the limits that pods set on their local storage. */
+export const limitSignals = ['emptydirfs.limit', 'ephemeralpodfs.limit', 'ephemeralcontainerfs.limit'] as const;
+
 export interface Threshold {
   readonly signal: Signal;
   /** The configured name, where that is an alias of `signal`. */
@@ -205,24 +208,38 @@ export function limitsDisk(pod: BoundPod): boolean {
 }
 
 /** The eviction message if the pod exceeds one of its local storage limits. */
-export function diskLimitViolation({ pod, containers, emptyDirs, diskBytes }: PodUsage): string | undefined {
+export function diskLimitViolation({
+  pod,
+  containers,
+  emptyDirs,
+  diskBytes,
+}: PodUsage): { readonly signal: (typeof limitSignals)[number]; readonly message: string } | undefined {
   for (const { name, emptyDir } of pod.spec?.volumes ?? []) {
     const limit = emptyDir?.sizeLimit;
     if (limit === undefined || parseQuantity(limit).nano <= 0n) continue;
     if ((emptyDirs.get(name) ?? 0) > quantityValue(limit)) {
-      return `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `;
+      return {
+        signal: 'emptydirfs.limit',
+        message: `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `,
+      };
     }
   }
   const total = podLimits(pod)['ephemeral-storage'];
   if (total !== undefined && diskBytes > total) {
     const text = quantityOf(total, 'binarySI');
-    return `Pod ephemeral local storage usage exceeds the total limit of containers ${text}. `;
+    return {
+      signal: 'ephemeralpodfs.limit',
+      message: `Pod ephemeral local storage usage exceeds the total limit of containers ${text}. `,
+    };
   }
   for (const { name, resources } of containersWithResources(pod)) {
     const limit = amounts(resources?.limits)['ephemeral-storage'];
     const used = containers.find((container) => container.name === name)?.diskBytes ?? 0;
     if (limit !== undefined && limit > 0 && used > limit) {
-      return `Container ${name} exceeded its local ephemeral storage limit "${resources?.limits?.['ephemeral-storage']}". `;
+      return {
+        signal: 'ephemeralcontainerfs.limit',
+        message: `Container ${name} exceeded its local ephemeral storage limit "${resources?.limits?.['ephemeral-storage']}". `,
+      };
     }
   }
   return undefined;

@@ -1,10 +1,12 @@
 // The Runtime implementation for the Container Runtime Interface (CRI).
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go.
+
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { CgroupReader } from '../../cgroups/cgroup-files.ts';
+import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
 import { type CgroupLimits, type CgroupSettings, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
@@ -46,6 +48,7 @@ import { type Entry, Statuses } from './statuses.ts';
 import { openSession } from './streaming.ts';
 
 export interface CriRuntimeOptions extends CriSettings {
+  readonly timeCgroups?: CgroupTimer | undefined;
   readonly client: CriClient;
   /** The runtime's own, such as `containerd`. */
   readonly name: string;
@@ -70,7 +73,7 @@ export class CriRuntime extends CriImages implements Runtime {
   readonly #options: CriRuntimeOptions;
   readonly #statuses: Statuses;
   readonly #hints = new Hints();
-  readonly #groups = new ContainerCgroups();
+  readonly #groups: ContainerCgroups;
   readonly #usage = new CgroupReader();
   readonly #starts = new Semaphore(startsMax);
   /** By pod, in the order of the calls: containers go before their sandbox. */
@@ -79,6 +82,7 @@ export class CriRuntime extends CriImages implements Runtime {
   constructor(options: CriRuntimeOptions) {
     super(options.client);
     this.#options = options;
+    this.#groups = new ContainerCgroups(options.timeCgroups);
     this.name = options.name;
     this.ownsMachine = options.ownsMachine;
     this.#statuses = new Statuses(options.client);

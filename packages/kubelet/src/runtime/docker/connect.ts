@@ -1,11 +1,13 @@
 // Connects to the Docker engine and, on a virtual node, finds the anchor container that holds the node's network
 // namespace.
+
 import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Agent } from 'node:http';
 import { type Clock, type FaultInjector, type Logger, shortSocketPath } from '@wherry/daemon';
 import { sandboxImageReference } from '@wherry/images';
 import Docker from 'dockerode';
+import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import { runCommand } from '../../host/commands.ts';
 import { DockerRuntime } from './docker-runtime.ts';
@@ -19,6 +21,7 @@ export interface ConnectOptions {
   readonly podPidsMax: number;
   /** What all pods of the node may use together. */
   readonly podLimits: CgroupLimits;
+  readonly timeCgroups?: CgroupTimer;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Lets the failure lab break connections to the engine's socket. */
@@ -84,6 +87,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
     dataRoot: (await docker.info()).DockerRootDir,
     podPidsMax: options.podPidsMax,
     podLimits: options.podLimits,
+    timeCgroups: options.timeCgroups,
     run: runCommand,
   });
   await runtime.prepare();

@@ -1,10 +1,12 @@
 // The Runtime implementation for a Docker engine.
+
 import type { Readable } from 'node:stream';
 import type { SELinuxOptions } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { ContainerCreateOptions } from 'dockerode';
+import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
 import { type CgroupLimits, type CgroupSettings, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
@@ -42,6 +44,7 @@ import { PodReader } from './pod-reader.ts';
 import { execToEnd, openAttach, openExec } from './sessions.ts';
 
 export interface DockerRuntimeOptions extends NodeSettings {
+  readonly timeCgroups?: CgroupTimer | undefined;
   readonly docker: Docker;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -58,10 +61,11 @@ export class DockerRuntime implements Runtime {
   readonly #reader: PodReader;
   readonly #heldImages: HeldImages;
   readonly #accounts: ImageAccountsCache;
-  readonly #groups = new ContainerCgroups();
+  readonly #groups: ContainerCgroups;
 
   constructor(options: DockerRuntimeOptions) {
     this.#options = options;
+    this.#groups = new ContainerCgroups(options.timeCgroups);
     this.#docker = options.docker;
     this.#engine = new EngineCalls(options.docker, options.clock);
     this.#reader = new PodReader(options, this.#engine, this.#groups);

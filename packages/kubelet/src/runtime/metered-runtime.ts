@@ -1,0 +1,61 @@
+// Upstream: pkg/kubelet/kuberuntime/instrumented_services.go.
+import { type Clock, exponentialBuckets, type Metrics } from '@wherry/daemon';
+import { timed } from '../metrics/timed.ts';
+import type { Runtime } from './runtime.ts';
+
+/** The `operation_type` of each method. Upstream has no `start_podsandbox`, since CRI creates and starts in one call. */
+const operations: Partial<Record<string | symbol, string>> = {
+  version: 'version',
+  list: 'list_podsandbox',
+  pod: 'podsandbox_status',
+  createSandbox: 'run_podsandbox',
+  startSandbox: 'start_podsandbox',
+  stopSandbox: 'stop_podsandbox',
+  createContainer: 'create_container',
+  startContainer: 'start_container',
+  updateContainer: 'update_container',
+  stopContainer: 'stop_container',
+  remove: 'remove_container',
+  image: 'image_status',
+  images: 'list_images',
+  pullImage: 'pull_image',
+  removeImage: 'remove_image',
+  exec: 'exec_sync',
+  openExec: 'exec',
+  attach: 'attach',
+} satisfies Partial<Record<keyof Runtime, string>>;
+
+/** The same runtime, with its calls in the `kubelet_runtime_operations_*` metrics. */
+export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, clock: Clock): T {
+  const [name, labels] = ['kubelet_runtime_operations', ['operation_type']];
+  const total = metrics.counter(`${name}_total`, 'Cumulative number of runtime operations by operation type.', labels);
+  const errors = metrics.counter(
+    `${name}_errors_total`,
+    'Cumulative number of runtime operation errors by operation type.',
+    labels,
+  );
+  const duration = metrics.histogram(
+    `${name}_duration_seconds`,
+    'Duration in seconds of runtime operations. Broken down by operation type.',
+    exponentialBuckets(0.005, 2.5, 14),
+    labels,
+  );
+  return new Proxy(runtime, {
+    get(target, key) {
+      const member: unknown = Reflect.get(target, key);
+      if (typeof member !== 'function') return member;
+      const operation_type = operations[key];
+      if (operation_type === undefined) return member.bind(target);
+      return (...args: unknown[]) =>
+        timed(
+          clock,
+          () => member.apply(target, args),
+          (seconds, failure) => {
+            total.inc({ operation_type });
+            errors.inc({ operation_type }, failure === undefined ? 0 : 1);
+            duration.observe({ operation_type }, seconds);
+          },
+        );
+    },
+  });
+}

@@ -1,0 +1,97 @@
+// Upstream: pkg/kubelet/volumemanager/metrics/metrics.go and pkg/volume/util/metrics.go.
+
+import type { Volume } from '@wherry/api';
+import { type Clock, type Metrics, metricAtScrape } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
+import { timed } from '../metrics/timed.ts';
+import type { HostVolume } from './mount/host-volume.ts';
+import type { OnClaimed } from './persistent-volumes.ts';
+import { VolumePending } from './plan/volume-payload.ts';
+
+const BUCKETS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600];
+
+/** By the field of a Volume or of a PersistentVolume's spec. CSI drivers share a name, since any pod can invent one. */
+const plugins = Object.entries({
+  configMap: 'configmap',
+  csi: 'csi',
+  downwardAPI: 'downward-api',
+  emptyDir: 'empty-dir',
+  hostPath: 'host-path',
+  local: 'local-volume',
+  nfs: 'nfs',
+  projected: 'projected',
+  secret: 'secret',
+}).map(([field, name]) => ({ field, name: `kubernetes.io/${name}` }));
+
+const pluginOf = (source: object | undefined) => plugins.find(({ field }) => field in (source ?? {}))?.name;
+
+interface Tracked {
+  /** Undefined while a claim's volume is not known. */
+  plugin: string | undefined;
+  mounted: HostVolume | undefined;
+}
+
+/** Counts the volumes that pods want and those that are mounted, and times the operations on them. */
+export class MountMetrics {
+  readonly #clock: Clock;
+  readonly #duration: ReturnType<Metrics['histogram']>;
+  /** By pod and volume, until the pod's volumes are released. */
+  readonly #pods = new Map<string, Map<string, Tracked>>();
+
+  constructor(metrics: Metrics, clock: Clock) {
+    this.#clock = clock;
+    const labels = ['migrated', 'operation_name', 'status', 'volume_plugin'];
+    this.#duration = metrics.histogram(
+      'storage_operation_duration_seconds',
+      'Storage operation duration',
+      BUCKETS,
+      labels,
+    );
+    metricAtScrape(metrics, 'gauge', 'volume_manager_total_volumes', 'Number of volumes in Volume Manager', () => {
+      const all = [...this.#pods.values()].flatMap((volumes) => [...volumes.values()]);
+      return [...Map.groupBy(all, ({ plugin }) => plugin)].flatMap(([plugin_name, volumes]) => {
+        if (plugin_name === undefined) return [];
+        const counts = { desired: volumes.length, actual: volumes.filter(({ mounted }) => mounted).length };
+        return Object.entries(counts).map(([state, value]) => ({
+          labels: { plugin_name, state: `${state}_state_of_world` },
+          value,
+        }));
+      });
+    });
+  }
+
+  async mount(
+    podUid: string,
+    volume: Volume,
+    setUp: (onClaimed: OnClaimed) => Promise<HostVolume>,
+  ): Promise<HostVolume> {
+    const ofPod = getOrInsert(this.#pods, podUid, () => new Map<string, Tracked>());
+    const tracked = getOrInsert(ofPod, volume.name, () => ({ plugin: pluginOf(volume), mounted: undefined }));
+    // As upstream, only the volumes whose files the kubelet writes are mounted again.
+    const isMount = tracked.mounted === undefined || tracked.mounted.hasPayload === true;
+    const work = () =>
+      setUp((spec) => {
+        tracked.plugin = pluginOf(spec);
+      });
+    tracked.mounted = await timed(this.#clock, work, (seconds, failure) => {
+      if (isMount && !(failure?.error instanceof VolumePending))
+        this.#observe('volume_mount', tracked, seconds, failure);
+    });
+    return tracked.mounted;
+  }
+
+  /** A pod's volumes are released together, so each is recorded with the time for all. */
+  async unmount(podUid: string, release: () => Promise<void>): Promise<void> {
+    await timed(this.#clock, release, (seconds, failure) => {
+      for (const tracked of this.#pods.get(podUid)?.values() ?? [])
+        if (tracked.mounted) this.#observe('volume_unmount', tracked, seconds, failure);
+    });
+    this.#pods.delete(podUid);
+  }
+
+  #observe(operation_name: string, { plugin }: Tracked, seconds: number, failure: object | undefined): void {
+    if (plugin === undefined) return;
+    const status = failure === undefined ? 'success' : 'fail-unknown';
+    this.#duration.observe({ migrated: 'false', operation_name, status, volume_plugin: plugin }, seconds);
+  }
+}
