@@ -127,6 +127,7 @@ dns() {
     --kubeconfig="$credentials/kubeconfig" \
     --bind-address="$(address)" \
     --port=10053 \
+    --metrics-port=9153 \
     --cluster-domain=cluster.local \
     "$@"
 }

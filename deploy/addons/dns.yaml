@@ -15,6 +15,7 @@ spec:
   ports:
     - { name: dns, port: 53, protocol: UDP, targetPort: 53 }
     - { name: dns-tcp, port: 53, protocol: TCP, targetPort: 53 }
+    - { name: metrics, port: 9153, protocol: TCP, targetPort: 9153 }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole

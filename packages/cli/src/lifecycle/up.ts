@@ -13,6 +13,7 @@ import { deleteIfExists, ensureHollowRbac, ensureMetricsApi } from '@wherry/pres
 import { ensureAddons } from '../addons/addons.ts';
 import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { ensureAddon, readAddon } from '../addons/manifests.ts';
+import { publishScrapeTargets } from '../addons/scrape-targets.ts';
 import { ensureVerticalPodAutoscaler, removeAutoscalerWebhook } from '../addons/vertical-pod-autoscaler.ts';
 import { describeCheck } from '../checks/check.ts';
 import { checkApiReachable, preflight } from '../checks/preflight.ts';
@@ -33,7 +34,7 @@ import { ensureIdentities } from '../specs/certificates.ts';
 import { readHostInfo } from '../specs/host-info.ts';
 import { isFree, portInUse } from '../specs/ports.ts';
 import { daemonSpecs, isServer } from '../specs/specs.ts';
-import { type ClusterConfig, nodeNames, nodeNetworks, type UpFlags } from '../state/config.ts';
+import { type ClusterConfig, nodeNames, nodeNetwork, nodeNetworks, type UpFlags } from '../state/config.ts';
 import { readCheckedConfig } from '../state/config-schema.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
@@ -246,7 +247,7 @@ class Startup {
     // The bootstrap of our API server gives these two their permissions. A balancer may still close connections.
     const isPlain = isNewCluster && config.official === undefined && !specs.some(({ name }) => name === 'balancer');
     const isEarly = ({ kind }: DaemonSpec) => isPlain && (kind === 'scheduler' || kind === 'controller-manager');
-    const early = allSettledOrThrow([api, programs]).then(() =>
+    const early = allSettledOrThrow([api, programs, anchors]).then(() =>
       startDaemons(context, layout, others.filter(isEarly), new Map(), undo),
     );
     const late = others.filter((spec) => !isEarly(spec));
@@ -332,9 +333,10 @@ class Startup {
     if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');
     else if (!isNewCluster)
       await deleteIfExists(client, resources.clusterrolebindings, 'wherry:controllers-on-kube-apiserver', signal);
-    const metrics = daemonSpecs(config, this.#layout, readHostInfo(context)).find(
-      ({ kind }) => kind === 'metrics-server',
-    );
+    const specs = daemonSpecs(config, this.#layout, readHostInfo(context));
+    const gateway = nodeNetwork(config)?.gateway;
+    if (gateway !== undefined) await publishScrapeTargets({ ...context, isNewCluster }, client, specs, gateway);
+    const metrics = specs.find(({ kind }) => kind === 'metrics-server');
     const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
     // A new cluster has nothing to remove, and with the add-on disabled the APIService is the user's.
     if (metrics !== undefined || !(isNewCluster || config.disabled?.includes('metrics-server')))

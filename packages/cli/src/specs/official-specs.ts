@@ -50,6 +50,11 @@ function officialFlags(
       ...common,
       // At this level they log their decisions, which the lab reads.
       v: '2',
+      // They listen on one address only.
+      'bind-address': LOOPBACK,
+      'authentication-kubeconfig': flagValue(spec, 'kubeconfig'),
+      'authentication-skip-lookup': 'true',
+      'authorization-kubeconfig': flagValue(spec, 'kubeconfig'),
       // The metric that marks the leader is read without credentials, on loopback.
       'authorization-always-allow-paths': '/healthz,/readyz,/livez,/metrics',
       ...(component === 'controller-manager' && {

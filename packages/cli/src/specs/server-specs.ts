@@ -103,7 +103,7 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
     certfile: file('apiserver-etcd-client.crt'),
     keyfile: file('apiserver-etcd-client.key'),
   };
-  const health = (scheme: string, port: number | undefined): string => `${scheme}://${LOOPBACK}:${port}/healthz`;
+  const health = (port: number | undefined): string => `https://${LOOPBACK}:${port}/healthz`;
   const name = `apiserver-${index + 1}`;
   const client = healthClient(config, layout);
   const keys = config.secretsEncryption ? [layout.encryptionConfig] : [];
@@ -141,8 +141,8 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
       `--proxy-client-cert-file=${file('front-proxy-client.crt')}`,
       `--proxy-client-key-file=${file('front-proxy-client.key')}`,
       `--requestheader-client-ca-file=${file('front-proxy-ca.crt')}`,
-      `--scheduler-healthz-url=${health('https', ports.schedulers[0])}`,
-      `--controller-manager-healthz-url=${health('http', ports.controllerManagers[0])}`,
+      `--scheduler-healthz-url=${health(ports.schedulers[0])}`,
+      `--controller-manager-healthz-url=${health(ports.controllerManagers[0])}`,
       ...timings[config.profile].apiserver,
     ],
     files: [

@@ -82,6 +82,18 @@ test('daemons of a virtual node enter its namespace, those of a hollow one get p
   ]);
 });
 
+test.each(['scheduler', 'controller-manager'])('the %s authorizes pods, unless the user chose its address', (kind) => {
+  const portFlags = (changed = {}) =>
+    specsOf(changed)
+      .find((spec) => spec.kind === kind)
+      ?.flags.filter((flag) => /^--(bind|authoriz)/.test(flag));
+  expect(portFlags()).toEqual([
+    '--bind-address=127.0.0.1,172.30.4.1',
+    `--authorization-kubeconfig=${layout.kubeconfigs}/${kind}.conf`,
+  ]);
+  expect(portFlags({ extraFlags: { [kind]: { 'bind-address': '0.0.0.0' } } })).toEqual(['--bind-address=0.0.0.0']);
+});
+
 test('several name servers have ports and endpoints of their own', () => {
   const ports = { ...config.ports, moreDns: [{ port: 20_053, health: 20_054 }] };
   const [first, second, ...others] = specsOf({ dns: 2, ports }).filter(({ kind }) => kind === 'dns');

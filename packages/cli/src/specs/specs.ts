@@ -60,26 +60,45 @@ export function isServer(spec: DaemonSpec): boolean {
 
 const leaderMetric = 'leader_election_master_status';
 
-function scheduler(config: ClusterConfig, layout: ClusterLayout, port: number, index: number): DaemonSpec {
-  const kubeconfig = kubeconfigFile(layout, 'scheduler');
+/**
+ * The port of a scheduler or controller-manager: on loopback, and for pods on the nodes' gateway. Both kinds serve with
+ * the certificate for loopback that every release has made, so that `daemon start` works before the next `up`.
+ */
+function securePort(
+  config: ClusterConfig,
+  layout: ClusterLayout,
+  kind: 'scheduler' | 'controller-manager',
+  port: number,
+) {
+  const kubeconfig = kubeconfigFile(layout, kind);
   const file = (name: string): string => join(layout.pki, name);
+  const gateway = nodeNetwork(config)?.gateway;
+  const hosts = gateway === undefined ? [LOOPBACK] : [LOOPBACK, gateway];
   return {
-    name: `scheduler-${index + 1}`,
-    kind: 'scheduler',
-    order: 30 + index,
     flags: [
       `--kubeconfig=${kubeconfig}`,
-      `--bind-address=${LOOPBACK}`,
+      `--bind-address=${hosts.join()}`,
       `--secure-port=${port}`,
       `--tls-cert-file=${file('scheduler.crt')}`,
       `--tls-private-key-file=${file('scheduler.key')}`,
       `--client-ca-file=${file('ca.crt')}`,
-      '--leader-elect=true',
-      ...timings[config.profile].leaderElection,
+      // An address of the user's own has always been open to anyone, also over plain HTTP.
+      ...(config.extraFlags?.[kind]?.['bind-address'] ? [] : [`--authorization-kubeconfig=${kubeconfig}`]),
     ],
     files: [kubeconfig, file('scheduler.crt'), file('ca.crt')],
     addresses: [`${LOOPBACK}:${port}`],
     probe: { scheme: 'https', host: LOOPBACK, port, leaderMetric },
+  } as const;
+}
+
+function scheduler(config: ClusterConfig, layout: ClusterLayout, port: number, index: number): DaemonSpec {
+  const served = securePort(config, layout, 'scheduler', port);
+  return {
+    ...served,
+    name: `scheduler-${index + 1}`,
+    kind: 'scheduler',
+    order: 30 + index,
+    flags: [...served.flags, '--leader-elect=true', ...timings[config.profile].leaderElection],
   };
 }
 
@@ -90,17 +109,16 @@ function controllerManager(
   port: number,
   index: number,
 ): DaemonSpec {
-  const kubeconfig = kubeconfigFile(layout, 'controller-manager');
   const file = (name: string): string => join(layout.pki, name);
   const networks = nodeNetworks(config);
+  const served = securePort(config, layout, 'controller-manager', port);
   return {
+    ...served,
     name: `controller-manager-${index + 1}`,
     kind: 'controller-manager',
     order: 40 + index,
     flags: [
-      `--kubeconfig=${kubeconfig}`,
-      `--bind-address=${LOOPBACK}`,
-      `--secure-port=${port}`,
+      ...served.flags,
       '--leader-elect=true',
       '--controllers=*,bootstrapsigner,tokencleaner',
       '--allocate-node-cidrs=true',
@@ -121,9 +139,7 @@ function controllerManager(
       ...timings[config.profile].leaderElection,
       ...timings[config.profile].controllerManager,
     ],
-    files: [kubeconfig, file('ca.crt'), file('sa.pub')],
-    addresses: [`${LOOPBACK}:${port}`],
-    probe: { scheme: 'http', host: LOOPBACK, port, leaderMetric },
+    files: [...served.files, file('sa.pub')],
   };
 }
 
@@ -143,6 +159,7 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
       `--port=${port}`,
       `--cluster-domain=${clusterDomain}`,
       `--healthz-bind-address=${LOOPBACK}:${health}`,
+      `--metrics-port=${health}`,
       ...(index === 0 ? [] : [`--publish-name=kube-dns-wherry-${index + 1}`]),
     ],
     files: [kubeconfig],

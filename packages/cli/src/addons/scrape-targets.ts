@@ -1,0 +1,85 @@
+// Lets a Prometheus in the cluster discover the daemons of this host, by Endpoints or by EndpointSlices.
+import { type Endpoints, resources, type Service } from '@wherry/api';
+import { type ApiClient, ownSlice, unlessNotFound } from '@wherry/client';
+import { listeningOn } from '../daemons/listening.ts';
+import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
+import { type AddonContext, ensureAddon } from './manifests.ts';
+
+const namespace = 'kube-system';
+const MANAGER = 'wherry-up';
+const METRICS_PORT = { name: 'metrics', port: 9153, protocol: 'TCP' } as const;
+
+/** @param gateway this host's address on the nodes' network */
+export async function publishScrapeTargets(
+  context: AddonContext,
+  client: ApiClient,
+  specs: readonly DaemonSpec[],
+  gateway: string,
+): Promise<void> {
+  const { signal } = context;
+  const options = { namespace, fieldManager: MANAGER, force: true, signal };
+  const portsOf = (kind: string) =>
+    specs.flatMap((spec) =>
+      spec.kind === kind && listensOn(spec, gateway) ? [Number(flagValue(spec, 'secure-port'))] : [],
+    );
+  const leaders = ['scheduler', 'controller-manager'].map((kind) => ({ name: `kube-${kind}`, ports: portsOf(kind) }));
+  const slices = leaders.flatMap(({ name, ports }) =>
+    ports.map((port, index) =>
+      ownSlice({
+        name: `${name}-${index + 1}`,
+        service: { namespace, name },
+        manager: MANAGER,
+        address: gateway,
+        ports: [{ name: 'https-metrics', port, protocol: 'TCP' }],
+      }),
+    ),
+  );
+  await Promise.all([
+    ensureAddon(context, client, 'monitoring'),
+    ...leaders.map(({ name, ports }) =>
+      client.apply(resources.endpoints, endpoints(name, gateway, 'https-metrics', ports), options),
+    ),
+    ...slices.map((slice) => client.apply(resources.endpointslices, slice, options)),
+    publishDns(client, specs, gateway, options),
+  ]);
+  if (context.isNewCluster) return;
+  const labelSelector = `endpointslice.kubernetes.io/managed-by=${MANAGER}`;
+  for (const { metadata } of (await client.list(resources.endpointslices, { namespace, labelSelector, signal }))
+    .items) {
+    if (slices.some((slice) => slice.metadata?.name === metadata.name)) continue;
+    await unlessNotFound(client.delete(resources.endpointslices, metadata.name, { namespace, signal }));
+  }
+}
+
+/** An official program, or one with the user's own `--bind-address`, may listen on loopback only. */
+const listensOn = (spec: DaemonSpec, address: string): boolean =>
+  listeningOn(spec).some((socket) => [address, '0.0.0.0', '[::]'].some((host) => socket.startsWith(`${host}:`)));
+
+/** The DNS servers publish their EndpointSlices themselves. The Service of an earlier release lacks the port. */
+async function publishDns(
+  client: ApiClient,
+  specs: readonly DaemonSpec[],
+  gateway: string,
+  options: Parameters<ApiClient['apply']>[2],
+): Promise<void> {
+  const ports = specs.flatMap((spec) => (spec.kind === 'dns' ? [Number(flagValue(spec, 'metrics-port'))] : []));
+  if (ports.length === 0) return;
+  const { spec } = await client.get(resources.services, 'kube-dns', options);
+  // With a selector it is the user's, and the controllers write its endpoints.
+  if (spec?.selector !== undefined) return;
+  if (!spec?.ports?.some(({ name, port }) => name === METRICS_PORT.name || port === METRICS_PORT.port))
+    await client.apply(
+      resources.services,
+      { metadata: { name: 'kube-dns' }, spec: { ports: [METRICS_PORT] } } as Service,
+      options,
+    );
+  await client.apply(resources.endpoints, endpoints('kube-dns', gateway, METRICS_PORT.name, ports), options);
+}
+
+/** Not mirrored: that would merge the subsets of one address into a slice with several ports of one name. */
+function endpoints(name: string, ip: string, portName: string, ports: readonly number[]): Endpoints {
+  return {
+    metadata: { name, labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },
+    subsets: ports.map((port) => ({ addresses: [{ ip }], ports: [{ name: portName, port, protocol: 'TCP' }] })),
+  };
+}
