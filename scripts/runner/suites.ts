@@ -121,6 +121,7 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'netns', packages: ['nftables', 'iptables', 'iproute2', 'conntrack'] },
+  { name: 'monitoring', packages: nodes, needsKubectl: true },
   { name: 'firewalls', packages: nodes, needsKubectl: true },
   { name: 'compose', packages: nodes, needsKubectl: true },
   { name: 'containers', packages: nodes },
