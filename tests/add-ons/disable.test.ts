@@ -30,7 +30,7 @@ const daemonKinds = async () => (await cluster.daemons()).map(({ kind }) => kind
 async function contested(): Promise<string[]> {
   const kinds = 'services,endpointslices,apiservices,ingressclasses,storageclasses,clusterroles,clusterrolebindings';
   const names = await cluster.kubectlOk(['get', kinds, '-n', 'kube-system', '-o', 'name']);
-  return names.split('\n').filter((name) => /kube-dns|metrics-server|metrics\.k8s|\/standard|\/wherry$/.test(name));
+  return names.split('\n').filter((name) => /\/kube-dns|metrics-server|metrics\.k8s|\/standard|\/wherry$/.test(name));
 }
 
 describe.skipIf(programs === undefined)('up --disable', { timeout: 600_000 }, () => {

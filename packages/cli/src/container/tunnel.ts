@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { describeError, Failure } from '@wherry/kubectl/failure';
+import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
 import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { waitWhileProgressing } from '../daemons/wait-for-progress.ts';
@@ -90,6 +90,7 @@ export function accepts(port: number): Promise<boolean> {
       socket.destroy();
       resolve(true);
     });
-    socket.on('error', () => resolve(false));
+    // A balancer without a backend resets the connection, at times before it is reported as open.
+    socket.on('error', (error) => resolve(hasCode(error, 'ECONNRESET')));
   });
 }
