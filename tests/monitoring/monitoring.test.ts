@@ -192,3 +192,10 @@ it("a controller-manager with the user's own address answers plain HTTP there, a
   expect(await statusOf(scrapeUrl.replace('https:', 'http:'))).toBe('200');
   await expectTargets(inEachWay('kube-controller-manager', 2));
 });
+
+it('"up --disable dns" removes the Service that got the port, and its Endpoints', async () => {
+  await cluster.wherryOk(['up', '--disable=dns'], { timeoutMs: 300_000 });
+  const names = await cluster.kubectlOk(['get', 'services,endpoints', '-n', 'kube-system', '-o', 'name']);
+  expect(names).toContain('kube-scheduler');
+  expect(names).not.toContain('kube-dns');
+});

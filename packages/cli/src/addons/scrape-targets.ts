@@ -1,5 +1,5 @@
 // Lets a Prometheus in the cluster discover the daemons of this host, by Endpoints or by EndpointSlices.
-import { type Endpoints, resources, type Service } from '@wherry/api';
+import { type Endpoints, resources } from '@wherry/api';
 import { type ApiClient, ownSlice, unlessNotFound } from '@wherry/client';
 import { listeningOn } from '../daemons/listening.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
@@ -60,19 +60,19 @@ async function publishDns(
   client: ApiClient,
   specs: readonly DaemonSpec[],
   gateway: string,
-  options: Parameters<ApiClient['apply']>[2],
+  options: Parameters<ApiClient['apply']>[2] & { readonly signal: AbortSignal },
 ): Promise<void> {
   const ports = specs.flatMap((spec) => (spec.kind === 'dns' ? [Number(flagValue(spec, 'metrics-port'))] : []));
   if (ports.length === 0) return;
   const { spec } = await client.get(resources.services, 'kube-dns', options);
   // With a selector it is the user's, and the controllers write its endpoints.
   if (spec?.selector !== undefined) return;
-  if (!spec?.ports?.some(({ name, port }) => name === METRICS_PORT.name || port === METRICS_PORT.port))
-    await client.apply(
-      resources.services,
-      { metadata: { name: 'kube-dns' }, spec: { ports: [METRICS_PORT] } } as Service,
-      options,
-    );
+  const known = spec?.ports ?? [];
+  // Not applied, because `removeAddon` takes an applied object for the user's.
+  if (!known.some(({ name, port }) => name === METRICS_PORT.name || port === METRICS_PORT.port)) {
+    const patch = { spec: { ports: [...known, METRICS_PORT] } };
+    await client.patch(resources.services, 'kube-dns', patch, { namespace, signal: options.signal });
+  }
   await client.apply(resources.endpoints, endpoints('kube-dns', gateway, METRICS_PORT.name, ports), options);
 }
 
