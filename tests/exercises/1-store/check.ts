@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { TestCluster } from '../../../packages/store/src/testing/raft-cluster.ts';
 
-test('a committed write survives the return of an old leader', () => {
-  const store = new TestCluster([1, 2, 3]);
+/** Three members. The first times out first, and the second last. */
+function start() {
+  const store = new TestCluster([1, 2, 3], [11, 19, 15]);
   /** Lets time pass on these members until one of them leads. */
   function elect(...members) {
     const leader = () => members.find((id) => store.member(id).role === 'leader');
@@ -12,6 +13,11 @@ test('a committed write survives the return of an old leader', () => {
     }
     return leader();
   }
+  return { store, elect };
+}
+
+test('a committed write survives the return of an old leader', () => {
+  const { store, elect } = start();
   expect(elect(1)).toBe(1);
 
   // Member 1 is cut off, and accepts writes that it cannot commit, until it steps down.
@@ -20,19 +26,30 @@ test('a committed write survives the return of an old leader', () => {
   store.tick(1, 20);
   store.settle();
 
-  // The other two elect member 2, and commit a write.
-  expect(elect(2, 3)).toBe(2);
-  store.propose(2, 'acknowledged');
+  // The other two elect member 3, and commit a write.
+  expect(elect(2, 3)).toBe(3);
+  store.propose(3, 'acknowledged');
   store.settle();
-  expect(store.appliedText(2)).toBe('acknowledged');
+  expect(store.appliedText(3)).toBe('acknowledged');
 
-  // Member 2 dies, and member 1 returns.
-  store.cut.add(2);
+  // Member 3 dies, and member 1 returns.
+  store.cut.add(3);
   store.cut.delete(1);
   store.transcript();
-  const leader = elect(1, 3);
+  const leader = elect(1, 2);
   const log = store.disk(leader).entries.map(({ data }) => data.toString());
   expect(log, `the log of the new leader, member ${leader}, after\n${store.transcript().join('\n')}\n`).toContain(
     'acknowledged',
   );
+});
+
+test('a member that has missed a committed write is not elected', () => {
+  const { store, elect } = start();
+  expect(elect(1)).toBe(1);
+  store.cut.add(3);
+  store.propose(1, 'acknowledged');
+  store.settle();
+  store.cut.add(1);
+  store.cut.delete(3);
+  expect(elect(2, 3)).toBe(2);
 });

@@ -21,7 +21,9 @@ test("a team's pods run on its node, although the other is emptier", async () =>
 test('a pod of no team waits, and is told why', async () => {
   await run('kubectl run plain --image wherry/echo:1');
   expect(await nodeOf('plain')).toBe('');
-  expect(await run('kubectl events --for pod/plain')).toContain('2 node(s) belong to another team');
+  const events = await run('kubectl events --for pod/plain');
+  expect(events).toContain('2 node(s) belong to another team');
+  expect(events).toContain('2 Preemption is not helpful');
 });
 
 test('a waiting pod is scheduled soon after a node loses its label', async () => {

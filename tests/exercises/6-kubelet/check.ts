@@ -1,24 +1,26 @@
 import { expect, test } from 'vitest';
 import { pod, simulatedCluster } from '../cluster.ts';
 
-/** Starts a pod whose init container takes 20 s. @returns also a function that gives the pod's status */
+/** Starts a pod whose two init containers take 20 s each. */
 async function start() {
   const { run, apply } = await simulatedCluster({ nodes: 1 });
-  const annotations = { 'hollow.wherry.io/run-time.prepare': '20s' };
-  await apply(pod('web', { initContainers: [{ name: 'prepare', image: 'prepare:1' }] }, { annotations }));
+  const annotations = { 'hollow.wherry.io/run-time.first': '20s', 'hollow.wherry.io/run-time.second': '20s' };
+  const initContainers = ['first', 'second'].map((name) => ({ name, image: 'prepare:1' }));
+  await apply(pod('web', { initContainers }, { annotations }));
   await run('kubectl wait pod/web --for condition=Ready --timeout 1m');
   return { run, status: async () => JSON.parse(await run('kubectl get pod web -o jsonpath={.status}')) };
 }
 
-test('after a reboot, the application starts only when the init container has run again', async () => {
+test('after a reboot, the application starts only when the init containers have run again', async () => {
   const { run, status } = await start();
-  await run('wherry fault add kill-node node-1 --for 10s && sleep 60');
+  await run('wherry fault add kill-node node-1 --for 10s && sleep 90');
   const { initContainerStatuses, containerStatuses } = await status();
-  const [prepare, main] = [initContainerStatuses[0], containerStatuses[0]];
-  expect([prepare.restartCount, main.restartCount]).toEqual([1, 1]);
-  expect(Date.parse(main.state.running.startedAt)).toBeGreaterThanOrEqual(
-    Date.parse(prepare.state.terminated.finishedAt),
-  );
+  const story = [...initContainerStatuses, ...containerStatuses].flatMap(({ name, state }) => {
+    const { startedAt, finishedAt } = state.running ?? state.terminated;
+    return [[startedAt, `${name} starts`], ...(finishedAt ? [[finishedAt, `${name} ends`]] : [])];
+  });
+  const inOrder = story.toSorted(([a], [b]) => a.localeCompare(b)).map(([, what]) => what);
+  expect(inOrder).toEqual(['first starts', 'first ends', 'second starts', 'second ends', 'main starts']);
 });
 
 test('after a restart of the kubelet alone, nothing runs again', async () => {

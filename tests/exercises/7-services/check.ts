@@ -29,3 +29,10 @@ test('unless it is the last one', async () => {
   await run('kubectl delete pod web-a --wait=false && sleep 3');
   expect(await answering()).toEqual(['web-a']);
 });
+
+test('a pod that is not ready gets none, even if it is the last one', async () => {
+  const { run, apply, attempt } = await simulatedCluster({ nodes: 1 });
+  await apply(pod('web', { readinessGates: [{ conditionType: 'example.com/never' }] }, { labels: { app: 'web' } }));
+  await run('kubectl create service clusterip web --tcp 80:8080 && sleep 10');
+  expect((await attempt('curl web')).output).toContain('Connection refused');
+});

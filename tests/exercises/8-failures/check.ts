@@ -26,3 +26,10 @@ test('a dead scheduler is replaced after the duration of its Lease, whatever tim
   await run('sleep 20');
   expect((await lease()).holderIdentity).toContain(standby);
 });
+
+test('a standby waits for the whole duration, also if its clock is set forward meanwhile', async () => {
+  const { run, lease, leader, standby } = await start();
+  await run(`wherry daemon pause ${leader} && sleep 5`);
+  await run(`wherry fault add clock ${standby} --skew 1h --for 5m && sleep 6`);
+  expect((await lease()).holderIdentity).toContain(leader);
+});

@@ -11,8 +11,8 @@
 //   controller.watch(pods, (change) => ownerKeys(change, …));       // a pod has changed: look at its set
 //   controller.run(workers, [sets, pods], async (key, sync) => { … });
 //
-// The invariant. A key is reconciled only when the caches are complete and show this controller's own writes for it.
-// Otherwise it would not see the pods that it has just created, and create them again:
+// The invariant. A key is reconciled only when the caches are complete and show this controller's own writes for it,
+// unless they lag by five minutes. Otherwise it would not see the pods that it has just created, and create them again:
 // `wherry lab run cache-lags --simulate --bug ignore-own-writes`.
 //
 // Upstream: controller-runtime's pkg/reconcile/reconcile.go and pkg/internal/controller/controller.go.

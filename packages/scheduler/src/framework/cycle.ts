@@ -8,7 +8,7 @@
 // then asked about each node, which it knows as a row of the node table. A large cluster is searched only until enough
 // nodes fit.
 //
-// The invariant. No score outweighs a filter, and a pod is refused only after every node was. Each refusal names its
+// The invariant. No score outweighs a filter, and a pod is refused only if no node can take it. Each refusal names its
 // plugin: that gives the event "0/3 nodes are available: …", and tells the queue which changes are worth another
 // attempt.
 //

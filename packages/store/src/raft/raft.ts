@@ -6,7 +6,7 @@
 //
 // The idea. Time is divided into terms, each with at most one leader, and every message carries its sender's term.
 // A member that sees a higher term adopts it and becomes a follower. A message of a lower term is not obeyed.
-// `#onMessage` does that before any other code sees a message.
+// `#onMessage` does that before any other code sees a message, with two exceptions that protect a healthy leader.
 //
 // The invariant. The term never falls, and a member votes once in a term. Two majorities always share a member, so an
 // old leader cannot get a majority to accept anything once a new one is elected.

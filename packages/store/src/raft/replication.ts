@@ -5,8 +5,8 @@
 //
 // The idea. Each AppendEntries names the index and term of the entry before its own. A follower that lacks that entry
 // rejects it, and the leader goes back until the logs match; from there on its entries replace the follower's. An entry
-// is committed once a majority has it on disk. Members vote only for a candidate whose log is as new as their own, so
-// every later leader has it too.
+// of the leader's own term is committed once a majority has it on disk, and all earlier ones with it. Members vote only
+// for a candidate whose log is as new as their own, so every later leader has it too.
 //
 // The invariant. Two logs that have an entry with the same index and term are equal up to it (Log Matching, §5.3),
 // and a committed entry is never replaced.

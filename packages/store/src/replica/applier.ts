@@ -3,12 +3,13 @@
 // The problem. Raft agrees only on a sequence of bytes. Members must also agree on what those did: whether a
 // transaction's comparison held, and which revision it got.
 //
-// The idea. A request is not checked when it arrives. It goes into the log as it is, and every member evaluates it when
-// its turn comes, against the same state. The member that proposed it recognizes its own ID, and answers the client.
+// The idea. A request's comparisons are not evaluated when it arrives. It goes into the log as it is, and every member
+// evaluates it when its turn comes, against the same state. The member that proposed it recognizes its own ID, and
+// answers the client.
 //
 // The invariant. Each entry is applied once and in order, and its effect depends on nothing but the state and the
-// entry. A clock is not among those, so only the leader times leases, and it ends one by proposing an entry like any
-// other.
+// entry. A clock is not among those, so only the leader times the leases that let keys expire, and it ends one by
+// proposing an entry like any other.
 //
 // If two updates of one object were compared on arrival, both could pass, and the second would undo the first. Members
 // that differ for any reason fail the check `same-history`, which ends every experiment: `wherry store hashkv`.

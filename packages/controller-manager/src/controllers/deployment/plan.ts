@@ -10,7 +10,7 @@
 // The invariant. A rolling update asks for at most `replicas + maxSurge` pods, and gives up an available one only while
 // more than `replicas - maxUnavailable` are available (`rollingStep` in scaling.ts).
 //
-// So a rollout whose pods never become ready stops after its first step, and the old pods go on serving:
+// So a rollout whose pods never become ready stops after its first step, and the other old pods go on serving:
 // `wherry lab run bad-rollout`.
 //
 // Upstream: pkg/controller/deployment: sync.go, rolling.go and recreate.go.

@@ -9,7 +9,7 @@
 //
 // The invariant. Only active pods count: none that has ended or is being deleted. A pod on a dead node stays
 // Terminating until the node returns, so a set that counted it would never replace it (`wherry lab run node-dies`). In
-// return, a ReplicaSet does not promise that at most `replicas` pods run; a StatefulSet does.
+// return, a ReplicaSet does not promise that at most `replicas` pods run.
 //
 // `wherry lab run label-lost` shows adoption and release.
 //
