@@ -1,10 +1,7 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { pod, simulatedCluster } from '../cluster.ts';
 
-let cluster;
-beforeAll(async () => {
-  cluster = await simulatedCluster({ nodes: 1 });
-});
+const cluster = await simulatedCluster({ nodes: 1 });
 
 const refused = (image) => ({
   code: 1,

@@ -1,10 +1,7 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { simulatedCluster } from '../cluster.ts';
 
-let run;
-beforeAll(async () => {
-  ({ run } = await simulatedCluster({ nodes: 0 }));
-});
+const { run } = await simulatedCluster({ nodes: 0 });
 
 const deploy = (name) => run(`kubectl create deployment ${name} --image wherry/echo:1 --replicas 0`);
 const ask = (name) => run(`kubectl annotate deployment ${name} example.com/own-account=true`);

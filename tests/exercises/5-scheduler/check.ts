@@ -1,11 +1,8 @@
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { simulatedCluster } from '../cluster.ts';
 
-let run;
-beforeAll(async () => {
-  ({ run } = await simulatedCluster({ nodes: 2 }));
-  await run('kubectl label node node-1 example.com/team=red && kubectl label node node-2 example.com/team=blue');
-});
+const { run } = await simulatedCluster({ nodes: 2 });
+await run('kubectl label node node-1 example.com/team=red && kubectl label node node-2 example.com/team=blue');
 
 const start = (name, team) => run(`kubectl run ${name} --image wherry/echo:1 --labels example.com/team=${team}`);
 /** The pod's node 15 seconds later; '' if it has none. */
