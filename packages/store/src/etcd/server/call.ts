@@ -1,3 +1,4 @@
+import { constants, type IncomingHttpHeaders, type OutgoingHttpHeaders, type ServerHttp2Stream } from 'node:http2';
 import type { Clock, Logger, Timer } from '@wherry/daemon';
 import {
   ByteWriter,
@@ -8,18 +9,21 @@ import {
   writeGrpcMessage,
 } from '@wherry/formats';
 import { REQUEST_FRAME_BYTES_MAX } from '../../schema/limits.ts';
-import { encodeHeaders, type Field } from '../http2/hpack.ts';
-import type { Stream } from '../http2/stream.ts';
+import type { PingPolicy } from './ping-policy.ts';
 import { type GrpcStatus, grpcCodes, OK, parseTimeout } from './status.ts';
 
-const RESPONSE_FIELDS: readonly Field[] = [
-  [':status', '200'],
-  ['content-type', 'application/grpc'],
-];
-const RESPONSE = encodeHeaders(RESPONSE_FIELDS);
-const OK_TRAILERS = encodeHeaders([['grpc-status', '0']]);
+const RESPONSE_HEADERS = { ':status': 200, 'content-type': 'application/grpc' };
+/** Limit on the buffered bytes of a connection's incomplete messages. */
+const HELD_BYTES_MAX = 128 << 20;
 /** Longer timers would fire at once. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
+
+/** What the calls of one connection share. */
+export interface ConnectionState {
+  readonly pings: PingPolicy;
+  /** The bytes of their incomplete messages. */
+  heldBytes: number;
+}
 
 /** A method's callbacks for one call. */
 export interface CallHandler {
@@ -38,35 +42,38 @@ export type Call = Omit<GrpcCall, 'serve'>;
 
 /** The server side of one gRPC call on an HTTP/2 stream: messages, deadline and final status. */
 export class GrpcCall {
-  readonly #stream: Stream;
+  readonly #stream: ServerHttp2Stream;
+  readonly #headers: IncomingHttpHeaders;
+  readonly #connection: ConnectionState;
   readonly #logger: Logger;
-  readonly #onSent: () => void;
+  /** This call's part of the connection's `heldBytes`. */
+  #heldBytes = 0;
   #handler: CallHandler | undefined;
   #deadline: Timer | undefined;
   /** The messages of this event loop iteration, coalesced into one write. */
   #writer: ByteWriter | undefined;
-  #state: 'new' | 'responding' | 'finished' = 'new';
+  #isFinished = false;
 
-  /** @param onSent called when anything is sent to the client */
-  constructor(stream: Stream, logger: Logger, onSent: () => void) {
+  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: ConnectionState, logger: Logger) {
     this.#stream = stream;
+    this.#headers = headers;
+    this.#connection = connection;
     this.#logger = logger;
-    this.#onSent = onSent;
   }
 
   /** False once the call is finished or lost. */
   get open(): boolean {
-    return this.#state !== 'finished';
+    return !this.#isFinished && !this.#stream.closed && !this.#stream.destroyed;
   }
 
   /** Whether the client set clientv3.WithRequireLeader. */
   get requiresLeader(): boolean {
-    return this.#stream.headers.get('hasleader') === 'true';
+    return this.#headers['hasleader'] === 'true';
   }
 
-  /** Bytes not yet sent. */
+  /** Bytes not yet sent, because of flow control or a full socket. */
   get waitingBytes(): number {
-    return this.#stream.waitingBytes + (this.#writer?.length ?? 0);
+    return this.#stream.writableLength + (this.#writer?.length ?? 0);
   }
 
   /** Starts delivering the call's events to its handler. */
@@ -76,24 +83,26 @@ export class GrpcCall {
     const take = (message: Buffer) => {
       if (this.open) handler.message(message);
     };
-    this.#stream.events = {
-      data: (chunk) => {
-        if (!this.open) return 0;
-        try {
-          reader.push(chunk, take);
-        } catch (error) {
-          this.#refuse(error);
-        }
-        return reader.heldBytes;
-      },
-      ended: () => {
-        if (!this.open) return;
-        if (reader.heldBytes === 0) handler.halfClosed?.();
-        else this.finish({ code: grpcCodes.internal, message: 'the call ended inside a message' });
-      },
-      drained: () => this.open && handler.drained?.(),
-      closed: () => this.#end(),
-    };
+    this.#stream.on('data', (chunk: Buffer) => {
+      if (!this.open) return;
+      try {
+        reader.push(chunk, take);
+      } catch (error) {
+        this.#refuse(error);
+      }
+      if (!this.open) return;
+      this.#hold(reader.heldBytes);
+      if (this.#connection.heldBytes <= HELD_BYTES_MAX) return;
+      this.#end();
+      this.#stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
+    });
+    this.#stream.on('end', () => {
+      if (!this.open) return;
+      if (reader.heldBytes === 0) handler.halfClosed?.();
+      else this.finish({ code: grpcCodes.internal, message: 'the call ended inside a message' });
+    });
+    this.#stream.on('drain', () => this.open && handler.drained?.());
+    this.#stream.on('close', () => this.#end());
     this.#armDeadline(clock);
   }
 
@@ -112,49 +121,53 @@ export class GrpcCall {
 
   /** Sends a unary response and the OK status. */
   reply(write: (writer: ByteWriter) => void): void {
-    if (!this.open) return;
-    const writer = new ByteWriter(128);
-    writeGrpcMessage(writer, write);
-    this.#respond();
-    this.#end();
-    this.#stream.sendData(writer.finish());
-    this.#stream.sendTrailers(OK_TRAILERS);
+    this.send(write, 128);
+    this.finish(OK);
   }
 
   finish(status: GrpcStatus): void {
     if (!this.open) return;
     this.#flush();
-    const fresh = this.#state === 'new';
     this.#end();
-    this.#onSent();
-    if (fresh) this.#stream.sendHeaders(encodeHeaders([...RESPONSE_FIELDS, ...statusFields(status)]), true);
-    else this.#stream.sendTrailers(status === OK ? OK_TRAILERS : encodeHeaders(statusFields(status)));
-  }
-
-  #respond(): void {
-    this.#onSent();
-    if (this.#state !== 'new') return;
-    this.#state = 'responding';
-    this.#stream.sendHeaders(RESPONSE, false);
+    this.#connection.pings.dataSent();
+    const stream = this.#stream;
+    // A client that is still sending gets RST_STREAM with NO_ERROR after the status (RFC 9113 §8.1).
+    const stopClient = () => stream.readableEnded || setImmediate(() => stream.close());
+    if (stream.headersSent) {
+      stream.end().once('wantTrailers', () => {
+        stream.sendTrailers(statusHeaders(status));
+        stopClient();
+      });
+    } else {
+      stream.respond({ ...RESPONSE_HEADERS, ...statusHeaders(status) }, { endStream: true, sendDate: false });
+      stopClient();
+    }
   }
 
   #flush(): void {
     const writer = this.#writer;
     this.#writer = undefined;
     if (writer === undefined || !this.open) return;
-    this.#respond();
-    this.#stream.sendData(writer.finish());
+    this.#connection.pings.dataSent();
+    if (!this.#stream.headersSent) this.#stream.respond(RESPONSE_HEADERS, { waitForTrailers: true, sendDate: false });
+    this.#stream.write(writer.finish());
+  }
+
+  #hold(bytes: number): void {
+    this.#connection.heldBytes += bytes - this.#heldBytes;
+    this.#heldBytes = bytes;
   }
 
   #end(): void {
-    if (this.#state === 'finished') return;
-    this.#state = 'finished';
+    if (this.#isFinished) return;
+    this.#isFinished = true;
+    this.#hold(0);
     this.#deadline?.cancel();
     this.#handler?.closed?.();
   }
 
   #armDeadline(clock: Clock): void {
-    const header = this.#stream.headers.get('grpc-timeout');
+    const header = this.#headers['grpc-timeout']?.toString();
     if (header === undefined) return;
     const timeoutMs = parseTimeout(header);
     if (timeoutMs === undefined) {
@@ -177,7 +190,6 @@ export class GrpcCall {
   }
 }
 
-function statusFields({ code, message }: GrpcStatus): readonly Field[] {
-  const status: Field = ['grpc-status', String(code)];
-  return message === '' ? [status] : [status, ['grpc-message', encodeGrpcStatusText(message)]];
+function statusHeaders({ code, message }: GrpcStatus): OutgoingHttpHeaders {
+  return { 'grpc-status': code, ...(message !== '' && { 'grpc-message': encodeGrpcStatusText(message) }) };
 }

@@ -1,10 +1,9 @@
+import { constants, type IncomingHttpHeaders, performServerHandshake, type ServerHttp2Stream } from 'node:http2';
 import type { Duplex } from 'node:stream';
-import type { Clock, Logger } from '@wherry/daemon';
+import { type Clock, closeOnReset, type Logger } from '@wherry/daemon';
+import { GRPC_CALLS_MAX } from '../../schema/limits.ts';
 import type { Page, Pages } from '../../service/pages.ts';
-import { Connection } from '../http2/connection.ts';
-import { encodeHeaders } from '../http2/hpack.ts';
-import type { Stream } from '../http2/stream.ts';
-import { GrpcCall } from './call.ts';
+import { type ConnectionState, GrpcCall } from './call.ts';
 import type { GrpcMethod } from './method.ts';
 import { PingPolicy } from './ping-policy.ts';
 import type { ServiceParts } from './service-parts.ts';
@@ -19,35 +18,62 @@ export interface GrpcServerParts extends Pick<ServiceParts, 'replica'> {
   readonly pages: Pages;
 }
 
-const NOT_GRPC = encodeHeaders([[':status', '415']]);
-const NO_TRAILERS = encodeHeaders([]);
-const NOT_POST = encodeHeaders([[':status', '405']]);
+/** Receive windows of a call and of the connection. */
+const CALL_WINDOW_BYTES = 1 << 20;
+const CONNECTION_WINDOW_BYTES = 8 << 20;
+const HEADER_LIST_BYTES_MAX = 64 << 10;
+
+const sessionOptions = {
+  settings: {
+    maxConcurrentStreams: GRPC_CALLS_MAX,
+    initialWindowSize: CALL_WINDOW_BYTES,
+    maxHeaderListSize: HEADER_LIST_BYTES_MAX,
+  },
+  // Megabytes of unsent responses at which new calls are refused. With Node's default of 10, one large list would do that.
+  maxSessionMemory: 1024,
+  // A client that cancels more calls at once, or in each second, is disconnected (the rapid reset attack).
+  streamResetBurst: 1000,
+  streamResetRate: 100,
+};
 
 /** Serves etcd's gRPC API on one connection. */
 export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
-  const { logger, clock } = parts;
-  const pings = new PingPolicy(clock);
-  const onSent = () => pings.dataSent();
-  new Connection(socket, {
-    onStream: (stream) => serveCall(stream, parts, onSent),
-    onPing: (busy) => pings.allows(busy),
-    onError: (error) => logger.debug({ err: error }, 'gRPC connection failed'),
-    nowMs: () => clock.monotonicMs(),
+  const onError = (error: Error) => parts.logger.debug({ err: error }, 'gRPC connection failed');
+  const connection: ConnectionState = { pings: new PingPolicy(parts.clock), heldBytes: 0 };
+  let openStreams = 0;
+  const session = performServerHandshake(socket, sessionOptions);
+  closeOnReset(session);
+  session.setLocalWindowSize(CONNECTION_WINDOW_BYTES);
+  session.on('error', onError);
+  session.on('stream', (stream, headers) => {
+    openStreams++;
+    stream.on('close', () => openStreams--).on('error', onError);
+    serveStream(stream, headers, connection, parts);
+  });
+  session.on('ping', () => {
+    if (session.destroyed || connection.pings.allows(openStreams > 0)) return;
+    // gRPC's clients ping less often after this text.
+    session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
+    session.destroy(new Error('too_many_pings'), constants.NGHTTP2_ENHANCE_YOUR_CALM);
   });
 }
 
-function serveCall(stream: Stream, parts: GrpcServerParts, onSent: () => void): void {
+function serveStream(
+  stream: ServerHttp2Stream,
+  headers: IncomingHttpHeaders,
+  connection: ConnectionState,
+  parts: GrpcServerParts,
+): void {
   parts.onRequest();
-  const { headers } = stream;
-  const verb = headers.get(':method');
-  const path = headers.get(':path') ?? '';
-  if (verb !== 'POST' || !/^application\/grpc($|[+;])/.test(headers.get('content-type') ?? '')) {
+  const verb = headers[':method'];
+  const path = headers[':path'] ?? '';
+  if (verb !== 'POST' || !/^application\/grpc($|[+;])/.test(headers['content-type'] ?? '')) {
     if (verb === 'GET') void sendPage(stream, parts.pages(path));
-    else stream.sendHeaders(verb === 'POST' ? NOT_GRPC : NOT_POST, true);
+    else stream.respond({ ':status': verb === 'POST' ? 415 : 405 }, { endStream: true });
     return;
   }
-  const call = new GrpcCall(stream, parts.logger, onSent);
-  const encoding = headers.get('grpc-encoding') ?? 'identity';
+  const call = new GrpcCall(stream, headers, connection, parts.logger);
+  const encoding = headers['grpc-encoding'] ?? 'identity';
   const method = parts.methods.get(path);
   if (encoding !== 'identity') {
     call.finish({ code: grpcCodes.unimplemented, message: `grpc: no decompressor for "${encoding}"` });
@@ -56,17 +82,11 @@ function serveCall(stream: Stream, parts: GrpcServerParts, onSent: () => void): 
   else call.serve(method(call), parts.clock);
 }
 
-async function sendPage(stream: Stream, page: Promise<Page>): Promise<void> {
+async function sendPage(stream: ServerHttp2Stream, page: Promise<Page>): Promise<void> {
   const { status, type, body } = await page;
-  stream.sendHeaders(
-    encodeHeaders([
-      [':status', String(status)],
-      ['content-type', type],
-    ]),
-    false,
-  );
-  stream.sendData(Buffer.from(body));
-  stream.sendTrailers(NO_TRAILERS);
+  if (stream.closed || stream.destroyed) return;
+  stream.respond({ ':status': status, 'content-type': type });
+  stream.end(body);
 }
 
 function unknownPath(path: string, { methods }: GrpcServerParts): string {
