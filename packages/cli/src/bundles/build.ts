@@ -10,7 +10,6 @@ import { chunkAsFunction } from './chunks.ts';
 import { loadEsbuild } from './compiler.ts';
 import { inAscii, leanPlugin } from './lean.ts';
 import { bundledLibraries } from './license-notices.ts';
-import { narrowedIndexes } from './package-imports.ts';
 
 /** Older bundles are kept, because a running daemon may still load one of their chunks. */
 const BUNDLES_KEPT_MAX = 5;
@@ -82,7 +81,7 @@ async function forNode(root: string, name: string, entry: string): Promise<Compi
   const program = await compile(root, {
     ...node,
     entryPoints: { program: entry },
-    plugins: [leanPlugin(root), narrowedIndexes, buildTimeModules],
+    plugins: [leanPlugin(root), buildTimeModules],
     define: { 'import.meta.filename': '__filename', 'import.meta.dirname': '__dirname' },
   });
   const chunks = program.files.map(({ path, text }) => ({ path, text: chunkAsFunction(path, text) }));
@@ -118,11 +117,9 @@ export async function ensureCached(
 }
 
 async function statInputs(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {
-  const paths = Object.keys(inputs)
-    .filter((path) => !path.includes('node_modules/') && !/^(<|unused:|lean:)/.test(path))
-    .map((path) => path.replace(/\?.*/, ''));
+  const paths = Object.keys(inputs).filter((path) => !path.includes('node_modules/') && !/^(<|unused:|lean:)/.test(path));
   return Promise.all(
-    [...new Set(paths), 'package-lock.json'].map(async (path) => {
+    [...paths, 'package-lock.json'].map(async (path) => {
       const found = await stat(join(root, path));
       return [path, found.mtimeMs, found.size] as const;
     }),

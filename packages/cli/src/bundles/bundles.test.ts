@@ -109,20 +109,6 @@ test('a variable that one chunk assigns and another reads is refused, since the 
   await expect(ensureBundle(root, 'x', 'src/main.ts')).rejects.toThrow('exports the variable word');
 });
 
-test('a chunk loads only those files of a package that it uses', async () => {
-  const lazy = "import { undiciTransport } from '@wherry/client';\nconsole.log(typeof undiciTransport);\n";
-  await writeFile(join(root, 'src/word.ts'), lazy);
-  const program = [
-    "import { collectionPath } from '@wherry/client';",
-    "const hasTls = () => process.moduleLoadList.includes('NativeModule tls');",
-    'console.log(typeof collectionPath, hasTls());',
-    "await import('./word.ts');",
-    'console.log(hasTls());',
-  ];
-  await writeFile(join(root, 'src/main.ts'), program.join('\n'));
-  expect(output((await ensureBundle(root, 'x', 'src/main.ts')).file)).toBe('function false\nfunction\ntrue');
-});
-
 test('concurrent builds give the same bundle and leave no temporary files', async () => {
   const both = await Promise.all([1, 2].map(() => ensureBundle(root, 'x', 'src/main.ts')));
   expect(both[0]).toEqual(both[1]);
