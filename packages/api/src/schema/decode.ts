@@ -1,5 +1,5 @@
 // Decodes parsed JSON into an object of a kind, with the result of a round trip through upstream's Go structs.
-import { hasInfinity, isInt64, isJsonNumber, parseJson } from '@wherry/formats';
+import { hasInfinity, isInt64, isJsonNumber, isObject, parseJson } from '@wherry/formats';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './nodes.ts';
@@ -64,11 +64,11 @@ class Decoder {
       case 'string':
         return typeof value === 'string' ? value : this.#mismatch(node, value);
       case 'object':
-        return isJsonObject(value) ? this.#object(node, value) : this.#mismatch(node, value);
+        return isObject(value) ? this.#object(node, value) : this.#mismatch(node, value);
       case 'array':
         return Array.isArray(value) ? this.#array(node.items, value) : this.#mismatch(node, value);
       case 'map':
-        return isJsonObject(value) ? this.#map(node.values, value) : this.#mismatch(node, value);
+        return isObject(value) ? this.#map(node.values, value) : this.#mismatch(node, value);
       case 'boolean':
         return typeof value === 'boolean' ? value : this.#mismatch(node, value);
       case 'integer':
@@ -208,10 +208,6 @@ function needsNoDecoding(type: SchemaNode['type'], value: unknown): boolean {
   return (type === 'string' && typeof value === 'string') || (type === 'boolean' && typeof value === 'boolean');
 }
 
-function isJsonObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 function isScalar(value: unknown): value is string | number {
   return typeof value === 'string' || typeof value === 'number';
 }
@@ -231,7 +227,7 @@ function isOmitted(field: Field, value: unknown): boolean {
 
 function isEmptyCollection(field: Field, value: unknown): boolean {
   if (field.node.type === 'array') return Array.isArray(value) && value.length === 0;
-  if (field.node.type !== 'map' || !isJsonObject(value)) return false;
+  if (field.node.type !== 'map' || !isObject(value)) return false;
   for (const _key in value) return false;
   return true;
 }

@@ -1,4 +1,5 @@
 import { readDocuments, readYaml, yamlProblem } from '@wherry/client';
+import { isObject } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { renamed, type Schema } from './file-schema.ts';
 import { keysOfAnyOldStep } from './old-names.ts';
@@ -45,12 +46,9 @@ export function readFile<T>(
   // YAML would keep the last one, and so drop a step whose successor lacks its dash.
   const [, line, key] = /line (\d+): key (.*) already set/.exec(readYaml(text).repeatedKeys ?? '') ?? [];
   if (key !== undefined) throw new BadExperiment(`${name}: line ${line}: ${key} is given twice; is a "- " missing?`);
-  const ignoredStepKeys = isMapping(documents[0]) && 'learn' in documents[0] ? keysOfAnyOldStep : [];
+  const ignoredStepKeys = isObject(documents[0]) && 'learn' in documents[0] ? keysOfAnyOldStep : [];
   return { content: check(schema, documents[0], [], { errorAt, ignoredStepKeys }) as T, errorAt };
 }
-
-const isMapping = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 interface Reading {
   readonly errorAt: ErrorAt;
@@ -65,7 +63,7 @@ function check(schema: Schema, value: unknown, path: Path, reading: Reading): un
   const subject = key === undefined ? 'the file' : typeof path.at(-1) === 'number' ? `an item of "${key}"` : `"${key}"`;
   const mustBe = (wanted: string) => errorAt(path, `${subject} must be ${wanted}, not ${describe(value)}`);
   if (properties !== undefined) {
-    if (!isMapping(value)) throw mustBe(`a mapping, such as { ${Object.keys(properties)[0]}: ... }`);
+    if (!isObject(value)) throw mustBe(`a mapping, such as { ${Object.keys(properties)[0]}: ... }`);
     return checkMapping(schema, value, path, reading);
   }
   if (items !== undefined) {
@@ -109,7 +107,7 @@ function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path
 function choose(alternatives: readonly Schema[], value: unknown, path: Path, errorAt: ErrorAt): Schema {
   const type = Array.isArray(value) ? 'array' : typeof value;
   const fitting = alternatives.filter((each) => each.type === type);
-  if (fitting.length <= 1 || !isMapping(value)) return fitting[0] ?? alternatives[0] ?? {};
+  if (fitting.length <= 1 || !isObject(value)) return fitting[0] ?? alternatives[0] ?? {};
   const kindOf = ({ properties = {} }: Schema) => Object.keys(properties)[0] ?? '';
   const presentName = (each: Schema, key: string) => new Map(renamed(each)).get(key) ?? key;
   const keys = Object.keys(value);
@@ -133,5 +131,5 @@ const QUOTED_CHARACTERS_MAX = 60;
 function describe(value: unknown): string {
   if (value === null) return 'empty';
   if (Array.isArray(value)) return `a list of ${value.length}`;
-  return isMapping(value) ? 'a mapping' : JSON.stringify(value).slice(0, QUOTED_CHARACTERS_MAX);
+  return isObject(value) ? 'a mapping' : JSON.stringify(value).slice(0, QUOTED_CHARACTERS_MAX);
 }
