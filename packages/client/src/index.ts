@@ -35,6 +35,7 @@ export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';
 export { readConnection } from './kubeconfig/read-connection.ts';
 export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
+export { leaderElectionFlags } from './leader/leader-flags.ts';
 export { logPlan, type PlanRecord } from './plans/log-plan.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';

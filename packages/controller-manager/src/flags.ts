@@ -1,4 +1,4 @@
-import { securePortFlags } from '@wherry/client';
+import { leaderElectionFlags, securePortFlags } from '@wherry/client';
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, isKnownController } from './controllers.ts';
@@ -27,23 +27,7 @@ export const flags = {
   'secure-port': { kind: 'integer', default: 10257, min: 0, max: 65535, help: 'port for health checks and metrics' },
   ...securePortFlags,
   'leader-elect': { kind: 'boolean', default: true, help: 'run controllers only while holding the leader lease' },
-  'leader-elect-lease-duration': {
-    kind: 'duration',
-    default: 15_000,
-    help: 'how long after the last renewal another candidate may take the lease',
-  },
-  'leader-elect-renew-deadline': {
-    kind: 'duration',
-    default: 10_000,
-    help: 'how long the leader tries to renew the lease before it stops leading',
-  },
-  'leader-elect-retry-period': {
-    kind: 'duration',
-    default: 2_000,
-    help: 'interval between attempts to acquire or renew the lease',
-  },
-  'leader-elect-resource-name': { kind: 'string', default: 'kube-controller-manager', help: 'name of the lease' },
-  'leader-elect-resource-namespace': { kind: 'string', default: 'kube-system', help: 'namespace of the lease' },
+  ...leaderElectionFlags('kube-controller-manager'),
   controllers: {
     kind: 'list',
     default: ['*'],

@@ -1,4 +1,4 @@
-import { securePortFlags } from '@wherry/client';
+import { leaderElectionFlags, securePortFlags } from '@wherry/client';
 import type { FlagSpec, FlagValues } from '@wherry/daemon';
 
 export const flags = {
@@ -14,23 +14,7 @@ export const flags = {
   },
   ...securePortFlags,
   'leader-elect': { kind: 'boolean', default: true, help: 'schedule only while holding the lease' },
-  'leader-elect-lease-duration': {
-    kind: 'duration',
-    default: 15_000,
-    help: 'how long after the last renewal another candidate may take the lease',
-  },
-  'leader-elect-renew-deadline': {
-    kind: 'duration',
-    default: 10_000,
-    help: 'how long the leader tries to renew the lease before it stops leading',
-  },
-  'leader-elect-retry-period': {
-    kind: 'duration',
-    default: 2_000,
-    help: 'interval between attempts to acquire or renew the lease',
-  },
-  'leader-elect-resource-name': { kind: 'string', default: 'kube-scheduler', help: 'name of the lease' },
-  'leader-elect-resource-namespace': { kind: 'string', default: 'kube-system', help: 'namespace of the lease' },
+  ...leaderElectionFlags('kube-scheduler'),
 } as const satisfies FlagSpec;
 
 export type Flags = FlagValues<typeof flags>;
