@@ -13,6 +13,8 @@ import type { PingPolicy } from './ping-policy.ts';
 import { type GrpcStatus, grpcCodes, OK, parseTimeout } from './status.ts';
 
 const RESPONSE_HEADERS = { ':status': 200, 'content-type': 'application/grpc' };
+/** Node would add a Date header, which clients would see as metadata. */
+const NO_DATE = { sendDate: false };
 /** Limit on the buffered bytes of a connection's incomplete messages. */
 const HELD_BYTES_MAX = 128 << 20;
 /** Longer timers would fire at once. */
@@ -139,7 +141,7 @@ export class GrpcCall {
         stopClient();
       });
     } else {
-      stream.respond({ ...RESPONSE_HEADERS, ...statusHeaders(status) }, { endStream: true, sendDate: false });
+      stream.respond({ ...RESPONSE_HEADERS, ...statusHeaders(status) }, { endStream: true, ...NO_DATE });
       stopClient();
     }
   }
@@ -149,7 +151,7 @@ export class GrpcCall {
     this.#writer = undefined;
     if (writer === undefined || !this.open) return;
     this.#connection.pings.dataSent();
-    if (!this.#stream.headersSent) this.#stream.respond(RESPONSE_HEADERS, { waitForTrailers: true, sendDate: false });
+    if (!this.#stream.headersSent) this.#stream.respond(RESPONSE_HEADERS, { waitForTrailers: true, ...NO_DATE });
     this.#stream.write(writer.finish());
   }
 

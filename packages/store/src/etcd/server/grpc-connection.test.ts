@@ -109,7 +109,8 @@ describe('a call', () => {
     const [{ call, events }] = calls;
     call.send((writer) => writer.bytes(Buffer.alloc(3 << 20)));
     await once(stream, 'response');
-    await ping(session);
+    // Go's client pings throughout a large response, to size its windows.
+    for (let count = 0; count < 6; count++) expect(await ping(session)).toBeNull();
     expect(call.waitingBytes).toBeGreaterThan(2 << 20);
     expect(events).toEqual([]);
     stream.resume();

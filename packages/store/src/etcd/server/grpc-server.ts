@@ -40,18 +40,20 @@ const sessionOptions = {
 export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
   const onError = (error: Error) => parts.logger.debug({ err: error }, 'gRPC connection failed');
   const connection: ConnectionState = { pings: new PingPolicy(parts.clock), heldBytes: 0 };
-  let openStreams = 0;
+  const streams = new Set<ServerHttp2Stream>();
   const session = performServerHandshake(socket, sessionOptions);
   closeOnReset(session);
   session.setLocalWindowSize(CONNECTION_WINDOW_BYTES);
   session.on('error', onError);
   session.on('stream', (stream, headers) => {
-    openStreams++;
-    stream.on('close', () => openStreams--).on('error', onError);
+    streams.add(stream);
+    stream.on('close', () => streams.delete(stream)).on('error', onError);
     serveStream(stream, headers, connection, parts);
   });
   session.on('ping', () => {
-    if (session.destroyed || connection.pings.allows(openStreams > 0)) return;
+    // A large response leaves window by window, and the client pings after each.
+    if (streams.values().some((stream) => stream.writableLength > 0)) connection.pings.dataSent();
+    if (session.destroyed || connection.pings.allows(streams.size > 0)) return;
     // gRPC's clients ping less often after this text.
     session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
     session.destroy(new Error('too_many_pings'), constants.NGHTTP2_ENHANCE_YOUR_CALM);
