@@ -117,7 +117,7 @@ export async function ensureCached(
 }
 
 async function statInputs(root: string, inputs: Readonly<Record<string, unknown>>): Promise<BundleManifest['inputs']> {
-  const paths = Object.keys(inputs).filter((path) => !path.includes('node_modules/') && !/^(<|unused:|lean:)/.test(path));
+  const paths = Object.keys(inputs).filter((path) => !/node_modules\/|^(<|unused:|lean:)/.test(path));
   return Promise.all(
     [...paths, 'package-lock.json'].map(async (path) => {
       const found = await stat(join(root, path));

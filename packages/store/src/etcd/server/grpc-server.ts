@@ -29,7 +29,7 @@ const sessionOptions = {
     initialWindowSize: CALL_WINDOW_BYTES,
     maxHeaderListSize: HEADER_LIST_BYTES_MAX,
   },
-  // Megabytes of unsent responses at which new calls are refused. With Node's default of 10, one large list would do that.
+  // Megabytes of unsent responses at which new calls are refused. One large list exceeds Node's default.
   maxSessionMemory: 1024,
   // A client that cancels more calls at once, or in each second, is disconnected (the rapid reset attack).
   streamResetBurst: 1000,
