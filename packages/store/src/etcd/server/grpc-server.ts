@@ -52,7 +52,7 @@ export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
   });
   session.on('ping', () => {
     // A large response leaves window by window, and the client pings after each.
-    if (streams.values().some((stream) => stream.writableLength > 0)) connection.pings.dataSent();
+    if ([...streams].some((stream) => stream.writableLength > 0)) connection.pings.dataSent();
     if (session.destroyed || connection.pings.allows(streams.size > 0)) return;
     // gRPC's clients ping less often after this text.
     session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
