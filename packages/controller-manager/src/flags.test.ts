@@ -33,7 +33,10 @@ describe('optionsOf', () => {
   it('turns the local provider off for an external one', () => {
     const local = ['--local-machines=/data', '--load-balancer-cidrs=192.0.2.8/30'];
     expect(read(...local)).toMatchObject({ localMachines: '/data', loadBalancerCidrs: ['192.0.2.8/30'] });
-    expect(read(...local, '--cloud-provider=external')).toMatchObject({ localMachines: undefined, loadBalancerCidrs: [] });
+    expect(read(...local, '--cloud-provider=external')).toMatchObject({
+      localMachines: undefined,
+      loadBalancerCidrs: [],
+    });
   });
   it('reports all problems at once', () => {
     expect(() => read('--node-eviction-rate=x', '--allocate-node-cidrs')).toThrow(
