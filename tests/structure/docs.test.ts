@@ -73,3 +73,10 @@ it('states the size of each package, and of all', () => {
   const total = sizes.reduce((sum, { lines }) => sum + lines, 0);
   expect(Math.abs(number(/has ([\d,]+) lines/, 'README.md') - total), `${total} lines`).toBeLessThan(2_000);
 });
+
+it("states the package's version wherever it states one", () => {
+  const { version } = JSON.parse(read('package.json'));
+  expect(read('README.md')).toContain(`wherry-${version}.tgz`);
+  expect(read('SECURITY.md')).toContain(`| ${version.replace(/\.\d+$/, '')} | Supported`);
+  expect(read('packages/store/src/service/requests.ts')).toContain(`STORE_VERSION = '${version}'`);
+});

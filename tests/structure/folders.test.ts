@@ -9,7 +9,7 @@ const FILES_MAX = 25;
  * Import cycles among the files of one folder. The core has none, and these numbers may only fall. In kubectl, most are
  * a command's definition, which loads its code when it runs, and that code, which imports the type of its flags.
  */
-const FILE_CYCLES = { cel: 5, cli: 2, dns: 1, kubectl: 50, kubelet: 1, simulation: 1 };
+const FILE_CYCLES = { cel: 5, cli: 2, dns: 1, kubectl: 50, simulation: 1 };
 
 /** The folder directly below `parent` that holds `path`; `.` for a file of `parent` itself. */
 function childOf(parent, path) {

@@ -4,7 +4,6 @@ import { formatIp, parseIp } from '@wherry/formats';
 import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
-import { tunnelAddress } from './overlay.ts';
 
 export interface NodeRoute {
   readonly cidr: string;
@@ -81,3 +80,9 @@ export function ownRange({ cidr }: PodRange, json: string): string {
     return isThere ? `route del unreachable ${cidr} proto ${routeProtocol}` : '';
   return isThere ? '' : `route replace unreachable ${cidr} proto ${routeProtocol}`;
 }
+
+/** The network's own address, which no pod has. */
+export function tunnelAddress(cidr: string): string {
+  return cidr.split('/')[0] ?? '';
+}
+

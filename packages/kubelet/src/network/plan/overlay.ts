@@ -5,7 +5,7 @@ import { isInCidr, parseIp } from '@wherry/formats';
 import { ipv4, ipv6, type KernelFamily } from './ip-family.ts';
 import { entriesOf, type Link } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
-import type { NodeRoute } from './node-routes.ts';
+import { type NodeRoute, tunnelAddress } from './node-routes.ts';
 
 /** Linux' own port for VXLAN, which flannel uses too; 4789 is Docker's. */
 const port = 8472;
@@ -96,10 +96,6 @@ function entryChanges(table: string, present: readonly string[], wanted: readonl
   ].join('\n');
 }
 
-/** The network's own address, which no pod has. */
-export function tunnelAddress(cidr: string): string {
-  return cidr.split('/')[0] ?? '';
-}
 
 /**
  * Folds the address into four bytes. Pod CIDRs differ in fewer than four adjacent bytes, so the result is unique for
