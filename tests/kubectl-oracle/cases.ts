@@ -8,7 +8,7 @@ export interface Case {
   readonly line: string;
   /** The manifests in `files` whose objects exist before the line runs. */
   readonly given: readonly string[];
-  /** For a difference that stays: the words with which docs/use/kubectl.md lists it. */
+  /** For a difference that stays: the words with which docs/reference/differences.md lists it. */
   readonly differs: string | undefined;
 }
 

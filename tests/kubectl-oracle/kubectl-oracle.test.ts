@@ -10,7 +10,7 @@ import { Oracle, prepare } from './oracle.ts';
 
 const programs = await condaPrograms(['kubernetes-client=1.34.3']);
 const cluster = new Cluster({ name: 'kubectl-oracle', nodes: 0, port: 17_593, flags: longTimers });
-const manual = readFileSync(join(repository, 'docs/use/kubectl.md'), 'utf8');
+const manual = readFileSync(join(repository, 'docs/reference/differences.md'), 'utf8');
 
 describe.runIf(programs)('wherry has the effects of kubectl', () => {
   let oracle: Oracle;

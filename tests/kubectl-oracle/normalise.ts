@@ -13,7 +13,7 @@ const varying: readonly (readonly [RegExp, string])[] = [
   [/(?<= )\d+s\b */g, 'AGE '],
 ];
 
-/** The differences of docs/use/kubectl.md that most cases would show. */
+/** The differences of docs/reference/differences.md that most cases would show. */
 const documented: readonly (readonly [RegExp, string])[] = [
   [/\bwherry\b(?!-test)/g, 'kubectl'],
   [/ deleted from \S+ namespace/g, ' deleted'],
