@@ -1,4 +1,3 @@
-import { isObject } from '@wherry/formats';
 import type { Action, Recording, Scene } from '../protocol/recording.ts';
 
 export const ACTIONS_MAX = 10_000;
@@ -7,6 +6,8 @@ const LINK_US_MAX = 24 * 3_600e6;
 
 type Fields = Readonly<Record<string, unknown>>;
 
+const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isName = (value: unknown): boolean => isText(value) && /^[\w.+-]{1,100}$/.test(value);
 const isWhole = (value: unknown, least: number, most: number): value is number =>
@@ -20,8 +21,8 @@ const scenes: Readonly<Record<Scene['kind'], (scene: Fields) => boolean>> = {
 
 /** The console checks its own bodies. */
 const actions: Readonly<Record<Action['kind'], (action: Fields) => boolean>> = {
-  console: ({ path, body }) => isName(path) && isObject(body),
-  command: ({ line, files = {} }) => isText(line) && isObject(files) && Object.values(files).every(isText),
+  console: ({ path, body }) => isName(path) && isFields(body),
+  command: ({ line, files = {} }) => isText(line) && isFields(files) && Object.values(files).every(isText),
   interrupt: () => true,
   drop: ({ message }) => isWhole(message, 1, Number.MAX_SAFE_INTEGER),
   experiment: () => true,
@@ -29,7 +30,7 @@ const actions: Readonly<Record<Action['kind'], (action: Fields) => boolean>> = {
 };
 
 const isOneOf = (kinds: Readonly<Record<string, (value: Fields) => boolean>>, value: unknown): boolean =>
-  isObject(value) && Object.entries(kinds).some(([kind, isValid]) => value['kind'] === kind && isValid(value));
+  isFields(value) && Object.entries(kinds).some(([kind, isValid]) => value['kind'] === kind && isValid(value));
 
 /** @param refusal the first half of the error's message @throws Error unless the value is a recording within the limits */
 export function checkRecording(value: object, refusal: string): Recording {

@@ -134,6 +134,7 @@ export class GrpcCall {
     this.#connection.pings.dataSent();
     const stream = this.#stream;
     // A client that is still sending gets RST_STREAM with NO_ERROR after the status (RFC 9113 §8.1).
+    // Node submits trailers in an immediate, and an earlier reset would discard them.
     const stopClient = () => stream.readableEnded || setImmediate(() => stream.close());
     if (stream.headersSent) {
       stream.end().once('wantTrailers', () => {
