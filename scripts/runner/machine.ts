@@ -21,7 +21,10 @@ export class Machine {
     this.#wanted = [...new Set(suites.flatMap(({ packages = [] }) => packages))];
   }
 
-  /** Installs packages, fetches kubectl and starts the engine. @returns why the suite cannot run here, if it cannot */
+  /**
+   * Installs packages, fetches kubectl and starts the engine.
+   * @returns why the suite cannot run here, if it cannot
+   */
   async prepare({ packages = [], needsKubectl, fetch }: Suite): Promise<string | undefined> {
     if (packages.length > 0) {
       this.#missing ??= installPackages(this.#wanted);

@@ -12,7 +12,10 @@ export const isGate = (group: Group): boolean => group === 'test' || group === '
 
 export interface Suite {
   readonly name: string;
-  /** Its vitest configuration. @default tests/<name>/vitest.config.ts */
+  /**
+   * Its vitest configuration.
+   * @default tests/<name>/vitest.config.ts
+   */
   readonly config?: string;
   /** Only these files of the configuration. A suite without the list runs the files that no other suite lists. */
   readonly files?: readonly string[];

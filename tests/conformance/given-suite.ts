@@ -6,7 +6,10 @@ import { globSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { run } from '../harness/run.ts';
 
-/** @returns the flags that this program needs @throws Error if it is not upstream's suite */
+/**
+ * @returns the flags that this program needs
+ * @throws Error if it is not upstream's suite
+ */
 export async function flagsOfSuite(program: string): Promise<readonly string[]> {
   const { stdout, stderr } = await run(program, ['--help']);
   const help = stdout + stderr;

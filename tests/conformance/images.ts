@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { sandboxImageReference } from '@wherry/images';
+import { SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import { debianMirror, ensurePackages } from '../harness/debian.ts';
 import { run, succeed } from '../harness/run.ts';
 import { folder, program, sourceFile } from './programs.ts';
@@ -42,7 +42,7 @@ const allMade = `wherry/conformance:${digest(readFileSync(import.meta.filename, 
  */
 export async function ensureImages(): Promise<void> {
   // Wherry's sandbox image is equivalent to upstream's pause image.
-  await succeed('docker', ['tag', sandboxImageReference, 'k8s.gcr.io/pause:3.2']);
+  await succeed('docker', ['tag', SANDBOX_IMAGE_REFERENCE, 'k8s.gcr.io/pause:3.2']);
   if ((await run('docker', ['image', 'inspect', allMade])).code === 0) return;
   await ensurePackages(['debootstrap', 'busybox-static', 'etcd-server']);
   const debian = await debianTree();

@@ -28,7 +28,10 @@ let page: Page;
 let client: ApiClient;
 let firstRevision = 0;
 
-/** Starts a command that serves a page. @returns the link, which is its first line */
+/**
+ * Starts a command that serves a page.
+ * @returns the link, which is its first line
+ */
 async function serve(...words) {
   const child = spawn('sh', [join(repository, 'wherry'), ...words, '--name', cluster.name], {
     env: { ...process.env, WHERRY_HOME: cluster.home },

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { hostImage } from '../../packages/cli/src/container/host-image.ts';
 import { dockerAt } from '../../packages/cli/src/engine/docker.ts';
-import { defaultDockerHost } from '../../packages/cli/src/engine/endpoint.ts';
+import { DEFAULT_DOCKER_HOST } from '../../packages/cli/src/engine/endpoint.ts';
 import { ensureImages } from '../../packages/images/src/index.ts';
 import { account, startRegistry } from '../engines/registry.ts';
 import { Cluster } from '../harness/cluster.ts';
@@ -111,7 +111,7 @@ describe('a cluster inside a container', () => {
   test('builds its image through the proxy, and takes the back end of iptables that works', async () => {
     const { signal } = new AbortController();
     const host = await hostImage({ environment: process.env, node: process.execPath, signal }).source();
-    await ensureImages(dockerAt(defaultDockerHost), [host]);
+    await ensureImages(dockerAt(DEFAULT_DOCKER_HOST), [host]);
     const scripts = {
       // It installs what the base lacks.
       'apt-get': 'echo "$http_proxy" >/build-proxy; cp /lacking /usr/bin/conntrack',

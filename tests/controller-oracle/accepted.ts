@@ -14,7 +14,10 @@ export const rewordings: readonly (readonly [RegExp, string])[] = [
 interface AcceptedDifference {
   /** Matches a difference as reports print it. */
   readonly difference: RegExp;
-  /** Matches the names of the scenarios that have it. @default all */
+  /**
+   * Matches the names of the scenarios that have it.
+   * @default all
+   */
   readonly scenarios?: RegExp;
   readonly reason: string;
 }

@@ -8,7 +8,10 @@ import type { Side } from './side.ts';
 
 /** Annotation of a pod, as JSON: the usage of each container. A pod without it has no metrics. */
 export const USAGE = 'oracle/usage';
-/** Annotation of a pod: the window of its metrics. @default 0s */
+/**
+ * Annotation of a pod: the window of its metrics.
+ * @default 0s
+ */
 export const WINDOW = 'oracle/window';
 /**
  * Name of the ConfigMap with a namespace's custom and external metrics. A key is `<metric>`, whose values are separated by

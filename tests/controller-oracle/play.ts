@@ -125,7 +125,10 @@ export class Play {
     this.steps.push(step);
   }
 
-  /** Waits until both sides have settled. @param after names the last change in each difference */
+  /**
+   * Waits until both sides have settled.
+   * @param after names the last change in each difference
+   */
   async compare(after: string | undefined, until: readonly string[] = []): Promise<Step> {
     const startMs = Date.now();
     let [changes, changedMs] = [-1, startMs];

@@ -97,7 +97,10 @@ export class Side {
     return found;
   }
 
-  /** A PATCH is a merge patch. @param tolerated status codes that do not throw */
+  /**
+   * A PATCH is a merge patch.
+   * @param tolerated status codes that do not throw
+   */
   async send(method: string, path: string, body?: object, tolerated: readonly number[] = []): Promise<Item> {
     const headers = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {};
     const answer = await this.#client.send({ method, path, headers, ...(body !== undefined && { body }) });

@@ -11,7 +11,10 @@ export async function simulatedCluster(settings, files = {}) {
   const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, print, ...settings });
   await cluster.run(cluster.up());
 
-  /** @param manifest what `-f manifest.json` reads @returns the exit code, and all that the line printed */
+  /**
+   * @param manifest what `-f manifest.json` reads
+   * @returns the exit code, and all that the line printed
+   */
   async function attempt(line, manifest = {}) {
     let output = '';
     const write = (text) => {
@@ -22,7 +25,10 @@ export async function simulatedCluster(settings, files = {}) {
     return { code, output: output.trim() };
   }
 
-  /** @returns what the line printed @throws Error if it failed */
+  /**
+   * @returns what the line printed
+   * @throws Error if it failed
+   */
   async function run(line, manifest = {}) {
     const { code, output } = await attempt(line, manifest);
     if (code !== 0) throw new Error(`"${line}" failed: ${output}`);

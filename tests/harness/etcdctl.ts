@@ -34,7 +34,10 @@ export class Etcdctl {
     return new Etcdctl({ ETCDCTL_ENDPOINTS: endpoint });
   }
 
-  /** Runs a command that must succeed. @returns its lines */
+  /**
+   * Runs a command that must succeed.
+   * @returns its lines
+   */
   async lines(...args: readonly string[]): Promise<string[]> {
     const output = await succeed('etcdctl', args, { environment: this.environment });
     return output.trimEnd().split('\n');

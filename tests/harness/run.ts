@@ -45,7 +45,10 @@ export function run(program: string, args: readonly string[], options: RunOption
   });
 }
 
-/** Runs a program that must succeed. @returns its standard output */
+/**
+ * Runs a program that must succeed.
+ * @returns its standard output
+ */
 export async function succeed(program: string, args: readonly string[], options: RunOptions = {}): Promise<string> {
   const { code, stdout, stderr } = await run(program, args, options);
   if (code !== 0) throw new Error(`${program} ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);

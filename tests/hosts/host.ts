@@ -122,7 +122,10 @@ export class Host {
     await this.spawn(daemon, program, environment);
   }
 
-  /** Signals a daemon, and waits for it to exit. @returns its exit code, or the signal that ended it */
+  /**
+   * Signals a daemon, and waits for it to exit.
+   * @returns its exit code, or the signal that ended it
+   */
   async stop(daemon: DaemonKind, signal: NodeJS.Signals = 'SIGTERM'): Promise<number | string | null> {
     const child = this.#processes.get(daemon);
     if (!child?.kill(signal)) throw new Error(`The ${daemon} of ${this.place.name} does not run`);
@@ -147,7 +150,10 @@ export class Host {
     return this.run('sh', join(this.root, 'wherry'), 'fault', ...words, '--host');
   }
 
-  /** The process that ends this host's faults. @throws while there is none */
+  /**
+   * The process that ends this host's faults.
+   * @throws while there is none
+   */
   keeperPid(): number {
     return Number.parseInt(readlinkSync(join(this.#home, '.faults/host/faults.lock')), 10);
   }

@@ -48,7 +48,10 @@ const controlPlaneFiles = [
 ];
 
 interface Options {
-  /** More flags for each kind of daemon. @default those for short timings */
+  /**
+   * More flags for each kind of daemon.
+   * @default those for short timings
+   */
   readonly flags?: Flags;
   /** Every host has the whole control plane, and HAProxy stands before the API servers. */
   readonly isBalanced?: boolean;

@@ -4,7 +4,10 @@ import { cachedFolder } from '../harness/cached-folder.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 
-/** `npm pack`. @returns the tarball */
+/**
+ * `npm pack`.
+ * @returns the tarball
+ */
 export async function pack(checkout: string, destination: string): Promise<string> {
   const printed = await succeed('npm', ['pack', '--pack-destination', destination], {
     cwd: checkout,

@@ -55,7 +55,10 @@ describe.skipIf(program === undefined)('as the official programs', () => {
   );
   afterAll(() => both((side) => side.close()));
 
-  /** @param answer gives lines for one side. @returns Wherry's */
+  /**
+   * @param answer gives lines for one side.
+   * @returns Wherry's
+   */
   async function expectSame(answer) {
     const [wherry, upstream] = await both(answer);
     const differences = wherry.flatMap((line, index) =>

@@ -36,7 +36,10 @@ const nodeResources = [
   'events',
 ];
 
-/** @param identities credentials by name. @returns the verbs by `identity: object` */
+/**
+ * @param identities credentials by name.
+ * @returns the verbs by `identity: object`
+ */
 export async function permissionsOf(side, identities) {
   const verbsOf = new Map();
   const add = (identity, object, allowed) => {

@@ -35,7 +35,10 @@ export class Side {
     return { subject: parseCertificates(cert)[0].rawSubject, signer: signerOf(key), cert };
   }
 
-  /** A client certificate. @param sets as for `nameOf` */
+  /**
+   * A client certificate.
+   * @param sets as for `nameOf`
+   */
   issue(sets, authority = 'ca') {
     const holder = { subject: nameOf(...sets), ...keyOf('P-256', 0) };
     return { cert: certificateOf(holder, this.authority(authority), Date.now()), key: holder.key };
@@ -81,7 +84,10 @@ export class Side {
     return { code, body: isJson ? JSON.parse(text) : text };
   }
 
-  /** As the administrator. @throws unless it succeeds */
+  /**
+   * As the administrator.
+   * @throws unless it succeeds
+   */
   async must(method, path, body = undefined) {
     const answer = await this.send(undefined, method, path, body);
     if (!(answer.code >= 200 && answer.code < 300)) throw new Error(`${method} ${path}: ${JSON.stringify(answer)}`);

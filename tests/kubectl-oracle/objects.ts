@@ -26,7 +26,10 @@ export async function createObjects(client: ApiClient, discovery: Discovery, nam
   return used;
 }
 
-/** Removes the objects of these collections that were written after `revision`. @returns them, by path */
+/**
+ * Removes the objects of these collections that were written after `revision`.
+ * @returns them, by path
+ */
 export async function takeObjects(client: ApiClient, collections: Iterable<string>, revision: number) {
   const send = async (method, path: string, body?: object) => {
     const headers = { 'content-type': `application/${method === 'PATCH' ? 'merge-patch+' : ''}json` };

@@ -15,7 +15,10 @@ export const mountStages =
 interface AcceptedDifference {
   /** Matches a difference as the report prints it. */
   readonly difference: RegExp;
-  /** Matches the names of the cases that have it. @default all */
+  /**
+   * Matches the names of the cases that have it.
+   * @default all
+   */
   readonly cases?: RegExp;
   readonly reason: string;
 }

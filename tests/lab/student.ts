@@ -26,7 +26,10 @@ export class Student {
     return this.shell(`./wherry lab challenge ${words}`);
   }
 
-  /** Runs a script that must succeed against the challenge's cluster. @returns its output */
+  /**
+   * Runs a script that must succeed against the challenge's cluster.
+   * @returns its output
+   */
   async types(script: string): Promise<string> {
     const { code, stdout, stderr } = await this.shell(`${this.#exports}\nwherry() { ./wherry "$@"; }\n${script}`);
     expect(code, `${script}\n${stdout}${stderr}`).toBe(0);

@@ -33,7 +33,10 @@ const containerOf = ({ status }) => status.containerStatuses[0];
 const pods = () => echoPods(cluster, namespace);
 const kubectl = (...args) => cluster.kubectlOk(args);
 
-/** Waits until this many pods are ready, and each of them answers on each of these nodes. @returns the pods */
+/**
+ * Waits until this many pods are ready, and each of them answers on each of these nodes.
+ * @returns the pods
+ */
 async function serves(count, on = nodes) {
   const ready = await eventually(`${count} ready pods`, async () => {
     const found = await pods();

@@ -8,7 +8,10 @@ export const newerWords: readonly (readonly [RegExp, string])[] = [
 interface AcceptedDifference {
   /** Matches a difference as reports print it. */
   readonly difference: RegExp;
-  /** Matches the names of the cases that have it. @default all */
+  /**
+   * Matches the names of the cases that have it.
+   * @default all
+   */
   readonly cases?: RegExp;
   readonly reason: string;
 }

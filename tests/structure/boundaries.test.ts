@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { boundaries, codeOnly, matches, readSources, root, type Source } from './sources.ts';
+import { boundaries, codeOnly, isTestSupport, matches, readSources, root, type Source } from './sources.ts';
 
 const sources = readSources('packages').filter(({ path }) => path.includes('/src/'));
 const production = sources.filter(({ path }) => !path.endsWith('.test.ts'));
@@ -27,6 +27,13 @@ describe('boundaries', () => {
         .filter((wanted) => !allowed.includes(wanted));
     });
     expect(found).toEqual([]);
+  });
+
+  it("names a module's numbers and strings in upper case, and begins a line with each tag of a comment", () => {
+    const constant = /^(?:export )?const [a-z]\w* = (?:-?[\d_.]+n?|'[^']*');$/gm;
+    const tag = /^ *(?:\/\*)?\* .* @(?:param|returns|throws|default)\b.*/gm;
+    const written = production.filter(({ path }) => !isTestSupport(path));
+    expect(offences(written, ({ text }) => [...(text.match(constant) ?? []), ...(text.match(tag) ?? [])])).toEqual([]);
   });
 
   it('reads certificates in one place, so that no two readers can find two identities', () => {

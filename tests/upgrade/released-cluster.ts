@@ -48,7 +48,10 @@ export class ReleasedCluster {
     return [...this.#records.keys()];
   }
 
-  /** Starts today's program with the release's flags, and records it as the release did. @returns its process */
+  /**
+   * Starts today's program with the release's flags, and records it as the release did.
+   * @returns its process
+   */
   async startAsReleased(name: string) {
     const record = this.#records.get(name);
     for (const part of ['logs', 'run']) mkdirSync(join(this.folder, part), { recursive: true });

@@ -27,7 +27,10 @@ export class GuestCluster implements AsyncDisposable {
     this.#kubeconfig = kubeconfig;
   }
 
-  /** Runs a shell command as the user. @returns its standard output */
+  /**
+   * Runs a shell command as the user.
+   * @returns its standard output
+   */
   sh(command: string): Promise<string> {
     const environment = this.#kubeconfig === undefined ? '' : `export KUBECONFIG=${this.#kubeconfig}; `;
     return this.machine.ok(environment + command, this.user);
@@ -69,7 +72,10 @@ export class GuestCluster implements AsyncDisposable {
     });
   }
 
-  /** With fewer replicas than the example has: each pod costs the host most of a minute. @returns its Ready pods */
+  /**
+   * With fewer replicas than the example has: each pod costs the host most of a minute.
+   * @returns its Ready pods
+   */
   async apply(example: 'echo' | 'visits', replicas: number): Promise<readonly Pod[]> {
     await this.sh(
       `sed 's/replicas: .*/replicas: ${replicas}/' ${installed}/examples/${example}.yaml | wherry apply -f -`,

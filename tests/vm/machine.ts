@@ -39,7 +39,10 @@ export class Machine implements AsyncDisposable {
     this.folder = join(parent, this.name);
   }
 
-  /** @param linkPort machine 1 listens there, machine 2 connects @param extraImage a second disk, which stays unchanged */
+  /**
+   * @param linkPort machine 1 listens there, machine 2 connects
+   * @param extraImage a second disk, which stays unchanged
+   */
   async start(disk: Disk, linkPort: number, extraImage?: string): Promise<void> {
     mkdirSync(this.folder, { recursive: true });
     const [overlay, sshPort] = [join(this.folder, 'root.qcow2'), await freePort()];

@@ -51,10 +51,10 @@ export interface Definitions {
   readonly packages: ReadonlyMap<string, ApiPackage>;
 }
 
-const refPrefix = '#/definitions/';
+const REF_PREFIX = '#/definitions/';
 
 export function refName(schema: SchemaDocument): string | undefined {
-  return schema.$ref?.slice(refPrefix.length);
+  return schema.$ref?.slice(REF_PREFIX.length);
 }
 
 /** @throws when a file is missing or is not JSON. */

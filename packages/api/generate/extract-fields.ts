@@ -41,7 +41,10 @@ export function extractFields(checkout: string): Messages {
   return Object.assign({}, ...packages);
 }
 
-/** @param proto the package's generated.proto @param go the text of its Go files */
+/**
+ * @param proto the package's generated.proto
+ * @param go the text of its Go files
+ */
 export function messagesOfPackage(proto: string, go: string): Messages {
   const { root, package: name = '' } = protobuf.parse(proto, { keepCase: true });
   const structs = parseStructs(go);

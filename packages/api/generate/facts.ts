@@ -1,7 +1,7 @@
 // Prints the field facts of every definition as a compact text with one definition on each line, which is parsed on first use.
 import { type Definition, type Definitions, refName, type SchemaDocument } from './document.ts';
 import type { Writing } from './go-fields.ts';
-import { header } from './types.ts';
+import { HEADER } from './types.ts';
 
 /** Definitions that are values of their own rather than objects with fields, with their type letter. */
 const scalars: Readonly<Record<string, string>> = {
@@ -58,7 +58,7 @@ export function factsFile(
   }
   const everywhere = [...definitions.all.values()].find((d) => d.kinds.length > 1)?.kinds ?? [];
   const groups = everywhere.map(({ group, version }) => `  '${group}/${version}',\n`).join('');
-  return `${header}
+  return `${HEADER}
 /** The format is described in packages/api/generate/facts.ts. */
 export const factsText = \`${lines.join('\n').replace(/[\\`]|\$\{/g, '\\$&')}\`;
 

@@ -7,7 +7,10 @@ import { flatNames } from './names.ts';
 import { readResources, resourceFile, versionRanks } from './resources.ts';
 import { typeFiles } from './types.ts';
 
-/** The generated files, by their path relative to src/generated. @throws when the checkout lacks a document */
+/**
+ * The generated files, by their path relative to src/generated.
+ * @throws when the checkout lacks a document
+ */
 export function generatedFiles(checkout: string, messages: Messages): ReadonlyMap<string, string> {
   const openApi = join(checkout, 'api/openapi-spec');
   const definitions = readDefinitions(openApi, laterProperties());

@@ -13,7 +13,10 @@ const schemaTypes = new Map([
   ['string', 'string'],
 ]);
 
-/** The OpenAPI schemas of the later fields, by definition. @throws when one is neither a bool nor a string */
+/**
+ * The OpenAPI schemas of the later fields, by definition.
+ * @throws when one is neither a bool nor a string
+ */
 export function laterProperties(): (definition: string) => Readonly<Record<string, SchemaDocument>> {
   const messages = readLaterFields();
   return (definition) =>

@@ -1,7 +1,7 @@
 // Prints the table of served resources from the two discovery documents.
 import { join } from 'node:path';
 import { capitalize, type GroupVersionKind, readJson } from './document.ts';
-import { header } from './types.ts';
+import { HEADER } from './types.ts';
 
 export interface ServedSubresource extends GroupVersionKind {
   readonly name: string;
@@ -163,7 +163,7 @@ export function resourceFile(
     constants.push(`  ${key}: ${literal({ group, version, resource, kind, namespaced })} as Resource<T.${type}>,`);
   }
   return [
-    header,
+    HEADER,
     `import type { Resource, ServedResource } from '../../meta/resource.ts';`,
     `import type * as T from '../../generated/types.ts';\n`,
     '/** The preferred version of every served resource, by its plural name. */',

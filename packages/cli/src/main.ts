@@ -60,7 +60,10 @@ try {
   process.exitCode = report(error);
 }
 
-/** Prints why the command failed. @returns its exit code */
+/**
+ * Prints why the command failed.
+ * @returns its exit code
+ */
 function report(error: unknown): number {
   if (error instanceof Exit) return error.code;
   const isInterrupted = interruption.signal.aborted;

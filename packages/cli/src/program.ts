@@ -7,7 +7,10 @@ import { checkFormat, unknownFormat, unlessDamaged } from './state/format-versio
 import { clusterLayout } from './state/layout.ts';
 import { isOwnCluster, readConfig } from './state/stored-config.ts';
 
-/** Builds the command tree. No command's implementation is loaded until it runs. @param words the raw arguments */
+/**
+ * Builds the command tree. No command's implementation is loaded until it runs.
+ * @param words the raw arguments
+ */
 export function createProgram(context: Context, words: readonly string[] = []): Command {
   const program = new Command('wherry')
     .description('Kubernetes small enough to read and real enough to trust.')

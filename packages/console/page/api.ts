@@ -4,7 +4,10 @@ import type { View } from '../src/view/view.ts';
 
 /** Where the page's requests go. */
 export interface Backend {
-  /** @param path a route of `consoleApi`, with its query @param body makes it a POST */
+  /**
+   * @param path a route of `consoleApi`, with its query
+   * @param body makes it a POST
+   */
   request<T>(path: string, body?: object): Promise<T>;
   /** Without it, the report is a link. */
   openReport?(): void;

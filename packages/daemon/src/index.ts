@@ -27,8 +27,8 @@ export { findProgram, findSystemProgram, isExecutable, requireProgram } from './
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { createLogger } from './host/pino-logger.ts';
-export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';
 export { platformName } from './host/platform-name.ts';
+export { type ProcessInfo, psEnvironment, readProcess, readProcStat } from './host/read-process.ts';
 export { type Daemon, type Host, runDaemon } from './host/run-daemon.ts';
 export { renameDurably, writeAtomically } from './host/state-files.ts';
 export { systemClock } from './host/system-clock.ts';

@@ -102,7 +102,10 @@ function followConfig(informers: InformerFactory, logger: Logger): () => DnsConf
   return () => config;
 }
 
-/** Reads resolv.conf now and periodically. @returns a function that gives the current resolvers */
+/**
+ * Reads resolv.conf now and periodically.
+ * @returns a function that gives the current resolvers
+ */
 function followUpstreams(
   flags: Flags,
   { clock, logger, scope }: Host,

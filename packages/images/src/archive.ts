@@ -29,7 +29,7 @@ export interface ImageConfig {
   readonly Labels?: Readonly<Record<string, string>>;
 }
 
-export const contentLabel = 'io.wherry.content';
+export const CONTENT_LABEL = 'io.wherry.content';
 
 /** Packs the images into one archive in the `docker save` layout, returned as chunks. */
 export async function imageArchive(
@@ -55,7 +55,7 @@ export async function imageArchive(
         architecture,
         os: 'linux',
         created: '1970-01-01T00:00:00Z',
-        config: { ...source.config, Labels: { ...source.config.Labels, [contentLabel]: source.contentKey } },
+        config: { ...source.config, Labels: { ...source.config.Labels, [CONTENT_LABEL]: source.contentKey } },
         rootfs: { type: 'layers', diff_ids: layers.map((layer) => `sha256:${layer.digest}`) },
         history: layers.map(() => ({ created: '1970-01-01T00:00:00Z', created_by: 'wherry' })),
       }),

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { contentLabel, type ImageSource, imageArchive } from './archive.ts';
+import { CONTENT_LABEL, type ImageSource, imageArchive } from './archive.ts';
 import type { Architecture } from './pause/program.ts';
 import { ProgressError, readProgress } from './progress.ts';
 
@@ -45,7 +45,7 @@ export async function ensureImages(engine: ImageEngine, sources: readonly ImageS
 async function isPresent(engine: ImageEngine, source: ImageSource): Promise<boolean> {
   try {
     const image = await engine.getImage(source.reference).inspect();
-    return image.Config?.Labels?.[contentLabel] === source.contentKey;
+    return image.Config?.Labels?.[CONTENT_LABEL] === source.contentKey;
   } catch (error) {
     if (error instanceof Error && 'statusCode' in error && error.statusCode === 404) return false;
     throw error;

@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { arch, platform, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { contentLabel, imageArchive } from './archive.ts';
+import { CONTENT_LABEL, imageArchive } from './archive.ts';
 import { architectureOf } from './engine.ts';
 import { pauseElf } from './pause/elf.ts';
 import { sandboxImage } from './sandbox-image.ts';
@@ -39,7 +39,7 @@ test('imageArchive is reproducible and names its content', async () => {
   const first = Buffer.concat(await imageArchive([sandboxImage('amd64')], 'amd64'));
   expect(Buffer.concat(await imageArchive([sandboxImage('amd64')], 'amd64'))).toEqual(first);
   expect(first.includes('"RepoTags":["wherry/pause:1"]')).toBe(true);
-  expect(first.includes(`"${contentLabel}":"pause-1-amd64"`)).toBe(true);
+  expect(first.includes(`"${CONTENT_LABEL}":"pause-1-amd64"`)).toBe(true);
 });
 
 test('a layer shared by two images is in the archive once', async () => {

@@ -8,7 +8,7 @@ import type { Architecture } from './pause/program.ts';
  */
 export function sandboxImage(architecture: Architecture): ImageSource {
   return {
-    reference: sandboxImageReference,
+    reference: SANDBOX_IMAGE_REFERENCE,
     contentKey: `pause-1-${architecture}`,
     architecture,
     config: { Entrypoint: ['/pause'], User: '65535:65535' },
@@ -16,10 +16,10 @@ export function sandboxImage(architecture: Architecture): ImageSource {
   };
 }
 
-export const sandboxImageReference = 'wherry/pause:1';
+export const SANDBOX_IMAGE_REFERENCE = 'wherry/pause:1';
 
 /**
  * containerd starts no sandbox without a CNI result. A plugin that reports this address (the IPv4 dummy address of
  * RFC 7600) leaves the sandbox to be connected by the kubelet.
  */
-export const placeholderAddress = '192.0.0.8';
+export const PLACEHOLDER_ADDRESS = '192.0.0.8';

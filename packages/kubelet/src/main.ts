@@ -45,7 +45,7 @@ runDaemon({
 });
 
 /** Interval between attempts to connect to the engine. */
-const engineRetryMs = 1_000;
+const ENGINE_RETRY_MS = 1_000;
 
 /** Retries until the engine answers, since it may be restarting. */
 async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
@@ -74,7 +74,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
     } catch (error) {
       const what = (flags.runtime ?? options.endpoint).includes('docker') ? 'Docker engine' : 'container runtime';
       host.logger.error({ err: error, endpoint: options.endpoint }, `the ${what} does not answer, trying again`);
-      if (!(await pause(host.clock, engineRetryMs, host.scope.signal))) throw error;
+      if (!(await pause(host.clock, ENGINE_RETRY_MS, host.scope.signal))) throw error;
     }
   }
 }

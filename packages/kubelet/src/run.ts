@@ -38,7 +38,10 @@ export async function runKubelet(
   logger.info({ node: nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
 }
 
-/** @returns warnings @throws FlagError */
+/**
+ * @returns warnings
+ * @throws FlagError
+ */
 export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };

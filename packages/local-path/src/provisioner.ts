@@ -42,7 +42,7 @@ export interface ProvisionerOptions {
 }
 
 const VOLUME = 'volume ';
-const workers = 4;
+const WORKERS = 4;
 
 /** Reconciles claims and volumes until its scope closes. Both share one queue, in which volume keys have a prefix. */
 export class Provisioner {
@@ -69,7 +69,7 @@ export class Provisioner {
     scope.run('start', async (signal) => {
       await Promise.all([claims, volumes, classes].map((informer) => informer.synced(signal)));
       const reconcile = (key: string, workerSignal: AbortSignal) => this.#reconcile(key, workerSignal);
-      runWorkers({ name: 'local-path', queue: this.#queue, workers, scope, logger, reconcile });
+      runWorkers({ name: 'local-path', queue: this.#queue, workers: WORKERS, scope, logger, reconcile });
     });
   }
 

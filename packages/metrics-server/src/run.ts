@@ -17,9 +17,9 @@ import type { Flags } from './flags.ts';
 import { Scraper, type ScraperOptions } from './scrape/scraper.ts';
 import { Readings } from './usage/readings.ts';
 
-const retryMs = 500;
+const RETRY_MS = 500;
 /** How often the CAs are read again. */
-const authoritiesMs = 60_000;
+const AUTHORITIES_MS = 60_000;
 
 export interface MetricsPlatform {
   readonly client: ApiClient;
@@ -99,7 +99,7 @@ async function* followAuthorities(
       if (signal.aborted) return;
       logger.warn({ err: error }, 'cannot read ConfigMap extension-apiserver-authentication');
     }
-  } while (await pause(clock, known === '' ? retryMs : authoritiesMs, signal));
+  } while (await pause(clock, known === '' ? RETRY_MS : AUTHORITIES_MS, signal));
 }
 
 /** Keeps a node's labels, addresses and kubelet port. */

@@ -20,7 +20,10 @@ export interface Issuer {
   readonly signer: Signer;
 }
 
-/** The first certificate of the file signs. @throws Error unless the pair is readable and belongs together */
+/**
+ * The first certificate of the file signs.
+ * @throws Error unless the pair is readable and belongs together
+ */
 export function loadIssuer({ cert, key }: Pair): Issuer {
   const pair = parseKeyPair(cert, key);
   return { certificate: pair.certificate, signer: signerOf(pair.key) };

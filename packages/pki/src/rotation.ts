@@ -62,7 +62,10 @@ export async function advanceRotation(folder: string): Promise<RotationPhase | u
   return phase;
 }
 
-/** Writes the CA files for the current phase. @returns whether a rotation is in progress */
+/**
+ * Writes the CA files for the current phase.
+ * @returns whether a rotation is in progress
+ */
 export async function applyRotationPhase(folder: string): Promise<boolean> {
   const rotation = await readRotation(folder);
   if (rotation === undefined) return false;

@@ -9,7 +9,10 @@ const curveAlgorithms: Readonly<Record<string, TokenAlgorithm>> = {
   secp521r1: 'ES512',
 };
 
-/** The JWS algorithm for a service account signing key. @throws for keys that are neither RSA nor on those curves */
+/**
+ * The JWS algorithm for a service account signing key.
+ * @throws for keys that are neither RSA nor on those curves
+ */
 export function tokenAlgorithm(key: KeyObject): TokenAlgorithm {
   const curve = key.asymmetricKeyDetails?.namedCurve;
   const algorithm = key.asymmetricKeyType === 'rsa' ? 'RS256' : curveAlgorithms[curve ?? ''];

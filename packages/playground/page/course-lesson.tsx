@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { experimentCatalog } from '../src/course/catalog.ts';
-import { choiceLetters, type Lesson } from '../src/course/lesson.ts';
+import { CHOICE_LETTERS, type Lesson } from '../src/course/lesson.ts';
 import type { ExperimentStatus } from '../src/protocol/status.ts';
 import { usePlayground } from './context.ts';
 import { usePace } from './course-pace.ts';
@@ -42,7 +42,7 @@ export function LessonPage(props: {
     if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
     if (outcome === undefined) return ['busy', status.speed === 0 ? 'The experiment is paused.' : RUNNING];
     if (!hasPassed) return ['bad', `This run did not go as the lesson expects (${outcome.verdict}). Start again.`];
-    const answer = `The answer is ${choiceLetters[lesson.right]}: `;
+    const answer = `The answer is ${CHOICE_LETTERS[lesson.right]}: `;
     if (choice === undefined) return ['idle', answer];
     return choice === lesson.right ? ['good', `You predicted right. ${answer}`] : ['bad', `Not this time. ${answer}`];
   })();
@@ -76,7 +76,7 @@ export function LessonPage(props: {
                 }}
               />
               <span>
-                <b>{choiceLetters[index]}.</b> <Text of={text} />
+                <b>{CHOICE_LETTERS[index]}.</b> <Text of={text} />
               </span>
             </label>
           ))}

@@ -21,7 +21,11 @@ export class Files {
     }
   }
 
-  /** Never replaces another text. @returns the name that the file got @throws Error beyond the limits */
+  /**
+   * Never replaces another text.
+   * @returns the name that the file got
+   * @throws Error beyond the limits
+   */
   add(wanted: string, text: string): string {
     if (text.length > FILE_CHARACTERS_MAX) throw new Error(`${wanted} is larger than 256 KiB, the limit of a file.`);
     const plain =
@@ -73,7 +77,10 @@ export class Files {
   }
 }
 
-/** As kubectl does, it takes UTF-8, and UTF-16 with a byte order mark. @throws Error for anything else */
+/**
+ * As kubectl does, it takes UTF-8, and UTF-16 with a byte order mark.
+ * @throws Error for anything else
+ */
 export async function readText(file: File): Promise<string> {
   if (file.size > 2 * FILE_CHARACTERS_MAX) throw new Error(`${file.name} is larger than 256 KiB, the limit of a file.`);
   const bytes = new Uint8Array(await file.arrayBuffer());

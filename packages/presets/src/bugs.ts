@@ -32,7 +32,10 @@ export const bugs = (
   ] as const
 ).map(([name, daemon, experiment, invariant, what]) => ({ name, daemon, experiment, invariant, what }));
 
-/** Applies `--bug name` and `--bug name-` to the recorded bugs. @throws Error for an unknown name */
+/**
+ * Applies `--bug name` and `--bug name-` to the recorded bugs.
+ * @throws Error for an unknown name
+ */
 export function changeBugs(recorded: readonly string[] = [], changes: readonly string[] = []): readonly string[] {
   const unknown = changes.find((change) => !bugs.some(({ name }) => change === name || change === `${name}-`));
   if (unknown !== undefined) throw new Error(`There is no bug "${unknown}": see "wherry lab bugs"`);

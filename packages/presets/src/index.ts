@@ -1,4 +1,4 @@
-export { hollowNodeNames, hollowUser } from './addons/hollow-nodes.ts';
+export { HOLLOW_USER, hollowNodeNames } from './addons/hollow-nodes.ts';
 export { auditPolicy } from './audit-policy.ts';
 export { bugs, changeBugs } from './bugs.ts';
 export {

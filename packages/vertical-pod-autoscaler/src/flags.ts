@@ -3,7 +3,7 @@ import type { HistorySettings } from './history/container-history.ts';
 import type { EstimateSettings } from './recommendation/estimate.ts';
 import type { UpdateSettings } from './update/plan.ts';
 
-const hourMs = 3_600_000;
+const HOUR_MS = 3_600_000;
 const number = (value: string, help: string) => ({ kind: 'string', default: value, help }) as const;
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;
 const quantity = (help: string) => ({ kind: 'string', optional: true, help }) as const;
@@ -59,13 +59,13 @@ export const flags = {
   'container-recommendation-max-allowed-memory': quantity(
     'maximum memory to recommend for a container without maxAllowed',
   ),
-  'confidence-interval-cpu': duration(24 * hourMs, 'length of CPU history at which the confidence is 1'),
-  'confidence-interval-memory': duration(24 * hourMs, 'length of history at which the confidence for memory is 1'),
+  'confidence-interval-cpu': duration(24 * HOUR_MS, 'length of CPU history at which the confidence is 1'),
+  'confidence-interval-memory': duration(24 * HOUR_MS, 'length of history at which the confidence for memory is 1'),
   'round-cpu-millicores': { kind: 'integer', default: 1, min: 1, help: 'CPU is rounded up to a multiple of this' },
   'round-memory-bytes': { kind: 'integer', default: 1, min: 1, help: 'memory is rounded up to a multiple of this' },
-  'cpu-histogram-decay-half-life': duration(24 * hourMs, 'age at which a sample of CPU usage counts half'),
-  'memory-histogram-decay-half-life': duration(24 * hourMs, 'age at which a memory peak counts half'),
-  'memory-aggregation-interval': duration(24 * hourMs, 'length of the interval for which one memory peak is recorded'),
+  'cpu-histogram-decay-half-life': duration(24 * HOUR_MS, 'age at which a sample of CPU usage counts half'),
+  'memory-histogram-decay-half-life': duration(24 * HOUR_MS, 'age at which a memory peak counts half'),
+  'memory-aggregation-interval': duration(24 * HOUR_MS, 'length of the interval for which one memory peak is recorded'),
   'memory-aggregation-interval-count': {
     kind: 'integer',
     default: 8,
@@ -98,7 +98,7 @@ export const flags = {
     'pods whose requests differ from the target by a smaller fraction are not updated',
   ),
   'in-recommendation-bounds-eviction-lifetime-threshold': duration(
-    12 * hourMs,
+    12 * HOUR_MS,
     'age at which pods are updated although their requests are within the bounds',
   ),
   'evict-after-oom-threshold': duration(600_000, 'a pod that is OOM-killed within this time of its start is updated'),

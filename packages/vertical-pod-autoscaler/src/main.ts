@@ -15,7 +15,7 @@ import { webhookListener } from './webhook.ts';
 
 runDaemon({ name: 'vertical-pod-autoscaler', flags, start });
 
-const retryMs = 1000;
+const RETRY_MS = 1000;
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
@@ -89,5 +89,5 @@ async function keepRegistering({ clock, logger }: Host, signal: AbortSignal, att
       if (signal.aborted) return;
       logger.warn({ err: error }, 'cannot register the webhook');
     }
-  } while (await pause(clock, retryMs, signal));
+  } while (await pause(clock, RETRY_MS, signal));
 }

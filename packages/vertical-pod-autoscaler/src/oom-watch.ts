@@ -11,7 +11,7 @@ export interface Oom {
 }
 
 /** Most kills that are buffered; the oldest are dropped. */
-const waitingMax = 5000;
+const WAITING_MAX = 5000;
 
 /** Buffers the OOM kills seen in pod updates until `take` is called. */
 export class OomWatch {
@@ -20,7 +20,7 @@ export class OomWatch {
   constructor(pods: Informer<Stored<Pod>>) {
     pods.onChange((change) => {
       this.#seen.push(...newOoms(change));
-      if (this.#seen.length > waitingMax) this.#seen = this.#seen.slice(-waitingMax);
+      if (this.#seen.length > WAITING_MAX) this.#seen = this.#seen.slice(-WAITING_MAX);
     });
   }
 

@@ -35,7 +35,7 @@ const wellKnown: Readonly<Record<string, Resource<Controller>>> = Object.fromEnt
 const isMissing = (error: unknown): boolean => statusErrorOf(error)?.code === 404;
 
 /** Limits the walk up the owner references, which may contain a cycle. */
-const depthMax = 10;
+const DEPTH_MAX = 10;
 
 /**
  * Resolves the controllers of pods through the API server, because a pod may be admitted before any cache has its
@@ -85,7 +85,7 @@ export class Owners {
   async #topmost(namespace: string, from: Reference): Promise<Reference | undefined> {
     let top: Reference | undefined;
     let next: Reference | undefined = from;
-    for (let depth = 0; next !== undefined && depth < depthMax; depth++) {
+    for (let depth = 0; next !== undefined && depth < DEPTH_MAX; depth++) {
       try {
         const controller: Controller = await this.#get(namespace, next);
         top = next;

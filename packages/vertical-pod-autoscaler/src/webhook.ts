@@ -39,7 +39,7 @@ interface ReviewResult {
 }
 
 /** Enough for an AdmissionReview with an object and an oldObject of maximum size. */
-const bodyBytesMax = 8 * 1024 * 1024;
+const BODY_BYTES_MAX = 8 * 1024 * 1024;
 
 export function webhookListener(options: WebhookOptions): RequestListener {
   return (incoming, response) => {
@@ -97,7 +97,7 @@ async function readText(incoming: IncomingMessage): Promise<string> {
   let bytes = 0;
   for await (const chunk of incoming as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > bodyBytesMax) throw new Error(`A review is larger than ${bodyBytesMax} bytes`);
+    if (bytes > BODY_BYTES_MAX) throw new Error(`A review is larger than ${BODY_BYTES_MAX} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

@@ -5,7 +5,10 @@ import { join } from 'node:path';
 const LOG_BYTES = 16 << 20;
 export const NEWLINE = 0x0a;
 
-/** Writes lines and waits until they are on the disk. @returns their number */
+/**
+ * Writes lines and waits until they are on the disk.
+ * @returns their number
+ */
 export type Append = (bytes: Buffer) => number;
 
 /** A log that wraps around in a preallocated file: one that grows would make each fdatasync write its size too. */

@@ -51,7 +51,10 @@ export interface Usage {
 /** The unit of CPU times in `/proc/<pid>/stat` (USER_HZ). */
 const TICKS_PER_SECOND = 100;
 
-/** Cheap enough to sample often: unlike `memoryOf` it walks no page tables. @returns undefined once it has ended */
+/**
+ * Cheap enough to sample often: unlike `memoryOf` it walks no page tables.
+ * @returns undefined once it has ended
+ */
 export function usageOf(pid: number): Usage | undefined {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];

@@ -10,7 +10,10 @@ export async function countEvents({ client }: ControlPlane): Promise<number> {
   return items.length + (metadata.remainingItemCount ?? 0);
 }
 
-/** Waits until there are `expected` Events or no more come. @returns their number, and when the last was seen */
+/**
+ * Waits until there are `expected` Events or no more come.
+ * @returns their number, and when the last was seen
+ */
 export async function eventsWritten(plane: ControlPlane, expected: number): Promise<{ count: number; atMs: number }> {
   let last = { count: await countEvents(plane), atMs: performance.now() };
   while (last.count < expected && performance.now() - last.atMs < QUIET_MS) {

@@ -23,7 +23,11 @@ export async function scenario(settings = {}) {
   const transport = cluster.transport();
   const client = new ApiClient({ request: (request) => cluster.run(transport.request(request)) });
 
-  /** Lets time pass until `holds()`. @returns the seconds that it took @throws Error after `secondsMax` */
+  /**
+   * Lets time pass until `holds()`.
+   * @returns the seconds that it took
+   * @throws Error after `secondsMax`
+   */
   function until(holds, secondsMax = 30) {
     const startMs = clock.now();
     const poll = async () => {
@@ -49,7 +53,10 @@ export async function scenario(settings = {}) {
     /** The pods with the label `app`, and those of them that are ready and not being deleted. */
     pods,
     ready,
-    /** Creates a Deployment in `default`, and waits for its pods. @param spec more fields of the pods' spec */
+    /**
+     * Creates a Deployment in `default`, and waits for its pods.
+     * @param spec more fields of the pods' spec
+     */
     async deploy(app, replicas, spec = {}) {
       const { metadata, spec: usual } = template(app, 1);
       const each = { metadata, spec: { ...usual, ...spec } };

@@ -34,7 +34,11 @@ test("another's account of the same name is left alone", async () => {
   await deploy('other');
   const uid = await run('kubectl get deployment other -o jsonpath={.metadata.uid}');
   const ownerReferences = [{ apiVersion: 'apps/v1', kind: 'Deployment', name: 'other', uid, controller: true }];
-  await run('kubectl create -f manifest.json', { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'c', ownerReferences } });
+  await run('kubectl create -f manifest.json', {
+    apiVersion: 'v1',
+    kind: 'ServiceAccount',
+    metadata: { name: 'c', ownerReferences },
+  });
   const before = await account('c');
   await deploy('c');
   await ask('c');

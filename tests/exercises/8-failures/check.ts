@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { simulatedCluster } from '../cluster.ts';
 
-/** Starts two schedulers. @returns also their names, and a function that reads their Lease */
+/**
+ * Starts two schedulers.
+ * @returns also their names, and a function that reads their Lease
+ */
 async function start() {
   const { run } = await simulatedCluster({ nodes: 0, schedulers: 2 });
   const lease = async () =>

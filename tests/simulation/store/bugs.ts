@@ -29,7 +29,10 @@ export interface Bug {
   readonly plant: () => () => void;
   /** Restricts the runs to those that can trigger it. */
   readonly profile?: Partial<Profile>;
-  /** Where the search starts, for a bug that few seeds show. It only saves time. @default 1 */
+  /**
+   * Where the search starts, for a bug that few seeds show. It only saves time.
+   * @default 1
+   */
   readonly firstSeed?: number;
   /** For a bug that needs a sequence of events which random runs rarely produce. */
   readonly scenario?: Scenario;

@@ -23,7 +23,10 @@ async function start(mode, ...rules) {
   await world.call('resync', rules);
 }
 
-/** Opens a connection that stays. @returns the pod that answered */
+/**
+ * Opens a connection that stays.
+ * @returns the pod that answered
+ */
 async function hold(): Promise<string> {
   const client = world.spawn('pod3', `require('net').connect(80, '${clusterIp}').pipe(process.stdout)`);
   return String((await once(client.stdout, 'data'))[0]).split(' ')[0];

@@ -18,12 +18,12 @@ import type {
 } from '../generated/types.ts';
 import type { Draft } from './draft.ts';
 
-const rbacGroup = 'rbac.authorization.k8s.io';
+const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 export function defaultRoleBinding(binding: Draft<RoleBinding> | Draft<ClusterRoleBinding>): void {
-  if (binding.roleRef !== undefined) binding.roleRef.apiGroup ||= rbacGroup;
+  if (binding.roleRef !== undefined) binding.roleRef.apiGroup ||= RBAC_GROUP;
   for (const subject of binding.subjects ?? []) {
-    if (subject.kind === 'User' || subject.kind === 'Group') subject.apiGroup ||= rbacGroup;
+    if (subject.kind === 'User' || subject.kind === 'Group') subject.apiGroup ||= RBAC_GROUP;
   }
 }
 

@@ -5,12 +5,12 @@ import type { Draft } from './draft.ts';
 import { defaultPullPolicy } from './image.ts';
 import { roundResources } from './resource-list.ts';
 
-const fileMode = 0o644;
+const FILE_MODE = 0o644;
 
 export function defaultVolume(volume: Draft<Volume>): void {
   if (Object.keys(volume).every((key) => key === 'name')) volume.emptyDir = {};
   for (const source of [volume.secret, volume.configMap, volume.downwardAPI, volume.projected]) {
-    if (source !== undefined) source.defaultMode ??= fileMode;
+    if (source !== undefined) source.defaultMode ??= FILE_MODE;
   }
   if (volume.image !== undefined) volume.image.pullPolicy ||= defaultPullPolicy(volume.image.reference);
   for (const item of volume.downwardAPI?.items ?? []) {

@@ -16,7 +16,7 @@ import type { Draft } from './draft.ts';
 import { defaultTemplate } from './pod.ts';
 import { defaultClaimSpec } from './volumes.ts';
 
-const int32Max = 2 ** 31 - 1;
+const INT32_MAX = 2 ** 31 - 1;
 
 export function defaultDeployment({ spec }: Draft<Deployment>): void {
   if (spec === undefined) return;
@@ -90,7 +90,7 @@ export function defaultJob(job: Draft<Job>): void {
   if (spec === undefined) return;
   if (spec.completions === undefined && spec.parallelism === undefined) spec.completions = 1;
   spec.parallelism ??= 1;
-  spec.backoffLimit ??= spec.backoffLimitPerIndex === undefined ? 6 : int32Max;
+  spec.backoffLimit ??= spec.backoffLimitPerIndex === undefined ? 6 : INT32_MAX;
   const labels = spec.template?.metadata?.labels;
   if (labels !== undefined && Object.keys(job.metadata?.labels ?? {}).length === 0) {
     job.metadata ??= {};

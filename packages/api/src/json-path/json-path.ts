@@ -32,10 +32,16 @@ export class JsonPathLimitError extends Error {
   override readonly name = 'JsonPathLimitError';
 }
 
-/** Counts the values that a step has yielded. @throws JsonPathLimitError */
+/**
+ * Counts the values that a step has yielded.
+ * @throws JsonPathLimitError
+ */
 type Meter = (count: number) => void;
 
-/** All values at a path. @throws JsonPathLimitError */
+/**
+ * All values at a path.
+ * @throws JsonPathLimitError
+ */
 export function valuesAtPath(path: JsonPath, value: unknown, visitsMax = 10_000_000): readonly unknown[] {
   let visits = 0;
   return walk(path, value, (count) => {

@@ -3,25 +3,25 @@
 // Upstream: k8s.io/apimachinery/pkg/util/validation/validation.go.
 import { utf8Length } from '@wherry/formats';
 
-const dns1123LabelPattern = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
-const dns1123SubdomainPattern = `${dns1123LabelPattern}(\\.${dns1123LabelPattern})*`;
-const dns1035LabelPattern = '[a-z]([-a-z0-9]*[a-z0-9])?';
-const qualifiedNamePattern = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
-const labelValuePattern = `(${qualifiedNamePattern})?`;
-const envVarNamePattern = '[-._a-zA-Z][-._a-zA-Z0-9]*';
-const configMapKeyPattern = '[-._a-zA-Z0-9]+';
-const percentPattern = '[0-9]+%';
+const DNS1123_LABEL_PATTERN = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
+const dns1123SubdomainPattern = `${DNS1123_LABEL_PATTERN}(\\.${DNS1123_LABEL_PATTERN})*`;
+const DNS1035_LABEL_PATTERN = '[a-z]([-a-z0-9]*[a-z0-9])?';
+const QUALIFIED_NAME_PATTERN = '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]';
+const labelValuePattern = `(${QUALIFIED_NAME_PATTERN})?`;
+const ENV_VAR_NAME_PATTERN = '[-._a-zA-Z][-._a-zA-Z0-9]*';
+const CONFIG_MAP_KEY_PATTERN = '[-._a-zA-Z0-9]+';
+const PERCENT_PATTERN = '[0-9]+%';
 
-const dns1123Label = anchored(dns1123LabelPattern);
+const dns1123Label = anchored(DNS1123_LABEL_PATTERN);
 const dns1123Subdomain = anchored(dns1123SubdomainPattern);
-const dns1035Label = anchored(dns1035LabelPattern);
-const qualifiedName = anchored(qualifiedNamePattern);
+const dns1035Label = anchored(DNS1035_LABEL_PATTERN);
+const qualifiedName = anchored(QUALIFIED_NAME_PATTERN);
 const labelValue = anchored(labelValuePattern);
-const envVarName = anchored(envVarNamePattern);
-const configMapKey = anchored(configMapKeyPattern);
-const percent = anchored(percentPattern);
+const envVarName = anchored(ENV_VAR_NAME_PATTERN);
+const configMapKey = anchored(CONFIG_MAP_KEY_PATTERN);
+const percent = anchored(PERCENT_PATTERN);
 
-const qualifiedNameText =
+const QUALIFIED_NAME_TEXT =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
 const qualifiedNameExamples = ['MyName', 'my.name', '123-abc'];
 
@@ -31,7 +31,7 @@ export function dns1123LabelProblems(value: string): string[] {
   if (dns1123Subdomain.test(value)) return [...problems, 'must not contain dots'];
   const text =
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character";
-  return [...problems, patternText(text, dns1123LabelPattern, ['my-name', '123-abc'])];
+  return [...problems, patternText(text, DNS1123_LABEL_PATTERN, ['my-name', '123-abc'])];
 }
 
 export function dns1123SubdomainProblems(value: string): string[] {
@@ -48,7 +48,7 @@ export function dns1035LabelProblems(value: string): string[] {
   if (dns1035Label.test(value)) return problems;
   const text =
     "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character";
-  return [...problems, patternText(text, dns1035LabelPattern, ['my-name', 'abc-123'])];
+  return [...problems, patternText(text, DNS1035_LABEL_PATTERN, ['my-name', 'abc-123'])];
 }
 
 /** The rule for label and annotation keys, resource names and finalizers: `name` or `dns.subdomain/name`. */
@@ -57,7 +57,7 @@ export function qualifiedNameProblems(value: string): string[] {
   const name = parts.at(-1) ?? '';
   const problems: string[] = [];
   if (parts.length > 2) {
-    const text = patternText(qualifiedNameText, qualifiedNamePattern, qualifiedNameExamples);
+    const text = patternText(QUALIFIED_NAME_TEXT, QUALIFIED_NAME_PATTERN, qualifiedNameExamples);
     return [`a qualified name ${text} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
   }
   if (parts.length === 2) {
@@ -68,7 +68,7 @@ export function qualifiedNameProblems(value: string): string[] {
   if (name === '') problems.push('name part must be non-empty');
   else if (utf8Length(name) > 63) problems.push(`name part ${lengthText(63)}`);
   if (!qualifiedName.test(name)) {
-    problems.push(`name part ${patternText(qualifiedNameText, qualifiedNamePattern, qualifiedNameExamples)}`);
+    problems.push(`name part ${patternText(QUALIFIED_NAME_TEXT, QUALIFIED_NAME_PATTERN, qualifiedNameExamples)}`);
   }
   return problems;
 }
@@ -115,7 +115,7 @@ export function cIdentifierEnvVarProblems(value: string): string[] {
   if (envVarName.test(value)) return dotProblems(value);
   const text =
     "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit";
-  return [patternText(text, envVarNamePattern, ['my.env-name', 'MY_ENV.NAME', 'MyEnvName1']), ...dotProblems(value)];
+  return [patternText(text, ENV_VAR_NAME_PATTERN, ['my.env-name', 'MY_ENV.NAME', 'MyEnvName1']), ...dotProblems(value)];
 }
 
 /** Keys of the data of ConfigMaps and Secrets. */
@@ -123,7 +123,7 @@ export function configMapKeyProblems(value: string): string[] {
   const problems = utf8Length(value) > 253 ? [lengthText(253)] : [];
   if (!configMapKey.test(value)) {
     const text = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
-    problems.push(patternText(text, configMapKeyPattern, ['key.name', 'KEY_NAME', 'key-name']));
+    problems.push(patternText(text, CONFIG_MAP_KEY_PATTERN, ['key.name', 'KEY_NAME', 'key-name']));
   }
   return [...problems, ...dotProblems(value)];
 }
@@ -131,7 +131,7 @@ export function configMapKeyProblems(value: string): string[] {
 export function percentProblems(value: string): string[] {
   if (percent.test(value)) return [];
   return [
-    patternText("a valid percent string must be a numeric string followed by an ending '%'", percentPattern, [
+    patternText("a valid percent string must be a numeric string followed by an ending '%'", PERCENT_PATTERN, [
       '1%',
       '93%',
     ]),

@@ -8,7 +8,10 @@ export interface KubeletAddress {
 
 const KUBELET_PORT = 10_250;
 
-/** @param types address types in order of preference. @returns undefined when the node has no such address */
+/**
+ * @param types address types in order of preference.
+ * @returns undefined when the node has no such address
+ */
 export function kubeletAddressOf({ status }: Node, types: readonly string[]): KubeletAddress | undefined {
   const host = types.map((type) => status?.addresses?.find((address) => address.type === type)?.address).find(Boolean);
   if (host === undefined) return undefined;

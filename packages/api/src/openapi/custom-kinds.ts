@@ -13,13 +13,13 @@ export interface CustomKind {
   readonly schema: JSONSchemaProps | undefined;
 }
 
-const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
-export const objectMeta = `${meta}ObjectMeta`;
-export const listMeta = `${meta}ListMeta`;
+const META = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
+export const objectMeta = `${META}ObjectMeta`;
+export const listMeta = `${META}ListMeta`;
 
-const preserve = 'x-kubernetes-preserve-unknown-fields';
-const embedded = 'x-kubernetes-embedded-resource';
-const intOrString = 'x-kubernetes-int-or-string';
+const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
+const EMBEDDED = 'x-kubernetes-embedded-resource';
+const INT_OR_STRING = 'x-kubernetes-int-or-string';
 
 /** The schemas of the kind and its list kind, by definition name. */
 export function customSchemas({ resource, schema }: CustomKind, style: Style): Json {
@@ -47,7 +47,7 @@ function typeExtension({ group, version, kind }: GroupVersionKind): Json {
 
 function kindSchema(schema: JSONSchemaProps | undefined, style: Style): Json {
   // kubectl treats a v2 schema with properties as closed, so one that preserves unknown fields must list none.
-  if (schema === undefined || (style === 'v2' && schema[preserve] === true)) return { type: 'object' };
+  if (schema === undefined || (style === 'v2' && schema[PRESERVE] === true)) return { type: 'object' };
   const printed = convertSchema(schema, style);
   const { description, properties, ...rest } = printed;
   return {
@@ -81,7 +81,7 @@ function convertSchema(schema: JSONSchemaProps, style: Style): Json {
  */
 function convertToV2(schema: JSONSchemaProps): Json {
   const { allOf: _all, anyOf: _any, oneOf: _one, not: _not, default: _default, nullable, ...rest } = schema;
-  const isOpen = schema[preserve] === true;
+  const isOpen = schema[PRESERVE] === true;
   if (nullable === true || isOpen) {
     const { type, items: _items, properties: _properties, required, ...kept } = rest;
     const isLoose = nullable === true || type === 'object' || type === 'array';
@@ -107,7 +107,7 @@ function convertJunctors(schema: JSONSchemaProps): Json {
     ...(anyOf === undefined ? {} : { anyOf: each(anyOf) }),
     ...(oneOf === undefined ? {} : { oneOf: each(oneOf) }),
     ...(not === undefined ? {} : { not: convertSchema(not, 'v3') }),
-    ...(schema[intOrString] === true && anyOf === undefined
+    ...(schema[INT_OR_STRING] === true && anyOf === undefined
       ? { anyOf: [{ type: 'integer' }, { type: 'string' }] }
       : {}),
   };
@@ -115,11 +115,11 @@ function convertJunctors(schema: JSONSchemaProps): Json {
 
 function convertChildren(schema: JSONSchemaProps, style: Style, junctors: Json): Json {
   const { properties, items, additionalProperties, ...rest } = schema;
-  const isLoose = style === 'v2' && schema[preserve] === true;
+  const isLoose = style === 'v2' && schema[PRESERVE] === true;
   const fields = Object.fromEntries(
     Object.entries(properties ?? {}).map(([name, property]) => [name, convertSchema(property, style)]),
   );
-  const isEmbedded = schema[embedded] === true && !isLoose;
+  const isEmbedded = schema[EMBEDDED] === true && !isLoose;
   const all = isEmbedded ? { ...fields, ...typeFields(), metadata: metadataField(style) } : fields;
   const required = isEmbedded ? [...new Set([...(schema.required ?? []), 'kind', 'apiVersion'])] : schema.required;
   return {

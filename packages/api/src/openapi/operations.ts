@@ -38,7 +38,7 @@ export interface PathItem {
   readonly mediaTypes: MediaTypes;
 }
 
-const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
+const META = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
 const write = ['dryRun', 'fieldManager', 'fieldValidation'];
 const patch = [...write, 'force'];
 const list = [
@@ -81,7 +81,7 @@ function discoveryPath(path: string, group: string, version: string): PathItem {
     operationId: `get${idPrefix(group, version)}APIResources`,
     tag: tagOf(group, version),
     query: [],
-    response: { definition: `${meta}APIResourceList`, codes: [200] },
+    response: { definition: `${META}APIResourceList`, codes: [200] },
   };
   return { path, pathParameters: [], operations: [operation], mediaTypes: builtInMediaTypes };
 }
@@ -134,8 +134,8 @@ function collectionOperations(entry: ServedResource): Operation[] {
     operations.push({
       ...common(entry, 'delete', 'deletecollection', `delete${prefix}Collection${scoped}`),
       query: deleteCollectionQuery,
-      body: { definition: `${meta}DeleteOptions`, required: false },
-      response: { definition: `${meta}Status`, codes: [200] },
+      body: { definition: `${META}DeleteOptions`, required: false },
+      response: { definition: `${META}Status`, codes: [200] },
     });
   }
   return operations;
@@ -158,8 +158,8 @@ function itemOperations(entry: ServedResource): Operation[] {
     operations.push({
       ...common(entry, 'delete', 'delete', id),
       query: deleteQuery,
-      body: { definition: `${meta}DeleteOptions`, required: false },
-      response: { definition: entry.returnsDeleted ? definitionName(entry) : `${meta}Status`, codes: [200, 202] },
+      body: { definition: `${META}DeleteOptions`, required: false },
+      response: { definition: entry.returnsDeleted ? definitionName(entry) : `${META}Status`, codes: [200, 202] },
     });
   }
   return operations;
@@ -228,7 +228,7 @@ function objectOperations(
     });
   }
   if (verbs.includes('patch')) {
-    const body = { definition: `${meta}Patch`, required: true, patch: true };
+    const body = { definition: `${META}Patch`, required: true, patch: true };
     operations.push({
       ...operation('patch', 'patch', 'patch'),
       query: patch,

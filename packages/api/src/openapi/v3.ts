@@ -9,9 +9,9 @@ import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions 
 import { type Json, referencePath, schemasOf } from './schemas.ts';
 
 /** Part of every document's hash. Increment it when the output changes, so that clients drop their cached copies. */
-const formatRevision = 5;
+const FORMAT_REVISION = 5;
 
-const watchEvent = 'io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent';
+const WATCH_EVENT = 'io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent';
 const securitySchemes = { BearerToken: { type: 'apiKey', name: 'authorization', in: 'header' } };
 
 /**
@@ -69,7 +69,7 @@ function documentPaths(): string[] {
 }
 
 function definitionsOf({ body, response }: Operation): string[] {
-  const watched = response.stream === true ? watchEvent : undefined;
+  const watched = response.stream === true ? WATCH_EVENT : undefined;
   return [body?.definition, response.definition, watched].filter((name) => name !== undefined);
 }
 
@@ -121,5 +121,5 @@ function contentOf(types: readonly string[], definition: string): Json {
 
 /** Hashes the source of a document. 64-bit FNV-1a is enough, since the hash only has to change when the source does. */
 export function hashText(source: string): string {
-  return fnv1a64(`${formatRevision} ${source}`).toUpperCase();
+  return fnv1a64(`${FORMAT_REVISION} ${source}`).toUpperCase();
 }

@@ -9,7 +9,10 @@ import { formatQuantity, milliValue, parseQuantity, type Quantity, quantityValue
 export type ResourceAmounts = Readonly<Record<string, number>>;
 
 interface Options {
-  /** Requests to assume for a container that does not request the resource. @default none */
+  /**
+   * Requests to assume for a container that does not request the resource.
+   * @default none
+   */
   readonly missing?: ResourceAmounts;
 }
 
@@ -54,7 +57,8 @@ export function podLimits(pod: Pod): ResourceAmounts {
 }
 
 /**
- * The containers' total, without pod-level resources and overhead, as canonical quantities. @throws QuantityFormatError
+ * The containers' total, without pod-level resources and overhead, as canonical quantities.
+ * @throws QuantityFormatError
  */
 export function containerTotals(spec: PodSpec, field: ResourceField): Readonly<Record<string, string>> {
   const { resources: _resources, overhead: _overhead, ...rest } = spec;

@@ -14,9 +14,9 @@ export class QuantityFormatError extends Error {
   override readonly name = 'QuantityFormatError';
 }
 
-const nanosPerUnit = 1_000_000_000n;
+const NANOS_PER_UNIT = 1_000_000_000n;
 /** Larger amounts are capped at this value. */
-const unitsMax = 2n ** 63n - 1n;
+const UNITS_MAX = 2n ** 63n - 1n;
 
 const decimalExponents: Readonly<Record<string, number>> = {
   n: -9,
@@ -35,7 +35,7 @@ const decimalSuffixes = new Map(Object.entries(decimalExponents).map(([suffix, e
 const binarySuffixes = ['', ...Object.keys(binaryPowers)];
 
 const shape = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*)([-+]?\d*)$/;
-const wrongFormat = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
+const WRONG_FORMAT = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 
 /**
  * @param value a string, or the number that JSON allows in its place
@@ -46,30 +46,30 @@ export function parseQuantity(value: string | number): Quantity {
   let quantity = parseCache.get(text);
   if (quantity === undefined) {
     quantity = parse(text);
-    if (parseCache.size >= cacheEntriesMax) parseCache.clear();
-    if (text.length <= cachedLengthMax) parseCache.set(text, quantity);
+    if (parseCache.size >= CACHE_ENTRIES_MAX) parseCache.clear();
+    if (text.length <= CACHED_LENGTH_MAX) parseCache.set(text, quantity);
   }
   return quantity;
 }
 
 /** A parse cache: a cluster has few distinct quantities, and each is read many times per pod. */
 const parseCache = new Map<string, Quantity>();
-const cacheEntriesMax = 1_024;
-const cachedLengthMax = 12;
+const CACHE_ENTRIES_MAX = 1_024;
+const CACHED_LENGTH_MAX = 12;
 
 /** Limits the input, because converting digits to a bigint takes superlinear time. */
-const lengthMax = 1_024;
+const LENGTH_MAX = 1_024;
 
 function parse(text: string): Quantity {
-  if (text.length > lengthMax) throw new QuantityFormatError(`quantities must have at most ${lengthMax} characters`);
+  if (text.length > LENGTH_MAX) throw new QuantityFormatError(`quantities must have at most ${LENGTH_MAX} characters`);
   const parts = shape.exec(text);
   const [, sign = '', whole = '', fraction = '', letters = '', power = ''] = parts ?? [];
-  if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(wrongFormat);
+  if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(WRONG_FORMAT);
   const { format, exponent, shift } = parseSuffix(letters, power, whole.length + fraction.length);
   const digits = BigInt(whole + fraction);
   const scale = exponent - fraction.length + 9;
   let nano = scale >= 0 ? (digits << shift) * 10n ** BigInt(scale) : divideUp(digits << shift, 10n ** BigInt(-scale));
-  if (nano > unitsMax * nanosPerUnit) nano = unitsMax * nanosPerUnit;
+  if (nano > UNITS_MAX * NANOS_PER_UNIT) nano = UNITS_MAX * NANOS_PER_UNIT;
   return { nano: sign === '-' ? -nano : nano, format };
 }
 
@@ -98,8 +98,8 @@ function parseSuffix(
 /** The canonical string: no fraction, and the largest suffix that keeps the value exact. */
 export function formatQuantity({ nano, format }: Quantity): string {
   if (nano === 0n) return '0';
-  const small = nano > -1024n * nanosPerUnit && nano < 1024n * nanosPerUnit;
-  if (format === 'binarySI' && !small && nano % nanosPerUnit === 0n) return formatBinary(nano);
+  const small = nano > -1024n * NANOS_PER_UNIT && nano < 1024n * NANOS_PER_UNIT;
+  if (format === 'binarySI' && !small && nano % NANOS_PER_UNIT === 0n) return formatBinary(nano);
   let exponent = -9;
   let mantissa = nano;
   while (exponent < 18 && mantissa % 1000n === 0n) {
@@ -111,7 +111,7 @@ export function formatQuantity({ nano, format }: Quantity): string {
 }
 
 function formatBinary(nano: bigint): string {
-  let mantissa = nano / nanosPerUnit;
+  let mantissa = nano / NANOS_PER_UNIT;
   let index = 0;
   while (index < binarySuffixes.length - 1 && mantissa % 1024n === 0n) {
     mantissa /= 1024n;
@@ -129,12 +129,18 @@ export function canonicalQuantity(value: string | number): string {
   return formatQuantity(parseQuantity(value));
 }
 
-/** Whole units, fractions rounded up. @throws QuantityFormatError */
+/**
+ * Whole units, fractions rounded up.
+ * @throws QuantityFormatError
+ */
 export function quantityValue(value: string | number): number {
-  return Number(divideUp(parseQuantity(value).nano, nanosPerUnit));
+  return Number(divideUp(parseQuantity(value).nano, NANOS_PER_UNIT));
 }
 
-/** Thousandths, finer parts rounded up: CPU in millicores. @throws QuantityFormatError */
+/**
+ * Thousandths, finer parts rounded up: CPU in millicores.
+ * @throws QuantityFormatError
+ */
 export function milliValue(value: string | number): number {
   if (typeof value === 'string' && /^\d{1,12}m?$/.test(value)) {
     return value.endsWith('m') ? Number(value.slice(0, -1)) : Number(value) * 1000;
@@ -142,15 +148,18 @@ export function milliValue(value: string | number): number {
   return Number(divideUp(parseQuantity(value).nano, 1_000_000n));
 }
 
-/** The amount as a floating-point number, for ratios and displays. @throws QuantityFormatError */
+/**
+ * The amount as a floating-point number, for ratios and displays.
+ * @throws QuantityFormatError
+ */
 export function quantityToNumber(value: string | number): number {
   const { nano } = parseQuantity(value);
-  return Number(nano / nanosPerUnit) + Number(nano % nanosPerUnit) / 1e9;
+  return Number(nano / NANOS_PER_UNIT) + Number(nano % NANOS_PER_UNIT) / 1e9;
 }
 
 /** @param value whole units */
 export function quantityOf(value: number, format: QuantityFormat = 'decimalSI'): string {
-  return formatQuantity({ nano: BigInt(value) * nanosPerUnit, format });
+  return formatQuantity({ nano: BigInt(value) * NANOS_PER_UNIT, format });
 }
 
 /** @param value thousandths */
@@ -158,21 +167,30 @@ export function quantityOfMilli(value: number, format: QuantityFormat = 'decimal
   return formatQuantity({ nano: BigInt(value) * 1_000_000n, format });
 }
 
-/** The sum, in the format of the first non-zero operand. @throws QuantityFormatError */
+/**
+ * The sum, in the format of the first non-zero operand.
+ * @throws QuantityFormatError
+ */
 export function addQuantities(a: string | number, b: string | number): string {
   const left = parseQuantity(a);
   const right = parseQuantity(b);
   return formatQuantity({ nano: left.nano + right.nano, format: left.nano === 0n ? right.format : left.format });
 }
 
-/** The difference, which may be negative. @throws QuantityFormatError */
+/**
+ * The difference, which may be negative.
+ * @throws QuantityFormatError
+ */
 export function subtractQuantities(a: string | number, b: string | number): string {
   const left = parseQuantity(a);
   const right = parseQuantity(b);
   return formatQuantity({ nano: left.nano - right.nano, format: left.nano === 0n ? right.format : left.format });
 }
 
-/** Negative, zero or positive as `a` is less than, equal to or greater than `b`. @throws QuantityFormatError */
+/**
+ * Negative, zero or positive as `a` is less than, equal to or greater than `b`.
+ * @throws QuantityFormatError
+ */
 export function compareQuantities(a: string | number, b: string | number): number {
   const left = parseQuantity(a).nano;
   const right = parseQuantity(b).nano;

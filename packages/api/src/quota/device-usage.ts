@@ -4,9 +4,9 @@ import type { Quantity } from '../quantity/quantity.ts';
 import { itemCount, oneItem } from './amounts.ts';
 
 const COUNT = 'count/resourceclaims.resource.k8s.io';
-const classSuffix = '.deviceclass.resource.k8s.io/devices';
+const CLASS_SUFFIX = '.deviceclass.resource.k8s.io/devices';
 /** allocationMode All is charged as the most devices that one claim can hold. */
-const devicesMax = 32;
+const DEVICES_MAX = 32;
 
 interface DeviceRequest {
   readonly deviceClassName: string;
@@ -15,7 +15,7 @@ interface DeviceRequest {
 }
 
 export function isDeviceQuotaName(name: string): boolean {
-  return name === COUNT || name.endsWith(classSuffix);
+  return name === COUNT || name.endsWith(CLASS_SUFFIX);
 }
 
 /**
@@ -33,10 +33,10 @@ export function deviceUsage({ spec }: ResourceClaim): ReadonlyMap<string, Quanti
   }
   return new Map([
     [COUNT, oneItem],
-    ...[...devices].map(([name, count]) => [`${name}${classSuffix}`, itemCount(count)] as const),
+    ...[...devices].map(([name, count]) => [`${name}${CLASS_SUFFIX}`, itemCount(count)] as const),
   ]);
 }
 
 function chargedCount({ allocationMode, count = 1 }: DeviceRequest): number {
-  return allocationMode === 'All' ? devicesMax : Number(count);
+  return allocationMode === 'All' ? DEVICES_MAX : Number(count);
 }

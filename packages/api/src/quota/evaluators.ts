@@ -109,8 +109,8 @@ function deviceClaimEvaluator(): QuotaEvaluator {
   };
 }
 
-const classInfix = '.storageclass.storage.k8s.io/';
-const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
+const CLASS_INFIX = '.storageclass.storage.k8s.io/';
+const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 const claimNames = ['persistentvolumeclaims', 'requests.storage'];
 
 function claimEvaluator(): QuotaEvaluator {
@@ -118,7 +118,7 @@ function claimEvaluator(): QuotaEvaluator {
     concerns: (name) =>
       name === 'count/persistentvolumeclaims' ||
       claimNames.includes(name) ||
-      claimNames.some((suffix) => name.endsWith(`${classInfix}${suffix}`)),
+      claimNames.some((suffix) => name.endsWith(`${CLASS_INFIX}${suffix}`)),
     usage: (object) => {
       const claim = object as PersistentVolumeClaim;
       const usage = new Map([
@@ -127,10 +127,10 @@ function claimEvaluator(): QuotaEvaluator {
       ]);
       const storage = storageUsage(claim);
       if (storage !== undefined) usage.set('requests.storage', storage);
-      const className = claim.metadata?.annotations?.[classAnnotation] ?? claim.spec?.storageClassName ?? '';
+      const className = claim.metadata?.annotations?.[CLASS_ANNOTATION] ?? claim.spec?.storageClassName ?? '';
       if (className !== '') {
-        usage.set(`${className}${classInfix}persistentvolumeclaims`, oneItem);
-        if (storage !== undefined) usage.set(`${className}${classInfix}requests.storage`, storage);
+        usage.set(`${className}${CLASS_INFIX}persistentvolumeclaims`, oneItem);
+        if (storage !== undefined) usage.set(`${className}${CLASS_INFIX}requests.storage`, storage);
       }
       return usage;
     },

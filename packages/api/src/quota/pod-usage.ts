@@ -7,10 +7,10 @@ import { podLimits, podRequests, type ResourceAmounts } from '../pods/requests.t
 import { parseQuantity, type Quantity, type QuantityFormat } from '../quantity/quantity.ts';
 import { oneItem } from './amounts.ts';
 
-const countName = 'count/pods';
+const COUNT_NAME = 'count/pods';
 const computeResources = ['cpu', 'memory', 'ephemeral-storage'] as const;
 const podQuotaNames: ReadonlySet<string> = new Set([
-  countName,
+  COUNT_NAME,
   'pods',
   ...computeResources,
   ...computeResources.map((name) => `requests.${name}`),
@@ -42,7 +42,7 @@ function isExtendedResource(name: string): boolean {
 
 /** A pod that has ended is charged only for `count/pods`. */
 export function podUsage(pod: Pod, nowMs: number): Map<string, Quantity> {
-  const usage = new Map<string, Quantity>([[countName, oneItem]]);
+  const usage = new Map<string, Quantity>([[COUNT_NAME, oneItem]]);
   if (hasEnded(pod, nowMs)) return usage;
   const requests = withFormats(pod, 'requests', podRequests(withEffectiveResources(pod, 'requests')));
   const limits = withFormats(pod, 'limits', podLimits(withEffectiveResources(pod, 'limits')));

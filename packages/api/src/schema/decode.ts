@@ -19,7 +19,7 @@ export interface Decoded {
 
 export const INFINITY_PROBLEM = 'json: cannot unmarshal number Infinity into Go value of type float64';
 
-const strictProblemsMax = 100;
+const STRICT_PROBLEMS_MAX = 100;
 
 /**
  * Checks the type of every value; drops unknown fields, nulls and empty `omitempty` fields; canonicalizes quantities
@@ -182,7 +182,7 @@ class Decoder {
   }
 
   #unknown(key: string): void {
-    if (!this.#reportUnknown || this.strictProblems.length >= strictProblemsMax) return;
+    if (!this.#reportUnknown || this.strictProblems.length >= STRICT_PROBLEMS_MAX) return;
     this.#path.push(key);
     this.strictProblems.push(`unknown field "${pathText(this.#path)}"`);
     this.#path.pop();

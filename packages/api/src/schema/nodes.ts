@@ -29,7 +29,10 @@ export interface ObjectNode {
   /** Name of the definition, as `io.k8s.api.core.v1.PodSpec`. */
   readonly definition: string;
   readonly mapType?: 'atomic' | 'granular';
-  /** Whether unknown fields are preserved, which the schema of a custom resource can ask for. @default false */
+  /**
+   * Whether unknown fields are preserved, which the schema of a custom resource can ask for.
+   * @default false
+   */
   readonly isOpen?: boolean;
   /** Built on first access, because definitions can refer to each other cyclically. */
   readonly fields: ReadonlyMap<string, Field>;

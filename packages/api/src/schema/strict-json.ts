@@ -1,9 +1,9 @@
 // Strict field validation of a JSON text. It finds duplicate keys, which JSON.parse does not report, and lists them
 // with the unknown fields in the order in which upstream's decoder meets them.
 
-const problemsMax = 100;
+const PROBLEMS_MAX = 100;
 /** Characters of all paths that are compared: each of many keys can be below a long one. */
-const pathsLengthMax = 16 << 20;
+const PATHS_LENGTH_MAX = 16 << 20;
 
 interface Level {
   /** Keys seen so far; undefined for an array. */
@@ -14,14 +14,14 @@ interface Level {
   step: string | number;
 }
 
-const quoteCode = 0x22;
-const backslashCode = 0x5c;
-const colonCode = 0x3a;
-const commaCode = 0x2c;
-const openObjectCode = 0x7b;
-const closeObjectCode = 0x7d;
-const openListCode = 0x5b;
-const closeListCode = 0x5d;
+const QUOTE_CODE = 0x22;
+const BACKSLASH_CODE = 0x5c;
+const COLON_CODE = 0x3a;
+const COMMA_CODE = 0x2c;
+const OPEN_OBJECT_CODE = 0x7b;
+const CLOSE_OBJECT_CODE = 0x7d;
+const OPEN_LIST_CODE = 0x5b;
+const CLOSE_LIST_CODE = 0x5d;
 
 /**
  * Scans by character code, because it runs on every strictly validated body.
@@ -39,7 +39,7 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
   let pathsLength = 0;
   for (let at = 0; at < text.length; at += 1) {
     switch (text.charCodeAt(at)) {
-      case quoteCode: {
+      case QUOTE_CODE: {
         const end = endOfString(text, at + 1);
         if (expectKey && level?.keys !== undefined) {
           pathsLength += recordKey(level, level.keys, text.slice(at + 1, end), levels, unknown, problems);
@@ -48,34 +48,34 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
         at = end;
         break;
       }
-      case openObjectCode:
+      case OPEN_OBJECT_CODE:
         level = { keys: new Set(), reported: undefined, step: '' };
         levels.push(level);
         expectKey = true;
         break;
-      case openListCode:
+      case OPEN_LIST_CODE:
         level = { keys: undefined, reported: undefined, step: 0 };
         levels.push(level);
         break;
-      case closeObjectCode:
-      case closeListCode:
+      case CLOSE_OBJECT_CODE:
+      case CLOSE_LIST_CODE:
         levels.pop();
         level = levels.at(-1);
         expectKey = false;
         break;
-      case commaCode:
+      case COMMA_CODE:
         if (level !== undefined && typeof level.step === 'number') level.step += 1;
         expectKey = level?.keys !== undefined;
         break;
     }
-    if (problems.length >= problemsMax) break;
-    if (pathsLength > pathsLengthMax) return [...new Set([...problems, ...unknown])].slice(0, problemsMax);
+    if (problems.length >= PROBLEMS_MAX) break;
+    if (pathsLength > PATHS_LENGTH_MAX) return [...new Set([...problems, ...unknown])].slice(0, PROBLEMS_MAX);
   }
   return problems;
 }
 
 /** Up to this many keys per object, comparing all pairs is fast. */
-const comparedMax = 64;
+const COMPARED_MAX = 64;
 
 /**
  * A prefilter with rare false positives and no false negatives. It compares hashes, to avoid allocating strings and
@@ -89,18 +89,18 @@ function mayRepeatKeys(text: string): boolean {
   let quoteAt = 0;
   for (let at = 0; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
-    if (code === quoteCode) {
+    if (code === QUOTE_CODE) {
       quoteAt = at;
       at = endOfString(text, at + 1);
-    } else if (code === openObjectCode) {
+    } else if (code === OPEN_OBJECT_CODE) {
       outerStarts.push(start);
       start = end;
-    } else if (code === closeObjectCode) {
+    } else if (code === CLOSE_OBJECT_CODE) {
       end = start;
       start = outerStarts.pop() ?? 0;
-    } else if (code === colonCode) {
+    } else if (code === COLON_CODE) {
       const hash = hashOfKey(text, quoteAt + 1);
-      if (hash < 0 || end - start > comparedMax || hasBetween(hashes, hash, start, end)) return true;
+      if (hash < 0 || end - start > COMPARED_MAX || hasBetween(hashes, hash, start, end)) return true;
       hashes[end++] = hash;
     }
   }
@@ -117,8 +117,8 @@ function hashOfKey(text: string, from: number): number {
   let hash = 0;
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
-    if (code === quoteCode) break;
-    if (code === backslashCode && text.charCodeAt(++at) !== quoteCode) return -1;
+    if (code === QUOTE_CODE) break;
+    if (code === BACKSLASH_CODE && text.charCodeAt(++at) !== QUOTE_CODE) return -1;
     hash = (Math.imul(hash, 31) + code) & 0x3fff_ffff;
   }
   return hash;
@@ -127,8 +127,8 @@ function hashOfKey(text: string, from: number): number {
 function endOfString(text: string, from: number): number {
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
-    if (code === quoteCode) return at;
-    if (code === backslashCode) at += 1;
+    if (code === QUOTE_CODE) return at;
+    if (code === BACKSLASH_CODE) at += 1;
   }
   return text.length;
 }

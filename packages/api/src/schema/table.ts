@@ -15,15 +15,15 @@ const scalars: Readonly<Record<string, SchemaNode>> = {
   x: { type: 'intOrString' },
 };
 
-const extensions = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.';
+const EXTENSIONS = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.';
 const anyDefinitions: Readonly<Record<string, string>> = {
   o: 'io.k8s.apimachinery.pkg.runtime.RawExtension',
   f: 'io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1',
   p: 'io.k8s.apimachinery.pkg.apis.meta.v1.Patch',
-  '*': `${extensions}JSON`,
-  A: `${extensions}JSONSchemaPropsOrArray`,
-  B: `${extensions}JSONSchemaPropsOrBool`,
-  S: `${extensions}JSONSchemaPropsOrStringArray`,
+  '*': `${EXTENSIONS}JSON`,
+  A: `${EXTENSIONS}JSONSchemaPropsOrArray`,
+  B: `${EXTENSIONS}JSONSchemaPropsOrBool`,
+  S: `${EXTENSIONS}JSONSchemaPropsOrStringArray`,
 };
 
 interface GoPackage {

@@ -4,7 +4,7 @@ export class TimeFormatError extends Error {
   override readonly name = 'TimeFormatError';
 }
 
-const layout = '2006-01-02T15:04:05Z07:00';
+const LAYOUT = '2006-01-02T15:04:05Z07:00';
 /** Matches only days that exist in every year. Nearly all timestamps do, and need no calendar check. */
 const plainSecond = String.raw`^\d{4}-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])T(?:[01]\d|2[0-3])(?::[0-5]\d){2}`;
 const canonical = { time: new RegExp(`${plainSecond}Z$`), microTime: new RegExp(String.raw`${plainSecond}\.\d{6}Z$`) };
@@ -50,17 +50,17 @@ export function canonicalTime(text: string, type: 'time' | 'microTime'): string 
   return `${seconds}.${fraction.slice(0, 6).padEnd(6, '0')}Z`;
 }
 
-const microLayout = '2006-01-02T15:04:05.000000Z07:00';
+const MICRO_LAYOUT = '2006-01-02T15:04:05.000000Z07:00';
 
 /** Go's MicroTime layout requires exactly six decimals. */
 function checkMicroseconds(text: string): void {
   const rest = text.slice('2006-01-02T15:04:05'.length);
   if (/^\.\d{6}\D/.test(rest)) return;
-  throw new TimeFormatError(`parsing time "${text}" as "${microLayout}": cannot parse "${rest}" as ".000000"`);
+  throw new TimeFormatError(`parsing time "${text}" as "${MICRO_LAYOUT}": cannot parse "${rest}" as ".000000"`);
 }
 
 function parseError(text: string, reason: string): TimeFormatError {
-  return new TimeFormatError(`parsing time "${text}" as "${layout}": ${reason}`);
+  return new TimeFormatError(`parsing time "${text}" as "${LAYOUT}": ${reason}`);
 }
 
 /** JavaScript rolls February 31 over into March, and 24:00 into the next day. Go rejects both. */

@@ -11,22 +11,22 @@ export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 /** The node on which the claim's first consumer will run. */
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
-const betaStorageClass = 'volume.beta.kubernetes.io/storage-class';
+const BETA_STORAGE_CLASS = 'volume.beta.kubernetes.io/storage-class';
 /** A class with this provisioner has only statically provisioned volumes. */
 export const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
 /** The claim's class; '' for none. */
 export function claimClass({ metadata, spec }: PersistentVolumeClaim): string {
-  return metadata?.annotations?.[betaStorageClass] ?? spec?.storageClassName ?? '';
+  return metadata?.annotations?.[BETA_STORAGE_CLASS] ?? spec?.storageClassName ?? '';
 }
 
 /** Whether the claim specifies a class, including the empty one. */
 export function hasClaimClass({ metadata, spec }: PersistentVolumeClaim): boolean {
-  return metadata?.annotations?.[betaStorageClass] !== undefined || spec?.storageClassName !== undefined;
+  return metadata?.annotations?.[BETA_STORAGE_CLASS] !== undefined || spec?.storageClassName !== undefined;
 }
 
 export function volumeClass({ metadata, spec }: PersistentVolume): string {
-  return metadata?.annotations?.[betaStorageClass] ?? spec?.storageClassName ?? '';
+  return metadata?.annotations?.[BETA_STORAGE_CLASS] ?? spec?.storageClassName ?? '';
 }
 
 /** Whether the volume is bound to this claim, or pre-bound to its name. */

@@ -2,7 +2,7 @@
 // Upstream: k8s.io/kube-aggregator/pkg/controllers/status, AvailableConditionController.
 
 import type { APIService } from '@wherry/api';
-import { defaultServicePort, readyAddresses, type ServiceEndpoints } from '../proxying/service-endpoints.ts';
+import { DEFAULT_SERVICE_PORT, readyAddresses, type ServiceEndpoints } from '../proxying/service-endpoints.ts';
 
 export interface Availability {
   readonly status: 'True' | 'False';
@@ -23,7 +23,7 @@ export function failedCheck(message: string): Availability {
 
 /** @returns the failure; undefined when the Service looks fine and the discovery check decides */
 export function checkService({ spec }: APIService, { service, slices }: ServiceEndpoints): Availability | undefined {
-  const { namespace = '', name = '', port = defaultServicePort } = spec?.service ?? {};
+  const { namespace = '', name = '', port = DEFAULT_SERVICE_PORT } = spec?.service ?? {};
   const serviceText = `service/${name} in ${JSON.stringify(namespace)}`;
   const unavailable = (reason: string, message: string): Availability => ({ status: 'False', reason, message });
   if (service === undefined) return unavailable('ServiceNotFound', `${serviceText} is not present`);

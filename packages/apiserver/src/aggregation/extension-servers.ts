@@ -2,7 +2,7 @@
 
 import { type APIService, isConditionTrue, resources, type Stored } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { defaultServicePort, type ServiceEndpoints, serviceEndpoints } from '../proxying/service-endpoints.ts';
+import { DEFAULT_SERVICE_PORT, type ServiceEndpoints, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
 /** The OpenAPI v3 document of a group version is at this prefix plus the group version's path. */
 const OPEN_API = '/openapi/v3';
@@ -35,7 +35,7 @@ function extensionServer(object: Stored<APIService>): ExtensionServer | undefine
     version,
     namespace: service.namespace ?? '',
     service: service.name ?? '',
-    port: service.port ?? defaultServicePort,
+    port: service.port ?? DEFAULT_SERVICE_PORT,
     authority: caBundle === undefined ? undefined : Buffer.from(caBundle, 'base64').toString(),
     skipsTlsVerify: spec?.insecureSkipTLSVerify === true,
     isAvailable: isConditionTrue(status?.conditions, 'Available'),

@@ -47,12 +47,12 @@ function prioritiesOf({ group, version }: GroupVersion) {
 }
 
 /** As upstream, this group has no APIService. */
-const aggregatorGroup = 'apiregistration.k8s.io';
+const AGGREGATOR_GROUP = 'apiregistration.k8s.io';
 
 export function localServices(served: Iterable<GroupVersion>): readonly APIService[] {
   const names = new Map<string, GroupVersion>();
   for (const { group, version } of served) {
-    if (group !== aggregatorGroup) names.set(`${version}.${group}`, { group, version });
+    if (group !== AGGREGATOR_GROUP) names.set(`${version}.${group}`, { group, version });
   }
   return [...names].map(([name, groupVersion]) => {
     const priorities = prioritiesOf(groupVersion);

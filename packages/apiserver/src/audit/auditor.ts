@@ -101,7 +101,10 @@ export class AuditContext {
     if (isValidKey && written >= auditLevels.indexOf(level)) this.#annotations[key] ??= value;
   }
 
-  /** Waits for the latest event, if the sink's mode asks for that. @returns false if the request must not be served */
+  /**
+   * Waits for the latest event, if the sink's mode asks for that.
+   * @returns false if the request must not be served
+   */
   async flushed(): Promise<boolean> {
     return this.#delivery ?? true;
   }

@@ -84,7 +84,10 @@ function matchesResource({ resources }: AuditRule, info: RequestInfo): boolean {
 const matchesPath = (pattern: string, path: string): boolean =>
   pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : pattern === path;
 
-/** Parses a policy file. @throws Error that lists all problems */
+/**
+ * Parses a policy file.
+ * @throws Error that lists all problems
+ */
 export function parseAuditPolicy(source: Source): AuditPolicy {
   const policy = readYaml(source).value as (AuditPolicy & { apiVersion?: string; kind?: string }) | null;
   const problems: string[] = [];

@@ -13,7 +13,7 @@ const anonymousPaths = /^\/(healthz|livez|readyz|version)(\/|$)/;
  * Joining nodes read this before they have credentials or a CA; RBAC decides whether they may. Equivalent to listing
  * the path in the conditions of upstream's anonymous authenticator.
  */
-export const clusterInfoPath = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
+export const CLUSTER_INFO_PATH = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
 
 /** Where requests without credentials are anonymous: everywhere, or at exactly these paths. */
 export type AnonymousPaths = 'all' | readonly string[];

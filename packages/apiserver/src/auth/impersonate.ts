@@ -9,7 +9,10 @@ import { anonymous, groups, parseServiceAccountUser, serviceAccountGroups, type 
 const EXTRA_PREFIX = 'impersonate-extra-';
 const GROUP = 'authentication.k8s.io';
 
-/** The user named by the Impersonate-* headers, or the caller if there are none. @throws StatusError Forbidden */
+/**
+ * The user named by the Impersonate-* headers, or the caller if there are none.
+ * @throws StatusError Forbidden
+ */
 export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: Authorizer): UserInfo {
   if (!hasHeader(request, 'impersonate-')) return caller;
   const [name = ''] = headerTexts(request, 'impersonate-user');

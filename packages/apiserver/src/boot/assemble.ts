@@ -19,7 +19,7 @@ import { ExtensionServers } from '../aggregation/extension-servers.ts';
 import { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { Auditor } from '../audit/auditor.ts';
 import { AuthMetrics } from '../auth/auth-metrics.ts';
-import { Authenticator, clusterInfoPath } from '../auth/authenticate.ts';
+import { Authenticator, CLUSTER_INFO_PATH } from '../auth/authenticate.ts';
 import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
 import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
@@ -197,7 +197,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     authenticator: new Authenticator(
       clock,
       bearerTokens,
-      options.bootstrapTokenAuth ? [clusterInfoPath] : [],
+      options.bootstrapTokenAuth ? [CLUSTER_INFO_PATH] : [],
       (reason) => logger.debug({ reason }, 'request not authenticated'),
       options,
     ),

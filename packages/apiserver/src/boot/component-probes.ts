@@ -7,7 +7,10 @@ import type { Storage } from '../storage/storage.ts';
 const TIMEOUT_MS = 5_000;
 const BODY_BYTES_MAX = 1 << 20;
 
-/** The components that `kubectl get componentstatuses` lists. @param healthUrls by component */
+/**
+ * The components that `kubectl get componentstatuses` lists.
+ * @param healthUrls by component
+ */
 export function componentProbes(
   healthUrls: Readonly<Record<string, string>>,
   storage: Storage,

@@ -4,7 +4,10 @@ import type { ApiserverFlags } from './flags.ts';
 import { type Login, type LoginHost, loginFlags } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
-/** Loads only the code that the flags ask for. @throws Error for flags that contradict each other, or an invalid file */
+/**
+ * Loads only the code that the flags ask for.
+ * @throws Error for flags that contradict each other, or an invalid file
+ */
 export async function loginFromFlags(
   flags: ApiserverFlags,
   host: LoginHost,

@@ -3,7 +3,10 @@ import { VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { lagging } from './lagging.ts';
 
-/** Items arrive at 100, 200 and 300 ms. @returns when each was yielded */
+/**
+ * Items arrive at 100, 200 and 300 ms.
+ * @returns when each was yielded
+ */
 async function deliveries(lagAt) {
   const clock = new VirtualClock();
   const startMs = clock.monotonicMs();

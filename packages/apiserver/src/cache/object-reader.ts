@@ -54,7 +54,10 @@ export class ObjectReader {
     return this.read(resource, namespace, name);
   }
 
-  /** Like `readFresh`, for an object that must exist. @throws StatusError NotFound */
+  /**
+   * Like `readFresh`, for an object that must exist.
+   * @throws StatusError NotFound
+   */
   async readExisting<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): Promise<Stored<T>> {
     const found = await this.readFresh(resource, namespace, name);
     if (found === undefined) throw notFound(resource, name);

@@ -22,7 +22,10 @@ export class ProtobufMessages {
     return this.#bytes;
   }
 
-  /** The message of an entry in its storage version. @throws EncodeError, NotEncodable */
+  /**
+   * The message of an entry in its storage version.
+   * @throws EncodeError, NotEncodable
+   */
   of(entry: Entry): Buffer {
     return entry.protobuf?.bytes ?? this.#encode(entry);
   }

@@ -243,7 +243,10 @@ export class ResourceCache {
     return pending.entry;
   }
 
-  /** Decodes a value that was read directly from the store, outside the watch. @throws StatusError without its key */
+  /**
+   * Decodes a value that was read directly from the store, outside the watch.
+   * @throws StatusError without its key
+   */
   decode(item: StoredValue): Entry {
     const problem = decryptionProblem(item);
     if (problem !== undefined) throw internalError(problem);

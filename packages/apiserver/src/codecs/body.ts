@@ -157,7 +157,10 @@ const NO_TYPE = "couldn't get version/kind; json parse error: ";
 /** The Go type into which upstream decodes a body to find its kind; it appears in error messages. */
 export const TYPE_META = `struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
 
-/** `apiVersion` and `kind` must be well-formed strings or absent. @throws StatusError BadRequest */
+/**
+ * `apiVersion` and `kind` must be well-formed strings or absent.
+ * @throws StatusError BadRequest
+ */
 function checkTypeMeta(value: Json, bytes: Buffer, expected: BodyKind): void {
   if (value === null) {
     return;

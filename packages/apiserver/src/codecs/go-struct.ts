@@ -15,7 +15,10 @@ export type Decoded<S> = S extends 'string'
         ? Readonly<Record<string, Decoded<Item>>>
         : { readonly [K in keyof S]?: Decoded<S[K]> };
 
-/** Fields that are null are left out. @throws Error that names the field, and never its value */
+/**
+ * Fields that are null are left out.
+ * @throws Error that names the field, and never its value
+ */
 export function decode<const S extends Shape>(value: unknown, shape: S, unknownFields: 'refuse' | 'skip'): Decoded<S> {
   const walk = (given: unknown, expected: Shape, path: string): unknown => {
     const wrong = (type: string) => new Error(`${path || 'the document'} must be ${type}`);

@@ -61,10 +61,14 @@ export interface Offer {
   /** @default all */
   readonly encodings?: readonly Encoding[];
   /**
-   * False for kinds without a protobuf encoding, such as custom resources; their metadata still has one. @default true
+   * False for kinds without a protobuf encoding, such as custom resources; their metadata still has one.
+   * @default true
    */
   readonly hasMessage?: boolean;
-  /** The endpoint also serves watches. @default false */
+  /**
+   * The endpoint also serves watches.
+   * @default false
+   */
   readonly isCollection?: boolean;
 }
 
@@ -106,7 +110,10 @@ export function negotiate(
 /** The media types of a watch. */
 const streamTypes = streamEncodings.map((encoding) => `${mediaTypes[encoding]};stream=watch`);
 
-/** `negotiate` for a watch. @throws StatusError NotAcceptable */
+/**
+ * `negotiate` for a watch.
+ * @throws StatusError NotAcceptable
+ */
 export function negotiateStream(
   accept: string | undefined,
   forms: readonly ObjectForm[],

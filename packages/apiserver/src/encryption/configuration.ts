@@ -37,7 +37,10 @@ export function providersOf(
   return rules.get(`${resource}.${group}`) ?? rules.get(`*.${group}`) ?? rules.get('*.*');
 }
 
-/** Reads an EncryptionConfiguration. @throws Error that names each wrong field, and never a secret */
+/**
+ * Reads an EncryptionConfiguration.
+ * @throws Error that names each wrong field, and never a secret
+ */
 export function readEncryptionConfiguration(document: unknown): EncryptionRules {
   checkKind(document, 'EncryptionConfiguration');
   const { resources } = decode(document, fileShape, 'refuse');

@@ -54,7 +54,10 @@ export class Routes {
     return mergedDiscovery.with(this.#local);
   }
 
-  /** Undefined for an unknown path. @throws StatusError MethodNotAllowed for a document requested other than by GET */
+  /**
+   * Undefined for an unknown path.
+   * @throws StatusError MethodNotAllowed for a document requested other than by GET
+   */
   async answer(request: ApiRequest, query: URLSearchParams): Promise<ApiResponse | undefined> {
     const found = await this.#route(request, query);
     const isDocument = /^\/(?:apis?|version|openid|\.well-known)(?:\/|$)/.test(request.path);

@@ -57,7 +57,10 @@ const claimsEnvironment = kubernetesEnvironment({ claims: mapOf(STRING, DYN) });
 const userFields = { username: STRING, uid: STRING, groups: listOf(STRING), extra: mapOf(STRING, listOf(STRING)) };
 const userEnvironment = kubernetesEnvironment({ user: objectType('kubernetes.UserInfo', userFields) });
 
-/** @param disallowed the issuers of service account tokens. @throws Error that names each wrong field */
+/**
+ * @param disallowed the issuers of service account tokens.
+ * @throws Error that names each wrong field
+ */
 export function readAuthenticationConfiguration(document: unknown, disallowed: readonly string[]) {
   checkKind(document, 'AuthenticationConfiguration');
   const { jwt = [], anonymous } = decode(document, fileShape, 'refuse');

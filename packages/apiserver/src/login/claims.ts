@@ -9,7 +9,10 @@ import type { JwtIssuer, Mapping, Rule } from './authentication-configuration.ts
 
 export type Claims = Readonly<Record<string, unknown>>;
 
-/** Maps the claims of a verified token to a user, and checks the issuer's rules. @throws Error with the reason */
+/**
+ * Maps the claims of a verified token to a user, and checks the issuer's rules.
+ * @throws Error with the reason
+ */
 export function userOfClaims(issuer: JwtIssuer, claims: Claims): UserInfo {
   const name = textOf(issuer.username, claims, 'username');
   if (name === '') throw new Error('oidc: empty username via CEL expression is not allowed');

@@ -35,15 +35,15 @@ export interface Applied {
 }
 
 /** The manager of the fields of an object that had no managedFields before its first apply. */
-const beforeFirstApply = 'before-first-apply';
+const BEFORE_FIRST_APPLY = 'before-first-apply';
 /** This manager takes over from client-side apply, using the last-applied annotation. */
-const kubectl = 'kubectl';
+const KUBECTL = 'kubectl';
 
 /** @throws ApplyConflicts */
 export function applyConfiguration(applyRequest: ApplyRequest): Applied {
   const { writer, config } = applyRequest;
   const prepared = { ...applyRequest, managers: managersBefore(applyRequest) };
-  if (writer.manager !== kubectl) return applyOnce(prepared);
+  if (writer.manager !== KUBECTL) return applyOnce(prepared);
   const applied = applyAsKubectl(prepared);
   return { ...applied, object: updatedLastApplied(applied.object, config) };
 }
@@ -53,7 +53,7 @@ type Prepared = ApplyRequest & { readonly managers: readonly Manager[] };
 function managersBefore({ kind, live, managed, writer }: ApplyRequest): readonly Manager[] {
   const managers = managersOf(managed);
   if (managers.length > 0 || live === undefined) return managers;
-  return managersOf(trackCreate(kind, live, undefined, { ...writer, manager: beforeFirstApply }));
+  return managersOf(trackCreate(kind, live, undefined, { ...writer, manager: BEFORE_FIRST_APPLY }));
 }
 
 /** Ignores conflicts on fields that still have the value of the last client-side apply. */

@@ -3,7 +3,7 @@
 
 import { type FieldSet, isEmpty, leaf, nodeOf, withSelf } from './field-set.ts';
 import { itemsByElement } from './list-items.ts';
-import { compareText, fieldElement, self } from './path-element.ts';
+import { compareText, fieldElement, SELF } from './path-element.ts';
 import { any, fieldsIn, type ListShape, type MapShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
@@ -82,7 +82,7 @@ export function subtreeOf(shape: Shape, value: unknown): FieldSet {
 }
 
 function subtreeOfStruct(shape: StructShape, value: Fields): FieldSet {
-  const node: Record<string, FieldSet> = { [self]: leaf };
+  const node: Record<string, FieldSet> = { [SELF]: leaf };
   for (const { name, element, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];
     if (fieldValue !== undefined && !untracked) node[element] = subtreeOf(inner, fieldValue);
@@ -91,7 +91,7 @@ function subtreeOfStruct(shape: StructShape, value: Fields): FieldSet {
 }
 
 function subtreeOfMap(shape: MapShape, value: Fields): FieldSet {
-  const node: Record<string, FieldSet> = { [self]: leaf };
+  const node: Record<string, FieldSet> = { [SELF]: leaf };
   const names = Object.keys(value);
   if (names.length > 1) names.sort(compareText);
   for (const name of names) node[fieldElement(name)] = subtreeOf(shape.values, value[name]);

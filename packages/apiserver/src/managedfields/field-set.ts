@@ -1,5 +1,5 @@
 // Upstream: sigs.k8s.io/structured-merge-diff/fieldpath/set.go.
-import { canonicalElement, compareElements, isKnownElement, self } from './path-element.ts';
+import { canonicalElement, compareElements, isKnownElement, SELF } from './path-element.ts';
 
 /**
  * A set of fields, held directly in fieldsV1 form: an object whose keys are path elements. A node without children is a
@@ -21,18 +21,18 @@ export function isEmpty(node: FieldSet): boolean {
 }
 
 function isMember(node: FieldSet): boolean {
-  return node[self] !== undefined || isEmpty(node);
+  return node[SELF] !== undefined || isEmpty(node);
 }
 
 export function withSelf(node: FieldSet): FieldSet {
-  return isMember(node) ? node : { [self]: leaf, ...node };
+  return isMember(node) ? node : { [SELF]: leaf, ...node };
 }
 
 /** Builds a node from children in any order. */
 export function nodeOf(children: readonly (readonly [string, FieldSet])[], member: boolean): FieldSet {
   const sorted = children.length > 1 ? [...children].sort(([left], [right]) => compareElements(left, right)) : children;
   const node: Draft = {};
-  if (member && sorted.length > 0) node[self] = leaf;
+  if (member && sorted.length > 0) node[SELF] = leaf;
   for (const [element, child] of sorted) node[element] = child;
   return node;
 }
@@ -57,7 +57,7 @@ export function below(set: FieldSet, element: string): FieldSet {
 }
 
 export function hasChildren(node: FieldSet): boolean {
-  for (const element in node) if (element !== self) return true;
+  for (const element in node) if (element !== SELF) return true;
   return false;
 }
 
@@ -114,7 +114,7 @@ function subtract(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet
   let changed: Map<string, FieldSet | undefined> | undefined;
   for (const element in right) {
     const leftChild = left[element];
-    if (leftChild === undefined || element === self) continue;
+    if (leftChild === undefined || element === SELF) continue;
     const kept = subtractNodes(leftChild, right[element] as FieldSet, recursive);
     if (kept !== leftChild) changed = (changed ?? new Map<string, FieldSet | undefined>()).set(element, kept);
   }
@@ -125,7 +125,7 @@ function subtract(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet
     const child = changed.has(element) ? changed.get(element) : left[element];
     if (child === undefined) continue;
     node[element] = child;
-    children ||= element !== self;
+    children ||= element !== SELF;
   }
   return children ? node : undefined;
 }
@@ -134,11 +134,11 @@ function subtractNodes(left: FieldSet, right: FieldSet, recursive: boolean): Fie
   const isRemoved = isMember(right);
   if (isRemoved && recursive) return undefined;
   if (isEmpty(left)) return isRemoved ? undefined : left;
-  const member = left[self] !== undefined && !isRemoved;
+  const member = left[SELF] !== undefined && !isRemoved;
   const kept = subtract(left, right, recursive);
   if (kept === undefined) return member ? leaf : undefined;
-  if (member || kept[self] === undefined) return kept;
-  const { [self]: _self, ...children } = kept;
+  if (member || kept[SELF] === undefined) return kept;
+  const { [SELF]: _self, ...children } = kept;
   return children;
 }
 
@@ -146,7 +146,7 @@ export function intersection(left: FieldSet, right: FieldSet): FieldSet {
   const node: Draft = {};
   for (const element in left) {
     const rightChild = right[element];
-    if (rightChild === undefined || element === self) continue;
+    if (rightChild === undefined || element === SELF) continue;
     const common = intersectNodes(left[element] as FieldSet, rightChild);
     if (common !== undefined) node[element] = common;
   }
@@ -164,7 +164,7 @@ function intersectNodes(left: FieldSet, right: FieldSet): FieldSet | undefined {
 export function memberCount(set: FieldSet): number {
   let count = 0;
   for (const [element, child] of Object.entries(set)) {
-    if (element !== self) count += Number(isMember(child)) + memberCount(child);
+    if (element !== SELF) count += Number(isMember(child)) + memberCount(child);
   }
   return count;
 }
@@ -172,14 +172,17 @@ export function memberCount(set: FieldSet): number {
 /** The paths of all members, in upstream's order: a node's members before their descendants. */
 export function* pathsOf(set: FieldSet, prefix: readonly string[] = []): Generator<readonly string[]> {
   for (const element in set) {
-    if (element !== self && isMember(set[element] as FieldSet)) yield [...prefix, element];
+    if (element !== SELF && isMember(set[element] as FieldSet)) yield [...prefix, element];
   }
   for (const element in set) {
-    if (element !== self) yield* pathsOf(set[element] as FieldSet, [...prefix, element]);
+    if (element !== SELF) yield* pathsOf(set[element] as FieldSet, [...prefix, element]);
   }
 }
 
-/** Parses and canonicalizes a client's fieldsV1. @throws Error for a malformed path element */
+/**
+ * Parses and canonicalizes a client's fieldsV1.
+ * @throws Error for a malformed path element
+ */
 export function readFieldSet(fields: unknown): FieldSet {
   if (fields === undefined || fields === null) return leaf;
   const { node } = readNode(fields);
@@ -193,7 +196,7 @@ function readNode(value: unknown): { readonly node: FieldSet; readonly member: b
   const children = new Map<string, FieldSet>();
   let member = false;
   for (const [element, below] of Object.entries(value)) {
-    if (element === self) {
+    if (element === SELF) {
       member = true;
     } else if (isKnownElement(element)) {
       const child = readNode(below);

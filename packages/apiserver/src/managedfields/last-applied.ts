@@ -7,13 +7,13 @@ import type { TrackedKind } from './tracked-kind.ts';
 import { problemsOf } from './validate.ts';
 import { type Fields, isFields } from './values.ts';
 
-const annotation = 'kubectl.kubernetes.io/last-applied-configuration';
+const ANNOTATION = 'kubectl.kubernetes.io/last-applied-configuration';
 /** Limit on the total size of an object's annotations. */
 export const ANNOTATIONS_BYTES_MAX = 256 * 1024;
 
 /** The fields that still have the value of the last client-side apply; undefined if the annotation is unusable. */
 export function lastAppliedOf({ apiVersion, shape }: TrackedKind, live: Fields): FieldSet | undefined {
-  const applied = parsed(annotationsOf(live)?.[annotation]);
+  const applied = parsed(annotationsOf(live)?.[ANNOTATION]);
   if (applied === undefined || applied['apiVersion'] !== apiVersion || problemsOf(shape, applied) !== undefined) {
     return undefined;
   }
@@ -35,14 +35,14 @@ function parsed(text: unknown): Fields | undefined {
 /** Updates the annotation if the object has one, so that a later client-side apply starts from this configuration. */
 export function updatedLastApplied(object: Fields, config: Fields): Fields {
   const annotations = annotationsOf(object);
-  const present = annotations?.[annotation];
+  const present = annotations?.[ANNOTATION];
   if (typeof present !== 'string' || present === '') return object;
   const text = `${goJson(withoutAnnotation(config))}\n`;
-  const { [annotation]: _replaced, ...others } = annotations ?? {};
-  const fits = sizeOf(others) + annotation.length + Buffer.byteLength(text) <= ANNOTATIONS_BYTES_MAX;
+  const { [ANNOTATION]: _replaced, ...others } = annotations ?? {};
+  const fits = sizeOf(others) + ANNOTATION.length + Buffer.byteLength(text) <= ANNOTATIONS_BYTES_MAX;
   const metadata = {
     ...(object['metadata'] as Fields),
-    annotations: fits ? { ...others, [annotation]: text } : others,
+    annotations: fits ? { ...others, [ANNOTATION]: text } : others,
   };
   return { ...object, metadata };
 }
@@ -50,7 +50,7 @@ export function updatedLastApplied(object: Fields, config: Fields): Fields {
 function withoutAnnotation(config: Fields): Fields {
   const annotations = annotationsOf(config);
   if (annotations === undefined) return config;
-  const { [annotation]: _applied, ...others } = annotations;
+  const { [ANNOTATION]: _applied, ...others } = annotations;
   return { ...config, metadata: { ...(config['metadata'] as Fields), annotations: others } };
 }
 

@@ -25,7 +25,7 @@ export interface Manager extends ManagerIdentity {
 
 /** Upstream's limit on Update entries; older ones are merged. */
 const UPDATERS_MAX = 10;
-const ancient = 'ancient-changes';
+const ANCIENT = 'ancient-changes';
 
 export function sameManager(left: ManagerIdentity, right: ManagerIdentity): boolean {
   return (
@@ -174,7 +174,7 @@ export function capUpdaters(managers: readonly Manager[]): readonly Manager[] {
     kept.delete(oldest);
     const fields = union(bucket.fields, oldest.fields);
     const merged: Manager = {
-      manager: ancient,
+      manager: ANCIENT,
       operation: 'Update',
       apiVersion,
       subresource: '',

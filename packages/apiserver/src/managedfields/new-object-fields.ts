@@ -8,7 +8,7 @@ import { compareText, fieldElement } from './path-element.ts';
 import { any, fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
-const selfText = '".":{}';
+const SELF_TEXT = '".":{}';
 
 /**
  * The fields that comparing `blank` with the object would find as added; `{}` if none.
@@ -65,9 +65,9 @@ function subtree(shape: Shape, value: unknown): string {
     case 'struct':
       return hasNoFields(value) ? '' : subtreeOfStruct(shape, value as Fields);
     case 'map':
-      return hasNoFields(value) ? '' : `${selfText},${entries(shape.values, value as Fields)}`;
+      return hasNoFields(value) ? '' : `${SELF_TEXT},${entries(shape.values, value as Fields)}`;
     case 'any':
-      return hasNoFields(value) ? '' : `${selfText},${entries(any, value as Fields)}`;
+      return hasNoFields(value) ? '' : `${SELF_TEXT},${entries(any, value as Fields)}`;
     case 'list':
     case 'set':
       return isEmptyList(value) ? '' : withSelf(items(shape, value));
@@ -80,11 +80,11 @@ function subtree(shape: Shape, value: unknown): string {
 
 /** List items without their keys have no path element, so a non-empty list may have no children. */
 function withSelf(children: string): string {
-  return children === '' ? selfText : `${selfText},${children}`;
+  return children === '' ? SELF_TEXT : `${SELF_TEXT},${children}`;
 }
 
 function subtreeOfStruct(shape: StructShape, value: Fields): string {
-  let text = selfText;
+  let text = SELF_TEXT;
   for (const { name, encoded, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];
     if (fieldValue !== undefined && !untracked) text += `,${withChildren(encoded, subtree(inner, fieldValue))}`;

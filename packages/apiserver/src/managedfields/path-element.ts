@@ -4,7 +4,7 @@
 import { byNumericValue, goEscaped, isJsonNumber, parseJson } from '@wherry/formats';
 
 /** The key that makes a node with children a member itself. */
-export const self = '.';
+export const SELF = '.';
 
 type Scalar = string | number | bigint | boolean | null;
 
@@ -30,7 +30,10 @@ export function valueElement(value: unknown): string {
   return `v:${goJson(value)}`;
 }
 
-/** False for elements of an unknown type, which upstream drops. @throws for a malformed element */
+/**
+ * False for elements of an unknown type, which upstream drops.
+ * @throws for a malformed element
+ */
 export function isKnownElement(element: string): boolean {
   if (element.length < 2) throw new Error('key must be 2 characters long:');
   if (element[1] !== ':') throw new Error(`missing colon: ${element}`);
@@ -93,7 +96,7 @@ export function compareElements(left: string, right: string): number {
 }
 
 function rank(element: string): number {
-  return 'fkvi'.indexOf(element[0] ?? self);
+  return 'fkvi'.indexOf(element[0] ?? SELF);
 }
 
 function comparePairs(

@@ -4,7 +4,7 @@
 import { setOwn } from '@wherry/formats';
 import { below, type FieldSet, has, hasChildren, isEmpty, leaf, union, withSelf } from './field-set.ts';
 import { itemElement } from './list-items.ts';
-import { fieldElement, self } from './path-element.ts';
+import { fieldElement, SELF } from './path-element.ts';
 import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, isFields } from './values.ts';
 
@@ -64,7 +64,7 @@ export function withNamedFields(shape: Shape, set: FieldSet): FieldSet {
   const node: Record<string, FieldSet> = {};
   for (const element in set) {
     const child = set[element] as FieldSet;
-    if (element === self || !hasChildren(child)) {
+    if (element === SELF || !hasChildren(child)) {
       node[element] = child;
       continue;
     }

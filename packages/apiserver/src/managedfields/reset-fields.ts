@@ -4,7 +4,7 @@
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { noneSkipped } from './compare.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf, recursiveDifference, setOf } from './field-set.ts';
-import { fieldElement, self } from './path-element.ts';
+import { fieldElement, SELF } from './path-element.ts';
 
 /** Restricts a field set to what a writer may own. */
 export interface WriteFilter {
@@ -94,7 +94,7 @@ function including(paths: readonly string[]): WriteFilter {
 function matching(set: FieldSet, patterns: readonly (readonly string[])[]): FieldSet {
   const children: [string, FieldSet][] = [];
   for (const element in set) {
-    if (element === self) continue;
+    if (element === SELF) continue;
     const inner = patterns.filter(([first]) => first === '*' || fieldElement(first ?? '') === element);
     if (inner.length === 0) continue;
     const child = set[element] as FieldSet;

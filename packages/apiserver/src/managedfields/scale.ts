@@ -4,7 +4,7 @@ import { entriesOf, type Manager, managersOf, sameManager, withFields } from './
 import { fieldElement } from './path-element.ts';
 import type { Entries } from './track-update.ts';
 
-export const scaleApiVersion = 'autoscaling/v1';
+export const SCALE_API_VERSION = 'autoscaling/v1';
 
 /** The path in a Scale. */
 const replicas: readonly string[] = ['f:spec', 'f:replicas'];
@@ -17,7 +17,7 @@ const replicasOnly: FieldSet = setOf(replicas);
 export function scaleEntries(entries: Entries, path: readonly string[]): Entries {
   const inObject = path.map(fieldElement);
   const owners = managersOf(entries).filter(({ fields }) => has(fields, inObject));
-  return entriesOf(owners.map((manager) => ({ ...withFields(manager, replicasOnly), apiVersion: scaleApiVersion })));
+  return entriesOf(owners.map((manager) => ({ ...withFields(manager, replicasOnly), apiVersion: SCALE_API_VERSION })));
 }
 
 /**

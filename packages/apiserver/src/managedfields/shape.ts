@@ -112,8 +112,8 @@ const scalars = {
   untyped: { kind: 'scalar', scalar: 'untyped' },
 } as const satisfies Record<string, ScalarShape>;
 
-const rawExtension = 'io.k8s.apimachinery.pkg.runtime.RawExtension';
-const objectMeta = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
+const RAW_EXTENSION = 'io.k8s.apimachinery.pkg.runtime.RawExtension';
+const OBJECT_META = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
 
 /** Metadata that upstream strips from every field set. */
 const untrackedMetadata = new Set([
@@ -140,7 +140,7 @@ export function shapeOfKind(node: ObjectNode): StructShape {
       new LazyStruct(node, (field) => {
         if (field.name === 'apiVersion' || field.name === 'kind') return { untracked: true };
         const { node: inner } = field;
-        return field.name === 'metadata' && inner.type === 'object' && inner.definition === objectMeta
+        return field.name === 'metadata' && inner.type === 'object' && inner.definition === OBJECT_META
           ? { shape: new LazyStruct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
           : {};
       }),
@@ -244,7 +244,7 @@ function shapeOf(node: SchemaNode): Shape {
     case 'boolean':
       return scalars.boolean;
     case 'any':
-      return node.definition === rawExtension ? { kind: 'atomic', inner: any } : any;
+      return node.definition === RAW_EXTENSION ? { kind: 'atomic', inner: any } : any;
     case 'quantity':
     case 'time':
     case 'microTime':

@@ -39,7 +39,10 @@ export class Dialer {
   }
 }
 
-/** A connection that fails unless it is established in time. @param tls undefined for plain TCP */
+/**
+ * A connection that fails unless it is established in time.
+ * @param tls undefined for plain TCP
+ */
 export function connectInTime(
   destination: Destination,
   tls: TlsClient | undefined,

@@ -4,7 +4,10 @@ import { badRequest, type Pod, type Stored } from '@wherry/api';
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
-/** The requested or default container. @throws StatusError BadRequest when it is unknown or ambiguous */
+/**
+ * The requested or default container.
+ * @throws StatusError BadRequest when it is unknown or ambiguous
+ */
 function containerOf(pod: Stored<Pod>, requested: string): string {
   const { spec, metadata } = pod;
   const all = [...(spec?.initContainers ?? []), ...(spec?.containers ?? []), ...(spec?.ephemeralContainers ?? [])];

@@ -11,7 +11,10 @@ const RESPONSE_TIMEOUT_MS = 30_000;
 
 /** Implemented with sockets in `node-outbound.ts`, and by the simulation. */
 export interface Outbound {
-  /** Keep-alive connections over TLS. @throws Error for a CA bundle or a key pair that cannot be used */
+  /**
+   * Keep-alive connections over TLS.
+   * @throws Error for a CA bundle or a key pair that cannot be used
+   */
   pooled(tls: TlsSettings, limits?: { readonly maxSockets: number; readonly timeout: number }): Connections;
   /** A connection for each request, to pods and Services. As upstream, certificates are not verified. */
   unpooled(isSecure: boolean): Connections;
@@ -74,7 +77,10 @@ export interface TimedRequest extends OutgoingRequest {
   readonly isLongRunning?: boolean;
 }
 
-/** Sends a request and resolves with its response, whatever its status. @throws StatusError ServiceUnavailable */
+/**
+ * Sends a request and resolves with its response, whatever its status.
+ * @throws StatusError ServiceUnavailable
+ */
 export async function sendInTime(
   connections: Connections,
   { responseTimeoutMs = RESPONSE_TIMEOUT_MS, isLongRunning, ...request }: TimedRequest,

@@ -32,7 +32,10 @@ export class PodTunnels {
     this.#tls = new TlsClient(kubeletTls(kubelets));
   }
 
-  /** The stream emits `connect` after the handshake. @throws StatusError ServiceUnavailable when the pod has no node */
+  /**
+   * The stream emits `connect` after the handshake.
+   * @throws StatusError ServiceUnavailable when the pod has no node
+   */
   open({ namespace, name }: PodName, port: number): Duplex {
     const pod = this.#reader.read(resources.pods, namespace, name);
     const node = this.#reader.read(resources.nodes, '', pod?.spec?.nodeName ?? '');

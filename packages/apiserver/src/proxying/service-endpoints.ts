@@ -16,7 +16,7 @@ export interface ServiceEndpoints {
   readonly slices: readonly EndpointSlice[];
 }
 
-export const defaultServicePort = 443;
+export const DEFAULT_SERVICE_PORT = 443;
 
 export function readyAddresses(slices: readonly EndpointSlice[], portName: string): readonly Destination[] {
   return slices.flatMap(({ endpoints = [], ports = [] }) => {

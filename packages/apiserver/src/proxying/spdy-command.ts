@@ -55,7 +55,10 @@ async function openStreams(kubelet: Duplex, names: readonly StreamName[]): Promi
   }
 }
 
-/** @returns the Status of the command @throws when the connection ends without one */
+/**
+ * @returns the Status of the command
+ * @throws when the connection ends without one
+ */
 async function forwardOutput(messages: Duplex, kubelet: Duplex, names: readonly StreamName[]): Promise<Buffer> {
   const reader = new FrameReader();
   const openOutputs = new Set<StreamName | undefined>(names.filter((name) => name !== 'stdin' && name !== 'resize'));

@@ -37,8 +37,8 @@ export function writerOf(registry: Registry, kind: ServedKind, { name, subresour
 }
 
 /**
- * The managedFields of a new object. @param object defaulted, in the served version, with the managedFields that were
- * sent
+ * The managedFields of a new object.
+ * @param object defaulted, in the served version, with the managedFields that were sent
  */
 export function entriesOfNew(
   registry: Registry,

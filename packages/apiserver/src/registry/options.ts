@@ -67,7 +67,10 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
   return watch ? withInitialEvents(options) : options;
 }
 
-/** For a watch while the feature gate WatchList is off. @throws StatusError Invalid */
+/**
+ * For a watch while the feature gate WatchList is off.
+ * @throws StatusError Invalid
+ */
 export function refuseWatchList(query: URLSearchParams): void {
   if (!query.get('sendInitialEvents')) return;
   const detail = 'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled';

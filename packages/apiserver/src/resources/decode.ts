@@ -56,7 +56,10 @@ export interface DecodedBody {
   readonly warnings: readonly string[];
 }
 
-/** Reads, parses and schema-checks a body. @throws StatusError BadRequest, UnsupportedMediaType, RequestEntityTooLarge */
+/**
+ * Reads, parses and schema-checks a body.
+ * @throws StatusError BadRequest, UnsupportedMediaType, RequestEntityTooLarge
+ */
 export async function readObject(
   request: ApiRequest,
   expected: ExpectedKind,
@@ -150,7 +153,10 @@ function allProblems(
   );
 }
 
-/** A custom resource must state its kind and apiVersion. @throws StatusError BadRequest, Invalid */
+/**
+ * A custom resource must state its kind and apiVersion.
+ * @throws StatusError BadRequest, Invalid
+ */
 function checkCustomType(value: Json, bytes: Buffer, expected: ExpectedKind): void {
   const { apiVersion = '', kind = '' } = isObject(value) ? value : {};
   if (kind === '') {

@@ -108,7 +108,10 @@ export class ObjectStore {
     return storedKind.cache.get(namespace, name);
   }
 
-  /** Waits until the cache has everything acknowledged so far. @throws StatusError Timeout, ServiceUnavailable */
+  /**
+   * Waits until the cache has everything acknowledged so far.
+   * @throws StatusError Timeout, ServiceUnavailable
+   */
   async fresh(): Promise<void> {
     const reached = await withStatusErrors(this.#watchCache.fresh(REVISION_WAIT_MS_MAX));
     if (!reached) {

@@ -34,7 +34,10 @@ export interface CustomConverter {
   read(entry: Entry): ApiObject;
   /** Converts an object that is not stored yet to the served version, for admission webhooks. */
   fromStored(object: ApiObject): ApiObject | Promise<ApiObject>;
-  /** Converts an object of the served version to the storage version. @throws StatusError */
+  /**
+   * Converts an object of the served version to the storage version.
+   * @throws StatusError
+   */
   toStored(object: ApiObject): ApiObject | Promise<ApiObject>;
 }
 

@@ -13,7 +13,10 @@ export interface Storage {
   update(key: string, value: Uint8Array, expectedRevision: number, options?: WriteOptions): Promise<WriteOutcome>;
   /** Deletes if the key is at `expectedRevision`. */
   delete(key: string, expectedRevision: number, options?: WriteOptions): Promise<WriteOutcome>;
-  /** Whole revisions in order from `startRevision` on. Ends when the signal aborts. @throws StorageError 'compacted' */
+  /**
+   * Whole revisions in order from `startRevision` on. Ends when the signal aborts.
+   * @throws StorageError 'compacted'
+   */
   watch(prefix: string, startRevision: number, signal: AbortSignal): StorageWatch;
   compact(revision: number): Promise<void>;
   /**

@@ -88,7 +88,10 @@ export interface TestServerOptions {
   readonly login?: Login;
   readonly faults?: FaultRegistry;
   readonly disabledGates?: ReadonlySet<string>;
-  /** As --service-cluster-ip-range. @default '10.96.0.0/12' */
+  /**
+   * As --service-cluster-ip-range.
+   * @default '10.96.0.0/12'
+   */
   readonly serviceRange?: string;
   /** Shared with another server, which has bootstrapped it and closes it. */
   readonly storage?: ClientStorage;

@@ -25,7 +25,10 @@ export const socketOptions = {
   keepAliveInitialDelay: 180_000,
 } as const;
 
-/** Listen options that let this process open several sockets on a port. @throws EADDRINUSE when the port is taken */
+/**
+ * Listen options that let this process open several sockets on a port.
+ * @throws EADDRINUSE when the port is taken
+ */
 export async function sharedPort(host: string, port: number): Promise<Port> {
   if (!canShare) return { host, port, reusePort: false };
   // Bind exclusively first: SO_REUSEPORT alone would silently split the clients with a second server on the port.

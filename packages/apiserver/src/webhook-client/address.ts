@@ -3,7 +3,7 @@
 import type { WebhookClientConfig } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Destination } from '../proxying/outbound.ts';
-import { defaultServicePort, serverAddresses, serviceEndpoints } from '../proxying/service-endpoints.ts';
+import { DEFAULT_SERVICE_PORT, serverAddresses, serviceEndpoints } from '../proxying/service-endpoints.ts';
 
 export interface WebhookAddress {
   /** `https://hooks.default.svc:443`, as upstream writes it. */
@@ -19,14 +19,14 @@ export interface WebhookAddress {
 /** @throws Error when the configuration has neither a Service nor a URL */
 export function addressOf({ url, service }: WebhookClientConfig): WebhookAddress {
   if (service !== undefined) {
-    const { namespace, name, path = '/', port = defaultServicePort } = service;
+    const { namespace, name, path = '/', port = DEFAULT_SERVICE_PORT } = service;
     const host = `${name}.${namespace}.svc`;
     return { origin: `https://${host}:${port}`, path: cleanPath(path), host, port, service: { namespace, name } };
   }
   if (url === undefined) throw new Error('webhook configuration must have either service or URL');
   const { origin, pathname, hostname, port } = new URL(url);
   const host = hostname.replace(/^\[(.*)\]$/, '$1');
-  return { origin, path: cleanPath(pathname), host, port: Number(port || defaultServicePort), service: undefined };
+  return { origin, path: cleanPath(pathname), host, port: Number(port || DEFAULT_SERVICE_PORT), service: undefined };
 }
 
 /**

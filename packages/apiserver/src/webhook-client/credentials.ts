@@ -33,7 +33,10 @@ interface KubeconfigUser {
   readonly password?: string;
 }
 
-/** @param readText reads the files that the kubeconfig names. @throws Error when one cannot be read */
+/**
+ * @param readText reads the files that the kubeconfig names.
+ * @throws Error when one cannot be read
+ */
 export async function readCredentials(
   kubeconfig: unknown,
   readText: (path: string) => Promise<string>,

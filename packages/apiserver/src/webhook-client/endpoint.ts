@@ -73,7 +73,10 @@ export class Endpoint {
     return this.#call(this.#url, undefined, timeoutMs, false);
   }
 
-  /** Posts JSON. It tries again after a transient failure. @throws Error */
+  /**
+   * Posts JSON. It tries again after a transient failure.
+   * @throws Error
+   */
   async post(body: string, options: PostOptions = {}): Promise<JsonObject> {
     const { timeoutMs = WEBHOOK_TIMEOUT_MS, backoffMs = 500, isDelivery = false } = options;
     const url = new URL(this.#url);

@@ -15,7 +15,10 @@ export function noObjectText(found: string): string {
   return `couldn't get version/kind; json parse error: json: cannot unmarshal ${found} into Go value of type ${TYPE_META}`;
 }
 
-/** A response without apiVersion or kind is taken as the expected one. @throws Error */
+/**
+ * A response without apiVersion or kind is taken as the expected one.
+ * @throws Error
+ */
 export function reviewOf(value: unknown, { group, version, kind: expected }: ReviewType): JsonObject {
   const review = value as Json;
   if (!isObject(review)) throw new Error(noObjectText(jsonKind(review)));

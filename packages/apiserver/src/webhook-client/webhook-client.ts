@@ -65,7 +65,10 @@ export class WebhookClient {
     this.#connections = new WebhookConnections(options.outbound);
   }
 
-  /** Posts a review and resolves with the parsed, unchecked response. @throws WebhookCallError */
+  /**
+   * Posts a review and resolves with the parsed, unchecked response.
+   * @throws WebhookCallError
+   */
   async post(config: WebhookClientConfig, call: WebhookCall): Promise<unknown> {
     const { reader, random } = this.#options;
     const { address, pool, authorization } = this.#route(config, call);

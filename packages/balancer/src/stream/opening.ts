@@ -12,7 +12,10 @@ export interface OpeningEvents {
 }
 
 export interface Opening {
-  /** Detaches from both sockets. @returns what the client has sent so far */
+  /**
+   * Detaches from both sockets.
+   * @returns what the client has sent so far
+   */
   release(): Buffer;
 }
 

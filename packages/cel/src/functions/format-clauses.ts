@@ -31,7 +31,10 @@ function hexadecimal(letter: string): typeof CLAUSES {
   return { [letter]: { accepts: ['int', 'uint', 'bytes', 'string'], message } };
 }
 
-/** The error if a clause does not accept a value. @param type the name of the value's type */
+/**
+ * The error if a clause does not accept a value.
+ * @param type the name of the value's type
+ */
 export function clauseProblem({ letter }: Clause, type: string): Failure | undefined {
   const { accepts = [], message = '' } = CLAUSES[letter] ?? {};
   return accepts.includes(type) ? undefined : new Failure(`${message}, was given ${type}`);

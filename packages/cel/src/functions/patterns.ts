@@ -25,7 +25,10 @@ class Pattern {
     this.size = patternSize(source);
   }
 
-  /** Compiles on first use. @throws RE2JSException if the pattern is invalid */
+  /**
+   * Compiles on first use.
+   * @throws RE2JSException if the pattern is invalid
+   */
   programFor(text: string): RE2JS {
     this.#program ??= RE2JS.compile(this.#source);
     const grown = Math.min(DFA_SIZE_MAX - this.#dfaSize, (text.length * (this.size + 50)) / 25);

@@ -74,7 +74,10 @@ const NAMESPACE = objectType('kubernetes.Namespace', {
 });
 
 export interface AdmissionVariables {
-  /** The type of `object` and `oldObject`. @default dyn */
+  /**
+   * The type of `object` and `oldObject`.
+   * @default dyn
+   */
   readonly object?: Type;
   /** Declares `params`. */
   readonly params?: Type;

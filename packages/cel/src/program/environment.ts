@@ -72,7 +72,10 @@ export interface EnvironmentOptions {
   readonly objects?: Declarations['objects'];
   /** Additional functions. */
   readonly functions?: readonly Overload[];
-  /** Enables `cel.bind(name, value, result)`. @default false */
+  /**
+   * Enables `cel.bind(name, value, result)`.
+   * @default false
+   */
   readonly bind?: boolean;
 }
 

@@ -30,7 +30,10 @@ const OPERAND_START =
 
 export type Parsed = { readonly expression: Expression } | { readonly issues: readonly Issue[] };
 
-/** Parses a source and expands its macros. @param bind enables `cel.bind` */
+/**
+ * Parses a source and expands its macros.
+ * @param bind enables `cel.bind`
+ */
 export function parse(source: string, bind: boolean): Parsed {
   const length = [...source].length;
   if (length > SOURCE_LENGTH_MAX) {

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { alreadyExists, notFound } from '@wherry/api';
 import { ensureHollowRbac } from '@wherry/presets/addons';
 import { expect, it } from 'vitest';
-import { dnsIp } from '../state/config.ts';
+import { DNS_IP } from '../state/config.ts';
 import { optionalAddons } from '../state/disabled-addons.ts';
 import { ensureAddons } from './addons.ts';
 import { readAddon } from './manifests.ts';
@@ -44,7 +44,7 @@ function fakeApi() {
 it('creates the DNS Service at the address that kubelets give to pods', async () => {
   const { client, objects } = fakeApi();
   await ensureAddons(context, client, info);
-  expect(objects.get('services/kube-dns').spec.clusterIP).toBe(dnsIp);
+  expect(objects.get('services/kube-dns').spec.clusterIP).toBe(DNS_IP);
 });
 
 it('leaves existing objects alone, except for cluster-info', async () => {

@@ -55,7 +55,10 @@ function authorityHash({ publicKey }: Certificate): string {
   return `sha256:${createHash('sha256').update(publicKey.raw).digest('hex')}`;
 }
 
-/** The hashes of all CAs in a PEM bundle. @throws Error if one is malformed, or there is none */
+/**
+ * The hashes of all CAs in a PEM bundle.
+ * @throws Error if one is malformed, or there is none
+ */
 export function authorityHashes(bundle: string): readonly string[] {
   return parseCertificates(bundle).map(authorityHash);
 }

@@ -1,10 +1,14 @@
 import { type ApiObject, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
-import { findResource, metricsApiName, scopeOf } from '@wherry/presets/addons';
+import { findResource, METRICS_API_NAME, scopeOf } from '@wherry/presets/addons';
 import type { OptionalAddon } from '../state/disabled-addons.ts';
 import { type AddonContext, readAddon } from './manifests.ts';
 
-const metricsApi = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name: metricsApiName } };
+const metricsApi = {
+  apiVersion: 'apiregistration.k8s.io/v1',
+  kind: 'APIService',
+  metadata: { name: METRICS_API_NAME },
+};
 
 /**
  * Removes the objects of a disabled add-on, once: what replaces it has objects of the same names, such as the Service

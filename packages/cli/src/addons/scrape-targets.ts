@@ -5,7 +5,7 @@ import { listeningOn } from '../daemons/listening.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type AddonContext, ensureAddon } from './manifests.ts';
 
-const namespace = 'kube-system';
+const NAMESPACE = 'kube-system';
 const MANAGER = 'wherry-up';
 const METRICS_PORT = { name: 'metrics', port: 9153, protocol: 'TCP' } as const;
 
@@ -17,7 +17,7 @@ export async function publishScrapeTargets(
   gateway: string,
 ): Promise<void> {
   const { signal } = context;
-  const options = { namespace, fieldManager: MANAGER, force: true, signal };
+  const options = { namespace: NAMESPACE, fieldManager: MANAGER, force: true, signal };
   const portsOf = (kind: string) =>
     specs.flatMap((spec) =>
       spec.kind === kind && listensOn(spec, gateway) ? [Number(flagValue(spec, 'secure-port'))] : [],
@@ -27,7 +27,7 @@ export async function publishScrapeTargets(
     ports.map((port, index) =>
       ownSlice({
         name: `${name}-${index + 1}`,
-        service: { namespace, name },
+        service: { namespace: NAMESPACE, name },
         manager: MANAGER,
         address: gateway,
         ports: [{ name: 'https-metrics', port, protocol: 'TCP' }],
@@ -44,10 +44,11 @@ export async function publishScrapeTargets(
   ]);
   if (context.isNewCluster) return;
   const labelSelector = `endpointslice.kubernetes.io/managed-by=${MANAGER}`;
-  for (const { metadata } of (await client.list(resources.endpointslices, { namespace, labelSelector, signal }))
-    .items) {
+  for (const { metadata } of (
+    await client.list(resources.endpointslices, { namespace: NAMESPACE, labelSelector, signal })
+  ).items) {
     if (slices.some((slice) => slice.metadata?.name === metadata.name)) continue;
-    await unlessNotFound(client.delete(resources.endpointslices, metadata.name, { namespace, signal }));
+    await unlessNotFound(client.delete(resources.endpointslices, metadata.name, { namespace: NAMESPACE, signal }));
   }
 }
 
@@ -71,7 +72,7 @@ async function publishDns(
   // Not applied, because `removeAddon` takes an applied object for the user's.
   if (!known.some(({ name, port }) => name === METRICS_PORT.name || port === METRICS_PORT.port)) {
     const patch = { spec: { ports: [...known, METRICS_PORT] } };
-    await client.patch(resources.services, 'kube-dns', patch, { namespace, signal: options.signal });
+    await client.patch(resources.services, 'kube-dns', patch, { namespace: NAMESPACE, signal: options.signal });
   }
   await client.apply(resources.endpoints, endpoints('kube-dns', gateway, METRICS_PORT.name, ports), options);
 }

@@ -9,21 +9,21 @@ export type ProgramName = ProgramKind | 'cli' | 'console-page' | 'simulation';
 export const programNames: readonly ProgramName[] = ['cli', 'console-page', 'simulation', ...daemonKinds];
 
 /** Relative to the root of a release. It holds one folder with a `main.mjs` per program. */
-export const programsFolder = 'lib/programs';
+export const PROGRAMS_FOLDER = 'lib/programs';
 
 /** Where the npm package has the playground and the manual. They are no part of the release that images hold. */
-export const siteFolder = 'lib/site';
+export const SITE_FOLDER = 'lib/site';
 
-const launcher = 'packages/cli/src/launch.ts';
+const LAUNCHER = 'packages/cli/src/launch.ts';
 
 /** A checkout has sources and builds bundles on demand; a release has bundles and no sources. */
 export function isCheckout(root: string): boolean {
-  return existsSync(join(root, launcher));
+  return existsSync(join(root, LAUNCHER));
 }
 
 /** The file that Node runs for this program. In a checkout it is rebuilt if its sources have changed. */
 export async function programFile(root: string, name: ProgramName): Promise<string> {
-  return isCheckout(root) ? (await programBundle(root, name)).file : join(root, programsFolder, name, 'main.mjs');
+  return isCheckout(root) ? (await programBundle(root, name)).file : join(root, PROGRAMS_FOLDER, name, 'main.mjs');
 }
 
 export function programBundle(checkout: string, name: ProgramName): Promise<Bundle> {
@@ -35,7 +35,7 @@ export function programBundle(checkout: string, name: ProgramName): Promise<Bund
 
 /** The file that Node 24 runs as the `wherry` command. */
 export function commandLineFile(root: string): string {
-  return join(root, isCheckout(root) ? launcher : `${programsFolder}/cli/main.mjs`);
+  return join(root, isCheckout(root) ? LAUNCHER : `${PROGRAMS_FOLDER}/cli/main.mjs`);
 }
 
 /** The kind of daemon that this program path belongs to, in any checkout or release. */

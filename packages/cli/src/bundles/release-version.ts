@@ -12,27 +12,27 @@ export interface ReleaseVersion {
   readonly isDirty: boolean;
 }
 
-/** The contents of `releaseFile`. */
+/** The contents of `RELEASE_FILE`. */
 export interface ReleaseRecord extends ReleaseVersion {
   /** SHA-256 (hex) of the version and of all other files of the release. */
   readonly digest: string;
 }
 
-export const releaseFile = 'lib/release.json';
+export const RELEASE_FILE = 'lib/release.json';
 
 /** `git archive` substitutes the commit here (see .gitattributes). npm installs GitHub URLs from such an archive. */
-const archivedCommit = '$Format:%H$';
+const ARCHIVED_COMMIT = '$Format:%H$';
 
 export function releaseVersion(root: string): ReleaseVersion {
   if (!isCheckout(root)) return readRelease(root);
   const { version }: { version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const commit = git(root, ['rev-parse', 'HEAD']) ?? archivedCommit;
+  const commit = git(root, ['rev-parse', 'HEAD']) ?? ARCHIVED_COMMIT;
   if (!/^[0-9a-f]+$/.test(commit)) return { version, isDirty: false };
   return { version, commit, isDirty: Boolean(git(root, ['status', '--porcelain', '--untracked-files=no'])) };
 }
 
 export function readRelease(root: string): ReleaseRecord {
-  return JSON.parse(readFileSync(join(root, releaseFile), 'utf8'));
+  return JSON.parse(readFileSync(join(root, RELEASE_FILE), 'utf8'));
 }
 
 /** For example `commit 2d6f076a1b2c`. */

@@ -4,11 +4,11 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { libraryFiles } from './library.ts';
 import { licenseNotices } from './license-notices.ts';
-import { isCheckout, programBundle, programNames, programsFolder, siteFolder } from './programs.ts';
-import { type ReleaseRecord, readRelease, releaseFile, releaseVersion } from './release-version.ts';
+import { isCheckout, PROGRAMS_FOLDER, programBundle, programNames, SITE_FOLDER } from './programs.ts';
+import { RELEASE_FILE, type ReleaseRecord, readRelease, releaseVersion } from './release-version.ts';
 
 /** The build output. All other files of a release are copied from the checkout, at the same paths. */
-export const builtFolder = 'lib';
+export const BUILT_FOLDER = 'lib';
 
 export interface ReleaseFile {
   /** Relative to the root of the release. */
@@ -36,9 +36,9 @@ export async function releaseDigest(root: string): Promise<string> {
 
 /** The files of `writeRelease`, in memory. */
 export async function releaseFiles(root: string): Promise<readonly ReleaseFile[]> {
-  if (!isCheckout(root)) return [...listedFiles(root), ...readTree(root, builtFolder, [siteFolder])];
+  if (!isCheckout(root)) return [...listedFiles(root), ...readTree(root, BUILT_FOLDER, [SITE_FOLDER])];
   const { files, record } = await build(root);
-  return [...files, releaseEntry(releaseFile, `${JSON.stringify(record, undefined, 2)}\n`)];
+  return [...files, releaseEntry(RELEASE_FILE, `${JSON.stringify(record, undefined, 2)}\n`)];
 }
 
 /**
@@ -63,10 +63,10 @@ async function build(root: string): Promise<{ files: readonly ReleaseFile[]; rec
   const files = [
     ...listedFiles(root),
     ...bundles.flatMap(({ name, file }) =>
-      readTree(dirname(file), '.').map(({ path, content }) => releaseEntry(join(programsFolder, name, path), content)),
+      readTree(dirname(file), '.').map(({ path, content }) => releaseEntry(join(PROGRAMS_FOLDER, name, path), content)),
     ),
     ...(await libraryFiles(root)).map(([path, content]) => releaseEntry(path, content)),
-    releaseEntry(join(builtFolder, 'THIRD-PARTY-NOTICES.txt'), licenseNotices(root, libraries)),
+    releaseEntry(join(BUILT_FOLDER, 'THIRD-PARTY-NOTICES.txt'), licenseNotices(root, libraries)),
   ];
   const version = releaseVersion(root);
   const hash = createHash('sha256').update(JSON.stringify(version));
@@ -78,7 +78,7 @@ async function build(root: string): Promise<{ files: readonly ReleaseFile[]; rec
 function listedFiles(root: string): readonly ReleaseFile[] {
   const { files }: { files: readonly string[] } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const excluded = files.filter((entry) => entry.startsWith('!')).map((entry) => entry.slice(1));
-  const listed = files.filter((entry) => !entry.startsWith('!') && entry !== builtFolder);
+  const listed = files.filter((entry) => !entry.startsWith('!') && entry !== BUILT_FOLDER);
   return ['package.json', ...listed].flatMap((path) => readTree(root, path, excluded));
 }
 

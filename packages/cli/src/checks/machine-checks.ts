@@ -2,7 +2,7 @@
 
 import type { DataPlane } from '../daemons/data-plane.ts';
 import { type EngineDecision, oldKernel } from '../engine/decide.ts';
-import { wideClusterCidr } from '../state/config.ts';
+import { WIDE_CLUSTER_CIDR } from '../state/config.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 
 /** @param engine its version and address, if it responds */
@@ -96,7 +96,10 @@ export interface Firewall {
 }
 
 /** Nodes reach the API server and DNS at their bridge's gateway, so their traffic passes the host's input chain. */
-export function firewallFix(hasUfw: boolean, networks: readonly string[] = ['172.30.0.0/16', wideClusterCidr]): string {
+export function firewallFix(
+  hasUfw: boolean,
+  networks: readonly string[] = ['172.30.0.0/16', WIDE_CLUSTER_CIDR],
+): string {
   const rules = networks.map((cidr) => (hasUfw ? `ufw allow from ${cidr}` : `iptables -I INPUT -s ${cidr} -j ACCEPT`));
   return `accept input from nodes and pods ("${rules.join('; ')}"), or make the cluster with "wherry up --in-container"`;
 }

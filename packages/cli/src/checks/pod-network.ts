@@ -57,7 +57,10 @@ export async function checkPodNetwork(context: Context, enter: readonly string[]
   return ok('network', `pod addresses pass to ${those('ok')}, by ${[...ways].join(' and ')}`);
 }
 
-/** A refusal is an answer too. @param problem the output of deploy/connect.cjs */
+/**
+ * A refusal is an answer too.
+ * @param problem the output of deploy/connect.cjs
+ */
 const hasAnswered = (problem: string): boolean => problem === '' || problem.includes('ECONNREFUSED');
 
 async function readPeers(run: RunCommand): Promise<readonly Peer[]> {

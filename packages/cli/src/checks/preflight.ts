@@ -9,7 +9,10 @@ import { connectArguments } from './connect-script.ts';
 import { checkCgroups, checkDisk, checkResolver, firewallFix } from './machine-checks.ts';
 import { hasUfw, readCgroups, readDisk, readResolver } from './machine-facts.ts';
 
-/** The checks that only read files. `up` checks engine, kernel and ports where it chooses them. @throws Failure */
+/**
+ * The checks that only read files. `up` checks engine, kernel and ports where it chooses them.
+ * @throws Failure
+ */
 export function preflight(context: Context, config: ClusterConfig, progress: Progress): void {
   const nodeChecks =
     nodeNetwork(config) === undefined ? [] : [checkCgroups(readCgroups()), checkResolver(readResolver())];
@@ -22,7 +25,10 @@ export function preflight(context: Context, config: ClusterConfig, progress: Pro
 /** The kernel completes the TCP handshake, so a busy API server does not cause a timeout. */
 const CONNECT_MS_MAX = 5000;
 
-/** Connects from inside a node to the API server. @param anchor PID of the node's anchor */
+/**
+ * Connects from inside a node to the API server.
+ * @param anchor PID of the node's anchor
+ */
 export async function checkApiReachable(context: Context, config: ClusterConfig, anchor: number): Promise<Check> {
   const { gateway = '', cidr = '' } = nodeNetwork(config) ?? {};
   const connect = connectArguments(context.root, gateway, config.ports.apiserver, CONNECT_MS_MAX);

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeError, Failure, hasCode } from '@wherry/kubectl/failure';
-import { isCheckout, siteFolder } from '../bundles/programs.ts';
+import { isCheckout, SITE_FOLDER } from '../bundles/programs.ts';
 import { ensureSite } from '../bundles/site.ts';
 import type { Context } from '../context/context.ts';
 import { openBrowser } from '../lab/open-browser.ts';
@@ -22,7 +22,7 @@ export async function runPlayground(context: Context, { port, open }: Playground
   const { root, terminal, signal } = context;
   const folder = isCheckout(root)
     ? await ensureSite(context, () => terminal.err('Building the playground and the manual'))
-    : join(root, siteFolder);
+    : join(root, SITE_FOLDER);
   if (!existsSync(folder))
     throw new Failure('Images have no playground. Run this command from the npm package, or from a checkout');
   const listen = (port: number) => siteServer(folder).listen({ host: LOOPBACK, port, signal });

@@ -11,7 +11,7 @@ import { releaseDigest } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine, hasStatus, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import { containerProxies } from '../engine/endpoint.ts';
-import { homeLabel, mtuOption, roleLabel } from '../nodes/network.ts';
+import { HOME_LABEL, mtuOption, ROLE_LABEL } from '../nodes/network.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { ENTRYPOINT, type ExecOptions, execIn } from './exec.ts';
@@ -19,9 +19,9 @@ import { copyRelease, ensureClusterImage } from './image.ts';
 import { type ContainerRecord, hostPorts } from './record.ts';
 
 /** A hash of what cannot be changed in an existing container: its Wherry release and its published ports. */
-const digestLabel = 'io.wherry.digest';
+const DIGEST_LABEL = 'io.wherry.digest';
 /** The API port. */
-export const portLabel = 'io.wherry.port';
+export const PORT_LABEL = 'io.wherry.port';
 /** Time to stop the daemons, the pods and the engine inside. */
 const STOP_SECONDS = 60;
 const NOT_MODIFIED = 304;
@@ -51,7 +51,7 @@ export class ClusterContainer {
   /** @returns undefined if the container is missing, or belongs to another cluster of the same name */
   async inspect(): Promise<Docker.ContainerInspectInfo | undefined> {
     const found = await unlessMissing(this.handle.inspect());
-    return found?.Config.Labels[homeLabel] === this.folder ? found : undefined;
+    return found?.Config.Labels[HOME_LABEL] === this.folder ? found : undefined;
   }
 
   async isRunning(): Promise<boolean> {
@@ -63,7 +63,10 @@ export class ClusterContainer {
     return (await unlessMissing(this.docker.getVolume(`${this.record.prefix}-home`).inspect())) !== undefined;
   }
 
-  /** Creates, replaces or starts the container as needed. @returns its IP address */
+  /**
+   * Creates, replaces or starts the container as needed.
+   * @returns its IP address
+   */
   async ensure(progress: Progress): Promise<string> {
     const release = await releaseDigest(this.#context.root);
     const digest = createHash('sha256')
@@ -71,7 +74,7 @@ export class ClusterContainer {
       .digest('hex');
     const found = await this.inspect();
     // A container that was never started may not have received the release.
-    if (found?.Config.Labels[digestLabel] !== digest || found.State.Status === 'created') {
+    if (found?.Config.Labels[DIGEST_LABEL] !== digest || found.State.Status === 'created') {
       const image = await ensureClusterImage(this.#context, this.record.engine, progress);
       if (found !== undefined) {
         progress.note('replacing the container for another release or other ports: all pods restart, data stay');
@@ -108,7 +111,10 @@ export class ClusterContainer {
     for (const name of volumes) await unlessMissing(this.docker.getVolume(`${prefix}-${name}`).remove());
   }
 
-  /** Runs `wherry` in the container, with this terminal, working directory and Ctrl-C. @returns its exit code */
+  /**
+   * Runs `wherry` in the container, with this terminal, working directory and Ctrl-C.
+   * @returns its exit code
+   */
   wherry(args: readonly string[], onOutput?: ExecOptions['onOutput']): Promise<number> {
     const { environment, terminal, signal } = this.#context;
     // The inner engine pulls through these proxies.
@@ -124,7 +130,10 @@ export class ClusterContainer {
     });
   }
 
-  /** Runs a shell script in the container with `args` as `$1`… @throws Failure with its last error line */
+  /**
+   * Runs a shell script in the container with `args` as `$1`…
+   * @throws Failure with its last error line
+   */
   async shell(script: string, args: readonly string[], options: Partial<ExecOptions> = {}): Promise<string> {
     const output: Buffer[] = [];
     let errorLine = '';
@@ -158,7 +167,7 @@ export class ClusterContainer {
   async #create(image: string, digest: string): Promise<void> {
     const { docker, layout, record } = this;
     const { prefix, home } = record;
-    const labels = { [roleLabel]: 'cluster', [homeLabel]: this.folder };
+    const labels = { [ROLE_LABEL]: 'cluster', [HOME_LABEL]: this.folder };
     if ((await unlessMissing(docker.getNetwork(prefix).inspect())) === undefined)
       await docker.createNetwork({
         Name: prefix,
@@ -178,7 +187,7 @@ export class ClusterContainer {
         Cmd: ['cluster'],
         Hostname: `wherry-${layout.name}`,
         Env: [`WHERRY_HOME=${home}`, `WHERRY_CLUSTER=${layout.name}`, 'WHERRY_IN_CONTAINER=true'],
-        Labels: { ...labels, [digestLabel]: digest, [portLabel]: String(record.port) },
+        Labels: { ...labels, [DIGEST_LABEL]: digest, [PORT_LABEL]: String(record.port) },
         ExposedPorts: byPort(() => ({})),
         StopTimeout: STOP_SECONDS,
         HostConfig: {

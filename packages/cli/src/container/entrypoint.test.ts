@@ -9,7 +9,10 @@ import { requiredPrograms } from './host-image.ts';
 
 const entrypoint = readFileSync(join(import.meta.dirname, '../../../../deploy/entrypoint.sh'), 'utf8');
 
-/** Writing to `cgroup.subtree_control` fails while that is a folder. @param pause runs between two attempts */
+/**
+ * Writing to `cgroup.subtree_control` fails while that is a folder.
+ * @param pause runs between two attempts
+ */
 function delegate(pause: string) {
   const group = mkdtempSync(join(tmpdir(), 'wherry-cgroup-'));
   onTestFinished(() => rmSync(group, { recursive: true }));

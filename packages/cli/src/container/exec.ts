@@ -21,7 +21,10 @@ const EXIT_MS_MAX = 60_000;
 /** A longer line of standard error is split. */
 const LINE_CHARACTERS_MAX = 1 << 16;
 
-/** Runs a command in a container and waits for it. @returns its exit code */
+/**
+ * Runs a command in a container and waits for it.
+ * @returns its exit code
+ */
 export async function execIn(
   { clock }: Pick<Context, 'clock'>,
   container: Docker.Container,

@@ -13,7 +13,7 @@ import { connectEngine, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
 import { stateOf } from '../host/process-identity.ts';
 import type { UpSummary } from '../lifecycle/up-summary.ts';
-import { homeLabel } from '../nodes/network.ts';
+import { HOME_LABEL } from '../nodes/network.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -23,7 +23,7 @@ import { checkFlags, NODES_DEFAULT, type UpFlags } from '../state/config.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents } from '../state/official.ts';
-import { ClusterContainer, portLabel } from './cluster-container.ts';
+import { ClusterContainer, PORT_LABEL } from './cluster-container.ts';
 import {
   type ContainerRecord,
   hostPorts,
@@ -161,9 +161,9 @@ async function newRecord(
   const [sameName, own] = await Promise.all(
     [plain, prefix].map((name) => unlessMissing(docker.getContainer(name).inspect())),
   );
-  const isTaken = own !== undefined || (sameName !== undefined && sameName.Config.Labels[homeLabel] !== layout.folder);
+  const isTaken = own !== undefined || (sameName !== undefined && sameName.Config.Labels[HOME_LABEL] !== layout.folder);
   // A container whose record was lost keeps its port.
-  const apiPort = (own ?? (isTaken ? undefined : sameName))?.Config.Labels[portLabel];
+  const apiPort = (own ?? (isTaken ? undefined : sameName))?.Config.Labels[PORT_LABEL];
   return {
     engine,
     container: isTaken ? prefix : plain,

@@ -19,7 +19,10 @@ import { dialIn } from './exec.ts';
 const CONNECTIONS_MAX = 100;
 const START_IDLE_MS_MAX = 30_000;
 
-/** Forwards these ports to the same ports in the container. @returns a function that closes the tunnel */
+/**
+ * Forwards these ports to the same ports in the container.
+ * @returns a function that closes the tunnel
+ */
 export async function openTunnel(
   container: ClusterContainer,
   ports: readonly number[],

@@ -27,7 +27,10 @@ export class ProgressMeter {
   #sampledMs = 0;
   idleMs = 0;
 
-  /** @param elapsedMs since the wait began @returns the daemons that are making progress */
+  /**
+   * @param elapsedMs since the wait began
+   * @returns the daemons that are making progress
+   */
   sample(elapsedMs: number, detail: string, daemons: readonly DaemonSample[]): readonly string[] {
     let hasNews = detail !== '' && this.#isNew(detail);
     const working: string[] = [];

@@ -39,7 +39,10 @@ export function inStoppingOrder(daemons: readonly ObservedDaemon[]): readonly (r
   ];
 }
 
-/** Stops daemons in order and removes their records. @returns the names of those that had to be killed */
+/**
+ * Stops daemons in order and removes their records.
+ * @returns the names of those that had to be killed
+ */
 export async function stopDaemons(
   context: Context,
   layout: ClusterLayout,
@@ -57,7 +60,10 @@ export async function stopDaemons(
   return killed;
 }
 
-/** Sends SIGTERM and waits. @returns false if the daemon had to be killed */
+/**
+ * Sends SIGTERM and waits.
+ * @returns false if the daemon had to be killed
+ */
 export async function stopDaemon(context: Context, { record }: ObservedDaemon): Promise<boolean> {
   if (!signalProcess(record.process, 'SIGTERM')) return true;
   // A paused process handles SIGTERM only after it is resumed.

@@ -28,7 +28,10 @@ export interface Wait {
   readonly watched: () => readonly WatchedProcess[];
   /** The limit on the time without progress. It must outlast the timers that healthy daemons sleep on. */
   readonly idleMsMax: number;
-  /** The limit on the whole wait. @default STEP_MS_MAX */
+  /**
+   * The limit on the whole wait.
+   * @default STEP_MS_MAX
+   */
   readonly msMax?: number;
   readonly everyMs?: number;
 }

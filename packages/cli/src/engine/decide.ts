@@ -1,5 +1,5 @@
 import type { EngineInfo, EngineState } from './docker.ts';
-import { defaultDockerHost, describeEndpoint, type Endpoint } from './endpoint.ts';
+import { DEFAULT_DOCKER_HOST, describeEndpoint, type Endpoint } from './endpoint.ts';
 import { type HostFacts, nodePrograms } from './host-facts.ts';
 
 /** How nodes get their containers on this machine. */
@@ -29,7 +29,7 @@ export function decideEngine(facts: HostFacts, endpoint: Endpoint, engine: Engin
     return unavailable(
       `this user may not use the Docker engine at ${where}. Run "sudo usermod -aG docker $USER" and log in again`,
     );
-  if (endpoint.host !== defaultDockerHost) {
+  if (endpoint.host !== DEFAULT_DOCKER_HOST) {
     const reason = `no Docker engine answers at ${where} (${engine.why}). Start it, or choose another`;
     return facts.isRoot || endpoint.context !== undefined ? { kind: 'refused', reason } : unavailable(reason);
   }

@@ -29,7 +29,10 @@ export function dockerAt(host: string): Docker {
   return new Docker({ ...unset, socketPath: host.slice(SOCKET.length) });
 }
 
-/** A client for a local or remote engine. @throws Failure for an unsupported URL scheme */
+/**
+ * A client for a local or remote engine.
+ * @throws Failure for an unsupported URL scheme
+ */
 export function connectEngine({ host, tls }: Endpoint): Docker {
   if (isLocalSocket(host)) return dockerAt(host);
   const url = URL.parse(host);

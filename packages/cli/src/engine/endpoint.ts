@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 
-export const defaultDockerHost = 'unix:///var/run/docker.sock';
+export const DEFAULT_DOCKER_HOST = 'unix:///var/run/docker.sock';
 
 /** The address of a Docker engine, and where the address came from. */
 export interface Endpoint {
@@ -31,7 +31,7 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
   }
   const context =
     environment['DOCKER_CONTEXT'] || readJson<{ currentContext?: string }>(join(folder, 'config.json'))?.currentContext;
-  return !context || context === 'default' ? { host: defaultDockerHost } : contextEndpoint(folder, context);
+  return !context || context === 'default' ? { host: DEFAULT_DOCKER_HOST } : contextEndpoint(folder, context);
 }
 
 export const dockerFolder = (environment: Context['environment']): string =>
@@ -77,7 +77,7 @@ function contextEndpoint(configFolder: string, context: string): Endpoint {
 
 /** Adds the default scheme and port, as the `docker` command does. */
 function withDefaults(text: string): string {
-  if (text === 'unix://') return defaultDockerHost;
+  if (text === 'unix://') return DEFAULT_DOCKER_HOST;
   const host = text.includes('://') ? text : `tcp://${text}`;
   return /^tcp:\/\/(\[[^\]]*\]|[^:/]*)$/.test(host) ? `${host}:2375` : host;
 }

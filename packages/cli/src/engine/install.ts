@@ -39,7 +39,10 @@ export async function installPackages(
   }
 }
 
-/** Asks on a terminal, then says what is installed. @throws Failure if the user declines */
+/**
+ * Asks on a terminal, then says what is installed.
+ * @throws Failure if the user declines
+ */
 export async function confirmInstall(
   { terminal }: Context,
   list: string,

@@ -6,7 +6,7 @@ import { probeEngine, waitForEngineVersion } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';
 import { type InstallOptions, installPackages } from './install.ts';
-import { runtimeName, startEngine } from './start-engine.ts';
+import { RUNTIME_NAME, startEngine } from './start-engine.ts';
 
 export interface Engine extends Endpoint {
   readonly version: string;
@@ -28,7 +28,10 @@ export function dockerHost(context: Context): string {
 
 export type FindEngine = () => Promise<EngineOutcome>;
 
-/** Wraps `ensureEngine` as a lazy step of `up` that runs at most once. @param yes install without asking */
+/**
+ * Wraps `ensureEngine` as a lazy step of `up` that runs at most once.
+ * @param yes install without asking
+ */
 export function engineFinder(context: Context, progress: Progress, yes?: boolean): FindEngine {
   let outcome: Promise<EngineOutcome> | undefined;
   const find = (): Promise<EngineOutcome> => ensureEngine(context, { say: (what) => progress.note(what), yes });
@@ -65,7 +68,7 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
   if (state.kind === 'answers') {
     const engine = { ...endpoint, version: state.info.ServerVersion, startedByUs: false };
     if (decision.kind === 'container') return { kind: 'container', engine, reason: decision.reason };
-    if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== runtimeName)
+    if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== RUNTIME_NAME)
       options.say(
         'this machine lacks CAP_SYS_RESOURCE, and its Docker engine is not set up for that: privileged containers will fail',
       );

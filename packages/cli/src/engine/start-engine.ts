@@ -11,9 +11,9 @@ import { listProcesses } from '../host/process-list.ts';
 import { runProgram } from '../host/run-program.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
 import { processShape, readJsonFile } from '../state/json-file.ts';
-import { engineFolderName } from '../state/layout.ts';
+import { ENGINE_FOLDER_NAME } from '../state/layout.ts';
 import { engineVersion } from './docker.ts';
-import { defaultDockerHost } from './endpoint.ts';
+import { DEFAULT_DOCKER_HOST } from './endpoint.ts';
 import type { HostFacts } from './host-facts.ts';
 import { runtimeWrapper } from './runtime-wrapper.ts';
 
@@ -22,12 +22,12 @@ import { runtimeWrapper } from './runtime-wrapper.ts';
  * exists.
  */
 const WRAPPER = '/var/lib/wherry/runtime';
-export const runtimeName = 'wherry';
+export const RUNTIME_NAME = 'wherry';
 
 const START_IDLE_MS_MAX = 60_000;
 const STOP_MS_MAX = 20_000;
 
-const engineFolder = (context: Context): string => join(context.home, engineFolderName);
+const engineFolder = (context: Context): string => join(context.home, ENGINE_FOLDER_NAME);
 const recordPath = (context: Context): string => join(engineFolder(context), 'dockerd.json');
 const logPath = (context: Context): string => join(engineFolder(context), 'dockerd.log');
 
@@ -72,7 +72,7 @@ export function readStarted(context: Context): ProcessIdentity | undefined {
 async function spawnDockerd(context: Context, facts: HostFacts): Promise<ProcessIdentity> {
   const dockerd = findSystemProgram('dockerd', context.environment);
   if (dockerd === undefined) throw new Failure('Cannot start the Docker engine: dockerd is not installed');
-  const command = [dockerd, `--host=${defaultDockerHost}`, '--live-restore', ...(await runtimeFlags(facts))];
+  const command = [dockerd, `--host=${DEFAULT_DOCKER_HOST}`, '--live-restore', ...(await runtimeFlags(facts))];
   const env = { ...context.environment, PATH: `${context.environment['PATH'] ?? ''}:/usr/sbin:/sbin` };
   const child = await spawnDetached(command, { cwd: '/', env }, { path: logPath(context), flags: 'w' });
   const identity = child.pid === undefined ? undefined : identify(child.pid);
@@ -80,11 +80,14 @@ async function spawnDockerd(context: Context, facts: HostFacts): Promise<Process
   return identity;
 }
 
-/** Installs the runtime wrapper if this machine lacks capabilities. @returns the `dockerd` flags that select it */
+/**
+ * Installs the runtime wrapper if this machine lacks capabilities.
+ * @returns the `dockerd` flags that select it
+ */
 export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<readonly string[]> {
   if (missingCapabilities.length === 0) return [];
   await writeAtomically(WRAPPER, runtimeWrapper(missingCapabilities), 0o755);
-  return [`--add-runtime=${runtimeName}=${WRAPPER}`, `--default-runtime=${runtimeName}`];
+  return [`--add-runtime=${RUNTIME_NAME}=${WRAPPER}`, `--default-runtime=${RUNTIME_NAME}`];
 }
 
 function waitForEngine(context: Context, identity: ProcessIdentity | undefined): Promise<void> {
@@ -93,14 +96,14 @@ function waitForEngine(context: Context, identity: ProcessIdentity | undefined):
   return waitWhileProgressing(context, wait, async (signal) => {
     if (identity !== undefined && stateOf(identity) === 'gone' && !isAnotherEngineRunning())
       throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)} (see ${logPath(context)})`);
-    return { done: (await engineVersion(defaultDockerHost, signal)) !== undefined, detail: '' };
+    return { done: (await engineVersion(DEFAULT_DOCKER_HOST, signal)) !== undefined, detail: '' };
   });
 }
 
 /** Of two commands that start the engine at once, one loses, and can use the other's. */
 const isAnotherEngineRunning = (): boolean =>
   listProcesses().some(
-    ({ command }) => /(^|\/)dockerd$/.test(command[0] ?? '') && command.includes(`--host=${defaultDockerHost}`),
+    ({ command }) => /(^|\/)dockerd$/.test(command[0] ?? '') && command.includes(`--host=${DEFAULT_DOCKER_HOST}`),
   );
 
 async function lastLogLine(context: Context): Promise<string> {

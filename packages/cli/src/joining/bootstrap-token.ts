@@ -15,7 +15,7 @@ const form = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 const idForm = /^[a-z0-9]{6}$/;
 const groupForm = /^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/;
 const usages: readonly string[] = ['signing', 'authentication'];
-const usagePrefix = 'usage-bootstrap-';
+const USAGE_PREFIX = 'usage-bootstrap-';
 
 export interface TokenText {
   /** The public part. */
@@ -87,7 +87,7 @@ export function tokenToSecret(token: BootstrapToken): Secret {
   const data: Record<string, string> = { 'token-id': id, 'token-secret': secret };
   if (description !== '') data['description'] = description;
   if (expiresAtMs !== undefined) data['expiration'] = rfc3339(expiresAtMs);
-  for (const usage of token.usages) data[`${usagePrefix}${usage}`] = 'true';
+  for (const usage of token.usages) data[`${USAGE_PREFIX}${usage}`] = 'true';
   if (groups.length > 0) data['auth-extra-groups'] = groups.join(',');
   return {
     apiVersion: 'v1',
@@ -110,7 +110,7 @@ export function tokenFromSecret(secret: Secret): BootstrapToken {
     ...parseToken(`${id}.${field('token-secret')}`),
     expiresAtMs: expiration === '' ? undefined : Date.parse(expiration),
     // Sorted, as kubeadm lists them.
-    usages: usages.filter((usage) => field(`${usagePrefix}${usage}`) === 'true').toSorted(),
+    usages: usages.filter((usage) => field(`${USAGE_PREFIX}${usage}`) === 'true').toSorted(),
     groups: field('auth-extra-groups')
       .split(',')
       .filter((group) => group !== ''),

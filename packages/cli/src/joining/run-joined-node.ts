@@ -60,7 +60,10 @@ async function isReady(layout: ClusterLayout, { name }: JoinedNode, signal: Abor
   }
 }
 
-/** Polls `done`. @throws Failure on timeout, or when the kubelet exits */
+/**
+ * Polls `done`.
+ * @throws Failure on timeout, or when the kubelet exits
+ */
 async function pollWhileKubeletRuns(
   context: Context,
   layout: ClusterLayout,

@@ -4,7 +4,10 @@ import { requireProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 
-/** Opens a file or a URL in the user's browser. @throws Failure if none can be started */
+/**
+ * Opens a file or a URL in the user's browser.
+ * @throws Failure if none can be started
+ */
 export async function openBrowser({ environment, platform }: Context, page: string): Promise<void> {
   const browser = environment['BROWSER'] || (platform === 'darwin' ? 'open' : 'xdg-open');
   try {

@@ -19,7 +19,10 @@ export interface SavedRun {
 export const CHECK_FAILED = 2;
 const SEEDS = 1_000_000;
 
-/** The value of `--seed`, or a random one. @throws Failure if it is no whole number */
+/**
+ * The value of `--seed`, or a random one.
+ * @throws Failure if it is no whole number
+ */
 export function chooseSeed({ random }: Context, given: string | undefined): number {
   const seed = given === undefined ? random.integer(SEEDS) : Number(given);
   if (!Number.isSafeInteger(seed) || seed < 0) throw new Failure(`--seed is "${given}", must be a whole number`);
@@ -33,7 +36,10 @@ export function runFolder(context: Context, result: RunResult): string {
   return join(runsFolder(context), `${result.experiment}-${result.simulated ? `seed-${result.seed}-` : ''}${stamp}`);
 }
 
-/** Saves a run as JSON and as an HTML report. @returns its name and the report's path */
+/**
+ * Saves a run as JSON and as an HTML report.
+ * @returns its name and the report's path
+ */
 export async function saveRun(
   context: Context,
   result: RunResult,

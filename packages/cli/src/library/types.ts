@@ -7,19 +7,34 @@ export type Manifest = string | object;
 export type Signal = typeof globalThis extends { AbortSignal: { prototype: infer Type } } ? Type : never;
 
 export interface ClusterOptions {
-  /** Simulated nodes: pods get Running and Ready, and no container runs. @default 0 */
+  /**
+   * Simulated nodes: pods get Running and Ready, and no container runs.
+   * @default 0
+   */
   readonly hollowNodes?: number | undefined;
-  /** Nodes that run real containers. They need a Docker engine. @default 0 */
+  /**
+   * Nodes that run real containers. They need a Docker engine.
+   * @default 0
+   */
   readonly nodes?: number | undefined;
-  /** Members of the store: 1, 3, 5 or 7. @default 1 */
+  /**
+   * Members of the store: 1, 3, 5 or 7.
+   * @default 1
+   */
   readonly stores?: number | undefined;
-  /** More than one run behind a balancer; Linux only. @default 1 */
+  /**
+   * More than one run behind a balancer; Linux only.
+   * @default 1
+   */
   readonly apiservers?: number | undefined;
   /** @default 1 */
   readonly schedulers?: number | undefined;
   /** @default 1 */
   readonly controllerManagers?: number | undefined;
-  /** `fast` notices dead nodes and leaders within seconds. @default 'upstream' */
+  /**
+   * `fast` notices dead nodes and leaders within seconds.
+   * @default 'upstream'
+   */
   readonly profile?: 'upstream' | 'fast' | undefined;
   /** Add-ons that the cluster goes without, so that the test can bring its own. */
   readonly disable?: readonly ('dns' | 'ingress' | 'local-path' | 'metrics-server')[] | undefined;
@@ -29,10 +44,14 @@ export interface ClusterOptions {
   readonly upArgs?: readonly string[] | undefined;
   /**
    * `virtual` simulates the whole cluster in one process, whose time passes only in `advance` and while it answers a
-   * request. `nodes` then need no Docker. @default 'real'
+   * request. `nodes` then need no Docker.
+   * @default 'real'
    */
   readonly clock?: 'real' | 'virtual' | undefined;
-  /** With a virtual clock: the same seed and the same requests give the same cluster. @default 1 */
+  /**
+   * With a virtual clock: the same seed and the same requests give the same cluster.
+   * @default 1
+   */
   readonly seed?: number | undefined;
   /** Cancels the start, and removes what it has made. It has no effect on a cluster that was returned. */
   readonly signal?: Signal | undefined;
@@ -99,7 +118,10 @@ export type FaultKind =
 export type Duration = number | string;
 
 export interface FaultOptions {
-  /** The fault ends by itself after this time. @default '1h', which is also the maximum */
+  /**
+   * The fault ends by itself after this time.
+   * @default '1h', which is also the maximum
+   */
   readonly for?: Duration | undefined;
   /** For `delay`, `slow-disk` and `stale-cache`. */
   readonly delay?: Duration | undefined;

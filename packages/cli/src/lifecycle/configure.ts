@@ -13,13 +13,13 @@ import { changePublished } from '../specs/published-ports.ts';
 import {
   type ClusterConfig,
   checkFlags,
-  clusterCidr as defaultPodNetwork,
+  CLUSTER_CIDR as defaultPodNetwork,
   type Ipv6Networks,
   NODES_DEFAULT,
   REPLICAS_MAX,
   type Runtime,
   type UpFlags,
-  wideClusterCidr,
+  WIDE_CLUSTER_CIDR,
 } from '../state/config.ts';
 import { changeDisabled } from '../state/disabled-addons.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
@@ -121,7 +121,7 @@ export async function configure(
     : await serverSubnet(recorded?.subnet, ownsAddresses ? counts.apiservers : 1, known.held, choose);
   // An existing cluster keeps its pod CIDR, unless hollow nodes need the wide one, which contains it.
   const ownPods = inDocker && recorded === undefined && subnet !== undefined ? podNetwork(subnet) : undefined;
-  const clusterCidr = hollowNodes > 0 ? wideClusterCidr : (recorded?.clusterCidr ?? ownPods);
+  const clusterCidr = hollowNodes > 0 ? WIDE_CLUSTER_CIDR : (recorded?.clusterCidr ?? ownPods);
   const isDual = flags.ipFamily === 'dual' || (recorded?.ipv6 ?? ownIpv6) !== undefined;
   if (isDual && !(known.hasIpv6 ?? hasIpv6())) throw noIpv6(name);
   const ipv6 = isDual

@@ -36,7 +36,10 @@ export async function writeContainerdFiles(layout: ClusterLayout, config: Cluste
   }
 }
 
-/** Readies a started containerd for its kubelet. @param anchor PID of the node's anchor */
+/**
+ * Readies a started containerd for its kubelet.
+ * @param anchor PID of the node's anchor
+ */
 export async function prepareContainerd(
   context: Context,
   layout: ClusterLayout,

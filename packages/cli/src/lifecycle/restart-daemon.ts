@@ -6,7 +6,8 @@ import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
 /**
- * Starts a stopped daemon. @returns false if it is already running
+ * Starts a stopped daemon.
+ * @returns false if it is already running
  * @throws Failure if its node's anchor is not running, or the Docker engine does not respond
  */
 export async function restartDaemon(context: Context, layout: ClusterLayout, spec: DaemonSpec): Promise<boolean> {

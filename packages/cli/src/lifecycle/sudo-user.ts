@@ -57,7 +57,8 @@ function copyPath({ uid }: CallingUser, { name, folder }: ClusterLayout): string
 }
 
 /**
- * Runs a shell command as the user, so that a symlink in their folders cannot redirect root. @returns the error, if any
+ * Runs a shell command as the user, so that a symlink in their folders cannot redirect root.
+ * @returns the error, if any
  */
 function asUser(user: CallingUser, script: string, path: string, input?: Buffer): string | undefined {
   const { status, stderr, error } = spawnSync('/bin/sh', ['-c', script, 'sh', path], {

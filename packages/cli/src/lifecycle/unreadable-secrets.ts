@@ -2,7 +2,7 @@ import { resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 
-export const missingKeyCure =
+export const MISSING_KEY_CURE =
   '"wherry up" tries the keys that this cluster has had; add any other to its encryption configuration (docs/operate/encryption.md)';
 
 /** @returns the API server's message on the first Secret that it cannot decrypt; undefined if it can read all */

@@ -168,7 +168,10 @@ class Startup {
     return { config, nodes, actions, isNewCluster };
   }
 
-  /** Rejects mistyped flags and fields before any daemon is stopped. @returns the daemons whose flags change */
+  /**
+   * Rejects mistyped flags and fields before any daemon is stopped.
+   * @returns the daemons whose flags change
+   */
   async #tryExtraFlags(config: ClusterConfig, flags: UpFlags): Promise<readonly DaemonSpec[]> {
     const kinds = changedKinds(flags);
     const specs = daemonSpecs(config, this.#layout, readHostInfo(this.#context));

@@ -30,7 +30,10 @@ export async function withAdminClient<T>(layout: ClusterLayout, work: (client: A
   return work(client).finally(() => client.close());
 }
 
-/** Waits until /readyz succeeds. @throws Failure on timeout, or when a store or API server exits */
+/**
+ * Waits until /readyz succeeds.
+ * @throws Failure on timeout, or when a store or API server exits
+ */
 export async function waitForApi(context: Context, layout: ClusterLayout, client: ApiClient): Promise<void> {
   const isOfficial = observeDaemons(layout).some(({ record }) => record.spec.official !== undefined);
   const pace = isOfficial ? { idleMsMax: OFFICIAL_IDLE_MS_MAX, everyMs: 250 } : { idleMsMax: IDLE_MS_MAX };
@@ -78,7 +81,10 @@ export function retryUntilDone(
   );
 }
 
-/** Waits until these nodes are registered and Ready. @returns the nodes */
+/**
+ * Waits until these nodes are registered and Ready.
+ * @returns the nodes
+ */
 export async function waitForNodes(
   context: Context,
   layout: ClusterLayout,
@@ -126,7 +132,10 @@ export class Unhealthy extends Failure {
 /** The NOSPACE alarm is part of the store's data: neither waiting nor other flags end it. */
 export const isStoreAlarm = ({ problem }: DaemonProblem): boolean => problem === '[-]space failed: NOSPACE alarm';
 
-/** Waits until every selected daemon is healthy or has exited, or progress ends. @returns the unhealthy daemons */
+/**
+ * Waits until every selected daemon is healthy or has exited, or progress ends.
+ * @returns the unhealthy daemons
+ */
 export async function waitForHealth(
   context: Context,
   layout: ClusterLayout,

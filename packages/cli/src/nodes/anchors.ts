@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
-import { createRequest, sandboxImageReference } from '@wherry/images';
+import { createRequest, SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { unlessMissing } from '../engine/docker.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { anchorName } from './anchor-name.ts';
-import { clusterLabel, homeLabel, networkName, nodeLabel, roleLabel } from './network.ts';
+import { CLUSTER_LABEL, HOME_LABEL, NODE_LABEL, networkName, ROLE_LABEL } from './network.ts';
 
 /**
  * Creates or starts a virtual node's anchor: a pause container that holds the node's network namespace and address. The
@@ -43,9 +43,9 @@ async function create(
   await docker.createContainer(
     createRequest({
       name: anchorName(layout.name, node),
-      Image: sandboxImageReference,
+      Image: SANDBOX_IMAGE_REFERENCE,
       Hostname: node,
-      Labels: { [clusterLabel]: layout.name, [nodeLabel]: node, [roleLabel]: 'anchor', [homeLabel]: layout.folder },
+      Labels: { [CLUSTER_LABEL]: layout.name, [NODE_LABEL]: node, [ROLE_LABEL]: 'anchor', [HOME_LABEL]: layout.folder },
       HostConfig: {
         NetworkMode: networkName(layout.name),
         CapDrop: ['ALL'],

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { architectureOf, contentLabel, type ImageSource, imageArchive } from '@wherry/images';
+import { architectureOf, CONTENT_LABEL, type ImageSource, imageArchive } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { requestProbe } from '../daemons/health.ts';
@@ -43,7 +43,10 @@ export function waitForContainerd(context: Context, layout: ClusterLayout, node:
   });
 }
 
-/** Imports a `docker save` or OCI archive on each node. @returns the names of its images */
+/**
+ * Imports a `docker save` or OCI archive on each node.
+ * @returns the names of its images
+ */
 export async function importArchive(
   context: Context,
   layout: ClusterLayout,
@@ -66,7 +69,10 @@ export async function importArchive(
   }
 }
 
-/** Loads the images that a node lacks or has with other contents. @returns their references */
+/**
+ * Loads the images that a node lacks or has with other contents.
+ * @returns their references
+ */
 export async function ensureNodeImages(
   context: Context,
   layout: ClusterLayout,
@@ -74,14 +80,14 @@ export async function ensureNodeImages(
   sources: readonly ImageSource[],
 ): Promise<readonly string[]> {
   const isPresent = (listed: string, { contentKey, reference }: ImageSource) =>
-    listed.split('\n').some((line) => line.includes(reference) && line.includes(`${contentLabel}=${contentKey}`));
+    listed.split('\n').some((line) => line.includes(reference) && line.includes(`${CONTENT_LABEL}=${contentKey}`));
   const lists = await Promise.all(nodes.map((node) => ctr(context, layout, node, 'images', 'list')));
   const lacking = nodes.filter((_, index) => !sources.every((source) => isPresent(lists[index] ?? '', source)));
   if (lacking.length === 0) return [];
   const archive = Readable.from(await imageArchive(sources, architectureOf(process.arch)), { objectMode: false });
   await importArchive(context, layout, lacking, archive);
   for (const { reference, contentKey } of sources) {
-    const label = ['images', 'label', fullName(reference), `${contentLabel}=${contentKey}`];
+    const label = ['images', 'label', fullName(reference), `${CONTENT_LABEL}=${contentKey}`];
     await Promise.all(lacking.map((node) => ctr(context, layout, node, ...label)));
   }
   return sources.map(({ reference }) => reference);

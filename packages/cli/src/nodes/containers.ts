@@ -1,6 +1,6 @@
 import type Docker from 'dockerode';
 import { hasStatus, unlessMissing } from '../engine/docker.ts';
-import { clusterLabel, networkName, nodeLabel } from './network.ts';
+import { CLUSTER_LABEL, NODE_LABEL, networkName } from './network.ts';
 
 /** Selects containers by label only, so that unrelated containers are never touched. */
 async function listContainerIds(
@@ -9,12 +9,15 @@ async function listContainerIds(
   node: string | undefined,
   running: boolean,
 ): Promise<readonly string[]> {
-  const label = [`${clusterLabel}=${cluster}`, ...(node === undefined ? [] : [`${nodeLabel}=${node}`])];
+  const label = [`${CLUSTER_LABEL}=${cluster}`, ...(node === undefined ? [] : [`${NODE_LABEL}=${node}`])];
   const found = await docker.listContainers({ all: !running, filters: { label } });
   return found.map((container) => container.Id);
 }
 
-/** Kills the containers of a cluster, or of one node. @returns how many */
+/**
+ * Kills the containers of a cluster, or of one node.
+ * @returns how many
+ */
 export async function killContainers(docker: Docker, cluster: string, node?: string): Promise<number> {
   const ids = await listContainerIds(docker, cluster, node, true);
   await Promise.all(ids.map((id) => docker.getContainer(id).kill().catch(unlessGone)));

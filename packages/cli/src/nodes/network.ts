@@ -10,11 +10,11 @@ import { runProgram } from '../host/run-program.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/subnet.ts';
 
-export const clusterLabel = 'io.wherry.cluster';
-export const nodeLabel = 'io.wherry.node';
-export const roleLabel = 'io.wherry.role';
+export const CLUSTER_LABEL = 'io.wherry.cluster';
+export const NODE_LABEL = 'io.wherry.node';
+export const ROLE_LABEL = 'io.wherry.role';
 /** The cluster's folder. It tells apart two users' clusters of the same name on one engine. */
-export const homeLabel = 'io.wherry.home';
+export const HOME_LABEL = 'io.wherry.home';
 
 const MTU_OPTION = 'com.docker.network.driver.mtu';
 const ETHERNET_MTU = 1500;
@@ -71,7 +71,7 @@ export async function ensureNetwork(
   const name = networkName(layout.name);
   const found = await unlessMissing(docker.getNetwork(name).inspect());
   if (found !== undefined) {
-    const owner = found.Labels?.[homeLabel];
+    const owner = found.Labels?.[HOME_LABEL];
     if (owner === layout.folder) return false;
     const other = owner === undefined ? 'something else' : `the cluster in ${owner}`;
     throw new Failure(`Docker network "${name}" belongs to ${other}: choose another --name`);
@@ -86,7 +86,7 @@ export async function ensureNetwork(
         Driver: 'default',
         Config: subnets.map(({ cidr, gateway }) => ({ Subnet: cidr, Gateway: gateway })),
       },
-      Labels: { [clusterLabel]: layout.name, [homeLabel]: layout.folder },
+      Labels: { [CLUSTER_LABEL]: layout.name, [HOME_LABEL]: layout.folder },
       Options: {
         ...(await mtuOption(context, docker)),
         // In any other mode, Docker 28 and later drop packets that other machines route to the bridge.
@@ -131,7 +131,7 @@ async function uplinkMtu(context: Context): Promise<number> {
 /** The subnets of the cluster's network, IPv4 first; none if it has no network. */
 export async function ownSubnets(docker: Docker, layout: ClusterLayout): Promise<readonly Subnet[]> {
   const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
-  const configs = found?.Labels?.[homeLabel] === layout.folder ? (found.IPAM?.Config ?? []) : [];
+  const configs = found?.Labels?.[HOME_LABEL] === layout.folder ? (found.IPAM?.Config ?? []) : [];
   return configs
     .map(({ Subnet: cidr = '', Gateway: gateway = '' }) => ({ cidr, gateway }))
     .sort((a, b) => Number(a.cidr.includes(':')) - Number(b.cidr.includes(':')));
@@ -151,5 +151,5 @@ export async function claimIpv6Gateway(docker: Docker, cluster: string): Promise
 /** Whether the network exists and belongs to this cluster, not to one of the same name in another folder. */
 export async function ownsNetwork(docker: Docker, layout: ClusterLayout): Promise<boolean> {
   const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
-  return found?.Labels?.[homeLabel] === layout.folder;
+  return found?.Labels?.[HOME_LABEL] === layout.folder;
 }

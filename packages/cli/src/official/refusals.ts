@@ -3,7 +3,10 @@ import { changeBugs, bugs as knownBugs } from '@wherry/presets';
 import type { ClusterConfig, UpFlags } from '../state/config.ts';
 import { chosenComponents, componentOfKind, officialComponents } from '../state/official.ts';
 
-/** Refuses what cannot work with `--official`, before anything is installed or started. @throws Failure */
+/**
+ * Refuses what cannot work with `--official`, before anything is installed or started.
+ * @throws Failure
+ */
 export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | undefined): void {
   const components = chosenComponents(flags.official, recorded?.official);
   const bugs = changeBugs(recorded?.bugs, flags.bug);
@@ -28,7 +31,10 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
   );
 }
 
-/** For the commands that work on the data directories of Wherry's store. @throws Failure if the members are etcd */
+/**
+ * For the commands that work on the data directories of Wherry's store.
+ * @throws Failure if the members are etcd
+ */
 export function refuseOnOfficialEtcd({ name, official }: ClusterConfig, command: string): void {
   if (official?.etcd !== undefined)
     throw new Failure(

@@ -7,9 +7,9 @@ import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { isStandby } from '../daemons/health.ts';
 import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
-import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
+import { findUnreadableSecret, MISSING_KEY_CURE } from '../lifecycle/unreadable-secrets.ts';
 import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
-import { clusterDomain, serviceIp } from '../state/config.ts';
+import { CLUSTER_DOMAIN, SERVICE_IP } from '../state/config.ts';
 import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
@@ -22,8 +22,8 @@ const POLL_MS = 200;
 const ELECTION_MS_MAX = 20_000;
 const ELECTION_POLL_MS = 1_000;
 
-const daemonCure = '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"';
-const alarmCure =
+const DAEMON_CURE = '"wherry up" starts and resumes daemons; see "wherry daemon logs <name>"';
+const ALARM_CURE =
   'the store is full: delete what filled it and run "wherry store compact", or raise its quota or free its disk, and run "wherry store alarm disarm" (docs/operate/store.md)';
 
 const summarize = (problems: readonly string[]): string =>
@@ -40,7 +40,7 @@ export async function checkCluster(
   const disabled = readConfig(layout)?.disabled ?? [];
   const addons = disabled.length === 0 ? [] : [skip('add-ons', `disabled: ${disabled.join(', ')}`)];
   // Whether the user has a DNS server is not ours to check.
-  const target = disabled.includes('dns') ? serviceIp : SERVICE;
+  const target = disabled.includes('dns') ? SERVICE_IP : SERVICE;
   const withTimeout = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
     check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
       context.signal.throwIfAborted();
@@ -58,7 +58,7 @@ export async function checkCluster(
       : skip('service', 'no node runs containers');
     const secrets = await withTimeout('secrets', waitLimitMs(context, REQUEST_MS_MAX), async (signal) => {
       const problem = await findUnreadableSecret(client, signal);
-      return problem === undefined ? ok('secrets', 'all can be read') : fail('secrets', problem, missingKeyCure);
+      return problem === undefined ? ok('secrets', 'all can be read') : fail('secrets', problem, MISSING_KEY_CURE);
     });
     // The line is of interest only with encryption, or when something is wrong with it.
     const isShown =
@@ -76,7 +76,7 @@ export async function checkDaemons(
   const damaged = damagedRecords(layout).map((name) => ({ name, problem: 'its record is damaged' }));
   const problems = [...found.filter((problem) => problem !== undefined), ...damaged];
   if (problems.length > 0) {
-    const cures = problems.map((problem) => (isStoreAlarm(problem) ? alarmCure : daemonCure));
+    const cures = problems.map((problem) => (isStoreAlarm(problem) ? ALARM_CURE : DAEMON_CURE));
     const texts = problems.map(({ name, problem }) => `${name}: ${problem}`);
     return fail('daemons', summarize(texts), [...new Set(cures)].join('; then '));
   }
@@ -116,7 +116,7 @@ async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check
   return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
 }
 
-const SERVICE = `kubernetes.default.svc.${clusterDomain}`;
+const SERVICE = `kubernetes.default.svc.${CLUSTER_DOMAIN}`;
 const NAMESPACE = 'kube-system';
 
 const CONNECT_MS_MAX = 20_000;

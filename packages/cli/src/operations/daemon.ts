@@ -77,7 +77,10 @@ function requireRunning(context: Context, cluster: string, name: string): Observ
   return daemon;
 }
 
-/** Finds a daemon by name or kind. @throws Failure if none or several match */
+/**
+ * Finds a daemon by name or kind.
+ * @throws Failure if none or several match
+ */
 export function select(specs: readonly DaemonSpec[], name: string, layout: Pick<ClusterLayout, 'name'>): DaemonSpec {
   const exact = specs.find((spec) => spec.name === name);
   if (exact !== undefined) return exact;

@@ -32,7 +32,10 @@ export interface DoctorFlags {
 const FAILED = 2;
 const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
 
-/** `wherry doctor`. @throws Exit when a check has failed */
+/**
+ * `wherry doctor`.
+ * @throws Exit when a check has failed
+ */
 export async function doctor(context: Context, { name, output }: DoctorFlags): Promise<void> {
   const { out } = context.terminal;
   const layout = clusterLayout(context.home, name);

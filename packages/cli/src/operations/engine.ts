@@ -5,7 +5,10 @@ import { readHostFacts } from '../engine/host-facts.ts';
 import { ensureEngine } from '../engine/provider.ts';
 import { runtimeFlags, stopEngine } from '../engine/start-engine.ts';
 
-/** `wherry engine start`. @throws Failure if this machine cannot run an engine */
+/**
+ * `wherry engine start`.
+ * @throws Failure if this machine cannot run an engine
+ */
 export async function provideEngine(context: Context, yes: boolean | undefined): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
   const outcome = await progress.step(

@@ -57,7 +57,10 @@ export async function loadImage(context: Context, cluster: string, source: strin
   }
 }
 
-/** Exports an image from the user's engine. @returns undefined if the nodes share that engine */
+/**
+ * Exports an image from the user's engine.
+ * @returns undefined if the nodes share that engine
+ */
 async function savedImage(context: Context, cluster: string, name: string): Promise<NodeJS.ReadableStream | undefined> {
   const record = readContainerRecord(clusterLayout(context.home, cluster));
   const image = await engineImage(record?.engine ?? findEndpoint(context), name);

@@ -17,7 +17,10 @@ export interface StatusFlags {
 
 const NOT_HEALTHY = 2;
 
-/** `wherry status`. @throws Exit unless every daemon is healthy or JSON is asked for */
+/**
+ * `wherry status`.
+ * @throws Exit unless every daemon is healthy or JSON is asked for
+ */
 export async function showStatus(context: Context, { name, output }: StatusFlags): Promise<void> {
   const { out } = context.terminal;
   const layout = clusterLayout(context.home, name);

@@ -9,7 +9,7 @@ import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
-import { findUnreadableSecret, missingKeyCure } from '../lifecycle/unreadable-secrets.ts';
+import { findUnreadableSecret, MISSING_KEY_CURE } from '../lifecycle/unreadable-secrets.ts';
 import { up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
@@ -122,7 +122,7 @@ async function checkSecrets(
     await restart();
     problem = await find();
   }
-  if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${missingKeyCure}`);
+  if (problem !== undefined) context.terminal.err(`Warning: ${problem}. ${MISSING_KEY_CURE}`);
 }
 
 function describeActions(actions: readonly DaemonAction[]): readonly string[] {

@@ -66,7 +66,10 @@ export async function rotateEncryptionKeys(context: Context, name: string): Prom
   });
 }
 
-/** An update that changes nothing is stored if the stored value has an old key, or none. @returns their number */
+/**
+ * An update that changes nothing is stored if the stored value has an old key, or none.
+ * @returns their number
+ */
 async function rewriteSecrets(client: ApiClient, signal: AbortSignal): Promise<number> {
   let count = 0;
   let token = '';
@@ -84,7 +87,10 @@ async function rewriteSecrets(client: ApiClient, signal: AbortSignal): Promise<n
   return count;
 }
 
-/** @returns undefined without encryption @throws Failure if a user's own configuration is in force */
+/**
+ * @returns undefined without encryption
+ * @throws Failure if a user's own configuration is in force
+ */
 async function readKeys(layout: ClusterLayout): Promise<readonly EncryptionKey[] | undefined> {
   const { secretsEncryption = false } = requireConfig(layout);
   const own = (what: string) =>

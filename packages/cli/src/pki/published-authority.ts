@@ -10,7 +10,10 @@ const NAME = 'kube-root-ca.crt';
 /** Kubelets refresh the ConfigMap volumes of running pods every minute. */
 const PUBLISHED_MS_MAX = 180_000;
 
-/** Waits until every namespace has the current ca.crt. @param inPods also wait for the volumes of all local pods */
+/**
+ * Waits until every namespace has the current ca.crt.
+ * @param inPods also wait for the volumes of all local pods
+ */
 export async function waitForPublishedAuthority(
   context: Context,
   layout: ClusterLayout,

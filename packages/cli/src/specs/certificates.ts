@@ -17,12 +17,12 @@ import {
   renderKubeconfig,
 } from '@wherry/pki';
 import {
+  CLUSTER_DOMAIN,
   type ClusterConfig,
-  clusterDomain,
   nodeAddresses,
   nodeNames,
   nodeNetworks,
-  serviceIp,
+  SERVICE_IP,
 } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { ALL_ADDRESSES, kubeconfigFile, LOOPBACK, localServer, nodeServer, serverAddresses } from './addresses.ts';
@@ -30,7 +30,10 @@ import { hollowCertificates, hollowKubeconfigs } from './hollow-nodes.ts';
 import { hostAddresses } from './host-info.ts';
 import { signerFile } from './official-specs.ts';
 
-/** Creates missing or outdated certificates and kubeconfigs. @returns the certificates that were issued, and why */
+/**
+ * Creates missing or outdated certificates and kubeconfigs.
+ * @returns the certificates that were issued, and why
+ */
 export async function ensureIdentities(
   config: ClusterConfig,
   layout: ClusterLayout,
@@ -56,8 +59,8 @@ export function clusterCertificates(config: ClusterConfig): readonly Certificate
         config.bindAddress ?? ALL_ADDRESSES,
       ],
       dnsNames: [hostname().toLowerCase()],
-      serviceIp,
-      clusterDomain,
+      serviceIp: SERVICE_IP,
+      clusterDomain: CLUSTER_DOMAIN,
     }),
     ...nodeNames(config).flatMap((name, index) => {
       const ipAddresses = nodeAddresses(config, index);

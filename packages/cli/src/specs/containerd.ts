@@ -1,6 +1,6 @@
 // The containerd of a virtual node. It runs in the node's network namespace, which pods with hostNetwork then share.
 import { join } from 'node:path';
-import { placeholderAddress, sandboxImageReference } from '@wherry/images';
+import { PLACEHOLDER_ADDRESS, SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 
@@ -48,7 +48,7 @@ address = "${address}:${METRICS_PORT}"
 [plugins."io.containerd.monitor.v1.cgroups"]
 no_prometheus = true
 [${cri}]
-sandbox_image = "${sandboxImageReference}"
+sandbox_image = "${SANDBOX_IMAGE_REFERENCE}"
 netns_mounts_under_state_dir = true
 enable_unprivileged_ports = true
 enable_unprivileged_icmp = true
@@ -72,7 +72,7 @@ BinaryName = ${runc === undefined ? '"runc"' : at('bin/runc')}
     [join(folder, 'net.d', 'kubelet.conflist'), JSON.stringify(network)],
     [
       join(folder, 'bin', 'placeholder'),
-      plugin(':', `{"address":"${placeholderAddress}/32","version":"4","interface":0}`),
+      plugin(':', `{"address":"${PLACEHOLDER_ADDRESS}/32","version":"4","interface":0}`),
     ],
     [join(folder, 'bin', 'loopback'), plugin('nsenter --net="$CNI_NETNS" ip link set lo up', '')],
     ...(runc === undefined ? [] : [[join(folder, 'bin', 'runc'), runc] as const]),

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { CertificateSpec } from '@wherry/pki';
-import { hollowUser, timings } from '@wherry/presets';
+import { HOLLOW_USER, timings } from '@wherry/presets';
 import type { ClusterConfig } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -12,7 +12,7 @@ const DAEMON = 'hollow-nodes';
 const PREFIX = 'hollow-node';
 /** Position in listings: after all other nodes. */
 const ORDER = 1000;
-const clientName = 'hollow-nodes/client';
+const CLIENT_NAME = 'hollow-nodes/client';
 /** Every client parses all SANs of a certificate, and Node.js cannot resume a TLS session with more than 1,300. */
 const NODES_PER_CERTIFICATE = 250;
 
@@ -41,10 +41,10 @@ export function hollowCertificates({
   hollowNodes = 0,
 }: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateSpec[] {
   if (hollowNodes === 0) return [];
-  const common = { commonName: hollowUser, organizations: [], signedBy: 'ca', dnsNames: [] } as const;
+  const common = { commonName: HOLLOW_USER, organizations: [], signedBy: 'ca', dnsNames: [] } as const;
   const ipAddresses = Array.from({ length: hollowNodes }, (_, index) => hollowNodeAddress(index));
   return [
-    { ...common, name: clientName, usages: ['client'], ipAddresses: [] },
+    { ...common, name: CLIENT_NAME, usages: ['client'], ipAddresses: [] },
     ...servingNames(hollowNodes).map((name, index): CertificateSpec => {
       const own = ipAddresses.slice(index * NODES_PER_CERTIFICATE, (index + 1) * NODES_PER_CERTIFICATE);
       return { ...common, name, usages: ['server'], ipAddresses: own };
@@ -55,7 +55,7 @@ export function hollowCertificates({
 export function hollowKubeconfigs(config: ClusterConfig, layout: ClusterLayout) {
   if (config.hollowNodes === undefined) return [];
   return [
-    { path: kubeconfigFile(layout, DAEMON), user: hollowUser, identity: clientName, server: localServer(config) },
+    { path: kubeconfigFile(layout, DAEMON), user: HOLLOW_USER, identity: CLIENT_NAME, server: localServer(config) },
   ];
 }
 

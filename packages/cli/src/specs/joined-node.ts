@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { clusterCidr, clusterCidrFlag, clusterDomain, dnsIp } from '../state/config.ts';
+import { CLUSTER_CIDR, CLUSTER_DOMAIN, clusterCidrFlag, DNS_IP } from '../state/config.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { configOverrides } from '../state/extra-flags.ts';
 import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
@@ -48,7 +48,10 @@ export function requireKnown(layout: ClusterLayout): void {
   if (readJoined(layout) === undefined) requireConfig(layout);
 }
 
-/** All daemons of the cluster or joined node in this folder. @throws Failure if it holds neither */
+/**
+ * All daemons of the cluster or joined node in this folder.
+ * @throws Failure if it holds neither
+ */
 export function knownSpecs(layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const joined = readJoined(layout);
   return joined === undefined ? daemonSpecs(requireConfig(layout), layout, host) : joinedSpecs(joined, layout);
@@ -94,8 +97,8 @@ function kubelet(node: JoinedNode, layout: ClusterLayout): DaemonSpec {
       `--cni-conf-dir=${layout.cni}`,
       `--cluster-name=${layout.name}`,
       `--cluster-cidr=${podNetworks(node)}`,
-      `--cluster-dns=${dnsIp}`,
-      `--cluster-domain=${clusterDomain}`,
+      `--cluster-dns=${DNS_IP}`,
+      `--cluster-domain=${CLUSTER_DOMAIN}`,
       `--client-ca-file=${files.authority}`,
       ...(enforcesPolicies(node.proxyArgs) ? ['--network-policy-wait=30s'] : []),
       ...configOverrides(node.kubeletArgs.map((flag) => flag.replace(/^--|=.*/gs, ''))),
@@ -132,7 +135,7 @@ const primaryAddress = ({ address }: JoinedNode): string => address.split(',')[0
 
 /** The default pod CIDRs of `wherry up` and docs/operate/three-hosts.md. --kubelet-arg and --proxy-arg override them. */
 const podNetworks = ({ address }: JoinedNode): string =>
-  clusterCidrFlag(address.includes(':') ? { ipv6: { clusterCidr: ipv6PodNetwork(clusterCidr) } } : {});
+  clusterCidrFlag(address.includes(':') ? { ipv6: { clusterCidr: ipv6PodNetwork(CLUSTER_CIDR) } } : {});
 
 function enforcesPolicies(proxyArgs: readonly string[]): boolean {
   return !proxyArgs.includes('--proxy-mode=userspace') && !proxyArgs.includes('--network-policy=false');

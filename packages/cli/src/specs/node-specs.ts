@@ -3,10 +3,10 @@ import { nodeServingName } from '@wherry/pki';
 import { timings } from '@wherry/presets';
 import { anchorName } from '../nodes/anchor-name.ts';
 import {
+  CLUSTER_DOMAIN,
   type ClusterConfig,
   clusterCidrFlag,
-  clusterDomain,
-  dnsIp,
+  DNS_IP,
   nodeAddresses,
   nodeNames,
 } from '../state/config.ts';
@@ -90,8 +90,8 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
           ]
         : []),
       `--cluster-name=${config.name}`,
-      `--cluster-dns=${dnsIp}`,
-      `--cluster-domain=${clusterDomain}`,
+      `--cluster-dns=${DNS_IP}`,
+      `--cluster-domain=${CLUSTER_DOMAIN}`,
       `--client-ca-file=${file('ca.crt')}`,
       `--tls-cert-file=${serving}.crt`,
       `--tls-private-key-file=${serving}.key`,

@@ -38,7 +38,10 @@ export interface PortRequest extends Pick<ClusterConfig, 'stores' | 'schedulers'
   /** Whether this is the cluster "default", the only one that gets the default ports. */
   readonly isDefault: boolean;
   readonly random: Random;
-  /** Whether a port is free on this host. @default tries to bind it */
+  /**
+   * Whether a port is free on this host.
+   * @default tries to bind it
+   */
   readonly isFree?: (port: number) => Promise<boolean>;
 }
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { timings } from '@wherry/presets';
-import { type ClusterConfig, clusterDomain, nodeNetwork, type StorePorts, serviceCidrFlag } from '../state/config.ts';
+import { CLUSTER_DOMAIN, type ClusterConfig, nodeNetwork, type StorePorts, serviceCidrFlag } from '../state/config.ts';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import type { ExternalEtcd } from '../state/external-etcd.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -129,7 +129,7 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
       `--tls-private-key-file=${file('apiserver.key')}`,
       `--service-account-key-file=${file('sa.pub')}`,
       `--service-account-signing-key-file=${file('sa.key')}`,
-      `--service-account-issuer=https://kubernetes.default.svc.${clusterDomain}`,
+      `--service-account-issuer=https://kubernetes.default.svc.${CLUSTER_DOMAIN}`,
       `--service-cluster-ip-range=${serviceCidrFlag(config)}`,
       ...(config.extraFlags?.apiserver?.['authorization-config'] ? [] : ['--authorization-mode=Node,RBAC']),
       '--enable-bootstrap-token-auth=true',

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { formatHostPort } from '@wherry/formats';
 import { bugs, scrapeFlags, timings } from '@wherry/presets';
 import {
+  CLUSTER_DOMAIN,
   type ClusterConfig,
   clusterCidrFlag,
-  clusterDomain,
   nodeNames,
   nodeNetwork,
   nodeNetworks,
@@ -58,7 +58,7 @@ export function isServer(spec: DaemonSpec): boolean {
   return spec.kind === 'store' || spec.kind === 'apiserver' || spec.name === 'balancer';
 }
 
-const leaderMetric = 'leader_election_master_status';
+const LEADER_METRIC = 'leader_election_master_status';
 
 /**
  * The port of a scheduler or controller-manager: on loopback, and for pods on the nodes' gateway. Both kinds serve with
@@ -87,7 +87,7 @@ function securePort(
     ],
     files: [kubeconfig, file('scheduler.crt'), file('ca.crt')],
     addresses: [`${LOOPBACK}:${port}`],
-    probe: { scheme: 'https', host: LOOPBACK, port, leaderMetric },
+    probe: { scheme: 'https', host: LOOPBACK, port, leaderMetric: LEADER_METRIC },
   } as const;
 }
 
@@ -157,7 +157,7 @@ function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[
       `--kubeconfig=${kubeconfig}`,
       `--bind-address=${addresses.join()}`,
       `--port=${port}`,
-      `--cluster-domain=${clusterDomain}`,
+      `--cluster-domain=${CLUSTER_DOMAIN}`,
       `--healthz-bind-address=${LOOPBACK}:${health}`,
       `--metrics-port=${health}`,
       ...(index === 0 ? [] : [`--publish-name=kube-dns-wherry-${index + 1}`]),

@@ -175,7 +175,7 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges, Shorthands, Offici
 export const NODES_DEFAULT = 3;
 /** Node addresses must fit between `.11` and the LoadBalancer range of the cluster's /24. */
 export const NODES_MAX = 100;
-/** Fits into `wideClusterCidr` with room to spare. */
+/** Fits into `WIDE_CLUSTER_CIDR` with room to spare. */
 export const HOLLOW_NODES_MAX = 10_000;
 
 /** The most API servers, schedulers, controller-managers or DNS servers. */
@@ -247,28 +247,31 @@ export function nodeNetworks(config: ClusterConfig): readonly Subnet[] {
   return first === undefined ? [] : [first, config.ipv6?.subnet].filter((subnet) => subnet !== undefined);
 }
 
-/** A node's addresses in those subnets. @param index 0-based */
+/**
+ * A node's addresses in those subnets.
+ * @param index 0-based
+ */
 export const nodeAddresses = (config: ClusterConfig, index: number): readonly string[] =>
   nodeNetworks(config).map((subnet) => nodeAddress(subnet, index));
 
 export const nodeNames = (config: Pick<ClusterConfig, 'nodes'>): readonly string[] =>
   Array.from({ length: config.nodes }, (_, index) => `node-${index + 1}`);
 
-const serviceCidr = '10.96.0.0/12';
-const ipv6ServiceCidr = 'fd00:10:96::/112';
-export const serviceIp = '10.96.0.1';
-export const dnsIp = '10.96.0.10';
+const SERVICE_CIDR = '10.96.0.0/12';
+const IPV6_SERVICE_CIDR = 'fd00:10:96::/112';
+export const SERVICE_IP = '10.96.0.1';
+export const DNS_IP = '10.96.0.10';
 /** Room for 256 nodes with a /24 each. */
-export const clusterCidr = '10.244.0.0/16';
-/** Room for 16,384 nodes; it contains `clusterCidr`. */
-export const wideClusterCidr = '10.192.0.0/10';
+export const CLUSTER_CIDR = '10.244.0.0/16';
+/** Room for 16,384 nodes; it contains `CLUSTER_CIDR`. */
+export const WIDE_CLUSTER_CIDR = '10.192.0.0/10';
 
 /** The value of `--cluster-cidr`: one range, or one per IP family. */
 export const clusterCidrFlag = (config: Pick<ClusterConfig, 'clusterCidr' | 'ipv6'>): string =>
-  [config.clusterCidr ?? clusterCidr, config.ipv6?.clusterCidr].filter((cidr) => cidr !== undefined).join();
+  [config.clusterCidr ?? CLUSTER_CIDR, config.ipv6?.clusterCidr].filter((cidr) => cidr !== undefined).join();
 export const serviceCidrFlag = ({ ipv6 }: Pick<ClusterConfig, 'ipv6'>): string =>
-  [serviceCidr, ...(ipv6 === undefined ? [] : [ipv6ServiceCidr])].join();
-export const clusterDomain = 'cluster.local';
+  [SERVICE_CIDR, ...(ipv6 === undefined ? [] : [IPV6_SERVICE_CIDR])].join();
+export const CLUSTER_DOMAIN = 'cluster.local';
 
 export function hollowWarning(reason: string): string {
   return `Warning: nodes are hollow, no container really runs: ${reason}`;

@@ -63,7 +63,10 @@ export interface Probe {
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
-/** The value of a flag on a daemon's command line. @throws Failure if it is absent */
+/**
+ * The value of a flag on a daemon's command line.
+ * @throws Failure if it is absent
+ */
 export function flagValue(spec: DaemonSpec, name: string): string {
   const prefix = `--${name}=`;
   const flag = spec.flags.find((each) => each.startsWith(prefix));

@@ -26,7 +26,10 @@ export async function switchData(layout: ClusterLayout, change: DataSwitch): Pro
   });
 }
 
-/** Call it under the cluster's lock, before a store member starts. @returns whether a switch was unfinished */
+/**
+ * Call it under the cluster's lock, before a store member starts.
+ * @returns whether a switch was unfinished
+ */
 export async function finishDataSwitch(layout: ClusterLayout): Promise<boolean> {
   const file = switchFile(layout);
   const change = readJsonFile<DataSwitch>(file, { renames: [{ from: 'string', to: 'string' }], config: configShape });

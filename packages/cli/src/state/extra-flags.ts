@@ -12,7 +12,10 @@ const kubeletDefaults = [
   'pod-manifest-path',
 ];
 
-/** The flag that lets a kubelet's configuration files override these defaults. @param own names of the user's flags */
+/**
+ * The flag that lets a kubelet's configuration files override these defaults.
+ * @param own names of the user's flags
+ */
 export function configOverrides(own: readonly string[]): readonly string[] {
   if (!own.some((name) => configFlags.includes(name))) return [];
   return [`--config-overrides=${kubeletDefaults.filter((name) => !own.includes(name)).join()}`];

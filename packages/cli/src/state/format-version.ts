@@ -23,7 +23,8 @@ export class Damaged extends Failure {}
 export const withCopy = (file: string): readonly [string, string] => [file, `${file}.copy`];
 
 /**
- * Reads exactly this file. @returns its fields without `formatVersion`
+ * Reads exactly this file.
+ * @returns its fields without `formatVersion`
  * @throws UnknownFormat; Failure if it may not be read
  */
 export function readVersioned<T extends object>(file: string, shape: Shape): T | 'missing' | 'damaged' {

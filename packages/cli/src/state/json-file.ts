@@ -6,7 +6,10 @@ export type Shape = 'string' | 'number' | readonly [Shape] | { readonly [field: 
 
 export const processShape: Shape = { pid: 'number', startTime: 'string', bootId: 'string' };
 
-/** Reads one of the JSON files that wherry writes. @throws the system's error if it may not be read */
+/**
+ * Reads one of the JSON files that wherry writes.
+ * @throws the system's error if it may not be read
+ */
 export function readJsonFile<T extends object>(path: string, shape: Shape): T | 'missing' | 'damaged' {
   try {
     const value: unknown = JSON.parse(readFileSync(path, 'utf8'));

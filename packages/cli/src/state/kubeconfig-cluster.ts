@@ -3,8 +3,8 @@ import { Failure } from '@wherry/kubectl/failure';
 import { type ClusterLayout, clusterLayout } from './layout.ts';
 
 /**
- * The cluster whose folder contains this kubeconfig. @returns undefined if the folder's name is not a valid cluster
- * name
+ * The cluster whose folder contains this kubeconfig.
+ * @returns undefined if the folder's name is not a valid cluster name
  */
 export function layoutOfKubeconfig(kubeconfig: string): ClusterLayout | undefined {
   const folder = dirname(resolve(kubeconfig));

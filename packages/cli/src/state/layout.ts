@@ -26,7 +26,7 @@ export interface ClusterLayout {
 }
 
 /** The folder in $WHERRY_HOME for the state of a Docker engine that wherry started. */
-export const engineFolderName = 'engine';
+export const ENGINE_FOLDER_NAME = 'engine';
 
 const NAME_CHARACTERS_MAX = 30;
 
@@ -37,7 +37,7 @@ export function clusterLayout(home: string, name: string): ClusterLayout {
       `Cannot name a cluster "${name}": use up to ${NAME_CHARACTERS_MAX} lower case letters, digits and "-", with a letter or digit at both ends`,
     );
   }
-  if (name === engineFolderName)
+  if (name === ENGINE_FOLDER_NAME)
     throw new Failure(`Cannot name a cluster "${name}": that folder holds the Docker engine's state`);
   const folder = join(home, name);
   return {

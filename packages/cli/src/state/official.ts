@@ -25,7 +25,10 @@ export interface OfficialFlags {
   readonly officialDir?: string;
 }
 
-/** The components that the flag names, or without the flag the recorded ones. @throws Failure for an unknown name */
+/**
+ * The components that the flag names, or without the flag the recorded ones.
+ * @throws Failure for an unknown name
+ */
 export function chosenComponents(
   flag: string | undefined,
   recorded: OfficialPrograms = {},

@@ -27,7 +27,10 @@ export const configShape: Shape = {
 const recoveryAdvice = (layout: ClusterLayout): string =>
   `The cluster's data is untouched. For a backup, run "${commandFor(layout, 'down')}" and copy ${layout.folder}. "${commandFor(layout, 'up')}", with the flags that the cluster had, writes the file anew`;
 
-/** Reads cluster.json, or its copy; undefined if there is neither. @throws Damaged */
+/**
+ * Reads cluster.json, or its copy; undefined if there is neither.
+ * @throws Damaged
+ */
 export function readConfig(layout: ClusterLayout): ClusterConfig | undefined {
   return readVersionedIfExists(layout.config, configShape, recoveryAdvice(layout));
 }

@@ -50,7 +50,10 @@ export function nodeAddress(subnet: Subnet, index: number): string {
   return subnet.gateway.replace(/\d+$/, String(FIRST_NODE + index));
 }
 
-/** The address of one of several API servers. @param index 0-based */
+/**
+ * The address of one of several API servers.
+ * @param index 0-based
+ */
 export function serverAddress(subnet: Subnet, index: number): string {
   return subnet.gateway.replace(/\d+$/, String(FIRST_SERVER + index));
 }

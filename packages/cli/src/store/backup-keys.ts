@@ -20,7 +20,7 @@ import {
 import { type ClusterLayout, keysFileOf } from '../state/layout.ts';
 
 /** Matches the start of a stored value that a key of `--secrets-encryption` may have encrypted. */
-export const encryptedValue = '^k8s:enc:secretbox:v1:([\\w-]+):';
+export const ENCRYPTED_VALUE = '^k8s:enc:secretbox:v1:([\\w-]+):';
 
 /**
  * Call it before the backup is saved, so that none exists without its keys.
@@ -43,7 +43,10 @@ export async function saveBackupKeys(layout: ClusterLayout, keysFile: string | u
   return `${needs(keysFile)}: keep that file, apart from the backup`;
 }
 
-/** The keys that came with a backup. @throws Failure if a file that the user has named holds none */
+/**
+ * The keys that came with a backup.
+ * @throws Failure if a file that the user has named holds none
+ */
 export function keysOfBackup(backup: string, keysFile: string | undefined): readonly EncryptionKey[] {
   const keys = keysInFile(keysFile ?? keysFileOf(backup));
   if (keysFile !== undefined && keys.length === 0)

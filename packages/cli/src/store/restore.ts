@@ -16,7 +16,7 @@ import { finishDataSwitch, switchData } from '../state/data-switch.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
-import { encryptedValue, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
+import { ENCRYPTED_VALUE, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
 import { operate } from './operate.ts';
 
 interface Target {
@@ -46,7 +46,7 @@ function restoreInto(context: Context, file: string, flags: RestoreFlags, target
     file: resolve(file),
     skipHashCheck: flags.skipHashCheck === true,
     bumpRevisions: flags.bumpRevision,
-    valuePattern: encryptedValue,
+    valuePattern: ENCRYPTED_VALUE,
     ...target,
   });
 }

@@ -8,7 +8,10 @@ import { operateOnStore } from './operate.ts';
 
 const READ_MS_MAX = 60_000;
 
-/** Reads objects from the store itself, past the API servers' caches. @param path such as `configmaps/default` */
+/**
+ * Reads objects from the store itself, past the API servers' caches.
+ * @param path such as `configmaps/default`
+ */
 export async function storedObjects(context: Context, layout: ClusterLayout, path: string): Promise<ApiObject[]> {
   const request = { kind: 'readPrefix', prefix: `${rootOf(layout)}${path}/` };
   const { values } = await read<{ values: readonly { value: string; modRevision: number }[] }>(
@@ -22,7 +25,10 @@ export async function storedObjects(context: Context, layout: ClusterLayout, pat
   });
 }
 
-/** Replays the store's history. @param prefixes such as `pods/` */
+/**
+ * Replays the store's history.
+ * @param prefixes such as `pods/`
+ */
 export function storedHistory(
   context: Context,
   layout: ClusterLayout,

@@ -15,7 +15,10 @@ import {
 import type { Context } from '../context/context.ts';
 import type { ManifestSource } from '../library/protocol.ts';
 
-/** Polls `isDone` until it returns true. @param what completes "waiting for" */
+/**
+ * Polls `isDone` until it returns true.
+ * @param what completes "waiting for"
+ */
 export type Wait = (what: string, isDone: (signal: AbortSignal) => Promise<boolean>) => Promise<void>;
 
 interface Definition {

@@ -44,9 +44,9 @@ export interface CacheTtls {
 const defaultTtls: CacheTtls = { tokenMs: 10_000, allowedMs: 10_000, deniedMs: 0 };
 
 /** Members are allowed without a review, so their requests succeed while the API server is down. */
-const superusers = 'system:masters';
+const SUPERUSERS = 'system:masters';
 /** Upstream's cache size. The oldest entry is evicted first. */
-const cacheEntriesMax = 8_192;
+const CACHE_ENTRIES_MAX = 8_192;
 
 class TtlCache<T> {
   readonly #clock: Clock;
@@ -61,7 +61,7 @@ class TtlCache<T> {
     const cached = this.#entries.get(key);
     if (cached !== undefined && cached.expiresMs > nowMs) return cached.result;
     const result = await load();
-    setNewest(this.#entries, key, { expiresMs: nowMs + ttlMs(result), result }, cacheEntriesMax);
+    setNewest(this.#entries, key, { expiresMs: nowMs + ttlMs(result), result }, CACHE_ENTRIES_MAX);
     return result;
   }
 }
@@ -90,7 +90,10 @@ export class DelegatedAccess implements Access {
     );
   }
 
-  /** Authorizes a request for a non-resource path. @returns undefined when it is allowed */
+  /**
+   * Authorizes a request for a non-resource path.
+   * @returns undefined when it is allowed
+   */
   async refuseCaller(caller: Caller | undefined, verb: string, path: string): Promise<Denial | undefined> {
     if (caller === undefined) return { code: 401, message: 'Unauthorized' };
     const { allowed } = await this.permit(caller, { nonResourceAttributes: { verb, path } });
@@ -113,7 +116,7 @@ export class DelegatedAccess implements Access {
   }
 
   async permit(caller: Caller, attributes: AccessAttributes): Promise<Permission> {
-    if (caller.groups.includes(superusers)) return { allowed: true };
+    if (caller.groups.includes(SUPERUSERS)) return { allowed: true };
     const { allowedMs, deniedMs } = this.#ttls;
     const { name: user, groups, uid, extra } = caller;
     const spec = { ...withoutUndefined({ user, groups, uid, extra }), ...attributes };

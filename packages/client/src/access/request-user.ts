@@ -46,7 +46,10 @@ export function certificateUser(certificate: ClientCertificate): Required<Caller
   return authenticated({ name: certificate.commonName, uid: uids[0] ?? '', groups: certificate.organizations, extra });
 }
 
-/** The user that the headers name, if the client is the proxy. @param certificate as verified by `proxy.authority` */
+/**
+ * The user that the headers name, if the client is the proxy.
+ * @param certificate as verified by `proxy.authority`
+ */
 export function proxiedUser(
   request: RequestHeaders,
   certificate: ClientCertificate,

@@ -168,7 +168,10 @@ export class ApiClient {
     return response.body;
   }
 
-  /** Sends a request to any path. @throws StatusError unless the status is 2xx */
+  /**
+   * Sends a request to any path.
+   * @throws StatusError unless the status is 2xx
+   */
   async raw(request: ApiRequest): Promise<ApiResponse> {
     const response = await this.#transport.request(request);
     if (response.status >= 200 && response.status < 300) return response;

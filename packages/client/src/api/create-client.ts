@@ -3,7 +3,10 @@ import { countedTransport } from '../transport/counted-transport.ts';
 import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
 import { ApiClient } from './api-client.ts';
 
-/** A client for `connection.server`, which the caller must close. @param metrics registry that counts its requests */
+/**
+ * A client for `connection.server`, which the caller must close.
+ * @param metrics registry that counts its requests
+ */
 export function createClient(connection: ServerConnection, metrics?: Metrics): ApiClient {
   const transport = undiciTransport(connection);
   return new ApiClient(

@@ -18,7 +18,8 @@ export interface ListOptions extends ScopedOptions {
   readonly resourceVersion?: string;
   readonly resourceVersionMatch?: 'Exact' | 'NotOlderThan';
   /**
-   * Use the HTTP/2 connection that watches share. A starting daemon lists dozens of resources at once. @default false
+   * Use the HTTP/2 connection that watches share. A starting daemon lists dozens of resources at once.
+   * @default false
    */
   readonly multiplexed?: boolean;
 }
@@ -37,7 +38,10 @@ export interface WriteOptions extends ScopedOptions {
   /** As for a watch, for the object in the response. */
   readonly skipsManagedFields?: boolean;
   readonly fieldManager?: string;
-  /** How the server treats unknown and duplicate fields. @default the server's, 'Warn' */
+  /**
+   * How the server treats unknown and duplicate fields.
+   * @default the server's, 'Warn'
+   */
   readonly fieldValidation?: 'Strict' | 'Warn' | 'Ignore';
 }
 export interface CreateOptions extends WriteOptions {
@@ -53,7 +57,10 @@ export interface PatchOptions extends WriteOptions {
 export interface ApplyOptions extends Omit<WriteOptions, 'fieldManager'> {
   /** The manager that will own the applied fields. */
   readonly fieldManager: string;
-  /** Take ownership of other managers' fields instead of failing with a conflict. @default false */
+  /**
+   * Take ownership of other managers' fields instead of failing with a conflict.
+   * @default false
+   */
   readonly force?: boolean;
 }
 export type PropagationPolicy = 'Foreground' | 'Background' | 'Orphan';

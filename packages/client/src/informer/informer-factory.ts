@@ -16,11 +16,15 @@ export interface InformerOptions<T extends ApiObject> {
    * dropped.
    */
   readonly project?: (object: Stored<T>) => T;
-  /** Equal parts of the cached objects share their memory. For numerous objects: pods and nodes. @default false */
+  /**
+   * Equal parts of the cached objects share their memory. For numerous objects: pods and nodes.
+   * @default false
+   */
   readonly interned?: boolean;
   /**
    * The objects of the first list are cached and reported as they arrive, so readers must wait for `synced`. All at
-   * once, 150,000 pods block the event loop for seconds, and a leader can lose its lease. @default false
+   * once, 150,000 pods block the event loop for seconds, and a leader can lose its lease.
+   * @default false
    */
   readonly incremental?: boolean;
 }

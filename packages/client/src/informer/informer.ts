@@ -141,7 +141,10 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     this.#store(objectKey(projected), projected);
   }
 
-  /** Caches a result of `project`, unless it is the cached object. @returns its key */
+  /**
+   * Caches a result of `project`, unless it is the cached object.
+   * @returns its key
+   */
   upsertProjected(item: T): string {
     const key = objectKey(item);
     if (this.#objects.get(key) !== item) this.#store(key, item);

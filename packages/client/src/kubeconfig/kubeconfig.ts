@@ -17,7 +17,10 @@ interface KubeconfigFile {
 
 export interface Kubeconfig {
   readonly connection: ServerConnection;
-  /** Namespace of the context. @default 'default' */
+  /**
+   * Namespace of the context.
+   * @default 'default'
+   */
   readonly namespace: string;
   readonly context: string;
 }

@@ -14,14 +14,21 @@ export interface LeaderElectionOptions {
   readonly name: string;
   /** Unique per process, for example `host_uuid`. */
   readonly identity: string;
-  /** Candidates take over this long after the last renewal that they observed. @default 15000 */
+  /**
+   * Candidates take over this long after the last renewal that they observed.
+   * @default 15000
+   */
   readonly leaseDurationMs?: number;
   /**
    * The leader steps down this long after a renewal was due, which is `retryPeriodMs` after the last one. The two
-   * together should be below `leaseDurationMs`. @default 10000
+   * together should be below `leaseDurationMs`.
+   * @default 10000
    */
   readonly renewDeadlineMs?: number;
-  /** Interval between attempts. Candidates add upstream's jitter, with a factor of 1.2. @default 2000 */
+  /**
+   * Interval between attempts. Candidates add upstream's jitter, with a factor of 1.2.
+   * @default 2000
+   */
   readonly retryPeriodMs?: number;
 }
 
@@ -92,7 +99,10 @@ export class LeaderElector {
     return undefined;
   }
 
-  /** One attempt. @returns false also when a request fails or times out */
+  /**
+   * One attempt.
+   * @returns false also when a request fails or times out
+   */
   async #tryAcquireOrRenew(closed: AbortSignal, signal = closed): Promise<boolean> {
     const { logger, name } = this.#options;
     const failed = (error: unknown) => {

@@ -1,6 +1,9 @@
 import { type Clock, pause } from '@wherry/daemon';
 
-/** Calls `done` every `everyMs` until it returns true. @returns false if the signal aborted first */
+/**
+ * Calls `done` every `everyMs` until it returns true.
+ * @returns false if the signal aborted first
+ */
 export async function pollUntil(
   clock: Clock,
   everyMs: number,

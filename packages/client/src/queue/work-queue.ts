@@ -19,9 +19,15 @@ import type { Clock, Timer } from '@wherry/daemon';
 import { exponentialBackoffMs, Fifo } from '@wherry/formats';
 
 export interface BackoffLimits {
-  /** Delay after a key's first failure; it doubles with each further failure. @default 5 */
+  /**
+   * Delay after a key's first failure; it doubles with each further failure.
+   * @default 5
+   */
   readonly baseMs?: number;
-  /** Upper bound of the delay. @default 1,000,000, as in client-go */
+  /**
+   * Upper bound of the delay.
+   * @default 1,000,000, as in client-go
+   */
   readonly maxMs?: number;
 }
 
@@ -112,7 +118,10 @@ export class WorkQueue {
     this.#delayed.set(key, { atMs, timer });
   }
 
-  /** Counts a failure and adds the key after its backoff. @returns the delay in milliseconds */
+  /**
+   * Counts a failure and adds the key after its backoff.
+   * @returns the delay in milliseconds
+   */
   addRateLimited(key: string): number {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);

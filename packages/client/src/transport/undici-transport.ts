@@ -18,7 +18,10 @@ export interface ServerConnection {
   readonly userAgent?: string;
   /** Sent with every request. A list is sent as repeated headers. */
   readonly headers?: Readonly<Record<string, string | string[]>>;
-  /** Limit of HTTP/1.1 connections; further requests wait for a free one. @default 512 */
+  /**
+   * Limit of HTTP/1.1 connections; further requests wait for a free one.
+   * @default 512
+   */
   readonly connectionsMax?: number;
   /** `Host.faults`: link faults then apply to this connection. */
   readonly faults?: FaultInjector | undefined;

@@ -45,7 +45,10 @@ class Rewriter {
     return this.#parts.join('') + this.#text.slice(this.#copied);
   }
 
-  /** Reads the keys and indicators of a line, and the value after them. @returns a position in the value's last line */
+  /**
+   * Reads the keys and indicators of a line, and the value after them.
+   * @returns a position in the value's last line
+   */
   #line(lineStart: number): number {
     for (let at = lineStart; ; ) {
       const column = this.#skip(SPACES, at) - lineStart;
@@ -82,7 +85,10 @@ class Rewriter {
     return last;
   }
 
-  /** Reads a quoted scalar or flow collection. @returns its end */
+  /**
+   * Reads a quoted scalar or flow collection.
+   * @returns its end
+   */
   #flow(start: number): number {
     let depth = 0;
     let at = start;

@@ -32,9 +32,16 @@ export interface ConsoleCluster {
   endFault(id: string): Promise<void>;
   /** Resumes a paused daemon, or starts one that is not running. */
   revive(daemon: string): Promise<void>;
-  /** The recent events in the daemons' logs, then the new ones. @param onRead gets the time up to which none is missing */
+  /**
+   * The recent events in the daemons' logs, then the new ones.
+   * @param onRead gets the time up to which none is missing
+   */
   events(signal: AbortSignal, onRead: (untilMs: number) => void): AsyncIterable<TimelineEvent>;
-  /** How to send a request to a Service from outside. @param service `namespace/name` @throws Error if there is no way */
+  /**
+   * How to send a request to a Service from outside.
+   * @param service `namespace/name`
+   * @throws Error if there is no way
+   */
   reach(service: string): Promise<Visit>;
   /** For a page: `View.podTraffic` of the pods on this map. */
   podTraffic(map: ObjectMap): Readonly<Record<string, number>>;
@@ -42,11 +49,17 @@ export interface ConsoleCluster {
   podLog(pod: Item, container: string, lines: number): Promise<string>;
   /** For a page: the last lines of a daemon's log. */
   daemonLog(daemon: string): Promise<string>;
-  /** For a page: the output of `wherry why`. @param isServed false if the API cannot return the object now */
+  /**
+   * For a page: the output of `wherry why`.
+   * @param isServed false if the API cannot return the object now
+   */
   why(resource: Resource, object: ApiObject, isServed: boolean): Promise<string>;
   /** For a page. */
   experiments(): readonly ExperimentView[];
-  /** @param here false to run it on a cluster of its own @param signal interrupts it; it then cleans up */
+  /**
+   * @param here false to run it on a cluster of its own
+   * @param signal interrupts it; it then cleans up
+   */
   runExperiment(name: string, here: boolean, onLine: (line: string) => void, signal: AbortSignal): Promise<RunOutcome>;
 }
 

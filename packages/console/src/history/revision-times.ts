@@ -26,7 +26,10 @@ export class RevisionTimes {
     return this.#marks[countUntil(this.#marks, atMs) - 1]?.revision ?? 0;
   }
 
-  /** When a revision was written. @returns undefined before the first mark */
+  /**
+   * When a revision was written.
+   * @returns undefined before the first mark
+   */
   timeOf(revision: number): number | undefined {
     return revision < (this.#marks[0]?.revision ?? 0) ? undefined : this.firstTimeOf(revision);
   }

@@ -149,7 +149,10 @@ export async function revealSecret(monitor: Monitor, key: string): Promise<Secti
   return { title: 'The current version, with its values', text: toYaml(presentable(resource, secret)) };
 }
 
-/** Deletes this pod, and not a later one of its name. @param force with no grace period */
+/**
+ * Deletes this pod, and not a later one of its name.
+ * @param force with no grace period
+ */
 export async function deletePod(monitor: Monitor, key: string, force: boolean): Promise<void> {
   const { item, uid } = lastKnown(monitor, key);
   const options = { namespace: item.namespace, preconditions: { uid }, ...(force && { gracePeriodSeconds: 0 }) };

@@ -65,7 +65,10 @@ export class Monitor {
     );
   }
 
-  /** The present, or the past of a revision or else a time. @throws Refused if that is not available */
+  /**
+   * The present, or the past of a revision or else a time.
+   * @throws Refused if that is not available
+   */
   async view(revision?: number, atMs?: number): Promise<View> {
     const isPresent = revision === undefined && atMs === undefined;
     const moment = await (isPresent ? this.#present() : this.#past(revision, atMs));

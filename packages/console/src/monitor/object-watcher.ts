@@ -178,7 +178,10 @@ export class ObjectWatcher {
     this.#watching.tell('The API serves no read');
   }
 
-  /** The objects at a revision: from the journal, or else from the store's history. @throws Refused if neither has it */
+  /**
+   * The objects at a revision: from the journal, or else from the store's history.
+   * @throws Refused if neither has it
+   */
   async at(revision: number): Promise<Objects> {
     if (revision > this.revision)
       throw new Refused(404, `There is no revision ${revision} yet. The newest is ${this.revision}.`);

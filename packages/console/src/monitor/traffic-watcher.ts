@@ -34,7 +34,10 @@ export class TrafficWatcher {
     this.#tell = tell;
   }
 
-  /** Sends requests to this Service's NodePort from now on, or to none. @param service its key */
+  /**
+   * Sends requests to this Service's NodePort from now on, or to none.
+   * @param service its key
+   */
   async send(service: string | undefined): Promise<void> {
     const next = service === undefined ? undefined : await this.#start(service);
     const previous = this.#probe;

@@ -44,7 +44,10 @@ export class Journal {
     this.#onChange = onChange;
   }
 
-  /** Records a watch event. @param after undefined for a deletion */
+  /**
+   * Records a watch event.
+   * @param after undefined for a deletion
+   */
   record(key: string, revision: number, after: ObjectRecord | undefined): void {
     const change = { revision, before: this.latest.get(key), after };
     this.head = Math.max(this.head, revision);

@@ -15,7 +15,10 @@ export async function presentRoutes(
   return routes;
 }
 
-/** @param commands from `routeCommands` @returns false if there are none */
+/**
+ * @param commands from `routeCommands`
+ * @returns false if there are none
+ */
 export async function changeRoutes(run: RunHostCommand, commands: string): Promise<boolean> {
   if (commands === '') return false;
   await run('ip', ['-force', '-batch', '-'], `${commands}\n`);

@@ -2,7 +2,11 @@ import { spawn } from 'node:child_process';
 
 const OUTPUT_BYTES_MAX = 1 << 20;
 
-/** Runs a program on this host. @returns its stdout @throws Error with its stderr if it fails */
+/**
+ * Runs a program on this host.
+ * @returns its stdout
+ * @throws Error with its stderr if it fails
+ */
 export type RunHostCommand = (program: string, args: readonly string[], input?: string) => Promise<string>;
 
 export const runHostCommand: RunHostCommand = (program, args, input = '') =>

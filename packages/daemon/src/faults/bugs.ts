@@ -3,7 +3,10 @@ import type { FaultInjector } from './fault-injector.ts';
 /** The `--bug` flag of a daemon that has bugs to switch on. */
 export const bugFlag = { kind: 'list', default: [], help: 'bugs to switch on; see "wherry lab bugs"' } as const;
 
-/** Merges the parts that the named bugs replace. @throws Error for an unknown bug, or without fault injection */
+/**
+ * Merges the parts that the named bugs replace.
+ * @throws Error for an unknown bug, or without fault injection
+ */
 export function bugParts<Parts extends object>(
   known: Readonly<Record<string, Parts>>,
   names: readonly string[],

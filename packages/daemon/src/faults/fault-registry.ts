@@ -30,7 +30,10 @@ export class FaultRegistry {
     return this.#faults.size === 0;
   }
 
-  /** @returns the fault's id @throws Error if there are too many faults */
+  /**
+   * @returns the fault's id
+   * @throws Error if there are too many faults
+   */
   add(fault: Fault, owner: string, forMs: number): string {
     if (this.#faults.size >= FAULTS_MAX) throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);
     const id = this.#random.uuid();
@@ -88,7 +91,10 @@ export class FaultRegistry {
     return this.all('link').filter(({ peers, directions }) => peers.includes(peer) && directions.includes(direction));
   }
 
-  /** Calls `listener` after each change. @returns a function that unsubscribes */
+  /**
+   * Calls `listener` after each change.
+   * @returns a function that unsubscribes
+   */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);

@@ -35,7 +35,10 @@ export interface ConfigFormat {
   parse(source: Uint8Array): { readonly value: unknown; readonly repeatedKeys: string | undefined };
   /** Whether a field wins over this flag of the command line. */
   overrides(flag: string, values: Readonly<Record<string, FlagValue | undefined>>): boolean;
-  /** Completes `--config` before drop-ins are merged into it. @param current the fields that hold without files */
+  /**
+   * Completes `--config` before drop-ins are merged into it.
+   * @param current the fields that hold without files
+   */
   complete?(file: JsonObject, current: JsonObject): JsonObject;
 }
 

@@ -37,7 +37,10 @@ export function configure<S extends FlagSpec>(spec: S, given: GivenFlags, daemon
   return { flags, disabledGates: gates.disabled, warnings: [...warnings, ...gates.warnings] };
 }
 
-/** Adds the files' fields to `texts`, and their problems to `problems`. @returns warnings */
+/**
+ * Adds the files' fields to `texts`, and their problems to `problems`.
+ * @returns warnings
+ */
 function applyFiles(
   format: ConfigFormat,
   spec: FlagSpec,

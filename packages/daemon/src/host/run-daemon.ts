@@ -50,7 +50,11 @@ export interface Daemon<S extends FlagSpec> extends Configurable {
   readonly cachesPods?: true | 'serving';
   /** Its metrics include `kubernetes_build_info`, as those of upstream's components do. */
   readonly hasBuildInfo?: true;
-  /** Checks what the flags' kinds cannot, also for `--check-flags`. @returns warnings @throws Error */
+  /**
+   * Checks what the flags' kinds cannot, also for `--check-flags`.
+   * @returns warnings
+   * @throws Error
+   */
   check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
   start(flags: FlagValues<S>, host: Host): Promise<void>;
 }

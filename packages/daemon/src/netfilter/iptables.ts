@@ -38,7 +38,10 @@ export class IptablesChains {
     this.#prefix = prefix;
   }
 
-  /** Each table is updated atomically. @throws if the rules may not be applied */
+  /**
+   * Each table is updated atomically.
+   * @throws if the rules may not be applied
+   */
   async write(wanted: IptablesRules): Promise<void> {
     const known = this.#applied;
     this.#applied = undefined;

@@ -1,14 +1,20 @@
 // Tables are named with their family, as `ip wherry-proxy`.
 import { isUnavailable, type Refusal, type RunCommand, refusalOf } from './run-command.ts';
 
-/** Runs the commands as one transaction. @throws if nft rejects them; nothing is applied then */
+/**
+ * Runs the commands as one transaction.
+ * @throws if nft rejects them; nothing is applied then
+ */
 export async function loadNft(run: RunCommand, commands: readonly string[]): Promise<void> {
   if (commands.length === 0) return;
   const result = await run(['nft', '-f', '-'], `${commands.join('\n')}\n`);
   if (result.code !== 0) throw new Error(refusalOf('nft', result).reason);
 }
 
-/** Checks the commands with nft and the kernel without applying them. @returns undefined if both accept them */
+/**
+ * Checks the commands with nft and the kernel without applying them.
+ * @returns undefined if both accept them
+ */
 export async function nftRefusal(run: RunCommand, commands: readonly string[]): Promise<Refusal | undefined> {
   const result = await run(['nft', '-c', '-f', '-'], `${commands.join('\n')}\n`);
   return result.code === 0 ? undefined : refusalOf('nft', result);

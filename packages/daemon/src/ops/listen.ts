@@ -2,7 +2,10 @@ import type { AddressInfo, ListenOptions, Server, Socket } from 'node:net';
 import { formatHostPort, type HostPort, parseHostPort } from '@wherry/formats';
 import { shortSocketPath } from './socket-path.ts';
 
-/** @param where names the address in the error @throws Error when the address cannot be bound */
+/**
+ * @param where names the address in the error
+ * @throws Error when the address cannot be bound
+ */
 export function listenOn(
   server: Server,
   options: ListenOptions,
@@ -38,7 +41,10 @@ export function closerOf(server: Server): () => Promise<void> {
     });
 }
 
-/** Parses a flag such as --healthz-bind-address. With port 0 the kernel chooses. @throws Error that names the flag */
+/**
+ * Parses a flag such as --healthz-bind-address. With port 0 the kernel chooses.
+ * @throws Error that names the flag
+ */
 export function parseBindAddress(flag: string, text: string): HostPort {
   const address = parseHostPort(text, 0);
   if (address === undefined) throw new Error(`--${flag} is "${text}", must be HOST:PORT`);

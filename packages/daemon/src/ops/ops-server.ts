@@ -22,7 +22,10 @@ export interface OpsServerOptions {
     /** Clients that `refuse` is not asked about may also use plain HTTP on the same port. */
     readonly alsoPlain?: boolean;
   };
-  /** Asked about each request that does not come from loopback. @returns undefined to allow it */
+  /**
+   * Asked about each request that does not come from loopback.
+   * @returns undefined to allow it
+   */
   readonly refuse?: (
     request: IncomingMessage,
     path: string,

@@ -1,4 +1,7 @@
-/** Reads a stream to its end. @throws Error with the message `tooLong` as soon as it exceeds `bytesMax` */
+/**
+ * Reads a stream to its end.
+ * @throws Error with the message `tooLong` as soon as it exceeds `bytesMax`
+ */
 export async function readAtMost(
   stream: AsyncIterable<Uint8Array>,
   bytesMax: number,

@@ -11,7 +11,10 @@ export interface OwnCertificate {
 /** Go allows RSA keys of 1024 bits, which OpenSSL's default security level refuses. Go has no DHE, which this level would weaken. */
 const AS_GO = '!DHE:@SECLEVEL=1';
 
-/** For `createSecureContext`. @throws Error with Go's message for a pair that cannot be used */
+/**
+ * For `createSecureContext`.
+ * @throws Error with Go's message for a pair that cannot be used
+ */
 export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureContextOptions {
   // An empty list, or Node would load its own CAs.
   if (cert === '' && key === '') return { ca: [] };

@@ -31,7 +31,10 @@ const verifiedIntermediates = new Map<string, readonly Uint8Array[]>();
 const connections = new WeakMap<TLSSocket, Connection>();
 let unfreedBytes = 0;
 
-/** @param bundle PEM; empty for the machine's CAs. @throws Error for a bundle without a certificate */
+/**
+ * @param bundle PEM; empty for the machine's CAs.
+ * @throws Error for a bundle without a certificate
+ */
 export function poolOf(bundle: string): CertificatePool {
   const pool = pools.get(bundle) ?? new CertificatePool(parseBundle(bundle || machineBundle()));
   setNewest(pools, bundle, pool, POOLS_MAX);

@@ -112,7 +112,10 @@ export class Forwarder {
     return [...upstreams.filter((upstream) => !isUnhealthy(upstream)), ...upstreams.filter(isUnhealthy)];
   }
 
-  /** Queries one upstream, and repeats over TCP if the response is truncated. @returns it without its OPT record */
+  /**
+   * Queries one upstream, and repeats over TCP if the response is truncated.
+   * @returns it without its OPT record
+   */
   async #queryUpstream(upstream: Upstream, question: ForwardQuestion, timeoutMs: number): Promise<Buffer> {
     const { clock, random, metrics } = this.#options;
     const request = requestFor(question, random.integer(0x1_0000));

@@ -10,7 +10,10 @@ export interface ServerMetrics {
   answered(zone: string, rcode: number, durationMs: number): void;
 }
 
-/** CoreDNS's request metrics. @param server label of all series, for example `dns://:53` */
+/**
+ * CoreDNS's request metrics.
+ * @param server label of all series, for example `dns://:53`
+ */
 export function createServerMetrics(metrics: Metrics, server: string): ServerMetrics {
   const requests = metrics.counter(
     'coredns_dns_requests_total',

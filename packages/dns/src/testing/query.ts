@@ -34,7 +34,10 @@ export function askUdp(port: number, request: Buffer, host = '127.0.0.1'): Promi
   });
 }
 
-/** Sends all requests on one connection. @returns the responses in the order of their arrival */
+/**
+ * Sends all requests on one connection.
+ * @returns the responses in the order of their arrival
+ */
 export function askTcp(port: number, ...requests: readonly Buffer[]): Promise<readonly Buffer[]> {
   return new Promise((resolve, reject) => {
     const responses: Buffer[] = [];

@@ -56,7 +56,10 @@ export class ByteReader extends WireReader {
     return new ByteReader(this.bytes, this.#skipSized(), this.at);
   }
 
-  /** Skips a length-prefixed value. @returns the offset of its content */
+  /**
+   * Skips a length-prefixed value.
+   * @returns the offset of its content
+   */
   #skipSized(): number {
     const stop = this.open(this.end);
     const start = this.at;

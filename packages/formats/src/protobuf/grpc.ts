@@ -31,7 +31,10 @@ export class GrpcMessageReader {
     return this.#length;
   }
 
-  /** @throws RefusedGrpcMessage @throws MalformedBytes */
+  /**
+   * @throws RefusedGrpcMessage
+   * @throws MalformedBytes
+   */
   push(chunk: Buffer, onMessage: (message: Buffer) => void): void {
     this.#parts.push(chunk);
     this.#length += chunk.length;
@@ -69,7 +72,10 @@ export class GrpcMessageReader {
   }
 }
 
-/** Appends one framed message, whose content `write` produces. @returns the size of the content */
+/**
+ * Appends one framed message, whose content `write` produces.
+ * @returns the size of the content
+ */
 export function writeGrpcMessage(writer: ByteWriter, write: (writer: ByteWriter) => void): number {
   const start = writer.length;
   writer.u8(0);

@@ -34,7 +34,10 @@ export class ReverseWriter {
     this.#at = this.#bytes.length;
   }
 
-  /** Reserves `length` bytes before the output. @returns their offset */
+  /**
+   * Reserves `length` bytes before the output.
+   * @returns their offset
+   */
   #reserve(length: number): number {
     if (this.#at < length) {
       const { size } = this;

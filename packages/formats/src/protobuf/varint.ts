@@ -11,7 +11,10 @@ export function varintLength(value: number | bigint): number {
   return length;
 }
 
-/** Encodes an integer from 0 to 2^53 at `start`. @returns the offset after it */
+/**
+ * Encodes an integer from 0 to 2^53 at `start`.
+ * @returns the offset after it
+ */
 export function putUnsigned(target: Uint8Array, start: number, value: number): number {
   let at = start;
   let rest = value;
@@ -22,7 +25,10 @@ export function putUnsigned(target: Uint8Array, start: number, value: number): n
   return at + 1;
 }
 
-/** Encodes any int64 at `start`. @returns the offset after it */
+/**
+ * Encodes any int64 at `start`.
+ * @returns the offset after it
+ */
 export function putInt64(target: Uint8Array, start: number, value: number | bigint): number {
   if (typeof value === 'number' && value >= 0) return putUnsigned(target, start, value);
   let at = start;

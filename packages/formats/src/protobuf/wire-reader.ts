@@ -24,7 +24,10 @@ export class WireReader {
     this.at = at;
   }
 
-  /** Reads the next tag. @throws MalformedBytes if it is invalid */
+  /**
+   * Reads the next tag.
+   * @throws MalformedBytes if it is invalid
+   */
   next(end: number): void {
     const tag = this.unsigned(end);
     this.field = Math.floor(tag / 8);
@@ -85,7 +88,10 @@ export class WireReader {
     return value;
   }
 
-  /** Reads a length prefix. @returns the end of the content, which starts at `at` */
+  /**
+   * Reads a length prefix.
+   * @returns the end of the content, which starts at `at`
+   */
   open(end: number): number {
     const length = this.unsigned(end);
     if (length >= 2 ** 63) {

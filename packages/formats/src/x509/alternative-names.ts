@@ -46,7 +46,10 @@ export function parseAlternativeNames(der: Uint8Array | undefined): AlternativeN
   };
 }
 
-/** Undefined without any name. @throws Error for an address that is none */
+/**
+ * Undefined without any name.
+ * @throws Error for an address that is none
+ */
 export function encodeAlternativeNames(names: Partial<AlternativeNames>): Uint8Array | undefined {
   const { dnsNames = [], emailAddresses = [], ipAddresses = [], uris = [] } = names;
   const all = [

@@ -154,7 +154,10 @@ function certificateBlocks(pem: string): readonly Uint8Array[] {
   );
 }
 
-/** Every certificate of a file. Upstream: client-go's ParseCertsPEM. @throws Error if one is malformed, or there is none */
+/**
+ * Every certificate of a file. Upstream: client-go's ParseCertsPEM.
+ * @throws Error if one is malformed, or there is none
+ */
 export function parseCertificates(pem: string): readonly [Certificate, ...Certificate[]] {
   const [first, ...others] = certificateBlocks(pem).map((bytes) => parseCertificate(bytes));
   if (first === undefined) throw new Error('data does not contain any valid RSA or ECDSA certificates');

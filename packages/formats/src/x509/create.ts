@@ -25,7 +25,10 @@ export interface CertificateTemplate {
 
 export const SERIAL_BYTES = 16;
 
-/** @param issuer the certificate of `signer`; undefined makes a self-signed certificate. @returns PEM */
+/**
+ * @param issuer the certificate of `signer`; undefined makes a self-signed certificate.
+ * @returns PEM
+ */
 export function createCertificate(template: CertificateTemplate, signer: Signer, issuer?: Certificate): string {
   const { serialNumber, usages, subjectKeyId } = template;
   const subject = encodeSubject(template.subject);

@@ -21,7 +21,10 @@ interface PrivateKey {
 
 const UNREADABLE = 'failed to parse private key';
 
-/** Both texts may be the same file. @throws Error with Go's message */
+/**
+ * Both texts may be the same file.
+ * @throws Error with Go's message
+ */
 export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
   const [certBlocks, keyBlocks] = [decodePem(certPem), decodePem(keyPem)];
   const chain = certBlocks.filter(({ type }) => type === 'CERTIFICATE');

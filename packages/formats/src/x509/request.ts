@@ -17,7 +17,10 @@ export interface CertificateRequest extends Signed {
 
 const MALFORMED = 'malformed certificate request';
 
-/** Reads the first PEM block, without checking its signature. @throws Error */
+/**
+ * Reads the first PEM block, without checking its signature.
+ * @throws Error
+ */
 export function parseRequest(pem: string): CertificateRequest {
   const [block] = decodePem(pem);
   if (block?.type !== 'CERTIFICATE REQUEST') throw new Error('PEM block type must be CERTIFICATE REQUEST');

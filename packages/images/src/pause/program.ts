@@ -15,7 +15,7 @@ export type Architecture = 'amd64' | 'arm64';
 const SIGINT = 2;
 const SIGTERM = 15;
 const SIGCHLD = 17;
-const signalSet = (1 << (SIGINT - 1)) | (1 << (SIGTERM - 1)) | (1 << (SIGCHLD - 1));
+const SIGNAL_SET = (1 << (SIGINT - 1)) | (1 << (SIGTERM - 1)) | (1 << (SIGCHLD - 1));
 const SIGNAL_SET_BYTES = 8;
 const WNOHANG = 1;
 
@@ -54,7 +54,7 @@ function amd64(): Uint8Array {
   program.emit(0x78).reference('wait', 1, to8); // js: interrupted
   program.emit(0x31, 0xff); // xor edi, edi
   systemCall(program, 60); // exit
-  program.label('signals').emit(signalSet & 0xff, (signalSet >> 8) & 0xff, (signalSet >> 16) & 0xff, 0, 0, 0, 0, 0);
+  program.label('signals').emit(SIGNAL_SET & 0xff, (SIGNAL_SET >> 8) & 0xff, (SIGNAL_SET >> 16) & 0xff, 0, 0, 0, 0, 0);
   return program.finish();
 }
 
@@ -107,6 +107,6 @@ function arm64(): Uint8Array {
   branchIf(lessThan, 'wait');
   set(0, 0);
   systemCall(93); // exit
-  program.label('signals').emit(signalSet & 0xff, (signalSet >> 8) & 0xff, (signalSet >> 16) & 0xff, 0, 0, 0, 0, 0);
+  program.label('signals').emit(SIGNAL_SET & 0xff, (SIGNAL_SET >> 8) & 0xff, (SIGNAL_SET >> 16) & 0xff, 0, 0, 0, 0, 0);
   return program.finish();
 }

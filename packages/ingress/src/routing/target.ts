@@ -57,7 +57,10 @@ export interface Limits {
   readonly attemptMs: number;
 }
 
-/** Chooses a backend by weight. @param chance returns a random number in [0, 1) */
+/**
+ * Chooses a backend by weight.
+ * @param chance returns a random number in [0, 1)
+ */
 export function chooseBackend({ shares }: Target, chance: () => number): Backend | undefined {
   if (shares.length === 1) return shares[0]?.backend;
   let left = chance() * shares.reduce((sum, { weight }) => sum + weight, 0);

@@ -18,7 +18,7 @@ export const matchPolicies = ['Equivalent', 'Exact'];
 
 const operations = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
 const scopes = ['*', 'Cluster', 'Namespaced'];
-const conditionsMax = 64;
+const CONDITIONS_MAX = 64;
 
 export function validateMatchResources(errors: ErrorList, match: MatchResources, path: string): void {
   validateSupported(errors, match.matchPolicy, matchPolicies, `${path}.matchPolicy`);
@@ -40,7 +40,7 @@ export function validateMatchConditions(
   hasParams = false,
 ): void {
   if (conditions === undefined) return;
-  if (conditions.length > conditionsMax) errors.push(tooMany(path, conditions.length, conditionsMax));
+  if (conditions.length > CONDITIONS_MAX) errors.push(tooMany(path, conditions.length, CONDITIONS_MAX));
   const names = new Set<string>();
   // Match conditions are evaluated before a policy's variables, and cannot refer to them.
   const context = { hasParams, variables: undefined };

@@ -36,10 +36,10 @@ interface PolicySpec
 
 const actions = ['Audit', 'Deny', 'Warn'];
 const reasons = ['Forbidden', 'Invalid', 'RequestEntityTooLarge'];
-const annotationsMax = 20;
-const annotationLengthMax = 5 * 1024;
+const ANNOTATIONS_MAX = 20;
+const ANNOTATION_LENGTH_MAX = 5 * 1024;
 const lineBreak = /[\n\r]/;
-const exclusive = 'name and selector are mutually exclusive';
+const EXCLUSIVE = 'name and selector are mutually exclusive';
 
 export function validateValidatingPolicy(errors: ErrorList, policy: ValidatingAdmissionPolicy): void {
   const spec = policy.spec ?? {};
@@ -146,10 +146,10 @@ function validateParamRef(errors: ErrorList, reference: ParamRef, path: string):
   const { name = '', parameterNotFoundAction, selector } = reference;
   if (name !== '') {
     validateWith(errors, pathSegment, name, `${path}.name`);
-    if (selector !== undefined) errors.push(forbidden(`${path}.name`, exclusive));
+    if (selector !== undefined) errors.push(forbidden(`${path}.name`, EXCLUSIVE));
   }
   validateLabelSelector(errors, selector, `${path}.selector`);
-  if (selector !== undefined && name !== '') errors.push(forbidden(`${path}.selector`, exclusive));
+  if (selector !== undefined && name !== '') errors.push(forbidden(`${path}.selector`, EXCLUSIVE));
   if (selector === undefined && name === '') {
     errors.push(required(path, 'one of name or selector must be specified'));
   }
@@ -197,8 +197,8 @@ function validateAnnotations(
   context: PolicyExpressions,
   policyName: string,
 ): void {
-  if (annotations.length > annotationsMax) {
-    const detail = `must not have more than ${annotationsMax} auditAnnotations`;
+  if (annotations.length > ANNOTATIONS_MAX) {
+    const detail = `must not have more than ${ANNOTATIONS_MAX} auditAnnotations`;
     errors.push(invalid('spec.auditAnnotations', annotations, detail));
   }
   const keys = new Set<string>();
@@ -208,8 +208,8 @@ function validateAnnotations(
     else validateQualifiedName(errors, `${policyName}/${key}`, `${at}.key`);
     const length = valueExpression.trim().length;
     if (length === 0) errors.push(required(`${at}.valueExpression`, 'valueExpression is not specified'));
-    else if (length > annotationLengthMax) {
-      errors.push(required(`${at}.valueExpression`, `must not exceed ${annotationLengthMax} bytes in length`));
+    else if (length > ANNOTATION_LENGTH_MAX) {
+      errors.push(required(`${at}.valueExpression`, `must not exceed ${ANNOTATION_LENGTH_MAX} bytes in length`));
     } else
       validateExpression(errors, valueExpression, expressionUses.auditAnnotation, context, `${at}.valueExpression`);
     if (keys.has(key)) errors.push(duplicate(`${at}.key`, key));

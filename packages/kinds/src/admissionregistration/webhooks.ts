@@ -12,7 +12,7 @@ import type {
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
-import { ageColumn, count, nameColumn, selectorText, text, unset } from '../strategy/columns.ts';
+import { ageColumn, count, nameColumn, selectorText, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
 import { duplicate, type ErrorList, invalid, required } from '../validation/errors.ts';
@@ -29,7 +29,7 @@ import { validateBinding, validatePolicy, validatePolicyBinding, validateValidat
 
 type Webhook = MutatingWebhook | ValidatingWebhook;
 
-const timeoutSecondsMax = 30;
+const TIMEOUT_SECONDS_MAX = 30;
 const reinvocationPolicies = ['IfNeeded', 'Never'];
 /** A mutating policy cannot match DELETE, which has no object to mutate. */
 const mutableOperations = ['*', 'CONNECT', 'CREATE', 'UPDATE'];
@@ -154,8 +154,8 @@ function validateWebhook(errors: ErrorList, webhook: Webhook, path: string, allo
   }
   validateSupported(errors, webhook.sideEffects, allowedEffects, `${path}.sideEffects`);
   const seconds = webhook.timeoutSeconds;
-  if (seconds !== undefined && (seconds < 1 || seconds > timeoutSecondsMax)) {
-    const detail = `the timeout value must be between 1 and ${timeoutSecondsMax} seconds`;
+  if (seconds !== undefined && (seconds < 1 || seconds > TIMEOUT_SECONDS_MAX)) {
+    const detail = `the timeout value must be between 1 and ${TIMEOUT_SECONDS_MAX} seconds`;
     errors.push(invalid(`${path}.timeoutSeconds`, seconds, detail));
   }
   validateLabelSelector(errors, webhook.namespaceSelector, `${path}.namespaceSelector`);
@@ -177,10 +177,10 @@ function validateQualifiedDomain(errors: ErrorList, name: string, path: string):
 }
 
 function paramKindText(kind: ParamKind | undefined): string {
-  return kind === undefined ? unset : `${kind.apiVersion ?? ''}/${kind.kind ?? ''}`;
+  return kind === undefined ? UNSET : `${kind.apiVersion ?? ''}/${kind.kind ?? ''}`;
 }
 
 function paramRefText(reference: ParamRef | undefined): string {
   if (reference?.name) return `${reference.namespace || '*'}/${reference.name}`;
-  return reference?.selector === undefined ? unset : selectorText(reference.selector, '');
+  return reference?.selector === undefined ? UNSET : selectorText(reference.selector, '');
 }

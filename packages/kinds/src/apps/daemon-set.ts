@@ -2,7 +2,7 @@
 import type { ControllerRevision, DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy, ObjectMeta } from '@wherry/api';
 import { controllerOf, parseGroupVersion } from '@wherry/api';
 import { templateWarnings } from '../core/pod/warnings.ts';
-import { ageColumn, count, labelsText, nameColumn, none, podColumns, selectorText, text } from '../strategy/columns.ts';
+import { ageColumn, count, labelsText, NONE, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
@@ -19,7 +19,7 @@ import {
 import { validateSelectorImmutable, validateWorkloadTemplate } from './workload.ts';
 
 /** Counts changes of the template. Older tools compare it with a label on the pods. */
-export const templateGenerationAnnotation = 'deprecated.daemonset.template.generation';
+export const TEMPLATE_GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation';
 
 const counters = [
   'currentNumberScheduled',
@@ -84,7 +84,7 @@ export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
     nameColumn,
     text('Controller', (revision) => {
       const owner = controllerOf(revision.metadata);
-      if (owner === undefined) return none;
+      if (owner === undefined) return NONE;
       const group = parseGroupVersion(owner.apiVersion)?.group ?? '';
       return `${(group === '' ? owner.kind : `${owner.kind}.${group}`).toLowerCase()}/${owner.name}`;
     }),
@@ -94,12 +94,12 @@ export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
 });
 
 function templateGeneration(metadata: ObjectMeta | undefined): number {
-  const value = Number.parseInt(metadata?.annotations?.[templateGenerationAnnotation] ?? '0', 10);
+  const value = Number.parseInt(metadata?.annotations?.[TEMPLATE_GENERATION_ANNOTATION] ?? '0', 10);
   return Number.isNaN(value) ? 0 : value;
 }
 
 function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
-  const annotations = { ...set.metadata?.annotations, [templateGenerationAnnotation]: String(generation) };
+  const annotations = { ...set.metadata?.annotations, [TEMPLATE_GENERATION_ANNOTATION]: String(generation) };
   return { ...set, metadata: { ...set.metadata, annotations } };
 }
 

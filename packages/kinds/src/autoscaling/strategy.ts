@@ -1,14 +1,14 @@
 // Upstream: pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go; pkg/printers/internalversion/printers.go,
 // formatHPAMetrics.
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, MetricValueStatus } from '@wherry/api';
-import { ageColumn, nameColumn, none, shortList, text, unset } from '../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { required } from '../validation/errors.ts';
 import { validateNonNegative } from '../validation/fields.ts';
 import { validateAutoscaler } from './validation.ts';
 
-const unknown = '<unknown>';
-const shownMax = 2;
+const UNKNOWN = '<unknown>';
+const SHOWN_MAX = 2;
 
 /** Receives autoscaling/v2 objects only; v1 is converted first. */
 export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
@@ -27,7 +27,7 @@ export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
     nameColumn,
     text('Reference', ({ spec }) => `${spec?.scaleTargetRef.kind ?? ''}/${spec?.scaleTargetRef.name ?? ''}`),
     text('Targets', metricsText),
-    text('MinPods', (autoscaler) => (autoscaler.spec?.minReplicas ?? unset).toString()),
+    text('MinPods', (autoscaler) => (autoscaler.spec?.minReplicas ?? UNSET).toString()),
     text('MaxPods', (autoscaler) => autoscaler.spec?.maxReplicas ?? 0),
     text('Replicas', (autoscaler) => autoscaler.status?.currentReplicas ?? 0),
     ageColumn,
@@ -36,10 +36,10 @@ export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
 
 function metricsText(autoscaler: HorizontalPodAutoscaler): string {
   const metrics = autoscaler.spec?.metrics ?? [];
-  if (metrics.length === 0) return none;
+  if (metrics.length === 0) return NONE;
   const current = autoscaler.status?.currentMetrics ?? [];
   const texts = metrics.map((metric, index) => metricText(metric, current[index]));
-  return shortList(texts, shownMax, ', ');
+  return shortList(texts, SHOWN_MAX, ', ');
 }
 
 function metricText(metric: MetricSpec, status: MetricStatus | undefined): string {
@@ -49,7 +49,7 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
     case 'Object':
       return valueText(metric.object?.target, status?.object?.current);
     case 'Pods':
-      return `${status?.pods?.current.averageValue ?? unknown}/${metric.pods?.target.averageValue ?? ''}`;
+      return `${status?.pods?.current.averageValue ?? UNKNOWN}/${metric.pods?.target.averageValue ?? ''}`;
     case 'Resource':
       return `${metric.resource?.name}: ${utilizationText(metric.resource?.target, status?.resource?.current)}`;
     case 'ContainerResource': {
@@ -62,13 +62,13 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
 }
 
 function valueText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
-  if (target?.averageValue !== undefined) return `${current?.averageValue ?? unknown}/${target.averageValue} (avg)`;
-  return `${current?.value ?? unknown}/${target?.value ?? ''}`;
+  if (target?.averageValue !== undefined) return `${current?.averageValue ?? UNKNOWN}/${target.averageValue} (avg)`;
+  return `${current?.value ?? UNKNOWN}/${target?.value ?? ''}`;
 }
 
 function utilizationText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
-  if (target?.averageValue !== undefined) return `${current?.averageValue ?? unknown}/${target.averageValue}`;
-  return `${percent(current?.averageUtilization, unknown)}/${percent(target?.averageUtilization, '<auto>')}`;
+  if (target?.averageValue !== undefined) return `${current?.averageValue ?? UNKNOWN}/${target.averageValue}`;
+  return `${percent(current?.averageUtilization, UNKNOWN)}/${percent(target?.averageUtilization, '<auto>')}`;
 }
 
 function percent(value: number | undefined, otherwise: string): string {

@@ -11,7 +11,7 @@ import type {
 import { ownValue } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
-  notNegative,
+  NOT_NEGATIVE,
   validateDnsLabel,
   validateRequired,
   validateSupported,
@@ -30,8 +30,8 @@ const sourceOfType: Readonly<Record<string, Source>> = {
   ContainerResource: 'containerResource',
 };
 const sources = ['object', 'external', 'pods', 'resource', 'containerResource'] as const;
-const stabilizationSecondsMax = 3600;
-const periodSecondsMax = 1800;
+const STABILIZATION_SECONDS_MAX = 3600;
+const PERIOD_SECONDS_MAX = 1800;
 
 type Source = (typeof sources)[number];
 
@@ -85,15 +85,15 @@ function validateRules(errors: ErrorList, rules: HPAScalingRules, path: string):
   if (seconds !== undefined && seconds < 0) {
     errors.push(invalid(at, seconds, 'must be greater than or equal to zero'));
   }
-  if (seconds !== undefined && seconds > stabilizationSecondsMax) {
-    errors.push(invalid(at, seconds, `must be less than or equal to ${stabilizationSecondsMax}`));
+  if (seconds !== undefined && seconds > STABILIZATION_SECONDS_MAX) {
+    errors.push(invalid(at, seconds, `must be less than or equal to ${STABILIZATION_SECONDS_MAX}`));
   }
   validateSupported(errors, rules.selectPolicy, ['Disabled', 'Max', 'Min'], `${path}.selectPolicy`);
   const policies = rules.policies ?? [];
   if (policies.length === 0) errors.push(required(`${path}.policies`, 'must specify at least one Policy'));
   for (const [index, policy] of policies.entries()) validatePolicy(errors, policy, `${path}.policies[${index}]`);
   if (rules.tolerance !== undefined && isNegativeQuantity(rules.tolerance)) {
-    errors.push(invalid(`${path}.tolerance`, rules.tolerance, notNegative));
+    errors.push(invalid(`${path}.tolerance`, rules.tolerance, NOT_NEGATIVE));
   }
 }
 
@@ -102,8 +102,8 @@ function validatePolicy(errors: ErrorList, policy: HPAScalingPolicy, path: strin
   if (policy.value <= 0) errors.push(invalid(`${path}.value`, policy.value, 'must be greater than zero'));
   const seconds = policy.periodSeconds;
   if (seconds <= 0) errors.push(invalid(`${path}.periodSeconds`, seconds, 'must be greater than zero'));
-  if (seconds > periodSecondsMax) {
-    errors.push(invalid(`${path}.periodSeconds`, seconds, `must be less than or equal to ${periodSecondsMax}`));
+  if (seconds > PERIOD_SECONDS_MAX) {
+    errors.push(invalid(`${path}.periodSeconds`, seconds, `must be less than or equal to ${PERIOD_SECONDS_MAX}`));
   }
 }
 

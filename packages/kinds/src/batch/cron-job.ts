@@ -2,14 +2,14 @@
 import type { CronJob, CronJobSpec } from '@wherry/api';
 import { parseSchedule, ScheduleError, since, zoneOffset } from '@wherry/formats';
 import { workloadWarnings } from '../core/pod/warnings.ts';
-import { ageColumn, count, nameColumn, none, podColumns, selectorText, text, trueFalse } from '../strategy/columns.ts';
+import { ageColumn, count, NONE, nameColumn, podColumns, selectorText, text, trueFalse } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import { validateNonNegative, validateOneOf, validateRequired } from '../validation/fields.ts';
 import { validateJobSpec } from './job-spec.ts';
 
 /** A Job's name is the CronJob's, a dash and the scheduled minute, and must fit into 63 characters. */
-const nameLengthMax = 52;
+const NAME_LENGTH_MAX = 52;
 const emptySpec: CronJobSpec = { schedule: '', jobTemplate: {} };
 
 export const cronJobStrategy = defineStrategy<CronJob>({
@@ -17,8 +17,8 @@ export const cronJobStrategy = defineStrategy<CronJob>({
   validateCreate: (errors, job) => {
     validateCronJobSpec(errors, job.spec, undefined);
     const name = job.metadata?.name ?? '';
-    if (name.length > nameLengthMax) {
-      errors.push(invalid('metadata.name', name, `must be no more than ${nameLengthMax} characters`));
+    if (name.length > NAME_LENGTH_MAX) {
+      errors.push(invalid('metadata.name', name, `must be no more than ${NAME_LENGTH_MAX} characters`));
     }
   },
   validateChange: (errors, next, old) => validateCronJobSpec(errors, next.spec, old.spec ?? emptySpec),
@@ -27,11 +27,11 @@ export const cronJobStrategy = defineStrategy<CronJob>({
   columns: [
     nameColumn,
     text('Schedule', (job) => job.spec?.schedule ?? ''),
-    text('Timezone', (job) => job.spec?.timeZone ?? none),
+    text('Timezone', (job) => job.spec?.timeZone ?? NONE),
     { ...text<CronJob>('Suspend', (job) => trueFalse(job.spec?.suspend)), type: 'boolean' },
     count('Active', (job) => (job.status?.active ?? []).length),
     text('Last Schedule', (job, nowMs) =>
-      job.status?.lastScheduleTime === undefined ? none : since(job.status.lastScheduleTime, nowMs),
+      job.status?.lastScheduleTime === undefined ? NONE : since(job.status.lastScheduleTime, nowMs),
     ),
     ageColumn,
     ...podColumns<CronJob>(

@@ -22,14 +22,14 @@ import { countIndexes } from './indexes.ts';
 const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];
 const exitCodeOperators = ['In', 'NotIn'];
 const conditionStatuses = ['False', 'True', 'Unknown'];
-const rulesMax = 20;
-const exitCodesMax = 255;
-const conditionsMax = 20;
-const indexesLengthMax = 64 * 1024;
+const RULES_MAX = 20;
+const EXIT_CODES_MAX = 255;
+const CONDITIONS_MAX = 20;
+const INDEXES_LENGTH_MAX = 64 * 1024;
 
 export function validateFailurePolicy(errors: ErrorList, spec: JobSpec, path: string): void {
   const rules = spec.podFailurePolicy?.rules ?? [];
-  if (rules.length > rulesMax) errors.push(tooMany(`${path}.rules`, rules.length, rulesMax));
+  if (rules.length > RULES_MAX) errors.push(tooMany(`${path}.rules`, rules.length, RULES_MAX));
   const pod = spec.template.spec;
   const names = new Set([...(pod?.containers ?? []), ...(pod?.initContainers ?? [])].map(({ name }) => name));
   for (const [index, rule] of rules.entries()) validateRule(errors, spec, rule, names, `${path}.rules[${index}]`);
@@ -41,7 +41,7 @@ export function validateSuccessPolicy(errors: ErrorList, spec: JobSpec, path: st
     const detail = 'at least one rules must be specified when the successPolicy is specified';
     errors.push(required(`${path}.rules`, detail));
   }
-  if (rules.length > rulesMax) errors.push(tooMany(`${path}.rules`, rules.length, rulesMax));
+  if (rules.length > RULES_MAX) errors.push(tooMany(`${path}.rules`, rules.length, RULES_MAX));
   for (const [index, rule] of rules.entries()) {
     validateSuccessRule(errors, rule, spec.completions ?? 0, `${path}.rules[${index}]`);
   }
@@ -60,8 +60,8 @@ function validateRule(
   } else if (!actions.includes(rule.action)) errors.push(notSupported(`${path}.action`, rule.action, actions));
   const { onExitCodes, onPodConditions = [] } = rule;
   if (onExitCodes !== undefined) validateExitCodes(errors, onExitCodes, containerNames, `${path}.onExitCodes`);
-  if (onPodConditions.length > conditionsMax) {
-    errors.push(tooMany(`${path}.onPodConditions`, onPodConditions.length, conditionsMax));
+  if (onPodConditions.length > CONDITIONS_MAX) {
+    errors.push(tooMany(`${path}.onPodConditions`, onPodConditions.length, CONDITIONS_MAX));
   }
   for (const [index, { status = '', type }] of onPodConditions.entries()) {
     const at = `${path}.onPodConditions[${index}]`;
@@ -99,7 +99,7 @@ function validateExitCodes(
   }
   const at = `${path}.values`;
   if (values.length === 0) errors.push(invalid(at, values, 'at least one value is required'));
-  else if (values.length > exitCodesMax) errors.push(tooMany(at, values.length, exitCodesMax));
+  else if (values.length > EXIT_CODES_MAX) errors.push(tooMany(at, values.length, EXIT_CODES_MAX));
   let isOrdered = true;
   for (const [index, value] of values.entries()) {
     if (operator === 'In' && value === 0) {
@@ -119,7 +119,7 @@ function validateSuccessRule(errors: ErrorList, rule: SuccessPolicyRule, complet
   let total: number | undefined;
   if (succeededIndexes !== undefined) {
     const at = `${path}.succeededIndexes`;
-    if (succeededIndexes.length > indexesLengthMax) errors.push(tooLong(at, indexesLengthMax));
+    if (succeededIndexes.length > INDEXES_LENGTH_MAX) errors.push(tooLong(at, INDEXES_LENGTH_MAX));
     const counted = countIndexes(succeededIndexes, completions);
     if (typeof counted === 'string') {
       errors.push(invalid(at, succeededIndexes, `error parsing succeededIndexes: ${counted}`));

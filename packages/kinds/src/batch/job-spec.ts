@@ -6,13 +6,13 @@ import { validateNonNegative, validateSupported } from '../validation/fields.ts'
 import { validateDomainPath } from '../validation/signer-names.ts';
 import { validateFailurePolicy, validateSuccessPolicy } from './job-policies.ts';
 
-const indexedParallelismMax = 100_000;
-const failedIndexesMax = 100_000;
+const INDEXED_PARALLELISM_MAX = 100_000;
+const FAILED_INDEXES_MAX = 100_000;
 /** With `backoffLimitPerIndex` and more completions than this, lower limits apply, to bound the size of the status. */
-const completionsSoftLimit = 100_000;
-const highCompletionsParallelismMax = 10_000;
-const highCompletionsFailedIndexesMax = 10_000;
-const managedByLengthMax = 63;
+const COMPLETIONS_SOFT_LIMIT = 100_000;
+const HIGH_COMPLETIONS_PARALLELISM_MAX = 10_000;
+const HIGH_COMPLETIONS_FAILED_INDEXES_MAX = 10_000;
+const MANAGED_BY_LENGTH_MAX = 63;
 
 const counters = [
   'parallelism',
@@ -32,8 +32,8 @@ export function validateJobSpec(errors: ErrorList, spec: JobSpec, path: string):
   }
   if (spec.managedBy !== undefined) {
     validateDomainPath(errors, spec.managedBy, `${path}.managedBy`);
-    if (spec.managedBy.length > managedByLengthMax) {
-      errors.push(tooLong(`${path}.managedBy`, managedByLengthMax));
+    if (spec.managedBy.length > MANAGED_BY_LENGTH_MAX) {
+      errors.push(tooLong(`${path}.managedBy`, MANAGED_BY_LENGTH_MAX));
     }
   }
   validateSupported(errors, spec.completionMode, ['NonIndexed', 'Indexed'], `${path}.completionMode`);
@@ -60,19 +60,19 @@ function validateIndexed(errors: ErrorList, spec: JobSpec, path: string): void {
   if (completions === undefined) {
     errors.push(required(`${path}.completions`, 'when completion mode is Indexed'));
   }
-  atMost('parallelism', parallelism, indexedParallelismMax, ' when completion mode is Indexed');
+  atMost('parallelism', parallelism, INDEXED_PARALLELISM_MAX, ' when completion mode is Indexed');
   if (completions !== undefined && maxFailedIndexes !== undefined && maxFailedIndexes > completions) {
     errors.push(invalid(`${path}.maxFailedIndexes`, maxFailedIndexes, 'must be less than or equal to completions'));
   }
-  atMost('maxFailedIndexes', maxFailedIndexes, failedIndexesMax, '');
-  if (completions === undefined || completions <= completionsSoftLimit || backoffLimitPerIndex === undefined) return;
-  const when = ` when completions are above ${completionsSoftLimit} and used with backoff limit per index`;
+  atMost('maxFailedIndexes', maxFailedIndexes, FAILED_INDEXES_MAX, '');
+  if (completions === undefined || completions <= COMPLETIONS_SOFT_LIMIT || backoffLimitPerIndex === undefined) return;
+  const when = ` when completions are above ${COMPLETIONS_SOFT_LIMIT} and used with backoff limit per index`;
   if (maxFailedIndexes === undefined) {
-    const detail = `must be specified when completions is above ${completionsSoftLimit}`;
+    const detail = `must be specified when completions is above ${COMPLETIONS_SOFT_LIMIT}`;
     errors.push(required(`${path}.maxFailedIndexes`, detail));
   }
-  atMost('parallelism', parallelism, highCompletionsParallelismMax, when);
-  atMost('maxFailedIndexes', maxFailedIndexes, highCompletionsFailedIndexesMax, when);
+  atMost('parallelism', parallelism, HIGH_COMPLETIONS_PARALLELISM_MAX, when);
+  atMost('maxFailedIndexes', maxFailedIndexes, HIGH_COMPLETIONS_FAILED_INDEXES_MAX, when);
 }
 
 function validateNotIndexed(errors: ErrorList, spec: JobSpec, path: string): void {

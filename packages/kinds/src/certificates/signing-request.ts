@@ -13,7 +13,7 @@ import {
   parseRequest,
   signatureProblem,
 } from '@wherry/formats';
-import { age, nameColumn, none, text } from '../strategy/columns.ts';
+import { age, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
 import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
@@ -22,7 +22,7 @@ import { asPrefix, pathSegment } from '../validation/names.ts';
 import { validateSignerName } from '../validation/signer-names.ts';
 
 const LEGACY_SIGNER = 'kubernetes.io/legacy-unknown';
-const secondsMin = 600;
+const SECONDS_MIN = 600;
 const usages = [
   'signing',
   'digital signature',
@@ -85,10 +85,10 @@ export const signingRequestStrategy = defineStrategy<CertificateSigningRequest>(
   columns: [
     nameColumn,
     text('Age', age),
-    text('SignerName', ({ spec }) => spec.signerName || none),
+    text('SignerName', ({ spec }) => spec.signerName || NONE),
     text('Requestor', ({ spec }) => spec.username ?? ''),
     text('RequestedDuration', ({ spec }) =>
-      spec.expirationSeconds === undefined ? none : humanDuration(spec.expirationSeconds * 1000),
+      spec.expirationSeconds === undefined ? NONE : humanDuration(spec.expirationSeconds * 1000),
     ),
     text('Condition', conditionText),
   ],
@@ -157,7 +157,7 @@ function validateSpec(errors: ErrorList, spec: CertificateSigningRequestSpec, ch
     validateSignerName(errors, spec.signerName, 'spec.signerName');
   }
   const seconds = spec.expirationSeconds;
-  if (seconds !== undefined && seconds < secondsMin) {
+  if (seconds !== undefined && seconds < SECONDS_MIN) {
     const detail = 'may not specify a duration less than 600 seconds (10 minutes)';
     errors.push(invalid('spec.expirationSeconds', seconds, detail));
   }

@@ -2,7 +2,7 @@
 
 import type { ClusterTrustBundle } from '@wherry/api';
 import { decodePem, type PemBlock, parseCertificate } from '@wherry/formats';
-import { nameColumn, none, text } from '../strategy/columns.ts';
+import { NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
@@ -26,7 +26,7 @@ export const clusterTrustBundleStrategy = defineStrategy<ClusterTrustBundle>({
     validateImmutable(errors, next.spec.signerName, old.spec.signerName, 'spec.signerName');
   },
   fieldSelectors: { 'spec.signerName': ({ spec }) => spec.signerName ?? '' },
-  columns: [nameColumn, text('SignerName', ({ spec }) => spec.signerName || none)],
+  columns: [nameColumn, text('SignerName', ({ spec }) => spec.signerName || NONE)],
 });
 
 /** A bundle holds CA certificates without duplicates, and no other PEM blocks. */

@@ -12,22 +12,27 @@ import type {
 import { isObject, parseJson, pick } from '@wherry/formats';
 import { readMetric, readMetricStatus, writeMetric, writeMetricStatus } from './autoscaler-metrics.ts';
 
-const metricsAnnotation = 'autoscaling.alpha.kubernetes.io/metrics';
-const currentMetricsAnnotation = 'autoscaling.alpha.kubernetes.io/current-metrics';
-const conditionsAnnotation = 'autoscaling.alpha.kubernetes.io/conditions';
-const behaviorAnnotation = 'autoscaling.alpha.kubernetes.io/behavior';
-const roundTripAnnotations = [metricsAnnotation, currentMetricsAnnotation, conditionsAnnotation, behaviorAnnotation];
+const METRICS_ANNOTATION = 'autoscaling.alpha.kubernetes.io/metrics';
+const CURRENT_METRICS_ANNOTATION = 'autoscaling.alpha.kubernetes.io/current-metrics';
+const CONDITIONS_ANNOTATION = 'autoscaling.alpha.kubernetes.io/conditions';
+const BEHAVIOR_ANNOTATION = 'autoscaling.alpha.kubernetes.io/behavior';
+const roundTripAnnotations = [
+  METRICS_ANNOTATION,
+  CURRENT_METRICS_ANNOTATION,
+  CONDITIONS_ANNOTATION,
+  BEHAVIOR_ANNOTATION,
+];
 
-const utilizationPercentDefault = 80;
+const UTILIZATION_PERCENT_DEFAULT = 80;
 
 export function autoscalerToV2(old: HorizontalPodAutoscalerV1): HorizontalPodAutoscaler {
   const annotations = old.metadata?.annotations ?? {};
-  const others = readList(annotations[metricsAnnotation])?.map(readMetric) ?? [];
+  const others = readList(annotations[METRICS_ANNOTATION])?.map(readMetric) ?? [];
   const percent = old.spec?.targetCPUUtilizationPercentage;
   const usesDefault = percent === undefined && others.length === 0;
-  const cpu = percent ?? (usesDefault ? utilizationPercentDefault : undefined);
+  const cpu = percent ?? (usesDefault ? UTILIZATION_PERCENT_DEFAULT : undefined);
   const metrics = cpu === undefined ? others : [...others, cpuMetric(cpu)];
-  const behavior = readObject(annotations[behaviorAnnotation]) as HorizontalPodAutoscalerBehavior | undefined;
+  const behavior = readObject(annotations[BEHAVIOR_ANNOTATION]) as HorizontalPodAutoscalerBehavior | undefined;
   return {
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
@@ -52,10 +57,10 @@ export function autoscalerToV1(next: HorizontalPodAutoscaler): HorizontalPodAuto
   const cpuStatus = (currentMetrics ?? []).find(isCpuStatus);
   const otherStatuses = (currentMetrics ?? []).filter((metric) => metric !== cpuStatus);
   const annotations = {
-    ...annotation(metricsAnnotation, others.map(writeMetric)),
-    ...annotation(currentMetricsAnnotation, otherStatuses.map(writeMetricStatus)),
-    ...annotation(conditionsAnnotation, conditions ?? []),
-    ...(next.spec?.behavior === undefined ? {} : { [behaviorAnnotation]: JSON.stringify(next.spec.behavior) }),
+    ...annotation(METRICS_ANNOTATION, others.map(writeMetric)),
+    ...annotation(CURRENT_METRICS_ANNOTATION, otherStatuses.map(writeMetricStatus)),
+    ...annotation(CONDITIONS_ANNOTATION, conditions ?? []),
+    ...(next.spec?.behavior === undefined ? {} : { [BEHAVIOR_ANNOTATION]: JSON.stringify(next.spec.behavior) }),
   };
   const currentPercent = cpuStatus?.resource?.current.averageUtilization;
   return {
@@ -83,12 +88,12 @@ function statusToV2(
   annotations: Readonly<Record<string, string>>,
 ): NonNullable<HorizontalPodAutoscaler['status']> {
   const { currentCPUUtilizationPercentage: percent, currentReplicas, ...rest } = status;
-  const others = readList(annotations[currentMetricsAnnotation])?.map(readMetricStatus) ?? [];
+  const others = readList(annotations[CURRENT_METRICS_ANNOTATION])?.map(readMetricStatus) ?? [];
   const cpu: MetricStatus[] =
     percent === undefined
       ? []
       : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: percent } } }];
-  const conditions = readList(annotations[conditionsAnnotation]) as HorizontalPodAutoscalerCondition[] | undefined;
+  const conditions = readList(annotations[CONDITIONS_ANNOTATION]) as HorizontalPodAutoscalerCondition[] | undefined;
   const currentMetrics = [...others, ...cpu];
   return {
     ...rest,

@@ -8,7 +8,7 @@ import { type ErrorList, forbidden, invalid, notSupported, required } from '../v
 import { validateNonNegative, validateQualifiedName, validateRequired } from '../validation/fields.ts';
 import { configMapKey } from '../validation/names.ts';
 
-const oldestVersion = 'OldestEmulationVersion';
+const OLDEST_VERSION = 'OldestEmulationVersion';
 const noVersion: Semver = { numbers: ['0', '0', '0'], preRelease: [] };
 
 export const leaseStrategy = defineStrategy<Lease>({
@@ -45,7 +45,7 @@ export const leaseCandidateStrategy = defineStrategy<LeaseCandidate>({
       }
     }
     if (!validateRequired(errors, spec?.strategy, 'spec.strategy')) return;
-    if (spec?.strategy === oldestVersion && compareSemver(emulated, noVersion) === 0) {
+    if (spec?.strategy === OLDEST_VERSION && compareSemver(emulated, noVersion) === 0) {
       const detail = "must be specified when `strategy` is 'OldestEmulationVersion'";
       errors.push(required('spec.emulationVersion', detail));
     }
@@ -68,8 +68,8 @@ export const leaseCandidateStrategy = defineStrategy<LeaseCandidate>({
 /** OldestEmulationVersion is the only strategy without a domain. Upstream's path repeats `strategy`. */
 function validateLeaseStrategy(errors: ErrorList, strategy: string): void {
   if (strategy.includes('/')) validateQualifiedName(errors, strategy, 'spec.strategy.strategy');
-  else if (strategy !== oldestVersion) {
-    errors.push(notSupported('spec.strategy.strategy', strategy, [oldestVersion]));
+  else if (strategy !== OLDEST_VERSION) {
+    errors.push(notSupported('spec.strategy.strategy', strategy, [OLDEST_VERSION]));
   }
 }
 

@@ -8,9 +8,9 @@ import { type ErrorList, forbidden, invalid, required, tooLong } from '../valida
 import { type StringMap, validateImmutable, validateWith } from '../validation/fields.ts';
 import { configMapKey } from '../validation/names.ts';
 
-const dataSizeBytesMax = 1024 * 1024;
-const immutableMessage = 'field is immutable when `immutable` is set';
-const serviceAccountNameAnnotation = 'kubernetes.io/service-account.name';
+const DATA_SIZE_BYTES_MAX = 1024 * 1024;
+const IMMUTABLE_MESSAGE = 'field is immutable when `immutable` is set';
+const SERVICE_ACCOUNT_NAME_ANNOTATION = 'kubernetes.io/service-account.name';
 
 export const configMapStrategy = defineStrategy<ConfigMap>({
   validateObject: validateConfigMap,
@@ -66,7 +66,7 @@ function validateConfigMap(errors: ErrorList, map: ConfigMap): void {
     validateKey(errors, key, `binaryData[${key}]`);
     sizeBytes += sizeOfBase64(map.binaryData[key] ?? '');
   }
-  if (sizeBytes > dataSizeBytesMax) errors.push(tooLong('', dataSizeBytesMax));
+  if (sizeBytes > DATA_SIZE_BYTES_MAX) errors.push(tooLong('', DATA_SIZE_BYTES_MAX));
 }
 
 function validateSecret(errors: ErrorList, secret: Secret): void {
@@ -76,7 +76,7 @@ function validateSecret(errors: ErrorList, secret: Secret): void {
     validateKey(errors, key, `data[${key}]`);
     sizeBytes += sizeOfBase64(data[key] ?? '');
   }
-  if (sizeBytes > dataSizeBytesMax) errors.push(tooLong('data', dataSizeBytesMax));
+  if (sizeBytes > DATA_SIZE_BYTES_MAX) errors.push(tooLong('data', DATA_SIZE_BYTES_MAX));
   validateSecretType(errors, secret, data);
 }
 
@@ -86,8 +86,8 @@ function validateSecretType(errors: ErrorList, secret: Secret, data: StringMap):
   };
   switch (secret.type) {
     case 'kubernetes.io/service-account-token':
-      if (!secret.metadata?.annotations?.[serviceAccountNameAnnotation]) {
-        errors.push(required(`metadata.annotations[${serviceAccountNameAnnotation}]`));
+      if (!secret.metadata?.annotations?.[SERVICE_ACCOUNT_NAME_ANNOTATION]) {
+        errors.push(required(`metadata.annotations[${SERVICE_ACCOUNT_NAME_ANNOTATION}]`));
       }
       break;
     case 'kubernetes.io/dockercfg':
@@ -144,9 +144,9 @@ function validateImmutableData(
   fields: readonly ('data' | 'binaryData')[],
 ): void {
   if (old.immutable !== true) return;
-  if (next.immutable !== true) errors.push(forbidden('immutable', immutableMessage));
+  if (next.immutable !== true) errors.push(forbidden('immutable', IMMUTABLE_MESSAGE));
   for (const field of fields) {
-    if (!semanticEqual(next[field], old[field], 'annotations')) errors.push(forbidden(field, immutableMessage));
+    if (!semanticEqual(next[field], old[field], 'annotations')) errors.push(forbidden(field, IMMUTABLE_MESSAGE));
   }
 }
 

@@ -1,7 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateEndpoints.
 import type { EndpointAddress, Endpoints } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
-import { ageColumn, nameColumn, none, shortList, text } from '../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, shortList, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, required } from '../validation/errors.ts';
 import {
@@ -15,7 +15,7 @@ import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings } from '../validation/ip-format.ts';
 
 const protocols = ['SCTP', 'TCP', 'UDP'];
-const shownMax = 3;
+const SHOWN_MAX = 3;
 
 export const endpointsStrategy = defineStrategy<Endpoints>({
   allowCreateOnUpdate: true,
@@ -63,10 +63,10 @@ function validateAddress(errors: ErrorList, address: EndpointAddress, path: stri
 
 function endpointsText(endpoints: Endpoints): string {
   const subsets = endpoints.subsets ?? [];
-  if (subsets.length === 0) return none;
+  if (subsets.length === 0) return NONE;
   const shown = subsets.flatMap(({ addresses = [], ports = [] }) => {
     if (ports.length === 0) return addresses.map(({ ip }) => ip);
     return ports.flatMap(({ port }) => addresses.map(({ ip }) => formatHostPort(ip, port)));
   });
-  return shortList(shown, shownMax);
+  return shortList(shown, SHOWN_MAX);
 }

@@ -10,8 +10,8 @@ import { isQualifiedFinalizer } from '../validation/finalizers.ts';
 import { asPrefix, dns1123Label, qualifiedName } from '../validation/names.ts';
 
 /** Keeps a namespace until its contents are deleted. */
-export const namespaceFinalizer = 'kubernetes';
-export const namespaceNameLabel = 'kubernetes.io/metadata.name';
+export const NAMESPACE_FINALIZER = 'kubernetes';
+export const NAMESPACE_NAME_LABEL = 'kubernetes.io/metadata.name';
 
 export const namespaceStrategy = defineStrategy<Namespace>({
   validateName: asPrefix(dns1123Label),
@@ -21,7 +21,7 @@ export const namespaceStrategy = defineStrategy<Namespace>({
       ...withNameLabel(namespace),
       spec: {
         ...namespace.spec,
-        finalizers: finalizers.includes(namespaceFinalizer) ? finalizers : [...finalizers, namespaceFinalizer],
+        finalizers: finalizers.includes(NAMESPACE_FINALIZER) ? finalizers : [...finalizers, NAMESPACE_FINALIZER],
       },
       status: { phase: 'Active' },
     };
@@ -59,8 +59,8 @@ export const namespaceStrategy = defineStrategy<Namespace>({
 /** Every namespace has its name as a label, so that a namespace selector can select it by name. */
 function withNameLabel(namespace: Namespace): Namespace {
   const name = namespace.metadata?.name;
-  if (name === undefined || namespace.metadata?.labels?.[namespaceNameLabel] === name) return namespace;
-  const labels = { ...namespace.metadata?.labels, [namespaceNameLabel]: name };
+  if (name === undefined || namespace.metadata?.labels?.[NAMESPACE_NAME_LABEL] === name) return namespace;
+  const labels = { ...namespace.metadata?.labels, [NAMESPACE_NAME_LABEL]: name };
   return { ...namespace, metadata: { ...namespace.metadata, labels } };
 }
 

@@ -1,7 +1,7 @@
 // Upstream: pkg/registry/core/node/strategy.go; pkg/apis/core/validation/validation.go, ValidateNode.
 import type { Node } from '@wherry/api';
 import { isIpv6, parseCidr } from '@wherry/formats';
-import { ageColumn, nameColumn, none, text, wide } from '../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, text, wide } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, internal, invalid } from '../validation/errors.ts';
@@ -10,8 +10,8 @@ import { cidrWarnings } from '../validation/ip-format.ts';
 import { validateResourceQuantity } from '../validation/resource-names.ts';
 import { validateTaints } from './scheduling/constraints.ts';
 
-const rolePrefix = 'node-role.kubernetes.io/';
-const onlyOnce = 'except from "" to valid';
+const ROLE_PREFIX = 'node-role.kubernetes.io/';
+const ONLY_ONCE = 'except from "" to valid';
 
 export const nodeStrategy = defineStrategy<Node>({
   // A kubelet registers its node with the status in the same request.
@@ -34,7 +34,7 @@ export const nodeStrategy = defineStrategy<Node>({
   columns: [
     nameColumn,
     text('Status', status),
-    text('Roles', (node) => roles(node).join(',') || none),
+    text('Roles', (node) => roles(node).join(',') || NONE),
     ageColumn,
     text('Version', (node) => node.status?.nodeInfo?.kubeletVersion ?? ''),
     wide(text('Internal-IP', (node) => address(node, 'InternalIP'))),
@@ -87,11 +87,11 @@ function validateNodeUpdate(errors: ErrorList, next: Node, old: Node): void {
   validatePodCidrs(errors, next.spec?.podCIDRs ?? []);
   const oldCidrs = old.spec?.podCIDRs ?? [];
   if (oldCidrs.length > 0 && !semanticEqual(next.spec?.podCIDRs, oldCidrs)) {
-    errors.push(forbidden('spec.podCIDRs', `node updates may not change podCIDR ${onlyOnce}`));
+    errors.push(forbidden('spec.podCIDRs', `node updates may not change podCIDR ${ONLY_ONCE}`));
   }
   const oldProvider = old.spec?.providerID ?? '';
   if (oldProvider !== '' && next.spec?.providerID !== oldProvider) {
-    errors.push(forbidden('spec.providerID', `node updates may not change providerID ${onlyOnce}`));
+    errors.push(forbidden('spec.providerID', `node updates may not change providerID ${ONLY_ONCE}`));
   }
   validateTaints(errors, next.spec?.taints, 'metadata.taints');
   if ((next.spec?.externalID ?? '') !== (old.spec?.externalID ?? '')) {
@@ -109,12 +109,12 @@ function roles(node: Node): readonly string[] {
   const found = new Set<string>();
   const labels = node.metadata?.labels ?? {};
   for (const key in labels) {
-    if (key.startsWith(rolePrefix) && key.length > rolePrefix.length) found.add(key.slice(rolePrefix.length));
+    if (key.startsWith(ROLE_PREFIX) && key.length > ROLE_PREFIX.length) found.add(key.slice(ROLE_PREFIX.length));
     else if (key === 'kubernetes.io/role' && labels[key]) found.add(labels[key]);
   }
   return [...found].sort();
 }
 
 function address(node: Node, type: string): string {
-  return (node.status?.addresses ?? []).find((entry) => entry.type === type)?.address ?? none;
+  return (node.status?.addresses ?? []).find((entry) => entry.type === type)?.address ?? NONE;
 }

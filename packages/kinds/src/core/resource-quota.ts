@@ -4,14 +4,14 @@ import { ownValue } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
-import { fieldIsImmutable, type StringMap } from '../validation/fields.ts';
+import { FIELD_IS_IMMUTABLE, type StringMap } from '../validation/fields.ts';
 import {
   isStandardQuotaResource,
   validateQuotaResourceName,
   validateResourceQuantity,
 } from '../validation/resource-names.ts';
 
-const existsOnly =
+const EXISTS_ONLY =
   "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
 const valuelessScopes = new Set([
   'BestEffort',
@@ -39,7 +39,7 @@ export const resourceQuotaStrategy = defineStrategy<ResourceQuota>({
   validateObject: (errors, quota) => validateQuotaSpec(errors, quota.spec ?? {}),
   validateChange: (errors, next, old) => {
     const list = (quota: ResourceQuota): string => [...new Set(quota.spec?.scopes ?? [])].sort().join();
-    if (list(next) !== list(old)) errors.push(invalid('spec.scopes', next.spec?.scopes, fieldIsImmutable));
+    if (list(next) !== list(old)) errors.push(invalid('spec.scopes', next.spec?.scopes, FIELD_IS_IMMUTABLE));
   },
   validateStatus: (errors, next) => {
     validateAmounts(errors, next.status?.hard, 'status.hard');
@@ -76,7 +76,7 @@ function validateScopeSelector(errors: ErrorList, spec: ResourceQuotaSpec, names
       errors.push(invalid(path, spec.scopeSelector, 'unsupported scope applied to resource'));
     }
     if (valuelessScopes.has(scopeName) && operator !== 'Exists') {
-      errors.push(invalid(`${path}.operator`, operator, existsOnly));
+      errors.push(invalid(`${path}.operator`, operator, EXISTS_ONLY));
     }
     if (operator === 'In' || operator === 'NotIn') {
       if (values.length === 0) {

@@ -3,16 +3,16 @@ import type { ServiceAccount } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 
-const mountableAnnotation = 'kubernetes.io/enforce-mountable-secrets';
+const MOUNTABLE_ANNOTATION = 'kubernetes.io/enforce-mountable-secrets';
 
 export const serviceAccountStrategy = defineStrategy<ServiceAccount>({
   prepareForCreate: withSecretNamesOnly,
   prepareForUpdate: withSecretNamesOnly,
   warnings: (account, old) => {
-    const isNew = old?.metadata?.annotations?.[mountableAnnotation] === undefined;
-    if (!isNew || account.metadata?.annotations?.[mountableAnnotation] === undefined) return [];
+    const isNew = old?.metadata?.annotations?.[MOUNTABLE_ANNOTATION] === undefined;
+    if (!isNew || account.metadata?.annotations?.[MOUNTABLE_ANNOTATION] === undefined) return [];
     const advice = 'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
-    return [`metadata.annotations[${mountableAnnotation}]: ${advice}`];
+    return [`metadata.annotations[${MOUNTABLE_ANNOTATION}]: ${advice}`];
   },
   columns: [nameColumn, text('Secrets', ({ secrets = [] }) => secrets.length), ageColumn],
 });

@@ -1,7 +1,7 @@
 // Upstream: pkg/registry/discovery/endpointslice/strategy.go; pkg/apis/discovery/validation/validation.go.
 import type { EndpointSlice } from '@wherry/api';
 import { isIpv6 } from '@wherry/formats';
-import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
+import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
@@ -24,11 +24,11 @@ type SlicePort = NonNullable<EndpointSlice['ports']>[number];
 
 const addressTypes = ['FQDN', 'IPv4', 'IPv6'];
 const protocols = ['SCTP', 'TCP', 'UDP'];
-const endpointsMax = 1000;
-const addressesMax = 100;
-const portsMax = 20_000;
-const hintsMax = 8;
-const shownMax = 3;
+const ENDPOINTS_MAX = 1000;
+const ADDRESSES_MAX = 100;
+const PORTS_MAX = 20_000;
+const HINTS_MAX = 8;
+const SHOWN_MAX = 3;
 
 export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
   generation: true,
@@ -72,12 +72,12 @@ function sliceWarnings({ addressType, endpoints, metadata }: EndpointSlice): rea
 function validateSlice(errors: ErrorList, slice: EndpointSlice, old?: EndpointSlice): void {
   validateOneOf(errors, slice.addressType, addressTypes, 'addressType');
   const ports = slice.ports ?? [];
-  if (ports.length > portsMax) errors.push(tooMany('ports', ports.length, portsMax));
+  if (ports.length > PORTS_MAX) errors.push(tooMany('ports', ports.length, PORTS_MAX));
   else validatePorts(errors, ports);
   const endpoints = slice.endpoints ?? [];
   // Unchanged endpoints are not validated again, because they may predate a rule.
   if (old !== undefined && semanticEqual(endpoints, old.endpoints)) return;
-  if (endpoints.length > endpointsMax) errors.push(tooMany('endpoints', endpoints.length, endpointsMax));
+  if (endpoints.length > ENDPOINTS_MAX) errors.push(tooMany('endpoints', endpoints.length, ENDPOINTS_MAX));
   else {
     for (const [index, endpoint] of endpoints.entries()) {
       validateEndpoint(errors, endpoint, slice.addressType, `endpoints[${index}]`);
@@ -89,7 +89,7 @@ function validateEndpoint(errors: ErrorList, endpoint: SliceEndpoint, type: stri
   const addresses = endpoint.addresses ?? [];
   const at = `${path}.addresses`;
   if (addresses.length === 0) errors.push(required(at, 'must contain at least 1 address'));
-  else if (addresses.length > addressesMax) errors.push(tooMany(at, addresses.length, addressesMax));
+  else if (addresses.length > ADDRESSES_MAX) errors.push(tooMany(at, addresses.length, ADDRESSES_MAX));
   for (const [index, address] of addresses.entries()) validateAddress(errors, address, type, `${at}[${index}]`);
   if (endpoint.nodeName !== undefined) validateDnsSubdomain(errors, endpoint.nodeName, `${path}.nodeName`);
   if (endpoint.hostname !== undefined) validateDnsLabel(errors, endpoint.hostname, `${path}.hostname`);
@@ -103,8 +103,8 @@ function validateHints(
   rule: NameRule,
   path: string,
 ): void {
-  if (hints.length > hintsMax) {
-    errors.push(tooMany(path, hints.length, hintsMax));
+  if (hints.length > HINTS_MAX) {
+    errors.push(tooMany(path, hints.length, HINTS_MAX));
     return;
   }
   const names = new Set<string>();
@@ -160,5 +160,5 @@ function validatePorts(errors: ErrorList, ports: readonly SlicePort[]): void {
 }
 
 function listText(entries: readonly string[]): string {
-  return entries.length === 0 ? unset : shortList(entries, shownMax);
+  return entries.length === 0 ? UNSET : shortList(entries, SHOWN_MAX);
 }

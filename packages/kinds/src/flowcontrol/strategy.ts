@@ -1,7 +1,7 @@
 // Upstream: pkg/registry/flowcontrol/flowschema/strategy.go;
 // pkg/registry/flowcontrol/prioritylevelconfiguration/strategy.go.
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
-import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { validateConditionTypes, validateFlowSchema, validatePriorityLevel } from './validation.ts';
 
@@ -14,7 +14,7 @@ export const flowSchemaStrategy = defineStrategy<FlowSchema>({
     nameColumn,
     text('PriorityLevel', ({ spec }) => spec?.priorityLevelConfiguration.name ?? ''),
     text('MatchingPrecedence', ({ spec }) => spec?.matchingPrecedence ?? 0),
-    text('DistinguisherMethod', ({ spec }) => spec?.distinguisherMethod?.type ?? none),
+    text('DistinguisherMethod', ({ spec }) => spec?.distinguisherMethod?.type ?? NONE),
     ageColumn,
     text('MissingPL', ({ status }) => {
       return (status?.conditions ?? []).find(({ type }) => type === 'Dangling')?.status ?? '?';
@@ -30,10 +30,10 @@ export const priorityLevelStrategy = defineStrategy<PriorityLevelConfiguration>(
   columns: [
     nameColumn,
     text('Type', ({ spec }) => spec?.type ?? ''),
-    text('NominalConcurrencyShares', ({ spec }) => spec?.limited?.nominalConcurrencyShares ?? none),
-    text('Queues', ({ spec }) => spec?.limited?.limitResponse?.queuing?.queues ?? none),
-    text('HandSize', ({ spec }) => spec?.limited?.limitResponse?.queuing?.handSize ?? none),
-    text('QueueLengthLimit', ({ spec }) => spec?.limited?.limitResponse?.queuing?.queueLengthLimit ?? none),
+    text('NominalConcurrencyShares', ({ spec }) => spec?.limited?.nominalConcurrencyShares ?? NONE),
+    text('Queues', ({ spec }) => spec?.limited?.limitResponse?.queuing?.queues ?? NONE),
+    text('HandSize', ({ spec }) => spec?.limited?.limitResponse?.queuing?.handSize ?? NONE),
+    text('QueueLengthLimit', ({ spec }) => spec?.limited?.limitResponse?.queuing?.queueLengthLimit ?? NONE),
     ageColumn,
   ],
 });

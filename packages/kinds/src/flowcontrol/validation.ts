@@ -25,21 +25,21 @@ import { mandatoryLevels, mandatorySchemas } from './bootstrap-objects.ts';
 type FlowSubject = PolicyRulesWithSubjects['subjects'][number];
 
 /** The name of the priority level and flow schema whose requests are never queued. */
-const exempt = 'exempt';
-const precedenceMax = 10_000;
-const queuesMax = 10_000_000;
+const EXEMPT = 'exempt';
+const PRECEDENCE_MAX = 10_000;
+const QUEUES_MAX = 10_000_000;
 /** The bits of entropy that shuffle sharding can take from a flow's hash. */
-const hashBits = 60;
+const HASH_BITS = 60;
 const verbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch'];
 const distinguishers = ['ByNamespace', 'ByUser'];
-const positive = 'must be positive';
+const POSITIVE = 'must be positive';
 
 export function validateFlowSchema(errors: ErrorList, spec: FlowSchemaSpec | undefined, name: string): void {
   const precedence = spec?.matchingPrecedence ?? 0;
   const at = 'spec.matchingPrecedence';
   if (precedence <= 0) errors.push(invalid(at, precedence, 'must be a positive value'));
-  if (precedence > precedenceMax) errors.push(invalid(at, precedence, `must not be greater than ${precedenceMax}`));
-  if (precedence === 1 && name !== exempt) {
+  if (precedence > PRECEDENCE_MAX) errors.push(invalid(at, precedence, `must not be greater than ${PRECEDENCE_MAX}`));
+  if (precedence === 1 && name !== EXEMPT) {
     errors.push(invalid(at, precedence, "only the schema named 'exempt' may have matchingPrecedence 1"));
   }
   const distinguisher = spec?.distinguisherMethod;
@@ -64,7 +64,7 @@ export function validatePriorityLevel(
   name: string,
 ): void {
   const type = spec?.type ?? '';
-  if ((name === exempt) !== (type === 'Exempt')) {
+  if ((name === EXEMPT) !== (type === 'Exempt')) {
     errors.push(invalid('spec.type', type, "type must be 'Exempt' if and only if `name` is 'exempt'"));
   }
   if (type === 'Exempt') {
@@ -82,9 +82,9 @@ export function validatePriorityLevel(
   if (mandatory === undefined) return;
   // An administrator may change `spec.exempt` of the exempt level, and nothing else.
   const isSame =
-    name === exempt ? semanticEqual({ ...spec, exempt: mandatory.exempt }, mandatory) : semanticEqual(spec, mandatory);
+    name === EXEMPT ? semanticEqual({ ...spec, exempt: mandatory.exempt }, mandatory) : semanticEqual(spec, mandatory);
   if (isSame) return;
-  const exception = name === exempt ? ' except the spec.exempt field' : '';
+  const exception = name === EXEMPT ? ' except the spec.exempt field' : '';
   errors.push(invalid('spec', spec, `spec of '${name}'${exception} must equal the fixed value`));
 }
 
@@ -253,17 +253,17 @@ function validateResponse(errors: ErrorList, { queuing, type }: LimitResponse, p
 
 function validateQueuing(errors: ErrorList, queuing: QueuingConfiguration, path: string): void {
   const { handSize = 0, queueLengthLimit = 0, queues = 0 } = queuing;
-  if (queueLengthLimit <= 0) errors.push(invalid(`${path}.queueLengthLimit`, queueLengthLimit, positive));
-  if (queues <= 0) errors.push(invalid(`${path}.queues`, queues, positive));
-  else if (queues > queuesMax) {
-    errors.push(invalid(`${path}.queues`, queues, `must not be greater than ${queuesMax}`));
+  if (queueLengthLimit <= 0) errors.push(invalid(`${path}.queueLengthLimit`, queueLengthLimit, POSITIVE));
+  if (queues <= 0) errors.push(invalid(`${path}.queues`, queues, POSITIVE));
+  else if (queues > QUEUES_MAX) {
+    errors.push(invalid(`${path}.queues`, queues, `must not be greater than ${QUEUES_MAX}`));
   }
   const at = `${path}.handSize`;
-  if (handSize <= 0) errors.push(invalid(at, handSize, positive));
+  if (handSize <= 0) errors.push(invalid(at, handSize, POSITIVE));
   else if (handSize > queues) {
     errors.push(invalid(at, handSize, `should not be greater than queues (${queues})`));
-  } else if (Math.ceil(Math.log2(queues) * handSize) > hashBits) {
-    const detail = `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${hashBits}`;
+  } else if (Math.ceil(Math.log2(queues) * handSize) > HASH_BITS) {
+    const detail = `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${HASH_BITS}`;
     errors.push(invalid(at, handSize, detail));
   }
 }

@@ -1,21 +1,21 @@
 // Upstream: pkg/apis/networking/validation/validation.go, ValidateIPAddress, ValidateServiceCIDR.
 import type { IPAddress, ServiceCIDR } from '@wherry/api';
 import { isIpv6, parseCidr, parseIp } from '@wherry/formats';
-import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
-import { fieldIsImmutable, validateRequired, validateWith } from '../validation/fields.ts';
+import { FIELD_IS_IMMUTABLE, validateRequired, validateWith } from '../validation/fields.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { nonCanonicalCidrMessage, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { pathSegment } from '../validation/names.ts';
 
-const notAnAddress = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
+const NOT_AN_ADDRESS = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 
 export const ipAddressStrategy = defineStrategy<IPAddress>({
   // The name is the IP address, in canonical form.
   validateName: (name) => {
-    const problem = parseIp(name) === undefined ? notAnAddress : nonCanonicalIpMessage(name);
+    const problem = parseIp(name) === undefined ? NOT_AN_ADDRESS : nonCanonicalIpMessage(name);
     return problem === undefined ? [] : [problem];
   },
   validateObject: (errors, { spec }) => {
@@ -34,17 +34,17 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
   validateChange: (errors, next, old) => {
     const { generateName } = next.metadata ?? {};
     if (generateName && parseIp(generateName) === undefined) {
-      errors.push(invalid('metadata.generateName', generateName, notAnAddress));
+      errors.push(invalid('metadata.generateName', generateName, NOT_AN_ADDRESS));
     }
     if (!semanticEqual(next.spec?.parentRef, old.spec?.parentRef)) {
-      errors.push(invalid('spec.parentRef', next.spec?.parentRef, fieldIsImmutable));
+      errors.push(invalid('spec.parentRef', next.spec?.parentRef, FIELD_IS_IMMUTABLE));
     }
   },
   columns: [
     nameColumn,
     text('ParentRef', ({ spec }) => {
       const parent = spec?.parentRef;
-      if (parent === undefined) return none;
+      if (parent === undefined) return NONE;
       const { group, name = '', namespace, resource: plural = '' } = parent;
       const resource = group ? `${plural}.${group}` : plural;
       const names = namespace ? `${namespace}/${name}` : name;
@@ -65,11 +65,11 @@ export const serviceCidrStrategy = defineStrategy<ServiceCIDR>({
     const after = next.spec?.cidrs ?? [];
     const isAdded = before.length === 1 && after.length === 2;
     if (after.length !== before.length && !isAdded) {
-      errors.push(invalid('spec.cidrs', after, fieldIsImmutable));
+      errors.push(invalid('spec.cidrs', after, FIELD_IS_IMMUTABLE));
       return;
     }
     for (const [index, cidr] of before.entries()) {
-      if (after[index] !== cidr) errors.push(invalid(`spec.cidrs[${index}]`, after[index], fieldIsImmutable));
+      if (after[index] !== cidr) errors.push(invalid(`spec.cidrs[${index}]`, after[index], FIELD_IS_IMMUTABLE));
     }
     if (isAdded) validateCidrs(errors, after);
   },

@@ -2,7 +2,7 @@
 import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressSpec } from '@wherry/api';
 import { parseIp } from '@wherry/formats';
 import { ingressPointsText, ingressPointWarnings, validateIngressPoints } from '../core/service/load-balancer.ts';
-import { ageColumn, nameColumn, none, text } from '../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
@@ -23,22 +23,22 @@ import {
 } from '../validation/names.ts';
 import { validateDomainPath } from '../validation/signer-names.ts';
 
-const classAnnotation = 'kubernetes.io/ingress.class';
+const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const pathTypes = ['Exact', 'ImplementationSpecific', 'Prefix'];
 const invalidSequences = ['//', '/./', '/../', '%2f', '%2F'];
 const invalidSuffixes = ['/..', '/.'];
-const controllerLengthMax = 250;
-const shownMax = 3;
+const CONTROLLER_LENGTH_MAX = 250;
+const SHOWN_MAX = 3;
 
 export const ingressStrategy = defineStrategy<Ingress>({
   generation: true,
   validateObject: (errors, ingress) => validateIngressSpec(errors, ingress.spec ?? {}),
   validateCreate: (errors, ingress) => {
-    const annotated = ingress.metadata?.annotations?.[classAnnotation];
+    const annotated = ingress.metadata?.annotations?.[CLASS_ANNOTATION];
     const className = ingress.spec?.ingressClassName;
     if (annotated !== undefined && className !== undefined && annotated !== className) {
       const detail = 'must match `ingressClassName` when both are specified';
-      errors.push(invalid(`annotations.${classAnnotation}`, annotated, detail));
+      errors.push(invalid(`annotations.${CLASS_ANNOTATION}`, annotated, detail));
     }
   },
   validateStatus: (errors, next) => {
@@ -47,7 +47,7 @@ export const ingressStrategy = defineStrategy<Ingress>({
   statusWarnings: ({ status }) => ingressPointWarnings(status?.loadBalancer?.ingress),
   columns: [
     nameColumn,
-    text('Class', (ingress) => ingress.spec?.ingressClassName ?? none),
+    text('Class', (ingress) => ingress.spec?.ingressClassName ?? NONE),
     text('Hosts', hostsText),
     text('Address', (ingress) => ingressPointsText(ingress.status?.loadBalancer?.ingress)),
     text('Ports', (ingress) => ((ingress.spec?.tls ?? []).length > 0 ? '80, 443' : '80')),
@@ -66,7 +66,7 @@ export const ingressClassStrategy = defineStrategy<IngressClass>({
     nameColumn,
     text('Controller', (ingressClass) => ingressClass.spec?.controller ?? ''),
     text('Parameters', ({ spec }) => {
-      if (spec?.parameters === undefined) return none;
+      if (spec?.parameters === undefined) return NONE;
       const { apiGroup, kind, name } = spec.parameters;
       return `${apiGroup === undefined ? kind : `${kind}.${apiGroup}`}/${name}`;
     }),
@@ -165,8 +165,8 @@ function validateTypedReference(
 
 function validateIngressClass(errors: ErrorList, ingressClass: IngressClass): void {
   const controller = ingressClass.spec?.controller ?? '';
-  if (controller.length > controllerLengthMax) {
-    errors.push(tooLong('spec.controller', controllerLengthMax));
+  if (controller.length > CONTROLLER_LENGTH_MAX) {
+    errors.push(tooLong('spec.controller', CONTROLLER_LENGTH_MAX));
   }
   validateDomainPath(errors, controller, 'spec.controller');
   const parameters = ingressClass.spec?.parameters;
@@ -192,7 +192,7 @@ function hostsText(ingress: Ingress): string {
   const rules = ingress.spec?.rules ?? [];
   const hosts: string[] = [];
   for (const { host } of rules) {
-    if (hosts.length === shownMax) return `${hosts.join(',')} + ${rules.length - shownMax} more...`;
+    if (hosts.length === SHOWN_MAX) return `${hosts.join(',')} + ${rules.length - SHOWN_MAX} more...`;
     if (host) hosts.push(host);
   }
   return hosts.join(',') || '*';

@@ -12,7 +12,7 @@ import {
 } from '../validation/fields.ts';
 import { pathSegment } from '../validation/names.ts';
 
-const rbacGroup = 'rbac.authorization.k8s.io';
+const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 export function validateRules(
   errors: ErrorList,
@@ -44,7 +44,7 @@ export function validateBinding(
   roleKinds: readonly string[],
 ): void {
   const { apiGroup, kind, name } = binding.roleRef;
-  validateSupported(errors, apiGroup, [rbacGroup], 'roleRef.apiGroup');
+  validateSupported(errors, apiGroup, [RBAC_GROUP], 'roleRef.apiGroup');
   validateSupported(errors, kind, roleKinds, 'roleRef.kind');
   if (validateRequired(errors, name, 'roleRef.name')) validateWith(errors, pathSegment, name, 'roleRef.name');
   const isNamespaced = roleKinds.includes('Role');
@@ -93,7 +93,7 @@ function validateSubject(errors: ErrorList, subject: Subject, isNamespaced: bool
       break;
     case 'User':
     case 'Group':
-      validateSupported(errors, subject.apiGroup ?? '', [rbacGroup], `${path}.apiGroup`);
+      validateSupported(errors, subject.apiGroup ?? '', [RBAC_GROUP], `${path}.apiGroup`);
       break;
     default:
       errors.push(notSupported(`${path}.kind`, subject.kind, ['ServiceAccount', 'User', 'Group']));

@@ -4,7 +4,7 @@ import { duplicate, type ErrorList, invalid } from '../validation/errors.ts';
 import { validateQualifiedName } from '../validation/fields.ts';
 import { validateList } from './lists.ts';
 
-const conditionsMax = 4;
+const CONDITIONS_MAX = 4;
 
 interface BindingConditions {
   readonly bindingConditions?: readonly string[];
@@ -15,8 +15,8 @@ interface BindingConditions {
 export function validateBindingConditions(errors: ErrorList, device: BindingConditions, path: string): void {
   const { bindingConditions: conditions = [], bindingFailureConditions: failures = [] } = device;
   const [conditionsPath, failuresPath] = [`${path}.bindingConditions`, `${path}.bindingFailureConditions`];
-  validateList(errors, conditions, conditionsMax, conditionsPath, validateQualifiedName);
-  validateList(errors, failures, conditionsMax, failuresPath, validateQualifiedName);
+  validateList(errors, conditions, CONDITIONS_MAX, conditionsPath, validateQualifiedName);
+  validateList(errors, failures, CONDITIONS_MAX, failuresPath, validateQualifiedName);
   validateDuplicates(errors, conditions, conditionsPath);
   for (const [index, condition] of failures.entries()) {
     if (failures.indexOf(condition) < index) errors.push(duplicate(`${failuresPath}[${index}]`, condition));

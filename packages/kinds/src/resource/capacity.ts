@@ -6,7 +6,7 @@ import { compareQuantities, isMultipleOf, isPositiveQuantity, quantityNumber } f
 
 type Range = NonNullable<CapacityRequestPolicy['validRange']>;
 
-const valuesMax = 10;
+const VALUES_MAX = 10;
 
 export function validateCapacity(errors: ErrorList, capacity: DeviceCapacity, isShared: boolean, path: string): void {
   const { requestPolicy: policy, value } = capacity;
@@ -43,8 +43,8 @@ function validateValues(
       errors.push(invalid(`${path}[${index}]`, value, 'values must be sorted in ascending order'));
     }
   }
-  if (values.length > valuesMax) {
-    errors.push(tooMany(path, values.length, valuesMax));
+  if (values.length > VALUES_MAX) {
+    errors.push(tooMany(path, values.length, VALUES_MAX));
     return;
   }
   for (const [index, value] of values.entries()) {

@@ -26,13 +26,13 @@ import { labelValue } from '../validation/names.ts';
 import { validateList, validateSet } from './lists.ts';
 import { validateFullAttributeName } from './names.ts';
 
-export const requestsMax = 32;
-export const configsMax = 32;
-const constraintsMax = 32;
-const subrequestsMax = 8;
-const selectorsMax = 32;
-const expressionLengthMax = 10 * 1024;
-const parametersLengthMax = 10 * 1024;
+export const REQUESTS_MAX = 32;
+export const CONFIGS_MAX = 32;
+const CONSTRAINTS_MAX = 32;
+const SUBREQUESTS_MAX = 8;
+const SELECTORS_MAX = 32;
+const EXPRESSION_LENGTH_MAX = 10 * 1024;
+const PARAMETERS_LENGTH_MAX = 10 * 1024;
 export const taintEffects = ['NoExecute', 'NoSchedule'];
 
 /** Each request's name, with the names of its subrequests (`firstAvailable`). */
@@ -49,11 +49,11 @@ export function collectRequestNames(claim: DeviceClaim | undefined): RequestName
 
 export function validateDeviceClaim(errors: ErrorList, claim: DeviceClaim | undefined, path: string): void {
   const names = collectRequestNames(claim);
-  validateSet(errors, claim?.requests, requestsMax, `${path}.requests`, validateRequest, ({ name }) => name, 'name');
-  validateList(errors, claim?.constraints, constraintsMax, `${path}.constraints`, (_errors, constraint, at) =>
+  validateSet(errors, claim?.requests, REQUESTS_MAX, `${path}.requests`, validateRequest, ({ name }) => name, 'name');
+  validateList(errors, claim?.constraints, CONSTRAINTS_MAX, `${path}.constraints`, (_errors, constraint, at) =>
     validateConstraint(errors, constraint, names, at),
   );
-  validateList(errors, claim?.config, configsMax, `${path}.config`, (_errors, config, at) => {
+  validateList(errors, claim?.config, CONFIGS_MAX, `${path}.config`, (_errors, config, at) => {
     validateRequestReferences(errors, config.requests, names, `${at}.requests`);
     validateConfiguration(errors, config, at);
   });
@@ -67,7 +67,7 @@ export function validateRequestReferences(
 ): void {
   const validate = (_errors: ErrorList, reference: string, at: string) =>
     validateRequestReference(errors, reference, names, at);
-  validateSet(errors, references, requestsMax, path, validate, (reference) => reference);
+  validateSet(errors, references, REQUESTS_MAX, path, validate, (reference) => reference);
 }
 
 /** A reference is `request` or `request/subrequest`. */
@@ -97,10 +97,10 @@ export function validateSelectors(
   selectors: readonly DeviceSelector[] | undefined,
   path: string,
 ): void {
-  validateList(errors, selectors, selectorsMax, path, (_errors, { cel }, at) => {
+  validateList(errors, selectors, SELECTORS_MAX, path, (_errors, { cel }, at) => {
     if (cel === undefined) errors.push(required(`${at}.cel`));
-    else if (utf8Length(cel.expression) > expressionLengthMax) {
-      errors.push(tooLong(`${at}.cel.expression`, expressionLengthMax));
+    else if (utf8Length(cel.expression) > EXPRESSION_LENGTH_MAX) {
+      errors.push(tooLong(`${at}.cel.expression`, EXPRESSION_LENGTH_MAX));
     } else validateSelector(errors, cel.expression, `${at}.cel.expression`);
   });
 }
@@ -117,7 +117,7 @@ export function validateConfiguration(errors: ErrorList, { opaque }: DeviceClass
     return;
   }
   validateCsiDriverName(errors, opaque.driver, `${path}.opaque.driver`);
-  validateRawObject(errors, opaque.parameters, `${path}.opaque.parameters`, parametersLengthMax);
+  validateRawObject(errors, opaque.parameters, `${path}.opaque.parameters`, PARAMETERS_LENGTH_MAX);
 }
 
 /** Opaque driver data: any JSON object of limited length. */
@@ -169,7 +169,7 @@ function validateRequest(errors: ErrorList, request: DeviceRequest, path: string
     validateSet(
       errors,
       firstAvailable as readonly DeviceRequest[],
-      subrequestsMax,
+      SUBREQUESTS_MAX,
       `${path}.firstAvailable`,
       validate,
       ({ name }) => name,

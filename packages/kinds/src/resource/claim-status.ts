@@ -15,8 +15,8 @@ import { type ErrorList, forbidden, invalid, tooLong, tooMany } from '../validat
 import { validateDnsLabel, validateImmutable, validateOneOf, validateRequired } from '../validation/fields.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import {
+  CONFIGS_MAX,
   collectRequestNames,
-  configsMax,
   type RequestNames,
   validateConfiguration,
   validateRawObject,
@@ -27,13 +27,13 @@ import {
 import { validateList, validateSet } from './lists.ts';
 import { validatePoolName, validateShareId } from './names.ts';
 
-const consumersMax = 256;
-const resultsMax = 32;
-const conditionsMax = 8;
-const dataLengthMax = 10 * 1024;
-const interfaceNameLengthMax = 256;
-const hardwareAddressLengthMax = 128;
-const addressesMax = 16;
+const CONSUMERS_MAX = 256;
+const RESULTS_MAX = 32;
+const CONDITIONS_MAX = 8;
+const DATA_LENGTH_MAX = 10 * 1024;
+const INTERFACE_NAME_LENGTH_MAX = 256;
+const HARDWARE_ADDRESS_LENGTH_MAX = 128;
+const ADDRESSES_MAX = 16;
 
 export function validateClaimStatus(errors: ErrorList, next: ResourceClaim, old: ResourceClaim): void {
   const { allocation, devices, reservedFor = [] } = next.status ?? {};
@@ -42,7 +42,7 @@ export function validateClaimStatus(errors: ErrorList, next: ResourceClaim, old:
     for (const field of ['resource', 'name', 'uid'] as const)
       validateRequired(errors, consumer[field], `${at}.${field}`);
   };
-  validateSet(errors, reservedFor, consumersMax, path, validateConsumer, ({ uid }) => uid);
+  validateSet(errors, reservedFor, CONSUMERS_MAX, path, validateConsumer, ({ uid }) => uid);
   const allocated = new Set((allocation?.devices?.results ?? []).map(deviceId));
   const validateDevice = (_errors: ErrorList, device: AllocatedDeviceStatus, at: string): void =>
     validateDeviceStatus(errors, device, allocated, at);
@@ -80,7 +80,7 @@ function deviceId({ device, driver, pool, shareID }: AllocatedDeviceStatus | Dev
 
 function validateAllocation(errors: ErrorList, allocation: AllocationResult, names: RequestNames, path: string): void {
   const { config, results } = allocation.devices ?? {};
-  validateList(errors, results, resultsMax, `${path}.devices.results`, (_errors, result, at) => {
+  validateList(errors, results, RESULTS_MAX, `${path}.devices.results`, (_errors, result, at) => {
     validateRequestReference(errors, result.request, names, `${at}.request`);
     validateCsiDriverName(errors, result.driver, `${at}.driver`);
     validatePoolName(errors, result.pool, `${at}.pool`);
@@ -90,7 +90,7 @@ function validateAllocation(errors: ErrorList, allocation: AllocationResult, nam
     validateShareId(errors, result.shareID, `${at}.shareID`);
   });
   // Twice the limit: the configurations of the claim and those of its class.
-  validateList(errors, config, 2 * configsMax, `${path}.devices.config`, (_errors, each, at) => {
+  validateList(errors, config, 2 * CONFIGS_MAX, `${path}.devices.config`, (_errors, each, at) => {
     validateOneOf(errors, each.source, ['FromClaim', 'FromClass'], `${at}.source`);
     validateRequestReferences(errors, each.requests, names, `${at}.requests`);
     validateConfiguration(errors, each, at);
@@ -113,25 +113,25 @@ function validateDeviceStatus(
   const id = deviceId(device);
   if (!allocated.has(id)) errors.push(invalid(path, id, 'must be an allocated device in the claim'));
   const conditions = device.conditions ?? [];
-  if (conditions.length > conditionsMax) {
-    errors.push(tooMany(`${path}.conditions`, conditions.length, conditionsMax));
+  if (conditions.length > CONDITIONS_MAX) {
+    errors.push(tooMany(`${path}.conditions`, conditions.length, CONDITIONS_MAX));
   }
   validateConditions(errors, conditions, `${path}.conditions`);
-  if (device.data !== undefined) validateRawObject(errors, device.data, `${path}.data`, dataLengthMax);
+  if (device.data !== undefined) validateRawObject(errors, device.data, `${path}.data`, DATA_LENGTH_MAX);
   if (device.networkData !== undefined) validateNetworkData(errors, device.networkData, `${path}.networkData`);
 }
 
 function validateNetworkData(errors: ErrorList, data: NetworkDeviceData, path: string): void {
-  if (utf8Length(data.interfaceName ?? '') > interfaceNameLengthMax) {
-    errors.push(tooLong(`${path}.interfaceName`, interfaceNameLengthMax));
+  if (utf8Length(data.interfaceName ?? '') > INTERFACE_NAME_LENGTH_MAX) {
+    errors.push(tooLong(`${path}.interfaceName`, INTERFACE_NAME_LENGTH_MAX));
   }
-  if (utf8Length(data.hardwareAddress ?? '') > hardwareAddressLengthMax) {
-    errors.push(tooLong(`${path}.hardwareAddress`, hardwareAddressLengthMax));
+  if (utf8Length(data.hardwareAddress ?? '') > HARDWARE_ADDRESS_LENGTH_MAX) {
+    errors.push(tooLong(`${path}.hardwareAddress`, HARDWARE_ADDRESS_LENGTH_MAX));
   }
   const validate = (_errors: ErrorList, address: string, at: string): void => {
     if (parseCidr(address) !== undefined) return;
     const detail = 'must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)';
     errors.push(invalid(at, address, detail));
   };
-  validateSet(errors, data.ips, addressesMax, `${path}.ips`, validate, (address) => address);
+  validateSet(errors, data.ips, ADDRESSES_MAX, `${path}.ips`, validate, (address) => address);
 }

@@ -5,17 +5,17 @@ import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { type ErrorList, invalid, tooLong } from '../validation/errors.ts';
 import { validateDnsSubdomain, validateRequired } from '../validation/fields.ts';
 
-const poolNameLengthMax = 253;
-const identifierLengthMax = 32;
-const identifierPattern = '[A-Za-z_][A-Za-z0-9_]*';
-const identifier = new RegExp(`^${identifierPattern}$`);
-const invalidIdentifierMessage = `a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation is '${identifierPattern}')`;
+const POOL_NAME_LENGTH_MAX = 253;
+const IDENTIFIER_LENGTH_MAX = 32;
+const IDENTIFIER_PATTERN = '[A-Za-z_][A-Za-z0-9_]*';
+const identifier = new RegExp(`^${IDENTIFIER_PATTERN}$`);
+const invalidIdentifierMessage = `a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName', regex used for validation is '${IDENTIFIER_PATTERN}')`;
 const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** One or more DNS subdomains, separated by slashes. */
 export function validatePoolName(errors: ErrorList, name: string, path: string): void {
   if (!validateRequired(errors, name, path)) return;
-  if (name.length > poolNameLengthMax) errors.push(tooLong(path, poolNameLengthMax));
+  if (name.length > POOL_NAME_LENGTH_MAX) errors.push(tooLong(path, POOL_NAME_LENGTH_MAX));
   for (const part of name.split('/')) validateDnsSubdomain(errors, part, path);
 }
 
@@ -48,6 +48,6 @@ export function validateShareId(errors: ErrorList, id: string | undefined, path:
 
 function validateIdentifier(errors: ErrorList, name: string, path: string): void {
   if (!validateRequired(errors, name, path, 'name required')) return;
-  if (name.length > identifierLengthMax) errors.push(tooLong(path, identifierLengthMax));
+  if (name.length > IDENTIFIER_LENGTH_MAX) errors.push(tooLong(path, IDENTIFIER_LENGTH_MAX));
   if (!identifier.test(name)) errors.push(invalid(path, name, invalidIdentifierMessage));
 }

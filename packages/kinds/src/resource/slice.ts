@@ -21,13 +21,13 @@ import { validateList, validateSet } from './lists.ts';
 import { validateAttributeName, validatePoolName } from './names.ts';
 import { validateTaint } from './taints.ts';
 
-const devicesMax = 128;
-const propertiesMax = 32;
-const attributeLengthMax = 64;
-const taintsMax = 4;
-const sharedCountersMax = 32;
-const deviceCountersMax = 32;
-const sliceCountersMax = 1024;
+const DEVICES_MAX = 128;
+const PROPERTIES_MAX = 32;
+const ATTRIBUTE_LENGTH_MAX = 64;
+const TAINTS_MAX = 4;
+const SHARED_COUNTERS_MAX = 32;
+const DEVICE_COUNTERS_MAX = 32;
+const SLICE_COUNTERS_MAX = 1024;
 
 export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: ResourceSliceSpec): void {
   validateCsiDriverName(errors, spec.driver, 'spec.driver');
@@ -43,16 +43,16 @@ export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: 
     validateDevice(errors, device, at);
     validateDeviceNodeSelection(errors, device, spec.perDeviceNodeSelection === true, at);
   };
-  validateSet(errors, devices, devicesMax, 'spec.devices', validate, ({ name }) => name, 'name');
+  validateSet(errors, devices, DEVICES_MAX, 'spec.devices', validate, ({ name }) => name, 'name');
   const used = sum(devices.map((device) => countCounters(device.consumesCounters)));
-  if (used > sliceCountersMax) {
-    const detail = `the total number of counters in devices must not exceed ${sliceCountersMax}`;
+  if (used > SLICE_COUNTERS_MAX) {
+    const detail = `the total number of counters in devices must not exceed ${SLICE_COUNTERS_MAX}`;
     errors.push(invalid('spec.devices', used, detail));
   }
   const sets = spec.sharedCounters;
   const shared = countCounters(sets);
-  if (shared > sharedCountersMax) {
-    const detail = `the total number of shared counters must not exceed ${sharedCountersMax}`;
+  if (shared > SHARED_COUNTERS_MAX) {
+    const detail = `the total number of shared counters must not exceed ${SHARED_COUNTERS_MAX}`;
     errors.push(invalid('spec.sharedCounters', shared, detail));
   }
   const validateCounterSet = (_errors: ErrorList, set: NonNullable<typeof sets>[number], at: string): void => {
@@ -142,8 +142,8 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
   const { attributes = {}, capacity = {} } = device;
   validateDnsLabel(errors, device.name, `${path}.name`);
   const properties = Object.keys(attributes).length + Object.keys(capacity).length;
-  if (properties > propertiesMax) {
-    const detail = `the total number of attributes and capacities must not exceed ${propertiesMax}`;
+  if (properties > PROPERTIES_MAX) {
+    const detail = `the total number of attributes and capacities must not exceed ${PROPERTIES_MAX}`;
     errors.push(invalid(path, properties, detail));
   }
   for (const [name, attribute] of Object.entries(attributes)) {
@@ -154,7 +154,7 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
     validateAttributeName(errors, name, `${path}.capacity[${name}]`);
     validateCapacity(errors, each, device.allowMultipleAllocations === true, `${path}.capacity[${name}]`);
   }
-  validateList(errors, device.taints, taintsMax, `${path}.taints`, validateTaint);
+  validateList(errors, device.taints, TAINTS_MAX, `${path}.taints`, validateTaint);
   const validateConsumption = (_errors: ErrorList, consumption: DeviceCounterConsumption, at: string): void => {
     if (validateRequired(errors, consumption.counterSet, `${at}.counterSet`)) {
       validateDnsLabel(errors, consumption.counterSet, `${at}.counterSet`);
@@ -164,7 +164,7 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
   validateSet(
     errors,
     device.consumesCounters,
-    deviceCountersMax,
+    DEVICE_COUNTERS_MAX,
     `${path}.consumesCounters`,
     validateConsumption,
     ({ counterSet }) => counterSet,
@@ -174,15 +174,15 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
 
 function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: string): void {
   const { string, version } = attribute;
-  if (string !== undefined && utf8Length(string) > attributeLengthMax) {
-    errors.push(tooLong(`${path}.string`, attributeLengthMax));
+  if (string !== undefined && utf8Length(string) > ATTRIBUTE_LENGTH_MAX) {
+    errors.push(tooLong(`${path}.string`, ATTRIBUTE_LENGTH_MAX));
   }
   if (version !== undefined) {
     if (typeof parseSemver(version) === 'string') {
       const detail = 'must be a string compatible with semver.org spec 2.0.0';
       errors.push(invalid(`${path}.version`, version, detail));
     }
-    if (version.length > attributeLengthMax) errors.push(tooLong(`${path}.version`, attributeLengthMax));
+    if (version.length > ATTRIBUTE_LENGTH_MAX) errors.push(tooLong(`${path}.version`, ATTRIBUTE_LENGTH_MAX));
   }
   const values = [attribute.bool, attribute.int, string, version].filter((value) => value !== undefined);
   const rule = 'exactly one value must be specified';

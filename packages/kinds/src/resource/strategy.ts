@@ -10,7 +10,7 @@ import { semanticEqual } from '../validation/equality.ts';
 import { invalid } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
 import { isExtendedResource } from '../validation/resource-names.ts';
-import { configsMax, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
+import { CONFIGS_MAX, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
 import { validateClaimStatus, withoutDeallocatedDevices } from './claim-status.ts';
 import { validateList } from './lists.ts';
 import { validateSlice } from './slice.ts';
@@ -20,7 +20,7 @@ export const deviceClassStrategy = defineStrategy<DeviceClass>({
   generation: true,
   validateObject: (errors, { spec }) => {
     validateSelectors(errors, spec.selectors, 'spec.selectors');
-    validateList(errors, spec.config, configsMax, 'spec.config', validateConfiguration);
+    validateList(errors, spec.config, CONFIGS_MAX, 'spec.config', validateConfiguration);
     const name = spec.extendedResourceName;
     if (name !== undefined && !isExtendedResource(name)) {
       errors.push(invalid('spec.extendedResourceName', name, 'must be a valid extended resource name'));

@@ -5,8 +5,8 @@ import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, forbidden, required } from '../validation/errors.ts';
 import { validateImmutable, validateSupported } from '../validation/fields.ts';
 
-const systemPrefix = 'system-';
-const userPriorityMax = 1_000_000_000;
+const SYSTEM_PREFIX = 'system-';
+const USER_PRIORITY_MAX = 1_000_000_000;
 
 /** The built-in classes for critical pods. Their priority is above any that a user can define. */
 export const systemPriorityClasses: readonly PriorityClass[] = [
@@ -37,14 +37,14 @@ export const priorityClassStrategy = defineStrategy<PriorityClass>({
 
 function validatePriorityClass(errors: ErrorList, priorityClass: PriorityClass): void {
   const name = priorityClass.metadata?.name ?? '';
-  if (name.startsWith(systemPrefix)) {
+  if (name.startsWith(SYSTEM_PREFIX)) {
     const problem = systemProblem(priorityClass, name);
     if (problem !== undefined) {
-      const detail = `priority class names with '${systemPrefix}' prefix are reserved for system use only. error: ${problem}`;
+      const detail = `priority class names with '${SYSTEM_PREFIX}' prefix are reserved for system use only. error: ${problem}`;
       errors.push(forbidden('metadata.name', detail));
     }
-  } else if (priorityClass.value > userPriorityMax) {
-    const detail = `maximum allowed value of a user defined priority is ${userPriorityMax}`;
+  } else if (priorityClass.value > USER_PRIORITY_MAX) {
+    const detail = `maximum allowed value of a user defined priority is ${USER_PRIORITY_MAX}`;
     errors.push(forbidden('value', detail));
   }
   if (priorityClass.preemptionPolicy === '') errors.push(required('preemptionPolicy'));

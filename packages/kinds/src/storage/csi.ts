@@ -3,12 +3,12 @@
 import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
-import { ageColumn, count, flag, nameColumn, none, text, unset } from '../strategy/columns.ts';
+import { ageColumn, count, flag, NONE, nameColumn, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, invalid, required } from '../validation/errors.ts';
 import {
-  notNegative,
+  NOT_NEGATIVE,
   validateImmutable,
   validateLabelSelector,
   validateNonNegative,
@@ -20,10 +20,10 @@ import {
 import { dns1123Subdomain } from '../validation/names.ts';
 import { isNegativeQuantity } from '../validation/quantities.ts';
 
-const nodeIdLengthMax = 256;
-const updateSecondsMin = 10;
-const tokenSecondsMin = 600;
-const tokenSecondsMax = 2 ** 32;
+const NODE_ID_LENGTH_MAX = 256;
+const UPDATE_SECONDS_MIN = 10;
+const TOKEN_SECONDS_MIN = 600;
+const TOKEN_SECONDS_MAX = 2 ** 32;
 
 export const csiDriverStrategy = defineStrategy<CSIDriver>({
   generation: 'changes only',
@@ -40,17 +40,17 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
       }
       audiences.add(request.audience);
       const seconds = request.expirationSeconds;
-      if (seconds !== undefined && seconds < tokenSecondsMin) {
+      if (seconds !== undefined && seconds < TOKEN_SECONDS_MIN) {
         errors.push(invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration less than 10 minutes'));
       }
-      if (seconds !== undefined && seconds > tokenSecondsMax) {
+      if (seconds !== undefined && seconds > TOKEN_SECONDS_MAX) {
         const detail = 'may not specify a duration larger than 2^32 seconds';
         errors.push(invalid(`${at}.expirationSeconds`, seconds, detail));
       }
     }
     const period = spec.nodeAllocatableUpdatePeriodSeconds;
-    if (period !== undefined && period < updateSecondsMin) {
-      const detail = `must be greater than or equal to ${updateSecondsMin} seconds`;
+    if (period !== undefined && period < UPDATE_SECONDS_MIN) {
+      const detail = `must be greater than or equal to ${UPDATE_SECONDS_MIN} seconds`;
       errors.push(invalid('spec.nodeAllocatableUpdatePeriodSeconds', period, detail));
     }
     const inSecrets = spec.serviceAccountTokenInSecrets;
@@ -76,9 +76,9 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
     flag('AttachRequired', ({ spec }) => spec.attachRequired ?? true),
     flag('PodInfoOnMount', ({ spec }) => spec.podInfoOnMount),
     flag('StorageCapacity', ({ spec }) => spec.storageCapacity),
-    text('TokenRequests', ({ spec }) => spec.tokenRequests?.map(({ audience }) => audience).join(',') ?? unset),
+    text('TokenRequests', ({ spec }) => spec.tokenRequests?.map(({ audience }) => audience).join(',') ?? UNSET),
     flag('RequiresRepublish', ({ spec }) => spec.requiresRepublish),
-    text('Modes', ({ spec }) => (spec.volumeLifecycleModes ?? []).join(',') || none),
+    text('Modes', ({ spec }) => (spec.volumeLifecycleModes ?? []).join(',') || NONE),
     ageColumn,
   ],
 });
@@ -90,8 +90,8 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
     for (const [index, driver] of (spec.drivers ?? []).entries()) {
       const at = `spec.drivers[${index}]`;
       validateCsiDriverName(errors, driver.name, `${at}.name`);
-      if (validateRequired(errors, driver.nodeID, `${at}.nodeID`) && utf8Length(driver.nodeID) > nodeIdLengthMax) {
-        errors.push(invalid(`${at}.nodeID`, driver.nodeID, `must be ${nodeIdLengthMax} characters or less`));
+      if (validateRequired(errors, driver.nodeID, `${at}.nodeID`) && utf8Length(driver.nodeID) > NODE_ID_LENGTH_MAX) {
+        errors.push(invalid(`${at}.nodeID`, driver.nodeID, `must be ${NODE_ID_LENGTH_MAX} characters or less`));
       }
       validateNonNegative(errors, driver.allocatable?.count, `${at}.allocatable.count`);
       if (names.has(driver.name)) errors.push(duplicate(`${at}.name`, driver.name));
@@ -124,7 +124,7 @@ export const csiStorageCapacityStrategy = defineStrategy<CSIStorageCapacity>({
     validateWith(errors, dns1123Subdomain, capacity.storageClassName, 'storageClassName');
     const quantity = capacity.capacity;
     if (quantity !== undefined && isNegativeQuantity(quantity)) {
-      errors.push(invalid('capacity', quantity, notNegative));
+      errors.push(invalid('capacity', quantity, NOT_NEGATIVE));
     }
   },
   validateChange: (errors, next, old) => {

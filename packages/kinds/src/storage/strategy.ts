@@ -23,9 +23,9 @@ import {
 } from '../validation/fields.ts';
 import { qualifiedName } from '../validation/names.ts';
 
-const parametersMax = 512;
-const parametersSizeBytesMax = 256 * 1024;
-const errorLengthMax = 1024;
+const PARAMETERS_MAX = 512;
+const PARAMETERS_SIZE_BYTES_MAX = 256 * 1024;
+const ERROR_LENGTH_MAX = 1024;
 const defaultClassAnnotations = [
   'storageclass.kubernetes.io/is-default-class',
   'storageclass.beta.kubernetes.io/is-default-class',
@@ -107,8 +107,8 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
   validateStatus: (errors, { status }) => {
     for (const field of ['attachError', 'detachError'] as const) {
       // Upstream's message names the limit for attachment metadata, not the one that it applies.
-      if (utf8Length(status?.[field]?.message ?? '') > errorLengthMax) {
-        errors.push(tooLong(`status.${field}.message`, parametersSizeBytesMax));
+      if (utf8Length(status?.[field]?.message ?? '') > ERROR_LENGTH_MAX) {
+        errors.push(tooLong(`status.${field}.message`, PARAMETERS_SIZE_BYTES_MAX));
       }
     }
   },
@@ -155,8 +155,8 @@ function validateAttachmentSource(errors: ErrorList, source: VolumeAttachmentSou
 
 function validateParameters(errors: ErrorList, parameters: StorageClass['parameters'], path: string): void {
   const keys = Object.keys(parameters ?? {});
-  if (keys.length > parametersMax) {
-    errors.push(tooLong(path, parametersMax));
+  if (keys.length > PARAMETERS_MAX) {
+    errors.push(tooLong(path, PARAMETERS_MAX));
     return;
   }
   let sizeBytes = 0;
@@ -164,7 +164,7 @@ function validateParameters(errors: ErrorList, parameters: StorageClass['paramet
     if (key === '') errors.push(invalid(path, key, 'field can not be empty.'));
     sizeBytes += utf8Length(key) + utf8Length(parameters?.[key] ?? '');
   }
-  if (sizeBytes > parametersSizeBytesMax) errors.push(tooLong(path, parametersSizeBytesMax));
+  if (sizeBytes > PARAMETERS_SIZE_BYTES_MAX) errors.push(tooLong(path, PARAMETERS_SIZE_BYTES_MAX));
 }
 
 function validateTopologies(errors: ErrorList, topologies: StorageClass['allowedTopologies'] = []): void {

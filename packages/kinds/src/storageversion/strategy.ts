@@ -1,23 +1,23 @@
 // StorageVersion (internal.apiserver.k8s.io) and StorageVersionMigration (storagemigration.k8s.io).
 // Upstream: pkg/apis/apiserverinternal/validation/validation.go; pkg/apis/storagemigration/validation/validation.go.
 import type { StorageVersion, StorageVersionMigration } from '@wherry/api';
-import { ageColumn, nameColumn, shortList, text, unset } from '../strategy/columns.ts';
+import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { validateImmutable, validateRequired } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 
-const shownMax = 3;
+const SHOWN_MAX = 3;
 
 export const storageVersionStrategy = defineStrategy<StorageVersion>({
   validateName: asPrefix(pathSegment),
   statusKeepsMetadata: true,
   columns: [
     nameColumn,
-    text('CommonEncodingVersion', ({ status }) => status?.commonEncodingVersion ?? unset),
+    text('CommonEncodingVersion', ({ status }) => status?.commonEncodingVersion ?? UNSET),
     text('StorageVersions', ({ status }) => {
       const versions = status?.storageVersions ?? [];
       const shown = versions.map(({ apiServerID, encodingVersion }) => `${apiServerID}=${encodingVersion}`);
-      return shortList(shown, shownMax) || unset;
+      return shortList(shown, SHOWN_MAX) || UNSET;
     }),
     ageColumn,
   ],

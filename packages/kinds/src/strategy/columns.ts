@@ -13,8 +13,8 @@ import { since } from '@wherry/formats';
 import type { StringMap } from '../validation/fields.ts';
 import type { CellValue, Column } from './strategy.ts';
 
-export const none = '<none>';
-export const unset = '<unset>';
+export const NONE = '<none>';
+export const UNSET = '<unset>';
 
 export function text<T extends ApiObject>(name: string, cell: (object: T, nowMs: number) => CellValue): Column<T> {
   return { name, type: 'string', description: '', cell };
@@ -66,10 +66,10 @@ export function podColumns<T extends ApiObject>(
 
 /** Formats labels as `a=b,c=d`, or `<none>`. */
 export function labelsText(labels: StringMap | undefined): string {
-  return formatLabelFilter(labelFilterOf(labels ?? {})) || none;
+  return formatLabelFilter(labelFilterOf(labels ?? {})) || NONE;
 }
 
-export function selectorText(selector: LabelSelector | undefined, empty: string = none): string {
+export function selectorText(selector: LabelSelector | undefined, empty: string = NONE): string {
   if (selector === undefined) return empty;
   try {
     return formatLabelFilter(compileLabelSelector(selector)) || empty;
@@ -87,7 +87,7 @@ export function shortList(entries: readonly string[], shownMax: number, separato
 }
 
 export function trueFalse(value: boolean | undefined): string {
-  if (value === undefined) return unset;
+  if (value === undefined) return UNSET;
   return value ? 'True' : 'False';
 }
 

@@ -25,12 +25,18 @@ export interface StrategyOptions<T extends ApiObject>
   readonly validateCreate?: Validator<T>;
   /** The rules for an update, such as immutable fields. */
   readonly validateChange?: ChangeValidator<T>;
-  /** Follows upstream for each kind, because clients see the order of errors. @default 'object first' */
+  /**
+   * Follows upstream for each kind, because clients see the order of errors.
+   * @default 'object first'
+   */
   readonly validationOnUpdate?: 'object first' | 'change first' | 'change only';
   readonly prepareForStatus?: (next: T, old: T, context: StrategyContext) => T;
   readonly validateStatus?: ChangeValidator<T>;
   readonly statusWarnings?: (next: T) => readonly string[];
-  /** A status update cannot change labels, annotations, owner references or finalizers. @default false */
+  /**
+   * A status update cannot change labels, annotations, owner references or finalizers.
+   * @default false
+   */
   readonly statusKeepsMetadata?: boolean;
   /** Subresources other than status. */
   readonly subresources?: Readonly<Record<string, SubresourceOptions<T>>>;

@@ -30,19 +30,40 @@ import type { CheckSignature, IpFamily } from '@wherry/formats';
  * and skips the write if nothing has. It also validates ObjectMeta, so `validate` covers only the rest of the object.
  */
 export interface Strategy<T extends ApiObject = ApiObject> {
-  /** One message per violation. `isPrefix`: the name is a `generateName`. @default a DNS-1123 subdomain */
+  /**
+   * One message per violation. `isPrefix`: the name is a `generateName`.
+   * @default a DNS-1123 subdomain
+   */
   readonly validateName?: (name: string, isPrefix: boolean) => readonly string[];
-  /** Accepts finalizers without a domain, as upstream does for some kinds. @default false */
+  /**
+   * Accepts finalizers without a domain, as upstream does for some kinds.
+   * @default false
+   */
   readonly allowUnqualifiedFinalizers?: boolean;
-  /** Whether `metadata.generation` counts changes: from 1 on create, or with 'changes only' from 0. @default false */
+  /**
+   * Whether `metadata.generation` counts changes: from 1 on create, or with 'changes only' from 0.
+   * @default false
+   */
   readonly generation?: boolean | 'changes only';
-  /** When a write to the main resource may set `status` although there is a status subresource. @default 'never' */
+  /**
+   * When a write to the main resource may set `status` although there is a status subresource.
+   * @default 'never'
+   */
   readonly acceptsStatus?: 'never' | 'on create' | 'always';
-  /** A PUT of a missing object creates it. @default false */
+  /**
+   * A PUT of a missing object creates it.
+   * @default false
+   */
   readonly allowCreateOnUpdate?: boolean;
-  /** A PUT without a resourceVersion is accepted. @default true */
+  /**
+   * A PUT without a resourceVersion is accepted.
+   * @default true
+   */
   readonly allowUnconditionalUpdate?: boolean;
-  /** The propagation policy of a DELETE that specifies none. @default 'background' */
+  /**
+   * The propagation policy of a DELETE that specifies none.
+   * @default 'background'
+   */
   readonly defaultDeletion?: 'orphan' | 'background';
 
   prepareForCreate(object: T, context: StrategyContext): T;
@@ -57,7 +78,10 @@ export interface Strategy<T extends ApiObject = ApiObject> {
   /** The selectable fields besides metadata.name and metadata.namespace. A missing value is ''. */
   readonly fieldSelectors?: Readonly<Record<string, (object: T) => string>>;
 
-  /** The Table's columns, including the name. @default Name and "Created At" */
+  /**
+   * The Table's columns, including the name.
+   * @default Name and "Created At"
+   */
   readonly columns?: readonly Column<T>[];
   rowConditions?(object: T): readonly TableRowCondition[];
 
@@ -106,7 +130,10 @@ export interface Column<T extends ApiObject = ApiObject> {
   /** 'name' for the name column. */
   readonly format?: string;
   readonly description: string;
-  /** 0 is always shown, 1 only with `-o wide`. @default 0 */
+  /**
+   * 0 is always shown, 1 only with `-o wide`.
+   * @default 0
+   */
   readonly priority?: number;
   /** `nowMs` is the wall clock, for ages such as "5m". */
   cell(object: T, nowMs: number): CellValue;

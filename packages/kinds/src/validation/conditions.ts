@@ -7,11 +7,11 @@ import { duplicate, type ErrorList, invalid, required, tooLong } from './errors.
 import { validateQualifiedName, validateRequired, validateSupported } from './fields.ts';
 
 const statuses = ['False', 'True', 'Unknown'];
-const reasonLengthMax = 1024;
-const messageLengthMax = 32 * 1024;
-const reasonPattern = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?';
-const reason = new RegExp(`^${reasonPattern}$`);
-const invalidReasonMessage = `a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or 'ReasonA:ReasonB', regex used for validation is '${reasonPattern}')`;
+const REASON_LENGTH_MAX = 1024;
+const MESSAGE_LENGTH_MAX = 32 * 1024;
+const REASON_PATTERN = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?';
+const reason = new RegExp(`^${REASON_PATTERN}$`);
+const invalidReasonMessage = `a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_' (e.g. 'my_name',  or 'MY_NAME',  or 'MyName',  or 'ReasonA,ReasonB',  or 'ReasonA:ReasonB', regex used for validation is '${REASON_PATTERN}')`;
 
 export function validateConditions(
   errors: ErrorList,
@@ -37,7 +37,7 @@ function validateCondition(errors: ErrorList, condition: Condition, path: string
   if (!condition.lastTransitionTime) errors.push(required(`${path}.lastTransitionTime`, 'must be set'));
   if (validateRequired(errors, condition.reason, `${path}.reason`, 'must be set')) {
     if (!reason.test(condition.reason)) errors.push(invalid(`${path}.reason`, condition.reason, invalidReasonMessage));
-    if (condition.reason.length > reasonLengthMax) errors.push(tooLong(`${path}.reason`, reasonLengthMax));
+    if (condition.reason.length > REASON_LENGTH_MAX) errors.push(tooLong(`${path}.reason`, REASON_LENGTH_MAX));
   }
-  if (utf8Length(condition.message) > messageLengthMax) errors.push(tooLong(`${path}.message`, messageLengthMax));
+  if (utf8Length(condition.message) > MESSAGE_LENGTH_MAX) errors.push(tooLong(`${path}.message`, MESSAGE_LENGTH_MAX));
 }

@@ -18,10 +18,10 @@ import {
 
 export type StringMap = Readonly<Record<string, string>>;
 
-export const annotationsSizeBytesMax = 256 * 1024;
-export const notNegative = 'must be greater than or equal to 0';
-export const notPositive = 'must be greater than zero';
-export const fieldIsImmutable = 'field is immutable';
+export const ANNOTATIONS_SIZE_BYTES_MAX = 256 * 1024;
+export const NOT_NEGATIVE = 'must be greater than or equal to 0';
+export const NOT_POSITIVE = 'must be greater than zero';
+export const FIELD_IS_IMMUTABLE = 'field is immutable';
 
 /** Appends one error for each message that `rule` returns. */
 export function validateWith(errors: ErrorList, rule: NameRule, value: string, path: string): boolean {
@@ -73,7 +73,7 @@ export function validateSupported(
 
 export function validateNonNegative(errors: ErrorList, value: number | bigint | undefined, path: string): boolean {
   if (value === undefined || value >= 0) return true;
-  errors.push(invalid(path, value, notNegative));
+  errors.push(invalid(path, value, NOT_NEGATIVE));
   return false;
 }
 
@@ -97,7 +97,7 @@ export function validateRange(
 export function validateImmutable(errors: ErrorList, next: unknown, old: unknown, path: string): boolean {
   const field = path.slice(path.lastIndexOf('.') + 1);
   if (semanticEqual(next, old, field)) return true;
-  errors.push(invalid(path, next, fieldIsImmutable));
+  errors.push(invalid(path, next, FIELD_IS_IMMUTABLE));
   return false;
 }
 
@@ -125,7 +125,7 @@ export function validateAnnotations(errors: ErrorList, annotations: StringMap | 
     for (const message of qualifiedName(key.toLowerCase())) errors.push(invalid(path, key, message));
     sizeBytes += utf8Length(key) + utf8Length(annotations[key] ?? '');
   }
-  if (sizeBytes > annotationsSizeBytesMax) errors.push(tooLong(path, annotationsSizeBytesMax));
+  if (sizeBytes > ANNOTATIONS_SIZE_BYTES_MAX) errors.push(tooLong(path, ANNOTATIONS_SIZE_BYTES_MAX));
 }
 
 export function validateLabelSelector(errors: ErrorList, selector: LabelSelector | undefined, path: string): void {

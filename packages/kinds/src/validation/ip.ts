@@ -2,18 +2,18 @@
 import { type Cidr, cidrContains, parseCidr, parseIp } from '@wherry/formats';
 import { type ErrorList, invalid } from './errors.ts';
 
-const ipMessage = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
-const cidrMessage = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
+const IP_MESSAGE = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
+const CIDR_MESSAGE = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 
 export function validateIp(errors: ErrorList, value: string, path: string): boolean {
   if (parseIp(value) !== undefined) return true;
-  errors.push(invalid(path, value, ipMessage));
+  errors.push(invalid(path, value, IP_MESSAGE));
   return false;
 }
 
 export function validateCidr(errors: ErrorList, value: string, path: string): boolean {
   if (parseCidr(value) !== undefined) return true;
-  errors.push(invalid(path, value, cidrMessage));
+  errors.push(invalid(path, value, CIDR_MESSAGE));
   return false;
 }
 

@@ -29,30 +29,30 @@ export const percent: NameRule = percentProblems;
 export const portName = memoized(portNameProblems);
 export const qualifiedName = memoized(qualifiedNameProblems);
 
-const httpHeaderPattern = '[-A-Za-z0-9]+';
-const httpHeader = new RegExp(`^${httpHeaderPattern}$`);
+const HTTP_HEADER_PATTERN = '[-A-Za-z0-9]+';
+const httpHeader = new RegExp(`^${HTTP_HEADER_PATTERN}$`);
 
 export function httpHeaderName(value: string): readonly string[] {
   if (httpHeader.test(value)) return noMessages;
   return [
-    `a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '${httpHeaderPattern}')`,
+    `a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '${HTTP_HEADER_PATTERN}')`,
   ];
 }
 
-const wildcardPattern = '\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*';
-const wildcard = new RegExp(`^${wildcardPattern}$`);
+const WILDCARD_PATTERN = '\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*';
+const wildcard = new RegExp(`^${WILDCARD_PATTERN}$`);
 
 export function wildcardSubdomain(value: string): readonly string[] {
   const messages = value.length > 253 ? ['must be no more than 253 bytes'] : [];
   if (wildcard.test(value)) return messages;
   return [
     ...messages,
-    `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '${wildcardPattern}')`,
+    `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '${WILDCARD_PATTERN}')`,
   ];
 }
 
-const searchPart = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
-const searchPattern = `${searchPart}(\\.${searchPart})*`;
+const SEARCH_PART = '_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
+const searchPattern = `${SEARCH_PART}(\\.${SEARCH_PART})*`;
 const search = new RegExp(`^${searchPattern}$`);
 
 /** A DNS search domain: a subdomain whose labels may contain and begin with an underscore. */
@@ -71,7 +71,7 @@ export function asPrefix(rule: NameRule): (value: string, isPrefix: boolean) => 
 }
 
 const noMessages: readonly string[] = [];
-const memoizedMax = 4096;
+const MEMOIZED_MAX = 4096;
 
 /**
  * Memoizes valid names. The rules are regular expressions, and every pod of a workload repeats the same labels, ports
@@ -83,7 +83,7 @@ function memoized(rule: NameRule): NameRule {
     if (known.has(value)) return noMessages;
     const messages = rule(value);
     if (messages.length > 0) return messages;
-    if (known.size >= memoizedMax) known.clear();
+    if (known.size >= MEMOIZED_MAX) known.clear();
     if (value.length <= 64) known.add(value);
     return noMessages;
   };

@@ -2,7 +2,7 @@
 // Upstream: pkg/apis/core/helper/helpers.go; pkg/apis/core/validation/validation.go, validateResourceName.
 
 import { type ErrorList, invalid } from './errors.ts';
-import { notNegative, validateWith } from './fields.ts';
+import { NOT_NEGATIVE, validateWith } from './fields.ts';
 import { qualifiedName } from './names.ts';
 import { isNegativeQuantity, isWholeQuantity } from './quantities.ts';
 
@@ -99,7 +99,7 @@ export function validateQuotaResourceName(errors: ErrorList, name: string, path:
 
 /** A quantity is not negative, and is an integer for object counts and extended resources. */
 export function validateResourceQuantity(errors: ErrorList, name: string, quantity: string, path: string): void {
-  if (isNegativeQuantity(quantity)) errors.push(invalid(path, quantity, notNegative));
+  if (isNegativeQuantity(quantity)) errors.push(invalid(path, quantity, NOT_NEGATIVE));
   if ((integerResources.has(name) || isExtendedResource(name)) && !isWholeQuantity(quantity)) {
     errors.push(invalid(path, quantity, 'must be an integer'));
   }

@@ -5,10 +5,10 @@ import { type ErrorList, invalid, tooLong } from './errors.ts';
 import { validateRequired } from './fields.ts';
 import { dns1123Label, dns1123Subdomain } from './names.ts';
 
-const pathPattern = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
-const wholePath = new RegExp(`^${pathPattern}$`);
-const domainLengthMax = 253;
-const signerNameLengthMax = 571;
+const PATH_PATTERN = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
+const wholePath = new RegExp(`^${PATH_PATTERN}$`);
+const DOMAIN_LENGTH_MAX = 253;
+const SIGNER_NAME_LENGTH_MAX = 571;
 
 export function validateDomainPath(errors: ErrorList, value: string, path: string): void {
   if (!validateRequired(errors, value, path)) return;
@@ -20,7 +20,7 @@ export function validateDomainPath(errors: ErrorList, value: string, path: strin
   const [host, rest] = [value.slice(0, separator), value.slice(separator + 1)];
   for (const message of dns1123Subdomain(host)) errors.push(invalid(path, host, message));
   if (!wholePath.test(rest)) {
-    errors.push(invalid(path, rest, `Invalid path (regex used for validation is '${pathPattern}')`));
+    errors.push(invalid(path, rest, `Invalid path (regex used for validation is '${PATH_PATTERN}')`));
   }
 }
 
@@ -33,7 +33,7 @@ export function validateSignerName(errors: ErrorList, value: string, path: strin
     errors.push(invalid(path, value, detail));
     return;
   }
-  if (domain.length > domainLengthMax) errors.push(tooLong(path, domainLengthMax));
+  if (domain.length > DOMAIN_LENGTH_MAX) errors.push(tooLong(path, DOMAIN_LENGTH_MAX));
   const labels = domain.split('.');
   validateFirstInvalidLabel(errors, labels, dns1123Label, domain, path);
   if (labels.length < 2) {
@@ -41,7 +41,7 @@ export function validateSignerName(errors: ErrorList, value: string, path: strin
     errors.push(invalid(path, domain, detail));
   }
   validateFirstInvalidLabel(errors, name.split('.'), dns1123Subdomain, name, path);
-  if (value.length > signerNameLengthMax) errors.push(tooLong(path, signerNameLengthMax));
+  if (value.length > SIGNER_NAME_LENGTH_MAX) errors.push(tooLong(path, SIGNER_NAME_LENGTH_MAX));
 }
 
 /** A ClusterTrustBundle with a signer is named `example.com:signer:suffix`; one without has no colon in its name. */

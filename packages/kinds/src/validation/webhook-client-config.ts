@@ -18,7 +18,7 @@ export interface WebhookClientConfig {
   readonly url?: string;
 }
 
-const desiredForm = '; desired format: https://host[/path]';
+const DESIRED_FORM = '; desired format: https://host[/path]';
 const urlParts = /^(?:([^:/?#]+):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/s;
 const reviewVersions = ['v1', 'v1beta1'];
 
@@ -63,14 +63,14 @@ export function validatePort(errors: ErrorList, port: number | undefined, path: 
 function validateUrl(errors: ErrorList, url: string, path: string): void {
   const problem = urlProblem(url);
   if (problem !== undefined) {
-    errors.push(required(path, `url must be a valid URL: parse ${JSON.stringify(url)}: ${problem}${desiredForm}`));
+    errors.push(required(path, `url must be a valid URL: parse ${JSON.stringify(url)}: ${problem}${DESIRED_FORM}`));
     return;
   }
   const [, scheme = '', user, host = '', query = '', fragment = ''] = urlParts.exec(url) ?? [];
   if (scheme.toLowerCase() !== 'https') {
-    errors.push(invalid(path, scheme.toLowerCase(), `'https' is the only allowed URL scheme${desiredForm}`));
+    errors.push(invalid(path, scheme.toLowerCase(), `'https' is the only allowed URL scheme${DESIRED_FORM}`));
   }
-  if (host === '') errors.push(invalid(path, host, `host must be specified${desiredForm}`));
+  if (host === '') errors.push(invalid(path, host, `host must be specified${DESIRED_FORM}`));
   if (user !== undefined) errors.push(invalid(path, user, 'user information is not permitted in the URL'));
   if (fragment !== '') errors.push(invalid(path, fragment, 'fragments are not permitted in the URL'));
   if (query !== '') errors.push(invalid(path, query, 'query parameters are not permitted in the URL'));

@@ -91,7 +91,10 @@ function flagLength(arg: string, command: Command): number {
   return takesValue && arg === name ? 2 : 1;
 }
 
-/** Removes the first argument from `args`, and the second if it is that flag's value. @returns them for commander */
+/**
+ * Removes the first argument from `args`, and the second if it is that flag's value.
+ * @returns them for commander
+ */
 function takeArgument(args: string[], command: Command): readonly string[] {
   const arg = args.shift() ?? '';
   const [, name = '', value] = /^(-[A-Za-z]|--[a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];

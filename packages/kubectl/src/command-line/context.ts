@@ -12,7 +12,10 @@ export interface Context {
   readonly clock: Clock;
   /** Aborted by SIGINT and SIGTERM. */
   readonly signal: AbortSignal;
-  /** Called before a local cluster's kubeconfig is used. @throws Failure if this release cannot read the folder's format */
+  /**
+   * Called before a local cluster's kubeconfig is used.
+   * @throws Failure if this release cannot read the folder's format
+   */
   readonly checkClusterFormat: (folder: string) => void;
   readonly machine: Machine;
 }

@@ -1,7 +1,10 @@
 import { parseDuration } from '@wherry/formats';
 import { CommandError } from '../errors/command-error.ts';
 
-/** A duration flag such as `90s` or `1h30m`; a bare number is seconds. @returns milliseconds */
+/**
+ * A duration flag such as `90s` or `1h30m`; a bare number is seconds.
+ * @returns milliseconds
+ */
 export function durationMs(flag: string, text: string): number {
   const ms = /^-?\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text);
   if (ms === undefined)

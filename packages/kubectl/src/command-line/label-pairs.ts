@@ -1,6 +1,9 @@
 import { CommandError } from '../errors/command-error.ts';
 
-/** Splits `key=value` at the first `=`. @throws CommandError for an argument without `=` */
+/**
+ * Splits `key=value` at the first `=`.
+ * @throws CommandError for an argument without `=`
+ */
 export function splitPair(arg: string): readonly [string, string] {
   const equals = arg.indexOf('=');
   if (equals < 1) throw new CommandError(`unexpected pair format: ${arg}, expected key=value`);

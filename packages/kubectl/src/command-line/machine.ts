@@ -37,7 +37,10 @@ export interface Files {
   readLine(): Promise<string | undefined>;
   /** @returns a function that prints a document with the template */
   goTemplate(template: string): (document: object) => string;
-  /** Runs the program of KUBECTL_EXTERNAL_DIFF on two folders. @returns its exit code */
+  /**
+   * Runs the program of KUBECTL_EXTERNAL_DIFF on two folders.
+   * @returns its exit code
+   */
   externalDiff(commandLine: string, comparisons: readonly Comparison[]): Promise<number>;
 }
 

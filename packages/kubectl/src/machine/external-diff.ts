@@ -6,7 +6,10 @@ import { findProgram } from '@wherry/daemon';
 import type { Comparison } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
 
-/** Runs the user's program on two folders. @returns its exit code */
+/**
+ * Runs the user's program on two folders.
+ * @returns its exit code
+ */
 export function externalDiff(commandLine: string, comparisons: readonly Comparison[]): number {
   const [program = '', ...args] = commandLine.split(/\s+/);
   const file = findProgram(program);

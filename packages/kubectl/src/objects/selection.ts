@@ -50,7 +50,10 @@ async function expandType(type: string, discovery: Discovery): Promise<readonly 
 export type SelectionFlags = FileFlags &
   SelectorFlags & { readonly allNamespaces?: boolean; readonly fieldSelector?: string };
 
-/** What the arguments or -f select. @throws CommandError if a flag contradicts them, since it must not be ignored */
+/**
+ * What the arguments or -f select.
+ * @throws CommandError if a flag contradicts them, since it must not be ignored
+ */
 export async function resolveSelections(
   session: Session,
   args: readonly string[],

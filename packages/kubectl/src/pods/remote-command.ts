@@ -26,7 +26,10 @@ const CLOSE = 255;
 /** Only v5 can signal the end of standard input. */
 const V5 = 'v5.channel.k8s.io';
 
-/** Runs a command in a container, connected to this process's standard streams. @returns its exit code */
+/**
+ * Runs a command in a container, connected to this process's standard streams.
+ * @returns its exit code
+ */
 export async function runRemote(session: Session, path: string, options: RemoteOptions): Promise<number> {
   const isRaw = options.tty && options.stdin && process.stdin.isTTY === true;
   const streams = { stdin: options.stdin ? process.stdin : undefined, stdout: process.stdout };
@@ -41,7 +44,10 @@ export async function runRemote(session: Session, path: string, options: RemoteO
   }
 }
 
-/** Runs a command with the given streams. @returns its exit code */
+/**
+ * Runs a command with the given streams.
+ * @returns its exit code
+ */
 export async function runWithStreams(
   session: Session,
   path: string,

@@ -54,7 +54,10 @@ export class Discovery {
     return this.#resources;
   }
 
-  /** Upstream: ErrGroupDiscoveryFailed in k8s.io/client-go/discovery. @throws CommandError if an aggregated API is down */
+  /**
+   * Upstream: ErrGroupDiscoveryFailed in k8s.io/client-go/discovery.
+   * @throws CommandError if an aggregated API is down
+   */
   async requireComplete(): Promise<void> {
     await this.all();
     if (this.#stale.length === 0) return;
@@ -79,7 +82,10 @@ export class Discovery {
     return members.filter((member, index) => members.findIndex((other) => sameStorage(other, member)) === index);
   }
 
-  /** Finds the resource for an object's apiVersion and kind. @param source names the manifest in the error message */
+  /**
+   * Finds the resource for an object's apiVersion and kind.
+   * @param source names the manifest in the error message
+   */
   async ofObject(object: ApiObject, source?: string): Promise<DiscoveredResource> {
     const { apiVersion = '', kind = '', metadata } = object;
     const found = (await this.all()).find(

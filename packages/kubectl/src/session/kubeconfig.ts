@@ -72,7 +72,10 @@ export function readKubeconfigFile(path: string): KubeconfigFile {
   return file as KubeconfigFile;
 }
 
-/** The path of the kubeconfig that defines the cluster in use. @throws CommandError if there is none */
+/**
+ * The path of the kubeconfig that defines the cluster in use.
+ * @throws CommandError if there is none
+ */
 export function kubeconfigFile(context: Context, flags: ConnectionFlags): string {
   const { file, pathOf } = mergeKubeconfigs(context, flags);
   return pathOf('clusters', selectedContext(file, flags)?.context?.cluster);

@@ -17,7 +17,10 @@ interface Poll {
   readonly on?: string;
 }
 
-/** Polls `isDone` at least once. @throws CommandError after the deadline; the signal's reason when interrupted */
+/**
+ * Polls `isDone` at least once.
+ * @throws CommandError after the deadline; the signal's reason when interrupted
+ */
 export async function pollUntilDeadline(
   { clock, signal }: Context,
   { everyMs, untilMs, on }: Poll,

@@ -15,7 +15,10 @@ import {
   whyNotRecover,
 } from './survivors.ts';
 
-/** Prints the members' state and asks for confirmation. @throws Failure if recovery is not needed, or is declined */
+/**
+ * Prints the members' state and asks for confirmation.
+ * @throws Failure if recovery is not needed, or is declined
+ */
 export async function confirmRecovery(
   site: StoreSite,
   flags: RecoverFlags,

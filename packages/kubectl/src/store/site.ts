@@ -21,9 +21,15 @@ export interface StoreSite {
   withLock(work: () => Promise<void>): Promise<void>;
   /** Records which slots are members now. */
   recordMembers(isMember: (slot: Slot) => boolean): Promise<void>;
-  /** Takes a stopped member's data away. @returns where it is kept, if it is */
+  /**
+   * Takes a stopped member's data away.
+   * @returns where it is kept, if it is
+   */
   setAsideData(name: string): Promise<string | undefined>;
-  /** Keeps the keys that a backup's Secrets are encrypted with. @returns a line about them */
+  /**
+   * Keeps the keys that a backup's Secrets are encrypted with.
+   * @returns a line about them
+   */
   saveKeys(backup: string, keysFile: string | undefined): Promise<string | undefined>;
   printEnvironment(): void;
   recover(flags: RecoverFlags): Promise<void>;

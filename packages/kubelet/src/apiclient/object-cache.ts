@@ -23,9 +23,9 @@ interface Entry<T extends ApiObject> {
 }
 
 /** After this time the API server counts as unreachable. */
-const requestMsMax = 5_000;
+const REQUEST_MS_MAX = 5_000;
 /** Maximum of cached objects; the oldest is dropped first. */
-const entriesMax = 2_000;
+const ENTRIES_MAX = 2_000;
 
 /** Objects of one resource by key; `notOlderThanMs` is on the clock's monotonic reading. */
 export class ObjectCache<T extends ApiObject> {
@@ -46,7 +46,7 @@ export class ObjectCache<T extends ApiObject> {
     const known = this.#entries.get(key);
     if (known !== undefined && known.requestedAtMs >= notOlderThanMs) return known.response;
     const entry = { requestedAtMs: this.#clock.monotonicMs(), response: this.#fetch(namespace, name, known?.response) };
-    setNewest(this.#entries, key, entry, entriesMax);
+    setNewest(this.#entries, key, entry, ENTRIES_MAX);
     // Failures are not cached: current readers get the error, and the next one tries again.
     entry.response.catch(() => {
       if (this.#entries.get(key) !== entry) return;
@@ -63,7 +63,7 @@ export class ObjectCache<T extends ApiObject> {
     last: Promise<Stored<T> | undefined> | undefined,
   ): Promise<Stored<T> | undefined> {
     try {
-      return await withDeadline(this.#clock, requestMsMax, undefined, (signal) =>
+      return await withDeadline(this.#clock, REQUEST_MS_MAX, undefined, (signal) =>
         this.#client.get(this.#resource, name, namespace === '' ? { signal } : { namespace, signal }),
       );
     } catch (error) {

@@ -38,7 +38,10 @@ export interface EvictionDependencies {
   readonly scope: Scope;
 }
 
-/** Starts the eviction manager and image garbage collection. @returns a getter for the current pressure conditions */
+/**
+ * Starts the eviction manager and image garbage collection.
+ * @returns a getter for the current pressure conditions
+ */
 export function startEviction(
   config: KubeletConfig,
   adapters: {

@@ -30,8 +30,8 @@ type Base = Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random' | 'logg
   readonly run: RunCommand;
 };
 
-const resyncMs = 60_000;
-const relistMs = 30_000;
+const RESYNC_MS = 60_000;
+const RELIST_MS = 30_000;
 
 export function realMachine(
   config: KubeletConfig,
@@ -78,8 +78,8 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     files: diskPodFiles(rootDirectory, config.resolvConf),
     lastAddress: stateFile(join(rootDirectory, 'last-pod-address'), (path, text) => writeFile(path, text)),
     httpGet: nodeSockets.httpGet,
-    resyncMs,
-    relistMs,
+    resyncMs: RESYNC_MS,
+    relistMs: RELIST_MS,
   };
 }
 

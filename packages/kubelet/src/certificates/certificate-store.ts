@@ -25,7 +25,10 @@ export class CertificateStore {
     return join(this.#directory, `${this.#name}-current.pem`);
   }
 
-  /** @returns undefined before the first certificate. @throws when the stored one is invalid */
+  /**
+   * @returns undefined before the first certificate.
+   * @throws when the stored one is invalid
+   */
   async current(): Promise<ParsedKeyPair | undefined> {
     const text = await readFile(this.path, 'utf8').catch(unlessMissing);
     if (text === undefined) return undefined;

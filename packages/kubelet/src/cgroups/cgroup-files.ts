@@ -36,13 +36,13 @@ export function ifThere<T>(readFiles: () => T): T | undefined {
 }
 
 /** AT_PAGESZ in linux/auxvec.h. */
-const pageSizeEntry = 6n;
+const PAGE_SIZE_ENTRY = 6n;
 
 /** The kernel's page size: 4 KiB on amd64; 4, 16 or 64 KiB on arm64. */
 export function pageBytes(): number {
   const auxv = readFileSync('/proc/self/auxv');
   for (let at = 0; at + 16 <= auxv.length; at += 16) {
-    if (auxv.readBigUInt64LE(at) === pageSizeEntry) return Number(auxv.readBigUInt64LE(at + 8));
+    if (auxv.readBigUInt64LE(at) === PAGE_SIZE_ENTRY) return Number(auxv.readBigUInt64LE(at + 8));
   }
   throw new Error('/proc/self/auxv names no page size');
 }

@@ -19,7 +19,10 @@ export class ContainerCgroups {
     this.#time = time;
   }
 
-  /** Only pods wait for the setup; the node registers meanwhile. @param opening never rejects */
+  /**
+   * Only pods wait for the setup; the node registers meanwhile.
+   * @param opening never rejects
+   */
   open(opening: Promise<PodCgroups | undefined>): void {
     this.#opened = opening.then((groups) => {
       this.#groups = groups;

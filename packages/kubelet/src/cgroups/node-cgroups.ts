@@ -9,7 +9,7 @@ import { cgroupVersion, PodCgroups, type PodCgroupsOptions } from './pod-cgroups
 import { Slices } from './systemd-slices.ts';
 
 /** The parent of all virtual nodes of a machine, whatever their cluster. */
-const virtualNodesCgroup = 'wherry';
+const VIRTUAL_NODES_CGROUP = 'wherry';
 
 export interface NodeCgroupsOptions extends Pick<PodCgroupsOptions, 'mounts' | 'podPidsMax' | 'node'> {
   readonly isSystemd: boolean;
@@ -27,7 +27,7 @@ export async function prepareNodeCgroups(options: NodeCgroupsOptions): Promise<P
   const namesBelow = (own: readonly string[]) =>
     isSystemd ? sliceNames([...ancestors, ...own]) : folderNames(['', ...ancestors, ...own].join('/'));
   const names = namesBelow(
-    virtualNode === undefined ? [] : [virtualNodesCgroup, virtualNode.cluster, virtualNode.node],
+    virtualNode === undefined ? [] : [VIRTUAL_NODES_CGROUP, virtualNode.cluster, virtualNode.node],
   );
   const slices = isSystemd ? new Slices(run, cgroupVersion(mounts)) : undefined;
   const groups = new PodCgroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
@@ -35,7 +35,7 @@ export async function prepareNodeCgroups(options: NodeCgroupsOptions): Promise<P
   // That parent competes with the machine's other processes, as upstream's kubepods does, and so gets the same weight.
   if (virtualNode !== undefined) {
     await groups
-      .limit(namesBelow([]).name(virtualNodesCgroup), { cpuShares: cpuShares(machineCpuMillis()) })
+      .limit(namesBelow([]).name(VIRTUAL_NODES_CGROUP), { cpuShares: cpuShares(machineCpuMillis()) })
       .catch((err: unknown) => logger.warn({ err }, 'cannot set the CPU weight of all virtual nodes together'));
   }
   return groups;

@@ -9,14 +9,14 @@ import { hasCode } from '../host/errors.ts';
 import { ifThere, read, usageAt } from './cgroup-files.ts';
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupNames } from './plan/cgroup-names.ts';
-import { type CgroupLimits, roundedQuota, sharesWithin, systemdQuotaStepMicros } from './plan/container-cgroup.ts';
+import { type CgroupLimits, roundedQuota, SYSTEMD_QUOTA_STEP_MICROS, sharesWithin } from './plan/container-cgroup.ts';
 import {
   type CgroupFile,
   type CgroupState,
   type CgroupUpdate,
   type CgroupVersion,
   cgroupFiles,
-  kubepodsCgroup,
+  KUBEPODS_CGROUP,
   type PodCgroup,
   podCgroupPath,
   qosCgroups,
@@ -68,9 +68,12 @@ export class PodCgroups {
     if (!this.#roots.has('cpu') || !this.#roots.has('memory')) throw new Error('no control groups are mounted');
   }
 
-  /** Creates the node's and the QoS cgroups. @throws when they cannot be written */
+  /**
+   * Creates the node's and the QoS cgroups.
+   * @throws when they cannot be written
+   */
   async prepare(): Promise<void> {
-    await this.#make(kubepodsCgroup, this.#options.node);
+    await this.#make(KUBEPODS_CGROUP, this.#options.node);
     await this.#make(qosCgroups.Burstable, {});
     await this.#make(qosCgroups.BestEffort, { cpuShares: 2 });
     await this.#updateBurstableShares();
@@ -106,7 +109,7 @@ export class PodCgroups {
 
   /** CPU quotas are rounded up to a multiple of this. */
   get quotaStepMicros(): number {
-    return this.#options.slices === undefined ? 1 : systemdQuotaStepMicros;
+    return this.#options.slices === undefined ? 1 : SYSTEMD_QUOTA_STEP_MICROS;
   }
 
   /** @returns undefined under cgroup v1, which has no memory.oom.group and no OOM counter for a pod */
@@ -129,7 +132,7 @@ export class PodCgroups {
 
   /** The usage of all pods of the node. */
   usageOfAll(atMs: number): ResourceUsage | undefined {
-    return this.usage(this.#options.names.name(kubepodsCgroup), atMs);
+    return this.usage(this.#options.names.name(KUBEPODS_CGROUP), atMs);
   }
 
   /** Removes a pod's cgroup if it is empty. */
@@ -150,8 +153,8 @@ export class PodCgroups {
   }
 
   /**
-   * Removes the cgroups of pods that exited while the kubelet was down. @param runs whether a pod has a running
-   * container
+   * Removes the cgroups of pods that exited while the kubelet was down.
+   * @param runs whether a pod has a running container
    */
   async removeOrphans(runs: (podUid: string) => boolean): Promise<void> {
     const { mounts, names, slices } = this.#options;

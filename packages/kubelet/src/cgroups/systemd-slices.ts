@@ -6,8 +6,8 @@ import { weightOfShares } from './plan/pod-cgroup.ts';
 
 const manager = ['org.freedesktop.systemd1', '/org/freedesktop/systemd1', 'org.freedesktop.systemd1.Manager'] as const;
 /** systemd's value for no limit. */
-const infinity = '18446744073709551615';
-const periodsPerSecond = 10;
+const INFINITY = '18446744073709551615';
+const PERIODS_PER_SECOND = 10;
 
 type Property = readonly [name: string, type: 't' | 'b' | 's', value: string];
 
@@ -50,14 +50,14 @@ export class Slices {
 
   #properties({ cpuShares, cpuQuotaMicros, memoryBytes, processes }: CgroupUpdate): readonly Property[] {
     const isV1 = this.#version === 1;
-    const orNone = (value: number) => (value === 0 ? infinity : String(value));
+    const orNone = (value: number) => (value === 0 ? INFINITY : String(value));
     const found: Property[] = [];
     if (cpuShares !== undefined) {
       if (isV1) found.push(['CPUShares', 't', String(cpuShares)]);
       else found.push(['CPUWeight', 't', String(weightOfShares(cpuShares))]);
     }
     if (cpuQuotaMicros !== undefined) {
-      found.push(['CPUQuotaPerSecUSec', 't', orNone(cpuQuotaMicros * periodsPerSecond)]);
+      found.push(['CPUQuotaPerSecUSec', 't', orNone(cpuQuotaMicros * PERIODS_PER_SECOND)]);
     }
     if (memoryBytes !== undefined) found.push([isV1 ? 'MemoryLimit' : 'MemoryMax', 't', orNone(memoryBytes)]);
     if (processes !== undefined) found.push(['TasksMax', 't', orNone(processes)]);

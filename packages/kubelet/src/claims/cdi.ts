@@ -39,7 +39,10 @@ const CDI_SINCE: Readonly<Record<string, readonly [string, string]>> = {
 };
 const APPLIED_EDITS = ['env', 'deviceNodes', 'mounts'];
 
-/** What a container needs for these CDI devices. @throws ContainerConfigError if neither runtime nor kubelet can give it */
+/**
+ * What a container needs for these CDI devices.
+ * @throws ContainerConfigError if neither runtime nor kubelet can give it
+ */
 export async function claimedDevices(names: readonly string[], options: CdiOptions): Promise<ClaimedDevices> {
   const byRuntime = { environment: new Map(), mounts: [], devices: [], cdiDevices: names };
   if (names.length === 0) return byRuntime;

@@ -61,7 +61,10 @@ export class ClaimManager {
     this.#options = options;
   }
 
-  /** Reads the checkpoint. @throws if it is damaged */
+  /**
+   * Reads the checkpoint.
+   * @throws if it is damaged
+   */
   async start(): Promise<void> {
     const file = this.#options.checkpointFile;
     const text = await file?.read();
@@ -143,7 +146,10 @@ export class ClaimManager {
     return Promise.resolve([...new Set([...this.#records.values()].flatMap(({ podUids }) => podUids))]);
   }
 
-  /** Unprepares the claims that only this pod holds. @throws if a driver fails or is absent */
+  /**
+   * Unprepares the claims that only this pod holds.
+   * @throws if a driver fails or is absent
+   */
   async tearDown(podUid: string): Promise<void> {
     for (const [key, record] of [...this.#records].filter(([, { podUids }]) => podUids.includes(podUid))) {
       await this.#mutex.run(key, async () => {

@@ -15,8 +15,8 @@ export interface DraDriversOptions {
 }
 
 /** A driver may be gone for this long, as during its update, before its ResourceSlices are deleted. */
-const wipeAfterMs = 30_000;
-const checkMs = 5_000;
+const WIPE_AFTER_MS = 30_000;
+const CHECK_MS = 5_000;
 
 /** Pods that were given the devices of an absent driver could not start, so such devices are withdrawn. */
 export class DraDrivers {
@@ -32,7 +32,7 @@ export class DraDrivers {
   start(): void {
     const { scope, clock } = this.#options;
     scope.run('wipe ResourceSlices', async (signal) => {
-      while (!(await this.#wipe(signal)) && (await pause(clock, checkMs, signal)));
+      while (!(await this.#wipe(signal)) && (await pause(clock, CHECK_MS, signal)));
     });
   }
 
@@ -67,8 +67,8 @@ export class DraDrivers {
     let isWiped = false;
     do {
       if (this.find(name)?.isConnected()) [seenMs, isWiped] = [clock.monotonicMs(), false];
-      else if (!isWiped && clock.monotonicMs() - seenMs > wipeAfterMs) isWiped = await this.#wipe(signal, name);
-    } while (!(isWiped && plugins.size === 0) && (await pause(clock, checkMs, signal)));
+      else if (!isWiped && clock.monotonicMs() - seenMs > WIPE_AFTER_MS) isWiped = await this.#wipe(signal, name);
+    } while (!(isWiped && plugins.size === 0) && (await pause(clock, CHECK_MS, signal)));
     this.#plugins.delete(name);
     for (const plugin of plugins) plugin[Symbol.dispose]();
   }

@@ -50,7 +50,10 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly shutdown: ShutdownGrace;
 }
 
-/** The node's capacity is the configured one, or else its share of the host's. @throws Error if more is reserved */
+/**
+ * The node's capacity is the configured one, or else its share of the host's.
+ * @throws Error if more is reserved
+ */
 export function describeNode(
   config: KubeletConfig,
   host: HostCapacity & Pick<MachineInfo, 'architecture'>,

@@ -37,10 +37,10 @@ export interface DeviceManagerOptions {
   readonly scope: Scope;
 }
 
-const supportedVersion = 'v1beta1';
+const SUPPORTED_VERSION = 'v1beta1';
 /** Upstream's endpointStopGracePeriod: the time a plugin has to come back, for example after an upgrade. */
-const stopGraceMs = 300_000;
-const checkpointFile = 'devices.json';
+const STOP_GRACE_MS = 300_000;
+const CHECKPOINT_FILE = 'devices.json';
 
 export class DeviceManager {
   readonly #options: DeviceManagerOptions;
@@ -59,7 +59,7 @@ export class DeviceManager {
 
   async start(): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o750 });
-    this.#checkpoint = await readCheckpoint(join(this.#folder, checkpointFile));
+    this.#checkpoint = await readCheckpoint(join(this.#folder, CHECKPOINT_FILE));
     // Plugins register again when they notice that kubelet.sock was recreated.
     for (const entry of await readdir(this.#folder, { withFileTypes: true })) {
       if (entry.isSocket()) await rm(join(this.#folder, entry.name), { force: true });
@@ -79,7 +79,10 @@ export class DeviceManager {
     return Object.fromEntries([...this.#plugins].map(([resource, plugin]) => [resource, amountsOf(plugin)]));
   }
 
-  /** Allocates the container's devices. @throws ContainerConfigError while they are unavailable */
+  /**
+   * Allocates the container's devices.
+   * @throws ContainerConfigError while they are unavailable
+   */
   async allocate(pod: BoundPod, container: Container): Promise<AllocatedDevices> {
     const allocations: ContainerAllocation[] = [];
     for (const [resource, quantity] of Object.entries(container.resources?.limits ?? {})) {
@@ -129,7 +132,7 @@ export class DeviceManager {
   }
 
   #saveCheckpoint(): Promise<void> {
-    return this.#mutex.run('write', () => writeCheckpoint(join(this.#folder, checkpointFile), this.#checkpoint));
+    return this.#mutex.run('write', () => writeCheckpoint(join(this.#folder, CHECKPOINT_FILE), this.#checkpoint));
   }
 
   #granted(allocations: readonly ContainerAllocation[]): AllocatedDevices {
@@ -160,9 +163,9 @@ export class DeviceManager {
     const { clock, logger, scope } = this.#options;
     const request = deviceMessages.decode<RegisterRequest>('RegisterRequest', message);
     const { version, endpoint, resourceName: resource } = request;
-    if (version !== supportedVersion) {
+    if (version !== SUPPORTED_VERSION) {
       throw new Error(
-        `requested API version ${version} is not supported by kubelet. Supported version is ${supportedVersion}`,
+        `requested API version ${version} is not supported by kubelet. Supported version is ${SUPPORTED_VERSION}`,
       );
     }
     if (!isExtendedResource(resource)) throw new Error(`the ResourceName "${resource}" is invalid`);
@@ -182,7 +185,7 @@ export class DeviceManager {
     if (signal.aborted || this.#plugins.get(resource) !== plugin) return;
     logger.warn({ resource, reason }, 'a device plugin has disconnected: its devices count as unhealthy');
     this.onChange();
-    if (!(await pause(clock, stopGraceMs, signal)) || this.#plugins.get(resource) !== plugin) return;
+    if (!(await pause(clock, STOP_GRACE_MS, signal)) || this.#plugins.get(resource) !== plugin) return;
     plugin.forget();
     this.onChange();
   }

@@ -10,7 +10,7 @@ import {
   type RegisterRequest,
 } from './messages.ts';
 
-const callMsMax = 30_000;
+const CALL_MS_MAX = 30_000;
 
 export class DevicePlugin implements Disposable {
   readonly #client: PluginClient;
@@ -58,16 +58,16 @@ export class DevicePlugin implements Disposable {
     if (this.#options?.getPreferredAllocationAvailable !== true) return [];
     type Answer = { readonly containers: readonly { readonly ids: readonly string[] }[] };
     const request = { containers: [{ available, mustInclude, size }] };
-    const answer = await this.#client.call<Answer>(methods.prefer, request, callMsMax);
+    const answer = await this.#client.call<Answer>(methods.prefer, request, CALL_MS_MAX);
     return answer.containers[0]?.ids ?? [];
   }
 
   async allocate(ids: readonly string[]): Promise<ContainerAllocation> {
     type Answer = { readonly containers: readonly ContainerAllocation[] };
-    const answer = await this.#client.call<Answer>(methods.allocate, { containers: [{ ids }] }, callMsMax);
+    const answer = await this.#client.call<Answer>(methods.allocate, { containers: [{ ids }] }, CALL_MS_MAX);
     const [allocation] = answer.containers;
     if (allocation === undefined) throw new Error('the device plugin allocated nothing');
-    if (this.#options?.preStartRequired === true) await this.#client.call(methods.preStart, { ids }, callMsMax);
+    if (this.#options?.preStartRequired === true) await this.#client.call(methods.preStart, { ids }, CALL_MS_MAX);
     return allocation;
   }
 

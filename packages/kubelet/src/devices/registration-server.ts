@@ -6,11 +6,14 @@ import { closerOf, listenOn, readAtMost } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 
 /** The gRPC message prefix: compression flag and length. */
-const headerBytes = 5;
-const requestBytesMax = 1 << 20;
-const grpcStatusUnknown = 2;
+const HEADER_BYTES = 5;
+const REQUEST_BYTES_MAX = 1 << 20;
+const GRPC_STATUS_UNKNOWN = 2;
 
-/** @param register handles a RegisterRequest @returns a function that closes the server */
+/**
+ * @param register handles a RegisterRequest
+ * @returns a function that closes the server
+ */
 export async function serveRegistration(
   socketPath: string,
   register: (message: Buffer) => Promise<void>,
@@ -35,7 +38,7 @@ async function refuse(): Promise<never> {
 }
 
 async function read(stream: ServerHttp2Stream): Promise<Buffer> {
-  return (await readAtMost(stream, requestBytesMax, 'the request is too large')).subarray(headerBytes);
+  return (await readAtMost(stream, REQUEST_BYTES_MAX, 'the request is too large')).subarray(HEADER_BYTES);
 }
 
 function respond(stream: ServerHttp2Stream, problem?: string): void {
@@ -43,8 +46,8 @@ function respond(stream: ServerHttp2Stream, problem?: string): void {
   const status =
     problem === undefined
       ? { 'grpc-status': '0' }
-      : { 'grpc-status': String(grpcStatusUnknown), 'grpc-message': encodeURIComponent(problem) };
+      : { 'grpc-status': String(GRPC_STATUS_UNKNOWN), 'grpc-message': encodeURIComponent(problem) };
   stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });
   stream.on('wantTrailers', () => stream.sendTrailers(status));
-  stream.end(problem === undefined ? Buffer.alloc(headerBytes) : undefined);
+  stream.end(problem === undefined ? Buffer.alloc(HEADER_BYTES) : undefined);
 }

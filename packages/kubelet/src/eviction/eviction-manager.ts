@@ -45,10 +45,10 @@ export interface EvictionOptions {
 }
 
 /** Upstream's monitoring interval. */
-const monitoringIntervalMs = 10_000;
-const hardGraceMs = 1_000;
+const MONITORING_INTERVAL_MS = 10_000;
+const HARD_GRACE_MS = 1_000;
 /** Upstream's podCleanupTimeout: how long past its grace period an evicted pod delays the next eviction. */
-const cleanupMsMax = 30_000;
+const CLEANUP_MS_MAX = 30_000;
 const signalName = ({ alias, signal }: Threshold): string => alias ?? signal;
 
 export class EvictionManager {
@@ -84,7 +84,7 @@ export class EvictionManager {
       } catch (error) {
         logger.warn({ err: error }, 'cannot check the eviction thresholds');
       }
-    } while (await pause(clock, monitoringIntervalMs, signal));
+    } while (await pause(clock, MONITORING_INTERVAL_MS, signal));
   }
 
   async synchronize(): Promise<void> {
@@ -107,7 +107,7 @@ export class EvictionManager {
   #evict({ metadata }: BoundPod, signal: string, termination: TerminationReason, graceMs: number): void {
     this.#evictions.labels(signal).inc();
     const uid = metadata.uid;
-    this.#evicted.set(uid, this.#options.clock.monotonicMs() + graceMs + cleanupMsMax);
+    this.#evicted.set(uid, this.#options.clock.monotonicMs() + graceMs + CLEANUP_MS_MAX);
     this.#options.evict(uid, termination, graceMs);
   }
 
@@ -130,14 +130,17 @@ export class EvictionManager {
     return due;
   }
 
-  /** Evicts pods that exceed their local storage limits. @returns whether there were any */
+  /**
+   * Evicts pods that exceed their local storage limits.
+   * @returns whether there were any
+   */
   async #evictOverLimit(): Promise<boolean> {
     const { pods, usage } = this.#options;
     let any = false;
     for (const podUsage of await usage(pods().filter(limitsDisk))) {
       const violation = diskLimitViolation(podUsage);
       if (violation === undefined || isCriticalPod(podUsage.pod)) continue;
-      this.#evict(podUsage.pod, violation.signal, { reason: 'Evicted', message: violation.message }, hardGraceMs);
+      this.#evict(podUsage.pod, violation.signal, { reason: 'Evicted', message: violation.message }, HARD_GRACE_MS);
       any = true;
     }
     return any;
@@ -158,6 +161,6 @@ export class EvictionManager {
     if (first === undefined) return;
     const message = pressureMessage(first, threshold, observed);
     const termination = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
-    this.#evict(first.pod, signalName(threshold), termination, threshold.graceMs === 0 ? hardGraceMs : softGraceMs);
+    this.#evict(first.pod, signalName(threshold), termination, threshold.graceMs === 0 ? HARD_GRACE_MS : softGraceMs);
   }
 }

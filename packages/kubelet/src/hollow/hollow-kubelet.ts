@@ -44,21 +44,21 @@ export interface HollowKubelet {
   nodeChanged(node: Node | undefined): void;
 }
 
-const reportMs = 300_000;
+const REPORT_MS = 300_000;
 /** Long, because thousands of nodes that retry every second would overload a recovering API server. */
-const retryMs = 5_000;
+const RETRY_MS = 5_000;
 /**
  * The nodes renew their leases in this many groups, whose writes share fsyncs and wake-ups. An idle cluster of 5,000 nodes
  * with three stores then takes 0.7 cores instead of 1.5.
  */
-const leaseGroups = 40;
+const LEASE_GROUPS = 40;
 /** Jitter, so that the status reports of nodes that started together drift apart. */
-const reportShareMin = 0.8;
+const REPORT_SHARE_MIN = 0.8;
 
 export async function startHollowKubelet(options: HollowKubeletOptions): Promise<HollowKubelet> {
   const { config, client, nodes, shared, architecture, clock, random, logger, metrics, scope } = options;
   const { nodeName } = config;
-  const ownReportMs = jitter(random, reportMs * reportShareMin, 1 / reportShareMin - 1);
+  const ownReportMs = jitter(random, REPORT_MS * REPORT_SHARE_MIN, 1 / REPORT_SHARE_MIN - 1);
   // A hollow node has no machine. Its disk is as large as its memory.
   const memoryBytes = quantityToNumber(config.memory ?? '1Gi');
   const description = describeNode(config, { cpuMillis: 1_000, memoryBytes, diskBytes: memoryBytes, architecture });
@@ -88,7 +88,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node lease', async (signal) => {
     await nodeStatus.registered;
-    const timing = { firstWaitMs: random.next() * periodMs, retryMs, alignMs: periodMs / leaseGroups };
+    const timing = { firstWaitMs: random.next() * periodMs, retryMs: RETRY_MS, alignMs: periodMs / LEASE_GROUPS };
     await keepNodeLease({ client, clock, logger, ...lease, ...timing }, signal);
   });
   cache.start();

@@ -57,7 +57,7 @@ export interface HollowNodes {
 }
 
 /** Concurrent writes of Node objects, limited to leave capacity for the API server's other clients. */
-const nodeWritesMax = 16;
+const NODE_WRITES_MAX = 16;
 /**
  * Concurrent requests for leases and events. On a busy machine each takes a second or more, and with 157 at once the
  * leases of 5,000 nodes queued here until they expired. With 64 status writers, 400 fit the transport's 512 connections.
@@ -68,7 +68,7 @@ const otherRequestsMax = (nodes: number): number => Math.min(400, Math.max(16, M
 export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNodesAdapters): HollowNodes {
   const { architecture, clock, random, metrics } = adapters;
   const logger = rateLimitedLogger(adapters.logger, clock);
-  const transport = boundedTransport(adapters.transport, nodeWritesMax + otherRequestsMax(config.count));
+  const transport = boundedTransport(adapters.transport, NODE_WRITES_MAX + otherRequestsMax(config.count));
   // Statuses have their own queue, so leases and statuses never wait behind thousands of each other.
   const statusTransport = boundedTransport(adapters.transport, config.statusWriters);
   const scope = adapters.scope.child('hollow-nodes', (work, error) =>
@@ -98,7 +98,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     return info;
   };
   const podsByNode = new PodsByNode(pods);
-  const nodeWrites = new Semaphore(nodeWritesMax);
+  const nodeWrites = new Semaphore(NODE_WRITES_MAX);
   const { defaults } = config;
   const common = { nodes, nodeWrites, defaults, architecture, systemInfo, clock, random, logger, metrics };
   const shared = {

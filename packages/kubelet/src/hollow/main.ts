@@ -13,7 +13,7 @@ import { certificatesByAddress } from './serving-certificates.ts';
 type Flags = FlagValues<typeof hollowFlags>;
 
 /** Longer than the five minutes between the scrapes of 5,000 nodes. A resumed handshake takes 2 ms instead of 5. */
-const sessionSeconds = 3_600;
+const SESSION_SECONDS = 3_600;
 
 runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, start });
 
@@ -31,7 +31,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     architecture: goArchitecture(),
     systemInfo: () => systemInfo('hollow://1'),
     async serve(serving, addresses) {
-      const tls = { ...first, clientCa, sessionTimeout: sessionSeconds };
+      const tls = { ...first, clientCa, sessionTimeout: SESSION_SECONDS };
       const server = new KubeletServer({ ...serving, address: flags.address, port: flags.port, tls, certificates });
       await server.listen(addresses);
       scope.onClose(() => server.close());

@@ -5,12 +5,12 @@ import type { PodSource } from '../apiclient/pod-source.ts';
 
 type Handler = (change: Change<BoundPod>) => void;
 
-const byNode = 'node';
+const BY_NODE = 'node';
 const nodeOf = (pod: BoundPod): string => pod.spec?.nodeName ?? '';
 
 /** The indexers that the shared informer must have. */
 export const podIndexers: Readonly<Record<string, IndexFunction<BoundPod>>> = {
-  [byNode]: (pod) => (nodeOf(pod) === '' ? [] : [nodeOf(pod)]),
+  [BY_NODE]: (pod) => (nodeOf(pod) === '' ? [] : [nodeOf(pod)]),
 };
 
 export class PodsByNode {
@@ -28,7 +28,7 @@ export class PodsByNode {
   of(nodeName: string): PodSource {
     return {
       synced: (signal) => this.#pods.synced(signal),
-      list: () => this.#pods.byIndex(byNode, nodeName),
+      list: () => this.#pods.byIndex(BY_NODE, nodeName),
       get: (key) => {
         const pod = this.#pods.get(key);
         return pod !== undefined && nodeOf(pod) === nodeName ? pod : undefined;
@@ -36,7 +36,7 @@ export class PodsByNode {
       onChange: (handler) => {
         const handlers = this.#handlers.get(nodeName) ?? new Set();
         this.#handlers.set(nodeName, handlers.add(handler));
-        for (const object of this.#pods.byIndex(byNode, nodeName)) {
+        for (const object of this.#pods.byIndex(BY_NODE, nodeName)) {
           handler({ kind: 'added', key: objectKey(object), object, previous: undefined });
         }
         return () => void handlers.delete(handler);

@@ -4,9 +4,9 @@
 import type { Clock, LogFields, Logger } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 
-const everyMs = 5_000;
+const EVERY_MS = 5_000;
 /** Distinct messages that are tracked; the oldest is dropped first. */
-const messagesMax = 256;
+const MESSAGES_MAX = 256;
 
 interface LastLogged {
   atMs: number;
@@ -22,11 +22,11 @@ export function rateLimitedLogger(logger: Logger, clock: Clock, logged = new Map
     warn: (fields: LogFields, message: string) => {
       const nowMs = clock.monotonicMs();
       const last = logged.get(message);
-      if (last !== undefined && nowMs - last.atMs < everyMs) {
+      if (last !== undefined && nowMs - last.atMs < EVERY_MS) {
         last.suppressed++;
         return;
       }
-      setNewest(logged, message, { atMs: nowMs, suppressed: 0 }, messagesMax);
+      setNewest(logged, message, { atMs: nowMs, suppressed: 0 }, MESSAGES_MAX);
       logger.warn(last === undefined ? fields : { ...fields, suppressed: last.suppressed }, message);
     },
     child: (bindings: LogFields) => rateLimitedLogger(logger.child(bindings), clock, logged),

@@ -11,7 +11,10 @@ import { hollowAddress } from './plan/address.ts';
 type Flags = FlagValues<typeof hollowFlags>;
 
 export interface HollowNodesPlatform extends Pick<HollowNodesAdapters, 'transport' | 'architecture' | 'systemInfo'> {
-  /** Serves the kubelets' port and the health checks. @param addresses those that need a listener of their own */
+  /**
+   * Serves the kubelets' port and the health checks.
+   * @param addresses those that need a listener of their own
+   */
   serve(serving: Serving, addresses: readonly string[]): Promise<void>;
 }
 

@@ -9,7 +9,7 @@ const ANNOTATION = 'hollow.wherry.io/devices';
 const DRIVER = 'driver.example.com';
 /** The most devices of one ResourceSlice. */
 const DEVICES_MAX = 128;
-const retryMs = 5_000;
+const RETRY_MS = 5_000;
 
 export interface SimulatedDevicesOptions {
   readonly client: ApiClient;
@@ -51,7 +51,7 @@ export function simulateDevices({ client, clock, logger, scope }: SimulatedDevic
         } catch (error) {
           published = 'unknown';
           if (!signal.aborted) logger.warn({ err: error }, 'cannot publish simulated devices, will retry');
-          await pause(clock, retryMs, signal);
+          await pause(clock, RETRY_MS, signal);
         }
       }
       isRunning = false;

@@ -29,16 +29,19 @@ export class CommandError extends Error {
 
 export type RunCommand = (program: string, args: readonly string[], options?: CommandOptions) => Promise<string>;
 
-const outputBytesMax = 4 << 20;
-const timeoutMsDefault = 10_000;
+const OUTPUT_BYTES_MAX = 4 << 20;
+const TIMEOUT_MS_DEFAULT = 10_000;
 /** A killed program exits within this time, unless it is in uninterruptible sleep. */
-const killMsMax = 1_000;
+const KILL_MS_MAX = 1_000;
 
-/** Runs to the end and returns standard output. @throws CommandError unless it exits with 0 */
-export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = timeoutMsDefault } = {}) =>
+/**
+ * Runs to the end and returns standard output.
+ * @throws CommandError unless it exits with 0
+ */
+export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = TIMEOUT_MS_DEFAULT } = {}) =>
   new Promise((resolve, reject) => {
     const child = spawn(program, args, { stdio: ['pipe', 'pipe', 'pipe'], timeout: timeoutMs, killSignal: 'SIGKILL' });
-    const overdue = AbortSignal.timeout(timeoutMs + killMsMax);
+    const overdue = AbortSignal.timeout(timeoutMs + KILL_MS_MAX);
     const abandon = () => {
       child.unref();
       for (const stream of [child.stdin, child.stdout, child.stderr]) stream.destroy();
@@ -51,7 +54,7 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
     let size = 0;
     child.stdout.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size <= outputBytesMax) output.push(chunk);
+      if (size <= OUTPUT_BYTES_MAX) output.push(chunk);
     });
     child.stderr.on('data', (chunk: Buffer) => void (errors.length < 64 && errors.push(chunk)));
     child.on('error', (cause) => reject(new CommandError(`Cannot run ${command}: ${cause.message}`, { cause })));

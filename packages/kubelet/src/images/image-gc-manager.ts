@@ -19,7 +19,7 @@ export interface ImageGcManagerOptions {
 }
 
 /** Upstream's ImageGCPeriod. */
-const collectMs = 300_000;
+const COLLECT_MS = 300_000;
 
 export class ImageGcManager {
   readonly #options: ImageGcManagerOptions;
@@ -43,7 +43,7 @@ export class ImageGcManager {
       } catch (error) {
         logger.warn({ err: error }, 'cannot collect unused images');
       }
-    } while (await pause(clock, collectMs, signal));
+    } while (await pause(clock, COLLECT_MS, signal));
   }
 
   async collect(): Promise<void> {
@@ -56,7 +56,10 @@ export class ImageGcManager {
     events.event(nodeReference(nodeName), 'Warning', 'FreeDiskSpaceFailed', message);
   }
 
-  /** Removes all unused images. @returns whether any was removed */
+  /**
+   * Removes all unused images.
+   * @returns whether any was removed
+   */
   async removeUnused(): Promise<boolean> {
     return this.isEnabled && (await this.#free(Number.POSITIVE_INFINITY)) > 0;
   }
@@ -80,7 +83,10 @@ export class ImageGcManager {
     return freed;
   }
 
-  /** Updates the image records. @returns whether an image is in use */
+  /**
+   * Updates the image records.
+   * @returns whether an image is in use
+   */
   async #detectImages(): Promise<(image: ImageInfo) => boolean> {
     const { runtime, clock } = this.#options;
     const nowMs = clock.now();

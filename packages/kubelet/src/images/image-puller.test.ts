@@ -62,7 +62,10 @@ function puller(): ImagePuller {
 }
 
 let pods = 0;
-/** Ensures the image for a new pod with these pull secrets. @returns the failure's reason, or whether it was pulled */
+/**
+ * Ensures the image for a new pod with these pull secrets.
+ * @returns the failure's reason, or whether it was pulled
+ */
 async function wants(from: ImagePuller, image: string, imagePullPolicy: string, ...names: string[]): Promise<string> {
   const imagePullSecrets = names.map((name) => ({ name }));
   const pod: Pod = { metadata: { uid: String(pods++), namespace: 'ns' }, spec: { containers: [], imagePullSecrets } };

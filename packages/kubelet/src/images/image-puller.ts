@@ -45,16 +45,16 @@ export interface ImagePullerOptions {
 }
 
 /** Concurrent pulls; more would only share the same bandwidth. */
-const pullsMax = 4;
+const PULLS_MAX = 4;
 /** How long ErrImagePull stays in the status before ImagePullBackOff replaces it, however often the pod is synced. */
-const failureShownMs = 2_000;
+const FAILURE_SHOWN_MS = 2_000;
 /** Retry interval for an image that cannot be pulled because of its name or its pull policy. */
-const neverPullRetryMs = 10_000;
-const entriesMax = 2_000;
+const NEVER_PULL_RETRY_MS = 10_000;
+const ENTRIES_MAX = 2_000;
 
 export class ImagePuller {
   readonly #options: ImagePullerOptions;
-  readonly #semaphore = new Semaphore(pullsMax);
+  readonly #semaphore = new Semaphore(PULLS_MAX);
   readonly #failures = new Map<
     string,
     { readonly entry: BackoffEntry; readonly failedAtMs: number; readonly message: string }
@@ -71,7 +71,7 @@ export class ImagePuller {
     if (reference === undefined) {
       const message = `Failed to apply default image tag "${name}": couldn't parse image name "${name}": ${imageNameProblem(name)}`;
       this.#recordEvent(pod, request, 'Warning', 'InspectFailed', message);
-      return { kind: 'failed', failure: { reason: 'InvalidImageName', message }, retryAfterMs: neverPullRetryMs };
+      return { kind: 'failed', failure: { reason: 'InvalidImageName', message }, retryAfterMs: NEVER_PULL_RETRY_MS };
     }
     const policy = pullPolicy(name, request.pullPolicy);
     const present = policy === 'Always' ? undefined : await runtime.image(reference.text);
@@ -84,7 +84,7 @@ export class ImagePuller {
       const message = `Container image "${name}" is not present with pull policy of Never`;
       this.#recordEvent(pod, request, 'Warning', 'ErrImageNeverPull', message);
       await this.#advise(pod, request, reference);
-      return { kind: 'failed', failure: { reason: 'ErrImageNeverPull', message }, retryAfterMs: neverPullRetryMs };
+      return { kind: 'failed', failure: { reason: 'ErrImageNeverPull', message }, retryAfterMs: NEVER_PULL_RETRY_MS };
     }
     return this.#pull(pod, request, reference, signal);
   }
@@ -106,7 +106,7 @@ export class ImagePuller {
     const key = `${pod.metadata.uid} ${reference.text}`;
     const failed = this.#failures.get(key);
     const leftMs = failed === undefined ? 0 : backoffLeftMs(failed.entry, failed.failedAtMs, clock.now());
-    const shownMs = failed === undefined ? 0 : failureShownMs - (clock.now() - failed.failedAtMs);
+    const shownMs = failed === undefined ? 0 : FAILURE_SHOWN_MS - (clock.now() - failed.failedAtMs);
     if (failed !== undefined && shownMs > 0) {
       return { kind: 'failed', failure: { reason: 'ErrImagePull', message: failed.message }, retryAfterMs: shownMs };
     }
@@ -163,9 +163,9 @@ export class ImagePuller {
     const text = messageOf(error);
     const message = `failed to pull image "${request.image}": ${text}`;
     const entry = nextBackoff(previous?.entry, nowMs, nowMs);
-    setNewest(this.#failures, key, { entry, failedAtMs: nowMs, message }, entriesMax);
+    setNewest(this.#failures, key, { entry, failedAtMs: nowMs, message }, ENTRIES_MAX);
     this.#recordEvent(pod, request, 'Warning', 'Failed', `Failed to pull image "${request.image}": ${text}`);
-    return { kind: 'failed', failure: { reason: 'ErrImagePull', message }, retryAfterMs: failureShownMs };
+    return { kind: 'failed', failure: { reason: 'ErrImagePull', message }, retryAfterMs: FAILURE_SHOWN_MS };
   }
 
   #recordEvent(pod: BoundPod, { container }: ImageRequest, type: EventType, reason: string, message: string): void {

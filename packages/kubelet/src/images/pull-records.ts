@@ -9,7 +9,7 @@ import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
 /** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
-const imagesMax = 10_000;
+const IMAGES_MAX = 10_000;
 
 /**
  * The keys that grant access to an image: the UID of the pull secret, and a hash of the credentials. Either is enough.
@@ -43,7 +43,7 @@ export class PullRecords {
     if (keys.length === 0) images.delete(image);
     else images.set(image, [...new Set([...(before ?? []), ...keys])]);
     const [oldest] = images.keys();
-    if (images.size > imagesMax && oldest !== undefined) images.delete(oldest);
+    if (images.size > IMAGES_MAX && oldest !== undefined) images.delete(oldest);
     await this.#mutex.run('write', () => this.#write(images));
   }
 

@@ -13,10 +13,10 @@ import { namesIn } from '../host/files.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { identityOf, type PodIdentity } from '../runtime/runtime.ts';
 import {
+  CNI_INTERFACE,
   type CniNetwork,
   type CniResult,
   capabilityValues,
-  cniInterface,
   parseNetwork,
   pluginInput,
   resultAddresses,
@@ -46,7 +46,7 @@ interface Attachment {
 }
 
 /** The limit of dockershim, which was the last to call CNI from the kubelet. */
-const pluginMsMax = 220_000;
+const PLUGIN_MS_MAX = 220_000;
 
 export class Cni {
   readonly #options: CniOptions;
@@ -73,7 +73,10 @@ export class Cni {
     }
   }
 
-  /** The first configuration by name, read for each pod. @throws when that file is invalid */
+  /**
+   * The first configuration by name, read for each pod.
+   * @throws when that file is invalid
+   */
   async network(): Promise<CniNetwork | undefined> {
     const { configDirectory, cacheDirectory } = this.#options;
     const [name] = (await namesIn(configDirectory)).filter((file) => /\.(conf|conflist|json)$/.test(file)).sort();
@@ -96,7 +99,10 @@ export class Cni {
     return { ...pod, sandboxes };
   }
 
-  /** @param accept picks the pod's addresses from the result's, or throws @returns the picked ones */
+  /**
+   * @param accept picks the pod's addresses from the result's, or throws
+   * @returns the picked ones
+   */
   async add(
     pod: BoundPod,
     sandbox: { readonly id: string; readonly pid: number },
@@ -128,7 +134,10 @@ export class Cni {
     });
   }
 
-  /** Runs DEL if the pod has an attachment. @throws when a plugin fails; the next call tries again */
+  /**
+   * Runs DEL if the pod has an attachment.
+   * @throws when a plugin fails; the next call tries again
+   */
   remove(podUid: string): Promise<void> {
     return this.#pods.run(podUid, async () => {
       const attachment = this.#attachments.get(podUid);
@@ -174,7 +183,7 @@ export class Cni {
       `CNI_COMMAND=${command}`,
       `CNI_CONTAINERID=${id}`,
       `CNI_NETNS=${runs === true || command === 'ADD' ? `/proc/${pid}/ns/net` : ''}`,
-      `CNI_IFNAME=${cniInterface}`,
+      `CNI_IFNAME=${CNI_INTERFACE}`,
       `CNI_PATH=${pluginDirectories.join(':')}`,
       `CNI_ARGS=IgnoreUnknown=1;K8S_POD_NAMESPACE=${pod.namespace};K8S_POD_NAME=${pod.name};K8S_POD_INFRA_CONTAINER_ID=${id};K8S_POD_UID=${pod.uid}`,
     ];
@@ -183,7 +192,7 @@ export class Cni {
       if (program === undefined)
         throw new Error(`failed to find plugin "${plugin.type}" in path [${pluginDirectories.join(' ')}]`);
       const stdin = pluginInput(network, plugin, values, previous);
-      const output = await run('env', [...environment, program], { stdin, timeoutMs: pluginMsMax });
+      const output = await run('env', [...environment, program], { stdin, timeoutMs: PLUGIN_MS_MAX });
       return command === 'ADD' ? JSON.parse(output) : undefined;
     } catch (cause) {
       const which = `type="${plugin.type}"${plugin.name ? ` name="${plugin.name}"` : ''}`;

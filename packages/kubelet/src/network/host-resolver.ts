@@ -3,14 +3,14 @@ import { unlessMissing } from '../host/errors.ts';
 import { parseResolvConf, type ResolverConfig } from './plan/dns.ts';
 
 /** The upstream servers of systemd-resolved; kubeadm points the kubelet to this file. */
-const uplinksFile = '/run/systemd/resolve/resolv.conf';
+const UPLINKS_FILE = '/run/systemd/resolve/resolv.conf';
 const resolvedStub = /^\s*nameserver\s+127\.0\.0\.5[34]\b/m;
 
 /**
- * The node's resolver configuration, limited to name servers that pods can reach. @param path empty for none, as
- * upstream
+ * The node's resolver configuration, limited to name servers that pods can reach.
+ * @param path empty for none, as upstream
  */
-export async function readHostResolver(path: string, uplinksPath = uplinksFile): Promise<ResolverConfig> {
+export async function readHostResolver(path: string, uplinksPath = UPLINKS_FILE): Promise<ResolverConfig> {
   const text = path === '' ? '' : await readFile(path, 'utf8');
   const given = parseResolvConf(text);
   if (given.nameservers.length > 0 || !resolvedStub.test(text)) return given;

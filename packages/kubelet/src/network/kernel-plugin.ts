@@ -15,8 +15,8 @@ import { connectedNetworks, overlayLinkChanges, overlayPeerChanges, podMtu, thro
 import {
   attachInPod,
   attachOnNode,
+  DEFAULT_MTU,
   defaultLink,
-  defaultMtu,
   linkNames,
   restoreOnNode,
   routedLinks,
@@ -24,19 +24,19 @@ import {
 } from './plan/pod-links.ts';
 
 /** `$1` node's batch, `$2` pod's batch, `$3` pid in the pod's namespace. */
-const attachScript = 'printf %s "$1" | ip -batch - && printf %s "$2" | nsenter --net=/proc/"$3"/ns/net ip -batch -';
+const ATTACH_SCRIPT = 'printf %s "$1" | ip -batch - && printf %s "$2" | nsenter --net=/proc/"$3"/ns/net ip -batch -';
 
 /** `$1` node's end of the veth, `$2` pid in the pod's namespace, `$3` MTU. The node's end shows that both are set. */
-const mtuScript = 'nsenter --net=/proc/"$2"/ns/net ip link set eth0 mtu "$3" && ip link set "$1" mtu "$3"';
+const MTU_SCRIPT = 'nsenter --net=/proc/"$2"/ns/net ip link set eth0 mtu "$3" && ip link set "$1" mtu "$3"';
 
 /** `$1` is the link. It may have disappeared with its namespace, before or during the call. */
-const detachScript = 'ip link del "$1" 2>/dev/null || ! ip link show "$1" >/dev/null 2>&1';
+const DETACH_SCRIPT = 'ip link del "$1" 2>/dev/null || ! ip link show "$1" >/dev/null 2>&1';
 
 /**
  * Deletes a pod's stale eth0, which survives while anything holds the node's former namespace. `$1` is a pid in the
  * pod.
  */
-const deleteStaleLinkScript =
+const DELETE_STALE_LINK_SCRIPT =
   'enter="nsenter --net=/proc/$1/ns/net"; $enter ip link del eth0 2>/dev/null || ! $enter ip link show eth0 >/dev/null 2>&1';
 
 /**
@@ -52,8 +52,8 @@ export class KernelNetworkPlugin implements NetworkPlugin {
   readonly #run: RunCommand;
   readonly #firewall: NodeFirewall;
   readonly #nodeIps: readonly string[];
-  #defaultLinkMtu = defaultMtu;
-  #podMtu = defaultMtu;
+  #defaultLinkMtu = DEFAULT_MTU;
+  #podMtu = DEFAULT_MTU;
   #forwardsIpv6 = false;
   /** The nodes behind each family's tunnel. Unset until the first sync, since a previous kubelet may have left a tunnel. */
   readonly #farNodes = new Map<KernelFamily, readonly string[]>();
@@ -78,14 +78,14 @@ export class KernelNetworkPlugin implements NetworkPlugin {
       defaultLink(await this.#run('ip', ['-json', flag, 'route', 'show', 'default']));
     const link = (await showDefault(ipv4)) ?? (await showDefault(ipv6));
     const links = await this.#links();
-    this.#defaultLinkMtu = links.find(({ name }) => name === link)?.mtu ?? defaultMtu;
+    this.#defaultLinkMtu = links.find(({ name }) => name === link)?.mtu ?? DEFAULT_MTU;
     this.#podMtu = podMtu(links, this.#defaultLinkMtu);
   }
 
   async attach(sandbox: AttachedSandbox, ranges: readonly PodRange[]): Promise<void> {
     const onNode = attachOnNode(vethName(sandbox.id), sandbox.pid, sandbox.ips, ranges, this.#podMtu);
     const inPod = attachInPod(sandbox.ips, ranges);
-    await this.#run('sh', ['-c', attachScript, 'attach', onNode, inPod, String(sandbox.pid)]);
+    await this.#run('sh', ['-c', ATTACH_SCRIPT, 'attach', onNode, inPod, String(sandbox.pid)]);
   }
 
   async reattach(sandboxes: readonly AttachedSandbox[], ranges: readonly PodRange[]): Promise<void> {
@@ -93,7 +93,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const lost = sandboxes.filter(({ id }) => !links.has(vethName(id)));
     const outcomes = await Promise.allSettled(
       lost.map(async (sandbox) => {
-        await this.#run('sh', ['-c', deleteStaleLinkScript, 'forget', String(sandbox.pid)]);
+        await this.#run('sh', ['-c', DELETE_STALE_LINK_SCRIPT, 'forget', String(sandbox.pid)]);
         await this.attach(sandbox, ranges);
       }),
     );
@@ -102,7 +102,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
   }
 
   async detach(sandboxId: string): Promise<void> {
-    await this.#run('sh', ['-c', detachScript, 'detach', vethName(sandboxId)]);
+    await this.#run('sh', ['-c', DETACH_SCRIPT, 'detach', vethName(sandboxId)]);
   }
 
   async setRoutes(routes: readonly NodeRoute[], own: PodRange, pods: readonly AttachedSandbox[] = []): Promise<void> {
@@ -178,7 +178,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     );
     const outdated = new Set(links.filter(({ mtu }) => mtu !== this.#podMtu).map(({ name }) => name));
     for (const { id, pid } of pods.filter((pod) => outdated.has(vethName(pod.id))))
-      await this.#run('sh', ['-c', mtuScript, 'mtu', vethName(id), String(pid), String(this.#podMtu)]);
+      await this.#run('sh', ['-c', MTU_SCRIPT, 'mtu', vethName(id), String(pid), String(this.#podMtu)]);
   }
 
   #routes({ flag }: KernelFamily): Promise<string> {

@@ -33,7 +33,10 @@ export interface NetworkPlugin {
    * @throws PeerRouteError when only routes to other nodes failed
    */
   setRoutes(routes: readonly NodeRoute[], own: PodRange, pods?: readonly AttachedSandbox[]): Promise<void>;
-  /** @param rules one entry for each IP family @param check whether to verify that the kernel still has the rules */
+  /**
+   * @param rules one entry for each IP family
+   * @param check whether to verify that the kernel still has the rules
+   */
   setRules(rules: readonly NodeRules[], check?: boolean): Promise<void>;
   /** Why pods cannot have host ports on this node, if so. */
   noHostPorts?(): string | undefined;

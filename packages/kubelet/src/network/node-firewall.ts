@@ -14,15 +14,15 @@ import {
 } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from './plan/ip-family.ts';
-import { nodeChainPrefix, nodeChains, sampleNodeChains } from './plan/node-chains.ts';
+import { NODE_CHAIN_PREFIX, nodeChains, sampleNodeChains } from './plan/node-chains.ts';
 import {
   changedUdpPorts,
   type HostPort,
   isOnAllAddresses,
+  NODE_TABLE,
   type NodeRules,
   nodeExpectation,
   nodeRuleset,
-  nodeTable,
   sampleNodeRuleset,
 } from './plan/node-ruleset.ts';
 
@@ -31,7 +31,7 @@ type Backend =
   | { readonly kind: 'iptables'; readonly variant: IptablesVariant; readonly noHostPorts?: undefined }
   | { readonly kind: 'none'; readonly noHostPorts: string };
 
-const tableOf = ({ nft }: KernelFamily): string => `${nft} ${nodeTable}`;
+const tableOf = ({ nft }: KernelFamily): string => `${nft} ${NODE_TABLE}`;
 
 export class NodeFirewall {
   readonly #run: RunCommand;
@@ -119,7 +119,7 @@ export class NodeFirewall {
 
   #chainsOf(variant: IptablesVariant, { podCidr }: NodeRules): IptablesChains {
     const family = kernelFamilyOf(podCidr);
-    const chains = this.#chains.get(family) ?? new IptablesChains(this.#run, variant, family.name, nodeChainPrefix);
+    const chains = this.#chains.get(family) ?? new IptablesChains(this.#run, variant, family.name, NODE_CHAIN_PREFIX);
     this.#chains.set(family, chains);
     return chains;
   }
@@ -139,7 +139,7 @@ export class NodeFirewall {
       logger.info({}, 'using nftables for masquerading and host ports');
       return { kind: 'nftables' };
     }
-    const iptables = await findIptables(run, ['IPv4'], nodeChainPrefix, sampleNodeChains);
+    const iptables = await findIptables(run, ['IPv4'], NODE_CHAIN_PREFIX, sampleNodeChains);
     if (typeof iptables === 'string') {
       logger.info({ program: iptables, passedOver: [nft.reason] }, 'using iptables for masquerading and host ports');
       return { kind: 'iptables', variant: iptables };
@@ -163,7 +163,7 @@ export class NodeFirewall {
   async #removeOthers(backend: Backend): Promise<void> {
     const outcomes = await Promise.allSettled([
       backend.kind === 'nftables' || removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)),
-      removeIptablesChains(this.#run, nodeChainPrefix, backend.kind === 'iptables' ? backend.variant : undefined),
+      removeIptablesChains(this.#run, NODE_CHAIN_PREFIX, backend.kind === 'iptables' ? backend.variant : undefined),
     ]);
     for (const outcome of outcomes) {
       if (outcome.status === 'rejected') this.#logger.warn({ err: outcome.reason }, 'cannot remove earlier rules');

@@ -114,7 +114,10 @@ export class PodNetwork {
     await this.#apply();
   }
 
-  /** @param cidrs one for each IP family, the primary first @throws NetworkError if one cannot hold a pod */
+  /**
+   * @param cidrs one for each IP family, the primary first
+   * @throws NetworkError if one cannot hold a pod
+   */
   async setPodCidrs(cidrs: readonly string[]): Promise<void> {
     const ranges = cidrs.map((cidr) => {
       const range = podRange(cidr);
@@ -138,7 +141,10 @@ export class PodNetwork {
     this.#isCheckDue = true;
   }
 
-  /** Allocates one address for each IP family, or returns those that the pod has. @throws NetworkError */
+  /**
+   * Allocates one address for each IP family, or returns those that the pod has.
+   * @throws NetworkError
+   */
   async reserve(podUid: string): Promise<readonly string[]> {
     const ranges = this.#ranges;
     if (ranges.length === 0) throw new NetworkError(this.problem ?? 'no pod CIDR');
@@ -181,12 +187,18 @@ export class PodNetwork {
     }
   }
 
-  /** The CNI configuration for a new pod; undefined if the kubelet connects it itself. @throws when it is invalid */
+  /**
+   * The CNI configuration for a new pod; undefined if the kubelet connects it itself.
+   * @throws when it is invalid
+   */
   async cniNetwork(): Promise<CniNetwork | undefined> {
     return this.#options.cni?.network();
   }
 
-  /** @returns the pod's addresses, one for each IP family @throws NetworkError when a plugin fails */
+  /**
+   * @returns the pod's addresses, one for each IP family
+   * @throws NetworkError when a plugin fails
+   */
   async attachByCni(
     pod: BoundPod,
     sandbox: Omit<AttachedSandbox, 'ips'>,
@@ -224,7 +236,10 @@ export class PodNetwork {
     await Promise.allSettled([this.#apply()]);
   }
 
-  /** Runs CNI's DEL, best while the sandbox still runs. Does nothing for other pods. @throws NetworkError */
+  /**
+   * Runs CNI's DEL, best while the sandbox still runs. Does nothing for other pods.
+   * @throws NetworkError
+   */
   async detachByCni(podUid: string): Promise<void> {
     await this.#options.cni?.remove(podUid).catch((cause: unknown) => {
       throw new NetworkError(rpcErrorMessage(UNKNOWN, messageOf(cause)), { cause });

@@ -3,7 +3,7 @@ import { type Node, resources } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { isLoopbackNode } from './plan/node-routes.ts';
-import { asksForOverlay, podNetworkAnnotation } from './plan/overlay.ts';
+import { asksForOverlay, POD_NETWORK_ANNOTATION } from './plan/overlay.ts';
 import type { PodNetwork } from './pod-network.ts';
 
 export interface SyncRoutesOptions {
@@ -22,10 +22,10 @@ export interface SyncRoutesOptions {
   readonly scope: Scope;
 }
 
-const retryMsMin = 1_000;
-const retryMsMax = 4_000;
+const RETRY_MS_MIN = 1_000;
+const RETRY_MS_MAX = 4_000;
 /** How often the kernel is checked for rules and routes that were flushed. */
-const checkMs = 10_000;
+const CHECK_MS = 10_000;
 
 export function syncRoutes(options: SyncRoutesOptions): void {
   const { nodeName, network, nodes, podCidrs, onReady, clock, logger, scope } = options;
@@ -48,7 +48,7 @@ export function syncRoutes(options: SyncRoutesOptions): void {
   const announce = async (signal: AbortSignal): Promise<void> => {
     const [own, isAsked] = [nodes.get(nodeName), options.asksForOverlay === true];
     if (own === undefined || asksForOverlay(own) === isAsked) return;
-    const annotations = { [podNetworkAnnotation]: isAsked ? 'vxlan' : null };
+    const annotations = { [POD_NETWORK_ANNOTATION]: isAsked ? 'vxlan' : null };
     await options.client.patch(resources.nodes, nodeName, { metadata: { annotations } }, { signal });
   };
   const onChange = () => {
@@ -57,7 +57,7 @@ export function syncRoutes(options: SyncRoutesOptions): void {
     if (working || !nodes.hasSynced) return;
     working = true;
     scope.run('node network', async (signal) => {
-      let retryMs = retryMsMin;
+      let retryMs = RETRY_MS_MIN;
       while (dirty) {
         dirty = false;
         try {
@@ -66,7 +66,7 @@ export function syncRoutes(options: SyncRoutesOptions): void {
         } catch (error) {
           logger.warn({ err: error, retryMs }, 'cannot bring routes and rules up to date, trying again');
           dirty = await pause(clock, retryMs, signal);
-          retryMs = Math.min(retryMs * 2, retryMsMax);
+          retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
           isCheckDue = true;
         }
       }
@@ -80,7 +80,7 @@ export function syncRoutes(options: SyncRoutesOptions): void {
   scope.run('check the node network', async (signal) => {
     await nodes.synced(signal);
     onChange();
-    while (await pause(clock, checkMs, signal)) {
+    while (await pause(clock, CHECK_MS, signal)) {
       isCheckDue = true;
       onChange();
     }

@@ -4,12 +4,12 @@ import { type Clock, type Logger, nftRefusal, nftTables, type RunCommand } from 
 import type { NetworkPlugin } from './network-plugin.ts';
 
 /** Created by kube-proxy (its `POLICY_TABLE`) whether or not policies exist, for all IP families at once. */
-const policyTable = 'ip wherry-policy';
+const POLICY_TABLE = 'ip wherry-policy';
 /** If nft rejects this ruleset, kube-proxy cannot enforce policies and creates no table. */
 const sample = [
   'table ip wherry-policy-probe { chain sample { type filter hook forward priority 0; ct direction reply accept; }; }',
 ];
-const pollMs = 200;
+const POLL_MS = 200;
 
 export interface WaitForPoliciesOptions {
   readonly run: RunCommand;
@@ -38,12 +38,12 @@ export function waitForPolicies(
       );
       return;
     }
-    while (!(await nftTables(run)).has(policyTable)) {
+    while (!(await nftTables(run)).has(POLICY_TABLE)) {
       if (clock.monotonicMs() >= endMs) {
         logger.warn({ waitMs }, 'kube-proxy does not enforce network policies yet, pods start without');
         return;
       }
-      await clock.sleep(pollMs);
+      await clock.sleep(POLL_MS);
     }
   };
   const policies = async (): Promise<void> => {

@@ -5,9 +5,9 @@ import { type ApiClient, withoutManagedFields } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 
-const namespace = 'kube-node-lease';
-const renewalsPerDuration = 4;
-const retryMsDefault = 1_000;
+const NAMESPACE = 'kube-node-lease';
+const RENEWALS_PER_DURATION = 4;
+const RETRY_MS_DEFAULT = 1_000;
 
 export interface NodeLeaseOptions {
   readonly client: ApiClient;
@@ -43,7 +43,7 @@ function spec(options: NodeLeaseOptions) {
 async function acquire(options: NodeLeaseOptions): Promise<Lease> {
   const { client, nodeName } = options;
   try {
-    return await client.patch(resources.leases, nodeName, { spec: spec(options) }, { namespace });
+    return await client.patch(resources.leases, nodeName, { spec: spec(options) }, { namespace: NAMESPACE });
   } catch (error) {
     if (!isNotFound(error)) throw error;
   }
@@ -51,7 +51,7 @@ async function acquire(options: NodeLeaseOptions): Promise<Lease> {
   const owner = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: uid ?? '' };
   const ownerReferences = uid === undefined ? {} : { ownerReferences: [owner] };
   return client.create(resources.leases, {
-    metadata: { name: nodeName, namespace, ...ownerReferences },
+    metadata: { name: nodeName, namespace: NAMESPACE, ...ownerReferences },
     spec: spec(options),
   });
 }
@@ -72,7 +72,7 @@ async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promis
 
 /** Renews until the signal aborts. */
 export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSignal): Promise<void> {
-  const periodMs = (options.durationSeconds * 1000) / renewalsPerDuration;
+  const periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
   let lease: Lease | undefined;
   let isFirst = true;
   while (!signal.aborted) {
@@ -86,7 +86,7 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
         waitMs = Math.max(0, waitMs - ((options.clock.monotonicMs() + waitMs) % options.alignMs));
     } catch (error) {
       options.logger.warn({ err: error }, 'cannot renew the node lease');
-      waitMs = Math.min(periodMs, options.retryMs ?? retryMsDefault);
+      waitMs = Math.min(periodMs, options.retryMs ?? RETRY_MS_DEFAULT);
     }
     if (!(await pause(options.clock, waitMs, signal))) return;
   }

@@ -45,25 +45,31 @@ export interface NodeStatusManagerOptions {
   readonly devices?: () => DeviceAmounts;
   /** How often the status is computed. */
   readonly checkMs: number;
-  /** How often an unchanged status is written. @default 5 min */
+  /**
+   * How often an unchanged status is written.
+   * @default 5 min
+   */
   readonly reportMs?: number;
   /** Limits concurrent writes when many nodes share a process. */
   readonly writes?: Semaphore;
   /** @throws when the runtime does not answer */
   readonly systemInfo: () => Promise<NodeSystemInfo>;
   readonly health: () => Promise<NodeHealth>;
-  /** Attachable volumes that are mounted and must not be detached. @default none */
+  /**
+   * Attachable volumes that are mounted and must not be detached.
+   * @default none
+   */
   readonly volumesInUse?: () => readonly string[];
 }
 
-const reportMsDefault = 300_000;
-const reportRetryMs = 10_000;
-const registerRetryMsMin = 100;
-const registerRetryMsMax = 7_000;
+const REPORT_MS_DEFAULT = 300_000;
+const REPORT_RETRY_MS = 10_000;
+const REGISTER_RETRY_MS_MIN = 100;
+const REGISTER_RETRY_MS_MAX = 7_000;
 /** Upstream's --node-status-max-images. */
-const imagesMax = 50;
-const imagesWaitMsMax = 5_000;
-const imagesReadMs = 60_000;
+const IMAGES_MAX = 50;
+const IMAGES_WAIT_MS_MAX = 5_000;
+const IMAGES_READ_MS = 60_000;
 
 export class NodeStatusManager {
   readonly #options: NodeStatusManagerOptions;
@@ -114,7 +120,7 @@ export class NodeStatusManager {
         await this.#report();
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'cannot update the status of the node');
-        waitMs = Math.min(checkMs, reportRetryMs);
+        waitMs = Math.min(checkMs, REPORT_RETRY_MS);
       }
       const tick = clock.setTimer(waitMs, this.#wake.resolve);
       await this.#wake.promise;
@@ -124,7 +130,7 @@ export class NodeStatusManager {
 
   async #register(signal: AbortSignal): Promise<void> {
     const { clock, logger, register } = this.#options;
-    for (let waitMs = registerRetryMsMin; !signal.aborted; waitMs = Math.min(waitMs * 2, registerRetryMsMax)) {
+    for (let waitMs = REGISTER_RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, REGISTER_RETRY_MS_MAX)) {
       try {
         this.#registered = await this.#limited(() => this.#tryRegister(register));
         this.#recordEvent('Starting', 'Starting kubelet.');
@@ -167,7 +173,7 @@ export class NodeStatusManager {
     const images = (await this.#readImages())
       .filter(({ names }) => names.length > 0)
       .sort((left, right) => right.sizeBytes - left.sizeBytes)
-      .slice(0, imagesMax);
+      .slice(0, IMAGES_MAX);
     return {
       ...withDevices(this.#base, this.#options.devices?.() ?? {}),
       conditions: nodeConditions(this.node?.status?.conditions ?? this.#conditions, await health(), nowMs),
@@ -181,11 +187,12 @@ export class NodeStatusManager {
    */
   async #readImages(): Promise<readonly ImageInfo[]> {
     const { clock, runtime, logger } = this.#options;
-    if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= imagesReadMs) return this.#images.list;
+    if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= IMAGES_READ_MS)
+      return this.#images.list;
     const asked = runtime
       .images()
       .catch((error: unknown) => void logger.warn({ err: error }, 'cannot list the images of this node'));
-    const list = (await waitAtMost(clock, imagesWaitMsMax, asked)) ?? this.#images?.list ?? [];
+    const list = (await waitAtMost(clock, IMAGES_WAIT_MS_MAX, asked)) ?? this.#images?.list ?? [];
     this.#images = { list, atMs: clock.monotonicMs() };
     return list;
   }
@@ -198,7 +205,7 @@ export class NodeStatusManager {
   }
 
   async #report(): Promise<void> {
-    const { client, clock, description, reportMs = reportMsDefault } = this.#options;
+    const { client, clock, description, reportMs = REPORT_MS_DEFAULT } = this.#options;
     const known = this.node;
     const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
     const due = clock.monotonicMs() - this.#reportedAtMs >= reportMs;

@@ -125,7 +125,10 @@ export class AllocationManager {
     return 'rejected';
   }
 
-  /** Preempts other pods for a critical pod. @returns whether it will fit afterwards */
+  /**
+   * Preempts other pods for a critical pod.
+   * @returns whether it will fit afterwards
+   */
   #preemptFor(critical: BoundPod): boolean {
     const { admission } = this.#environment;
     if (admission === undefined) return false;

@@ -38,11 +38,11 @@ export interface StartInputs {
 export type StartOutcome = { readonly kind: 'started' } | { readonly kind: 'failed'; readonly retryAfterMs: number };
 
 /** Delay before a failed creation is retried (upstream's backOffPeriod). */
-const retryMs = 10_000;
+const RETRY_MS = 10_000;
 /** A failed start counts as a crash, so the crash back-off takes over at the next sync. */
-const startRetryMs = 1_000;
+const START_RETRY_MS = 1_000;
 /** Upstream gives a postStart hook no limit of its own. */
-const postStartMsMax = 3_600_000;
+const POST_START_MS_MAX = 3_600_000;
 
 /** The back-off of the last run, from its label. A changed spec resets it. */
 function crashEntry(previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
@@ -109,7 +109,7 @@ export async function startContainer(
   state.resized.delete(name);
   if (!(await inputs.sandboxRuns)) {
     await environment.runtime.remove(created);
-    return { kind: 'failed', retryAfterMs: startRetryMs };
+    return { kind: 'failed', retryAfterMs: START_RETRY_MS };
   }
   events.container(pod, name, 'Normal', 'Created', 'Container created');
   try {
@@ -118,7 +118,7 @@ export async function startContainer(
     if (signal.aborted) await environment.runtime.remove(created);
     if (!(error instanceof RuntimeError)) throw error;
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message}`);
-    return fail(state, name, { reason: 'RunContainerError', message: error.message }, startRetryMs);
+    return fail(state, name, { reason: 'RunContainerError', message: error.message }, START_RETRY_MS);
   }
   events.container(pod, name, 'Normal', 'Started', 'Container started');
   state.startFailures.delete(name);
@@ -132,7 +132,10 @@ function nextAttempt(pod: BoundPod, name: string, previous: RuntimeContainer | u
   return known?.containerID === undefined ? 0 : known.restartCount + 1;
 }
 
-/** Records a failed creation. @throws unexpected errors */
+/**
+ * Records a failed creation.
+ * @throws unexpected errors
+ */
 function creationFailed(
   state: PodState,
   { pod, container }: Pick<StartInputs, 'pod' | 'container'>,
@@ -146,7 +149,7 @@ function creationFailed(
   const refused = error instanceof RuntimeError;
   if (!refused && !(error instanceof ContainerConfigError)) throw error;
   const reason = refused ? 'CreateContainerError' : 'CreateContainerConfigError';
-  return fail(state, container.name, { reason, message }, retryMs);
+  return fail(state, container.name, { reason, message }, RETRY_MS);
 }
 
 async function postStart(
@@ -161,7 +164,7 @@ async function postStart(
   if (hook === undefined) return { kind: 'started' };
   try {
     const target = { pod, container, containerId: id, podIp: podIps[0] ?? '' };
-    await orAborted(runHook(hook, target, { timeoutMs: postStartMsMax, signal }, environment), signal);
+    await orAborted(runHook(hook, target, { timeoutMs: POST_START_MS_MAX, signal }, environment), signal);
     return { kind: 'started' };
   } catch (error) {
     if (signal.aborted) throw error;
@@ -174,6 +177,6 @@ async function postStart(
     // The preStop hook needs the address of a sandbox that may be newer than the cache.
     await environment.cache.refresh(state.identity);
     await killContainer(state, pod, kill, environment, signal);
-    return fail(state, container.name, { reason: 'PostStartHookError', message }, startRetryMs);
+    return fail(state, container.name, { reason: 'PostStartHookError', message }, START_RETRY_MS);
   }
 }

@@ -2,7 +2,7 @@ import type { LifecycleHandler } from '@wherry/api';
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { podEvents } from '../apiclient/pod-events.ts';
-import { httpResponseToHttps } from '../probes/plan/connection-message.ts';
+import { HTTP_RESPONSE_TO_HTTPS } from '../probes/plan/connection-message.ts';
 import type { HttpRequest } from '../probes/plan/http-request.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { runHook } from './lifecycle-hooks.ts';
@@ -42,7 +42,7 @@ it.each<readonly [string, LifecycleHandler, string]>([
   const clock = new VirtualClock();
   const httpGet = async ({ scheme, host, port, target, headers }: HttpRequest, signal: AbortSignal) => {
     expect([host, port, new Map(headers).get('User-Agent')]).toEqual(['10.0.0.9', 8080, 'kube-lifecycle/1.35']);
-    if (scheme === 'https') throw new Error(httpResponseToHttps);
+    if (scheme === 'https') throw new Error(HTTP_RESPONSE_TO_HTTPS);
     expect(new Map(headers).has('Authorization')).toBe(false);
     if (target === '/nobody') throw new Error('connect ECONNREFUSED');
     if (target === '/never') await clock.sleep(1e9, signal);

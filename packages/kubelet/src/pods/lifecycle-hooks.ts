@@ -5,7 +5,7 @@ import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, qu
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
-import { httpResponseToHttps } from '../probes/plan/connection-message.ts';
+import { HTTP_RESPONSE_TO_HTTPS } from '../probes/plan/connection-message.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
@@ -32,7 +32,7 @@ async function sendRequest(
   try {
     await httpGet(request, signal);
   } catch (error) {
-    if (!(error instanceof Error && error.message.endsWith(httpResponseToHttps))) throw error;
+    if (!(error instanceof Error && error.message.endsWith(HTTP_RESPONSE_TO_HTTPS))) throw error;
     await httpGet({ ...withoutHeader(request, 'Authorization'), scheme: 'http' }, signal);
     const address = formatHostPort(request.host, request.port);
     const message = `request to HTTPS lifecycle hook ${address} got HTTP response, retry with HTTP succeeded`;

@@ -22,12 +22,12 @@ export interface MirrorPodsOptions {
 }
 
 const backoff = { baseMs: 200, maxMs: 10_000 };
-const nodeRetryMs = 1_000;
+const NODE_RETRY_MS = 1_000;
 /**
  * `kubectl delete` polls every 100 ms for the name to be free and ignores the UID. It would wait forever for a mirror
  * that is recreated sooner.
  */
-const recreateDelayMs = 500;
+const RECREATE_DELAY_MS = 500;
 
 export function keepMirrorPods(options: MirrorPodsOptions): void {
   const { pods, statics, clock, logger, scope } = options;
@@ -59,12 +59,12 @@ async function reconcileMirror(
     if (staticPod !== undefined && isMirrorOf(mirror, staticPod)) return;
     await remove(client, mirror);
     // The next reconcile of this key creates the new mirror, and waits for this one to finish.
-    if (staticPod !== undefined) await pause(clock, recreateDelayMs, signal);
+    if (staticPod !== undefined) await pause(clock, RECREATE_DELAY_MS, signal);
     return;
   }
   if (staticPod === undefined) return;
   const present = node();
-  if (present?.metadata?.uid === undefined) queue.addAfter(key, nodeRetryMs);
+  if (present?.metadata?.uid === undefined) queue.addAfter(key, NODE_RETRY_MS);
   else await client.create(resources.pods, mirrorOf(staticPod, present));
 }
 

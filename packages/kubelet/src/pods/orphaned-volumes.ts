@@ -3,7 +3,7 @@
 import { pause } from '@wherry/daemon';
 import type { PodEnvironment } from './pod-environment.ts';
 
-const retryMs = 10_000;
+const RETRY_MS = 10_000;
 
 /**
  * Retries until all are removed. A CSI driver starts after the kubelet, and its volume is unavailable to other pods
@@ -29,5 +29,5 @@ export async function removeOrphanedVolumes(
       }
     }
     remaining = failed;
-  } while (remaining.length > 0 && (await pause(clock, retryMs, signal)));
+  } while (remaining.length > 0 && (await pause(clock, RETRY_MS, signal)));
 }

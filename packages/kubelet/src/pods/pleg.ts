@@ -10,9 +10,9 @@ import type { PodTimings } from './pod-timings.ts';
 import type { RunningCounts } from './running-counts.ts';
 
 /** Upstream's relist threshold: the node is not ready if the runtime has not answered for this long. */
-const silenceMsMax = 180_000;
+const SILENCE_MS_MAX = 180_000;
 /** Upstream's maxWaitForContainerRuntime: the node is also not ready if calls have failed or hung for this long. */
-const downMsMax = 30_000;
+const DOWN_MS_MAX = 30_000;
 
 export interface PlegOptions {
   readonly runtime: Runtime;
@@ -46,11 +46,11 @@ export class Pleg {
   get problem(): string | undefined {
     if (this.#options.relistMs === undefined) return undefined;
     const nowMs = this.#options.clock.monotonicMs();
-    if (this.#askedAtMs !== undefined && nowMs - this.#askedAtMs > downMsMax) return 'container runtime is down';
+    if (this.#askedAtMs !== undefined && nowMs - this.#askedAtMs > DOWN_MS_MAX) return 'container runtime is down';
     const silentMs = nowMs - this.#answeredAtMs;
-    if (silentMs < silenceMsMax) return undefined;
+    if (silentMs < SILENCE_MS_MAX) return undefined;
     const seconds = Math.round(silentMs / 1000);
-    return `PLEG is not healthy: pleg was last seen active ${seconds}s ago; threshold is ${silenceMsMax / 60_000}m0s`;
+    return `PLEG is not healthy: pleg was last seen active ${seconds}s ago; threshold is ${SILENCE_MS_MAX / 60_000}m0s`;
   }
 
   get(uid: string): RuntimePod | undefined {
@@ -61,7 +61,10 @@ export class Pleg {
     return [...this.#pods.values()];
   }
 
-  /** Reads one pod. @throws when the runtime does not answer */
+  /**
+   * Reads one pod.
+   * @throws when the runtime does not answer
+   */
   async refresh(identity: PodIdentity): Promise<RuntimePod> {
     const pod = this.#complete(await this.#callRuntime((runtime) => runtime.pod(identity)));
     this.#store(pod);

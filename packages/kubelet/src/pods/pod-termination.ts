@@ -11,8 +11,8 @@ import { runHook } from './lifecycle-hooks.ts';
 import { allocatedPod } from './plan/resize.ts';
 import {
   drainDelayMs,
+  GRACE_AFTER_HOOK_MS_MIN,
   graceAfterHookMs,
-  graceAfterHookMsMin,
   podGraceSeconds,
   terminationWaves,
 } from './plan/termination.ts';
@@ -79,7 +79,7 @@ export async function killContainer(
   } catch (error) {
     if (signal.aborted || !interrupted.aborted) throw error;
     // A shortened grace period is over. No second SIGTERM is sent, which many programs take as an order to exit at once.
-    const leftMs = Math.max(0, signalledAtMs + graceAfterHookMsMin - clock.monotonicMs());
+    const leftMs = Math.max(0, signalledAtMs + GRACE_AFTER_HOOK_MS_MIN - clock.monotonicMs());
     await waitAtMost(clock, leftMs, stopping, signal);
     signal.throwIfAborted();
     await orAborted(runtime.stopContainer(kill.id, 0), signal);
@@ -225,7 +225,10 @@ export async function removePod(state: PodState, environment: PodEnvironment): P
   state.cleaned = true;
 }
 
-/** Removes the pod's containers and sandboxes. @returns whether it had any */
+/**
+ * Removes the pod's containers and sandboxes.
+ * @returns whether it had any
+ */
 export async function removeContainers(state: PodState, { cache, runtime }: PodEnvironment): Promise<boolean> {
   const { containers, sandboxes } = cache.get(state.identity.uid) ?? (await cache.refresh(state.identity));
   const left = [...containers, ...sandboxes];

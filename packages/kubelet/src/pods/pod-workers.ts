@@ -52,10 +52,10 @@ export interface PodWorkersOptions {
 }
 
 /** Retry interval for the first list of the runtime. */
-const listRetryMs = 500;
-const reportDelayMs = 100;
-const preemptionCheckMs = 500;
-const predecessorCheckMs = 500;
+const LIST_RETRY_MS = 500;
+const REPORT_DELAY_MS = 100;
+const PREEMPTION_CHECK_MS = 500;
+const PREDECESSOR_CHECK_MS = 500;
 
 export class PodWorkers {
   readonly #options: PodWorkersOptions;
@@ -100,7 +100,7 @@ export class PodWorkers {
     state.isReporting = true;
     this.#options.scope.run('report a terminating pod', async () => {
       // Batches containers that exit at about the same time.
-      await this.#environment.clock.sleep(reportDelayMs);
+      await this.#environment.clock.sleep(REPORT_DELAY_MS);
       state.isReporting = false;
       // It fails while the engine is down. The worker itself retries the termination.
       await reportTerminating(state, this.#environment).catch((error: unknown) =>
@@ -131,7 +131,10 @@ export class PodWorkers {
     return phase === undefined || phase === 'terminated';
   }
 
-  /** Removes the containers of terminated pods, with their logs. @returns whether there were any */
+  /**
+   * Removes the containers of terminated pods, with their logs.
+   * @returns whether there were any
+   */
   async removeTerminated(): Promise<boolean> {
     const ended = [...this.#states.values()].filter(({ phase, removed }) => phase === 'terminated' && !removed);
     const removed = await Promise.all(ended.map((state) => removeContainers(state, this.#environment)));
@@ -196,7 +199,7 @@ export class PodWorkers {
       } catch (error) {
         logger.warn({ err: error }, 'cannot list the containers of this node, trying again');
       }
-    } while (await pause(clock, listRetryMs, signal));
+    } while (await pause(clock, LIST_RETRY_MS, signal));
     return undefined;
   }
 
@@ -273,9 +276,9 @@ export class PodWorkers {
   async #run(state: PodState, stop: AbortSignal): Promise<number | 'rejected' | undefined> {
     const { pod } = state;
     if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
-    if (this.#hasPredecessor(state)) return predecessorCheckMs;
+    if (this.#hasPredecessor(state)) return PREDECESSOR_CHECK_MS;
     const admitted = await this.#allocations.admit(state, pod);
-    if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : preemptionCheckMs;
+    if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : PREEMPTION_CHECK_MS;
     assert(state.phase === 'running', () => `Pod ${pod.metadata.uid} is synced, but is ${state.phase}`);
     assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);
     stop.throwIfAborted();

@@ -4,7 +4,10 @@ import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { ObjectCache } from '../apiclient/object-cache.ts';
 
-/** Undefined selects the engine's default. @throws Error when the RuntimeClass does not exist */
+/**
+ * Undefined selects the engine's default.
+ * @throws Error when the RuntimeClass does not exist
+ */
 export type RuntimeHandlerOf = (pod: Pod) => Promise<string | undefined>;
 
 export function runtimeHandlers(client: ApiClient, clock: Clock): RuntimeHandlerOf {

@@ -27,7 +27,7 @@ export interface SandboxInUse {
 }
 
 /** The kernel's limit. */
-const hostnameCharsMax = 64;
+const HOSTNAME_CHARS_MAX = 64;
 
 function sandboxSpec(
   pod: BoundPod,
@@ -39,8 +39,8 @@ function sandboxSpec(
   const { hostname, domain } = podHostname(pod, clusterDomain);
   const fqdn = domain === '' ? hostname : `${hostname}.${domain}`;
   const usesFqdn = pod.spec?.setHostnameAsFQDN === true;
-  if (usesFqdn && fqdn.length > hostnameCharsMax) {
-    const length = `${hostnameCharsMax} characters is the max, ${fqdn.length} characters requested`;
+  if (usesFqdn && fqdn.length > HOSTNAME_CHARS_MAX) {
+    const length = `${HOSTNAME_CHARS_MAX} characters is the max, ${fqdn.length} characters requested`;
     throw new Error(
       `failed to construct FQDN from pod hostname and cluster domain, FQDN ${fqdn} is too long (${length})`,
     );

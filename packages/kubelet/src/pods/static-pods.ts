@@ -23,11 +23,11 @@ export interface StaticPodChange {
 }
 
 /** Upstream's --file-check-frequency. Changes that inotify reports are seen at once. */
-const checkMs = 20_000;
-const missingCheckMs = 1_000;
-const manifestsMax = 200;
+const CHECK_MS = 20_000;
+const MISSING_CHECK_MS = 1_000;
+const MANIFESTS_MAX = 200;
 /** Editors write a file in several steps. */
-const settleMs = 100;
+const SETTLE_MS = 100;
 
 export class StaticPods {
   readonly #options: StaticPodsOptions;
@@ -70,9 +70,9 @@ export class StaticPods {
       }
       const round = new AbortController();
       const either = AbortSignal.any([signal, round.signal]);
-      await Promise.race([pause(clock, checkMs, either), this.#changed(either)]);
+      await Promise.race([pause(clock, CHECK_MS, either), this.#changed(either)]);
       round.abort();
-      await pause(clock, settleMs, signal);
+      await pause(clock, SETTLE_MS, signal);
     }
   }
 
@@ -82,7 +82,7 @@ export class StaticPods {
       for await (const _ of watch(this.#options.path, { signal })) return;
     } catch {
       // The path does not exist yet, inotify is used up, or the wait was aborted.
-      await pause(this.#options.clock, missingCheckMs, signal);
+      await pause(this.#options.clock, MISSING_CHECK_MS, signal);
     }
   }
 
@@ -118,10 +118,11 @@ export class StaticPods {
     const names = (await readdir(path)).filter(
       (name) => !name.startsWith('.') && /\.(ya?ml|json|manifest)$/.test(name),
     );
-    if (names.length > manifestsMax) logger.warn({ path, manifestsMax }, 'too many manifests, some are ignored');
+    if (names.length > MANIFESTS_MAX)
+      logger.warn({ path, manifestsMax: MANIFESTS_MAX }, 'too many manifests, some are ignored');
     return names
       .sort()
-      .slice(0, manifestsMax)
+      .slice(0, MANIFESTS_MAX)
       .map((name) => join(path, name));
   }
 

@@ -20,12 +20,18 @@ export interface StatusManagerOptions {
   /** The client that acts as the given node. */
   readonly client: (nodeName: string) => ApiClient;
   readonly pods: PodSource;
-  /** The pod's UID in the API, which for a static pod is its mirror's. @default the pod's own UID */
+  /**
+   * The pod's UID in the API, which for a static pod is its mirror's.
+   * @default the pod's own UID
+   */
   readonly uidInApi?: (key: string) => string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
-  /** Concurrent writes. @default 8 */
+  /**
+   * Concurrent writes.
+   * @default 8
+   */
   readonly writers?: number;
 }
 
@@ -49,9 +55,9 @@ interface Entry {
   written: ApiState | undefined;
 }
 
-const writersDefault = 8;
+const WRITERS_DEFAULT = 8;
 /** Minimum delay before another client's change of our fields is reverted. */
-const revertDelayMs = 50;
+const REVERT_DELAY_MS = 50;
 const backoff = { baseMs: 200, maxMs: 3_000 };
 
 function apiStateOf(pod: Pod): ApiState {
@@ -73,7 +79,7 @@ export class StatusManager {
   }
 
   start(): void {
-    const { scope, logger, writers = writersDefault } = this.#options;
+    const { scope, logger, writers = WRITERS_DEFAULT } = this.#options;
     const reconcile = (uid: string) => this.#write(uid);
     runWorkers({ name: 'pod-status', queue: this.#queue, workers: writers, scope, logger, reconcile });
   }
@@ -120,7 +126,7 @@ export class StatusManager {
     entry.written = undefined;
     // A terminal phase that another client set is final.
     if (isPodTerminal(pod) && entry.status.phase !== known.status?.phase) return;
-    if (statusPatch(known.status, entry.status) !== undefined) this.#queue.addAfter(pod.metadata.uid, revertDelayMs);
+    if (statusPatch(known.status, entry.status) !== undefined) this.#queue.addAfter(pod.metadata.uid, REVERT_DELAY_MS);
     // Shares the API's copy to save memory, unless it has conditions of other clients.
     else if (known.status?.conditions?.length === entry.status.conditions?.length) entry.status = known.status ?? {};
   }

@@ -39,19 +39,19 @@ export type SyncOutcome =
   /** The pod has reached a terminal phase or exceeded its deadline. */
   { readonly kind: 'terminated' } | { readonly kind: 'again'; readonly afterMs: number };
 
-const sandboxRetryMs = 2_000;
-const claimRetryMsMin = 1_000;
-const claimRetryMsMax = 30_000;
-const resizeRetryMs = 10_000;
-const volumeRetryMsMin = 500;
-const volumeRetryMsMax = 122_000;
+const SANDBOX_RETRY_MS = 2_000;
+const CLAIM_RETRY_MS_MIN = 1_000;
+const CLAIM_RETRY_MS_MAX = 30_000;
+const RESIZE_RETRY_MS = 10_000;
+const VOLUME_RETRY_MS_MIN = 500;
+const VOLUME_RETRY_MS_MAX = 122_000;
 /** A pending volume is retried more often, and causes an event only after several attempts. */
-const volumePendingMsMax = 2_000;
-const silentPendingAttempts = 8;
+const VOLUME_PENDING_MS_MAX = 2_000;
+const SILENT_PENDING_ATTEMPTS = 8;
 /** Exited containers kept for each name: the newest for its status, and one more for `logs --previous`. */
-const keptPerName = 2;
+const KEPT_PER_NAME = 2;
 /** Pods that refresh their volumes together may share API responses up to this age. */
-const shareMs = 5_000;
+const SHARE_MS = 5_000;
 
 export async function syncPod(
   state: PodState,
@@ -88,7 +88,10 @@ function podIpsOf(pod: BoundPod, runtime: RuntimePod, environment: PodEnvironmen
   return readySandbox(runtime)?.ips ?? [];
 }
 
-/** Computes the pod's status and queues it for the API server. @returns the phase */
+/**
+ * Computes the pod's status and queues it for the API server.
+ * @returns the phase
+ */
 function reportStatus(
   state: PodState,
   pod: BoundPod,
@@ -209,7 +212,7 @@ async function executeActions(
   // background while the containers are created.
   const needsClaims = actions.createSandbox && pod.spec?.resourceClaims !== undefined;
   if (needsClaims && !(await prepareClaims(state, pod, environment, signal))) {
-    return exponentialBackoffMs(claimRetryMsMin, claimRetryMsMax, state.claimFailures++);
+    return exponentialBackoffMs(CLAIM_RETRY_MS_MIN, CLAIM_RETRY_MS_MAX, state.claimFailures++);
   }
   const { attempt } = actions;
   const onSandboxRunning = (id: string, ips: readonly string[]) =>
@@ -217,12 +220,12 @@ async function executeActions(
   const sandbox = actions.createSandbox
     ? await beginSandbox(pod, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
-  if (sandbox === undefined) return sandboxRetryMs;
+  if (sandbox === undefined) return SANDBOX_RETRY_MS;
   try {
     // Step 8: Start the ephemeral, init and regular containers, in this order.
     const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
-    if (!(await sandbox.runs)) return sandboxRetryMs;
+    if (!(await sandbox.runs)) return SANDBOX_RETRY_MS;
     // Step 9: Report the new state and remove old containers.
     const after = await readRuntimeState(state, environment);
     environment.probes.sync(pod, after, sandbox.podIps[0] ?? '');
@@ -321,7 +324,7 @@ async function resize(
     state.resizeInProgress = { generation: known?.generation ?? pod.metadata.generation, error: error.message };
     if (known?.error !== error.message)
       events.pod(pod, 'Warning', 'ResizeError', resizeMessage('error', pod, state.resizeInProgress));
-    return resizeRetryMs;
+    return RESIZE_RETRY_MS;
   }
   if (state.resizeInProgress !== undefined && isCurrent()) {
     const { generation } = state.resizeInProgress;
@@ -364,10 +367,10 @@ async function setUpVolumes(
 ): Promise<HostVolumes | undefined> {
   const { clock, volumes, events, logger } = environment;
   const isFirst = state.volumePaths === undefined && state.volumeFailures === 0;
-  const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - shareMs);
+  const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - SHARE_MS);
   const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
   for (const error of failures) {
-    const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= silentPendingAttempts;
+    const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
     const message = 'cannot bring the volumes of a pod up to date';
     logger[isEventDue ? 'warn' : 'info']({ err: error, pod: state.identity }, message);
     if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
@@ -400,14 +403,14 @@ async function prepareClaims(
 }
 
 function volumeRetryMs(state: PodState): number {
-  const maxMs = state.volumesPending ? volumePendingMsMax : volumeRetryMsMax;
-  return exponentialBackoffMs(volumeRetryMsMin, maxMs, state.volumeFailures - 1);
+  const maxMs = state.volumesPending ? VOLUME_PENDING_MS_MAX : VOLUME_RETRY_MS_MAX;
+  return exponentialBackoffMs(VOLUME_RETRY_MS_MIN, maxMs, state.volumeFailures - 1);
 }
 
 /** Removes old exited containers and dead sandboxes. */
 async function pruneContainers(runtime: RuntimePod, environment: PodEnvironment): Promise<void> {
   const excess = [...Map.groupBy(runtime.containers, ({ name }) => name).values()]
-    .flatMap((runs) => runs.slice(keptPerName))
+    .flatMap((runs) => runs.slice(KEPT_PER_NAME))
     .filter((container) => container.phase !== 'running');
   const sandboxes = runtime.sandboxes.slice(1).filter((sandbox) => !sandbox.ready);
   await Promise.all([...excess, ...sandboxes].map(({ id }) => environment.runtime.remove(id)));

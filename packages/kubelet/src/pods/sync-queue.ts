@@ -10,8 +10,8 @@ export interface SyncQueueOptions {
   /** Maximum of concurrent syncs; further pods wait in order. */
   readonly concurrencyMax: number;
   /**
-   * Syncs a pod, and is retried with back-off if it throws. @returns milliseconds until the next sync; undefined or
-   * Infinity to wait for a wake
+   * Syncs a pod, and is retried with back-off if it throws.
+   * @returns milliseconds until the next sync; undefined or Infinity to wait for a wake
    */
   readonly sync: (podUid: string, signal: AbortSignal) => Promise<number | undefined>;
 }
@@ -24,8 +24,8 @@ interface QueueEntry {
   timer: Timer | undefined;
 }
 
-const backoffMsMin = 500;
-const backoffMsMax = 10_000;
+const BACKOFF_MS_MIN = 500;
+const BACKOFF_MS_MAX = 10_000;
 
 export class SyncQueue {
   readonly #options: SyncQueueOptions;
@@ -81,7 +81,7 @@ export class SyncQueue {
       entry.failures = 0;
     } catch (error) {
       rethrowBrokenInvariant(error);
-      afterMs = exponentialBackoffMs(backoffMsMin, backoffMsMax, entry.failures);
+      afterMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, entry.failures);
       entry.failures++;
       if (!signal.aborted)
         this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'syncing a pod failed, will retry');

@@ -9,18 +9,18 @@ import type { Runtime } from '../runtime/runtime.ts';
 import type { PodFiles, PodState } from './pod-environment.ts';
 
 /** Upstream's limits. */
-const fileBytesMax = 4096;
-const logBytesMax = 2048;
-const logLines = 80;
+const FILE_BYTES_MAX = 4096;
+const LOG_BYTES_MAX = 2048;
+const LOG_LINES = 80;
 /** Shared evenly among the pod's containers. */
-const podBytesMax = 12 * 1024;
+const POD_BYTES_MAX = 12 * 1024;
 
 async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
-  const options = { follow: false, timestamps: false, tailLines: logLines, sinceMs: undefined };
+  const options = { follow: false, timestamps: false, tailLines: LOG_LINES, sinceMs: undefined };
   try {
     let tail = Buffer.alloc(0);
     const log = await runtime.logs(id, options, new AbortController().signal);
-    for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-logBytesMax);
+    for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-LOG_BYTES_MAX);
     return tail;
   } catch (error) {
     return Buffer.from(`Error on reading termination message from logs: ${messageOf(error)}`);
@@ -33,7 +33,7 @@ async function readMessage(
   runtime: Runtime,
   files: PodFiles,
 ): Promise<Buffer> {
-  const written = (await files.terminationMessage(container, fileBytesMax)) ?? Buffer.alloc(0);
+  const written = (await files.terminationMessage(container, FILE_BYTES_MAX)) ?? Buffer.alloc(0);
   const failed = (container.exitCode ?? 0) !== 0;
   if (written.length > 0 || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') return written;
   return logTail(runtime, container.id);
@@ -53,7 +53,7 @@ export async function withTerminationMessages(
       let message = state.messages.get(container.id);
       if (message === undefined) {
         const spec = containerNamed(state.pod, container.name);
-        const bytesMax = podBytesMax / Math.max(1, everyContainer(state.pod).length);
+        const bytesMax = POD_BYTES_MAX / Math.max(1, everyContainer(state.pod).length);
         message = (await readMessage(container, spec, runtime, files)).subarray(0, bytesMax).toString('utf8');
         state.messages.set(container.id, message);
       }

@@ -7,12 +7,12 @@ type LookUp = (name: string) => string | undefined;
  * Linux's limit for the arguments and environment of a process. Values that refer to each other could otherwise grow
  * exponentially.
  */
-const expandedCharsMax = 6 << 20;
+const EXPANDED_CHARS_MAX = 6 << 20;
 
 /** @throws ContainerConfigError above the limit */
 export function checkExpandedSize(chars: number): void {
-  if (chars <= expandedCharsMax) return;
-  throw new ContainerConfigError(`environment or arguments are longer than ${expandedCharsMax} characters`);
+  if (chars <= EXPANDED_CHARS_MAX) return;
+  throw new ContainerConfigError(`environment or arguments are longer than ${EXPANDED_CHARS_MAX} characters`);
 }
 
 /** @throws ContainerConfigError when the result is too long */

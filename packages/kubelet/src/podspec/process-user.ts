@@ -1,5 +1,5 @@
 // The user and groups of a container's processes, resolved against its image's /etc/passwd and /etc/group as containerd does.
-import { type EffectiveSecurity, numericId, userIdMax } from './security.ts';
+import { type EffectiveSecurity, numericId, USER_ID_MAX } from './security.ts';
 
 export interface ProcessUser {
   readonly uid: number;
@@ -58,7 +58,7 @@ export function processUser(
           ({ name, fourthField }) => name !== account.name && fourthField.split(',').includes(account.name),
         );
   const all = [...new Set([gid, ...ofImage.map(({ id }) => id), ...security.supplementalGroups])];
-  const invalid = [uid, ...all].find((id) => id < 0 || id > userIdMax);
-  if (invalid !== undefined) return { problem: `user or group id ${invalid} is out of range (0-${userIdMax})` };
+  const invalid = [uid, ...all].find((id) => id < 0 || id > USER_ID_MAX);
+  if (invalid !== undefined) return { problem: `user or group id ${invalid} is out of range (0-${USER_ID_MAX})` };
   return { uid, gid, supplementalGroups: all.sort((left, right) => left - right) };
 }

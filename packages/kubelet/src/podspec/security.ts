@@ -9,13 +9,16 @@ import {
   type SeccompProfile,
 } from '@wherry/api';
 
-export const userIdMax = 2 ** 31 - 1;
+export const USER_ID_MAX = 2 ** 31 - 1;
 
 export interface EffectiveSecurity {
   readonly user: number | undefined;
   readonly group: number | undefined;
   readonly supplementalGroups: readonly number[];
-  /** The groups that the image's /etc/group gives the user are left out. @default false */
+  /**
+   * The groups that the image's /etc/group gives the user are left out.
+   * @default false
+   */
   readonly strictGroups?: boolean;
   readonly nonRoot: boolean;
   readonly privileged: boolean;
@@ -90,8 +93,8 @@ export function nonRootViolation(security: EffectiveSecurity, imageUser: string)
   const start = 'container has runAsNonRoot and image';
   if (uid === undefined) return `${start} has non-numeric user (${name}), cannot verify user is non-root`;
   if (uid === 0) return `${start} will run as root`;
-  if (uid > 0 && uid <= userIdMax) return undefined;
-  const range = `(Must be 1-(${userIdMax})): must be between 0 and ${userIdMax}, inclusive`;
+  if (uid > 0 && uid <= USER_ID_MAX) return undefined;
+  const range = `(Must be 1-(${USER_ID_MAX})): must be between 0 and ${USER_ID_MAX}, inclusive`;
   return `${start} has an invalid user id (${name}). ${range}`;
 }
 

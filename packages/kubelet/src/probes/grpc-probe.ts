@@ -21,8 +21,8 @@ export interface HealthAnswer {
   readonly serving: number;
 }
 
-const unknownCode = 2;
-const answerBytesMax = 64 * 1024;
+const UNKNOWN_CODE = 2;
+const ANSWER_BYTES_MAX = 64 * 1024;
 
 /** A framed `HealthCheckRequest { service = 1 }`. */
 function encodeRequest(service: string): Buffer {
@@ -39,7 +39,7 @@ function encodeRequest(service: string): Buffer {
 function decodeServingStatus(body: Buffer): number {
   let status = 0;
   try {
-    new GrpcMessageReader(answerBytesMax).push(body, (message) => {
+    new GrpcMessageReader(ANSWER_BYTES_MAX).push(body, (message) => {
       const reader = new ByteReader(message);
       readFields(reader, (number, wire) => {
         if (number !== 1 || wire !== 0) return false;
@@ -80,12 +80,12 @@ export function checkHealth(host: string, port: number, service: string, signal:
     stream.on('error', (error) => reject(error.cause ?? error));
     stream.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size > answerBytesMax) reject(new Error(`the answer is longer than ${answerBytesMax} bytes`));
+      if (size > ANSWER_BYTES_MAX) reject(new Error(`the answer is longer than ${ANSWER_BYTES_MAX} bytes`));
       else chunks.push(chunk);
     });
     stream.on('end', () => {
       signal.removeEventListener('abort', stop);
-      const code = ending['grpc-status'] === undefined ? unknownCode : Number(ending['grpc-status']);
+      const code = ending['grpc-status'] === undefined ? UNKNOWN_CODE : Number(ending['grpc-status']);
       const message = decodeGrpcStatusText(String(ending['grpc-message'] ?? ''));
       resolve({ code, message, serving: decodeServingStatus(Buffer.concat(chunks)) });
     });

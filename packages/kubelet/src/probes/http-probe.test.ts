@@ -6,7 +6,10 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { nodeSockets } from './node-sockets.ts';
 import { realProber } from './prober.ts';
 
-/** Probes a server of this test. @returns kind and text of the result, without the request's URL */
+/**
+ * Probes a server of this test.
+ * @returns kind and text of the result, without the request's URL
+ */
 async function probe(serve: (socket: Socket, clock: VirtualClock) => unknown, scheme = 'HTTP'): Promise<string> {
   const clock = new VirtualClock();
   const server = createServer((socket) => {

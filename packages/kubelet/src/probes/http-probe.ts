@@ -9,10 +9,10 @@ import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
 import { formatHostPort } from '@wherry/formats';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
-import { connectionMessage, headersTimeout } from './plan/connection-message.ts';
+import { connectionMessage, HEADERS_TIMEOUT } from './plan/connection-message.ts';
 import { type HttpRequest, type HttpResponse, redirected, requestText, requestUrl } from './plan/http-request.ts';
 
-const requestsMax = 10;
+const REQUESTS_MAX = 10;
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
 function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: Socket | undefined): string {
   if (error instanceof MalformedResponse) return `net/http: HTTP/1.x transport connection broken: ${error.message}`;
@@ -55,10 +55,10 @@ export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<
       const next = location === undefined ? undefined : redirected(first, request, location);
       if (next === undefined) return await readBody(reader, head, signal);
       shownUrl = location ?? shownUrl;
-      if (count >= requestsMax) throw new Error(`stopped after ${requestsMax} redirects`);
+      if (count >= REQUESTS_MAX) throw new Error(`stopped after ${REQUESTS_MAX} redirects`);
       request = next;
     } catch (cause) {
-      const reason = signal.aborted ? headersTimeout : headErrorMessage(cause, request, socket);
+      const reason = signal.aborted ? HEADERS_TIMEOUT : headErrorMessage(cause, request, socket);
       throw new Error(`Get ${quote(shownUrl)}: ${reason}`, { cause });
     } finally {
       socket?.destroy();

@@ -10,11 +10,11 @@ export interface ResponseHead {
 }
 
 /** Total for all lines of one response: status lines, headers and chunk sizes. */
-const lineBytesMax = 1 << 20;
+const LINE_BYTES_MAX = 1 << 20;
 /** Upstream reads no more of a body. */
-const bodyBytesMax = 10 * 1024;
+const BODY_BYTES_MAX = 10 * 1024;
 /** How much of a line an error message quotes. */
-const quotedCharsMax = 200;
+const QUOTED_CHARS_MAX = 200;
 
 /** The response breaks the protocol. */
 export class MalformedResponse extends Error {
@@ -22,7 +22,7 @@ export class MalformedResponse extends Error {
 }
 
 function malformed(problem: string, text: string): MalformedResponse {
-  return new MalformedResponse(`${problem} ${quote(text.slice(0, quotedCharsMax))}`);
+  return new MalformedResponse(`${problem} ${quote(text.slice(0, QUOTED_CHARS_MAX))}`);
 }
 
 export class ResponseReader {
@@ -51,7 +51,10 @@ export class ResponseReader {
     const bytes =
       framing === 'chunked'
         ? await this.#chunked()
-        : await this.#take(framing === 'close' ? bodyBytesMax : Math.min(framing, bodyBytesMax), framing === 'close');
+        : await this.#take(
+            framing === 'close' ? BODY_BYTES_MAX : Math.min(framing, BODY_BYTES_MAX),
+            framing === 'close',
+          );
     return Buffer.from(bytes, 'latin1').toString('utf8');
   }
 
@@ -61,8 +64,8 @@ export class ResponseReader {
       const size = /^([\da-f]{1,16})\s*(?:;|$)/i.exec(await this.#line())?.[1];
       if (size === undefined) throw new MalformedResponse('invalid byte in chunk length');
       const length = Number.parseInt(size, 16);
-      bytes += await this.#take(Math.min(length, bodyBytesMax - bytes.length));
-      if (length === 0 || bytes.length === bodyBytesMax) return bytes;
+      bytes += await this.#take(Math.min(length, BODY_BYTES_MAX - bytes.length));
+      if (length === 0 || bytes.length === BODY_BYTES_MAX) return bytes;
       if ((await this.#line()) !== '') throw new MalformedResponse('malformed chunked encoding');
     }
   }
@@ -111,8 +114,8 @@ export class ResponseReader {
       isWhole = end !== -1;
       const count = isWhole ? end + 1 : this.#pending.length;
       this.#lineBytes += count;
-      if (this.#lineBytes > lineBytesMax) {
-        throw new MalformedResponse(`net/http: server response headers exceeded ${lineBytesMax} bytes; aborted`);
+      if (this.#lineBytes > LINE_BYTES_MAX) {
+        throw new MalformedResponse(`net/http: server response headers exceeded ${LINE_BYTES_MAX} bytes; aborted`);
       }
       line += await this.#take(count);
     }

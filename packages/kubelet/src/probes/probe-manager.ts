@@ -58,7 +58,7 @@ const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
   error: 'unknown',
 };
 /** A kubelet younger than this may have adopted running containers, and spreads their first probes. */
-const freshKubeletMs = 10_000;
+const FRESH_KUBELET_MS = 10_000;
 
 export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
@@ -158,7 +158,7 @@ export class ProbeManager implements ProbeStatuses {
     const { clock, random } = this.#options;
     const runningForMs = clock.now() - (latest.startedAtMs ?? latest.createdAtMs);
     const timing = probeTiming(probe);
-    const isAdopted = clock.now() - this.#bornAtMs < freshKubeletMs && runningForMs > freshKubeletMs;
+    const isAdopted = clock.now() - this.#bornAtMs < FRESH_KUBELET_MS && runningForMs > FRESH_KUBELET_MS;
     this.#run(worker, firstProbeDelayMs(timing, runningForMs, isAdopted, random.next()));
   }
 

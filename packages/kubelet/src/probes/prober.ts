@@ -34,9 +34,9 @@ export interface ProbeSockets {
 type Dialer = ProbeSockets & { readonly clock: Clock };
 
 /** Probe output ends up in events; upstream has the same limit. */
-const outputCharsMax = 10_240;
+const OUTPUT_CHARS_MAX = 10_240;
 /** Attempts for a probe that cannot be run, before its result is dropped (upstream's maxProbeRetries). */
-const triesMax = 3;
+const TRIES_MAX = 3;
 
 async function probeHttp(
   probe: Probe,
@@ -88,7 +88,7 @@ const servingNames: readonly string[] = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'S
 const codes = { deadlineExceeded: 4, unimplemented: 12 } as const;
 
 /** gRPC's first back-off between attempts to connect. */
-const reconnectMs = 1_000;
+const RECONNECT_MS = 1_000;
 
 /** Upstream's gRPC client goes on connecting until the probe's time is up. */
 async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
@@ -98,7 +98,7 @@ async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: Ab
     } catch (error) {
       if (!(error instanceof Error && 'syscall' in error && error.syscall === 'connect')) throw error;
     }
-    await clock.sleep(reconnectMs, signal);
+    await clock.sleep(RECONNECT_MS, signal);
   }
 }
 
@@ -143,7 +143,7 @@ async function probeExec(probe: Probe, target: ProbeTarget, runtime: Runtime): P
   const { timeoutMs } = probeTiming(probe);
   try {
     const { exitCode, output } = await runtime.exec(target.containerId, command, timeoutMs);
-    const text = output.slice(0, outputCharsMax);
+    const text = output.slice(0, OUTPUT_CHARS_MAX);
     return exitCode === 0 ? { kind: 'success', output: text } : { kind: 'failure', output: text };
   } catch (error) {
     if (error instanceof RuntimeError && error.failure === 'timeout') {
@@ -171,7 +171,7 @@ export function realProber(runtime: Runtime, clock: Clock, sockets: ProbeSockets
   return async (probe, target, signal) => {
     for (let tries = 1; ; tries++) {
       const result = await runOnce(probe, target, signal);
-      if (result.kind !== 'error' || tries === triesMax || signal.aborted) return result;
+      if (result.kind !== 'error' || tries === TRIES_MAX || signal.aborted) return result;
     }
   };
 }

@@ -26,7 +26,7 @@ export function gauge(name: string, help: string, samples: readonly Sample[]): F
 /** The samples of a family with one value and no labels. */
 export const single = (value: number): readonly Sample[] => [{ labels: {}, value }];
 
-export const expositionContentType = 'text/plain; version=0.0.4; charset=utf-8';
+export const EXPOSITION_CONTENT_TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
 function escaped(value: string): string {
   return /["\\\n]/.test(value) ? value.replace(/\\/g, '\\\\').replace(/"/g, '\\"').replace(/\n/g, '\\n') : value;

@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import { shortSocketPath } from '@wherry/daemon';
 
-const answerMsMax = 10_000;
+const ANSWER_MS_MAX = 10_000;
 
 /**
  * Whether an endpoint is a CRI runtime. A Docker engine answers HTTP/1, and a gRPC server begins with an HTTP/2 frame.
@@ -10,7 +10,7 @@ const answerMsMax = 10_000;
 export async function speaksCri(endpoint: string): Promise<boolean> {
   if (!endpoint.startsWith('unix://') && !endpoint.startsWith('/')) return false;
   using short = shortSocketPath(endpoint.replace(/^unix:\/\//, ''));
-  const socket = connect({ path: short.path, signal: AbortSignal.timeout(answerMsMax) });
+  const socket = connect({ path: short.path, signal: AbortSignal.timeout(ANSWER_MS_MAX) });
   socket.write('GET /_ping HTTP/1.0\r\n\r\n');
   for await (const chunk of socket as AsyncIterable<Buffer>) return !chunk.toString('latin1').startsWith('HTTP/');
   throw new Error(`${endpoint} closed the connection without an answer`);

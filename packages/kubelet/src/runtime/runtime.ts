@@ -49,7 +49,10 @@ export interface Mount {
   readonly containerPath: string;
   readonly readOnly: boolean;
   readonly propagation: 'private' | 'rslave' | 'rshared';
-  /** Whether its files get the container's SELinux label. @default false */
+  /**
+   * Whether its files get the container's SELinux label.
+   * @default false
+   */
   readonly relabel?: boolean;
 }
 
@@ -189,7 +192,10 @@ export interface Runtime {
    * rebuilds it from their statuses.
    */
   follow?(pods: PodSource): void;
-  /** For nodeInfo: `docker://20.10.24`. @throws when the runtime does not answer */
+  /**
+   * For nodeInfo: `docker://20.10.24`.
+   * @throws when the runtime does not answer
+   */
   version(): Promise<string>;
   /** All pods on this node, including those that the API does not have. */
   list(): Promise<readonly RuntimePod[]>;
@@ -212,11 +218,14 @@ export interface Runtime {
   /** @throws RuntimeError `start` when the runtime refuses, for example because the command does not exist */
   startContainer(id: string, signal?: AbortSignal): Promise<void>;
   /**
-   * Changes a running container's limits. @throws RuntimeError when the kernel rejects them, such as a memory limit
-   * below usage
+   * Changes a running container's limits.
+   * @throws RuntimeError when the kernel rejects them, such as a memory limit below usage
    */
   updateContainer(id: string, cgroup: CgroupSettings): Promise<void>;
-  /** Changes a pod's limits. @throws RuntimeError when the kernel rejects them */
+  /**
+   * Changes a pod's limits.
+   * @throws RuntimeError when the kernel rejects them
+   */
   resizePod(sandboxId: string, limits: CgroupLimits): Promise<void>;
   /** Sends the stop signal, and SIGKILL after the grace period; with 0, only SIGKILL. Resolves when the container has exited. */
   stopContainer(id: string, graceMs: number): Promise<void>;
@@ -238,7 +247,10 @@ export interface Runtime {
   removeImage(id: string): Promise<void>;
   pullImage(reference: string, auth: RegistryAuth | undefined, signal: AbortSignal, wanted: PullPurpose): Promise<void>;
 
-  /** Runs a command to completion. @throws RuntimeError `timeout` */
+  /**
+   * Runs a command to completion.
+   * @throws RuntimeError `timeout`
+   */
   exec(containerId: string, command: readonly string[], timeoutMs: number): Promise<ExecResult>;
   openExec(containerId: string, options: ExecOptions): Promise<Session>;
   attach(containerId: string, options: { readonly tty: boolean; readonly stdin: boolean }): Promise<Session>;

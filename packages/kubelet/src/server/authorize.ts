@@ -6,7 +6,7 @@ import type { Access, Caller } from '@wherry/client';
 import { HttpError } from './http-error.ts';
 
 const adminGroups: readonly string[] = ['system:masters', 'kubeadm:cluster-admins'];
-const apiServerUser = 'kube-apiserver-kubelet-client';
+const API_SERVER_USER = 'kube-apiserver-kubelet-client';
 
 /** Cache lifetimes of review results: upstream's defaults. */
 export const accessAges = { tokenMs: 120_000, allowedMs: 300_000, deniedMs: 30_000 };
@@ -45,7 +45,7 @@ export async function authorize(
 ): Promise<void> {
   if (caller === undefined) throw new HttpError(401, 'Unauthorized');
   const { name: user, groups } = caller;
-  if (user === apiServerUser || groups.some((group) => adminGroups.includes(group))) return;
+  if (user === API_SERVER_USER || groups.some((group) => adminGroups.includes(group))) return;
   const verb = verbs[request.method ?? ''] ?? 'get';
   const wanted = subresources.get(urlOf(request).pathname.split('/')[1] ?? '') ?? ['proxy'];
   for (const subresource of wanted) {

@@ -3,7 +3,7 @@
 import type { RawData, WebSocket } from 'ws';
 
 /** Bytes buffered for a slow client before the sender has to wait. */
-const bufferedBytesMax = 1 << 20;
+const BUFFERED_BYTES_MAX = 1 << 20;
 const DIGIT_0 = 0x30;
 
 export class ChannelSocket {
@@ -27,7 +27,7 @@ export class ChannelSocket {
         resolve();
         return;
       }
-      const held = this.#socket.bufferedAmount > bufferedBytesMax;
+      const held = this.#socket.bufferedAmount > BUFFERED_BYTES_MAX;
       const message = this.#isText ? encodeText(channel, payload) : encodeBinary(channel, payload);
       // The callback fires when the kernel has the bytes. Waiting for it after every message would cost an event loop
       // turn each.

@@ -32,7 +32,10 @@ export async function serveHostLogs(
   await pipeline(stream, response);
 }
 
-/** Sorted; folders end with a slash. @throws HttpError */
+/**
+ * Sorted; folders end with a slash.
+ * @throws HttpError
+ */
 async function namesIn(folder: string): Promise<readonly string[]> {
   try {
     const entries = await readdir(folder, { withFileTypes: true });

@@ -38,7 +38,10 @@ export interface KubeletServerOptions extends Serving {
   readonly port: number;
   readonly tls: KeyPair & {
     readonly clientCa: string;
-    /** Seconds for which a client can resume its session, from the first `useCertificate` on. @default 300 */
+    /**
+     * Seconds for which a client can resume its session, from the first `useCertificate` on.
+     * @default 300
+     */
     readonly sessionTimeout?: number;
   };
   /** Certificates by local address, when one certificate cannot name all addresses. */
@@ -46,7 +49,7 @@ export interface KubeletServerOptions extends Serving {
 }
 
 /** Maximum size of a client's WebSocket message; kubectl sends at most 32 KiB. */
-const messageBytesMax = 1 << 20;
+const MESSAGE_BYTES_MAX = 1 << 20;
 
 const webSocketProtocols = [...protocolsOf('exec', 'websocket'), ...protocolsOf('portForward', 'websocket')];
 
@@ -57,11 +60,11 @@ export class KubeletServer {
   readonly #server: Server;
   readonly #sockets = new WebSocketServer({
     noServer: true,
-    maxPayload: messageBytesMax,
+    maxPayload: MESSAGE_BYTES_MAX,
     handleProtocols: (offered) => webSocketProtocols.find((name) => offered.has(name)) ?? false,
   });
   /** For tunnelled SPDY. ws rejects a subprotocol with a slash in its name, so the header is added by hand. */
-  readonly #tunnels = new WebSocketServer({ noServer: true, maxPayload: messageBytesMax });
+  readonly #tunnels = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
   readonly #close: () => Promise<void>;
   #closeOthers: (() => Promise<unknown>) | undefined;
 

@@ -4,7 +4,7 @@ import { commandChannelProtocols } from './command-channels.ts';
 import { commandSpdyProtocols } from './command-spdy.ts';
 import { HttpError } from './http-error.ts';
 import { portForwardChannelProtocols } from './port-forward.ts';
-import { portForwardProtocol, tunnelledPortForwardProtocol } from './port-forward-spdy.ts';
+import { PORT_FORWARD_PROTOCOL, tunnelledPortForwardProtocol } from './port-forward-spdy.ts';
 
 export type StreamKind = 'exec' | 'attach' | 'portForward';
 export type UpgradeTo = 'websocket' | 'spdy';
@@ -12,7 +12,9 @@ export type UpgradeTo = 'websocket' | 'spdy';
 /** In order of preference. */
 export function protocolsOf(kind: StreamKind, upgrade: UpgradeTo): readonly string[] {
   if (kind === 'portForward') {
-    return upgrade === 'spdy' ? [portForwardProtocol] : [tunnelledPortForwardProtocol, ...portForwardChannelProtocols];
+    return upgrade === 'spdy'
+      ? [PORT_FORWARD_PROTOCOL]
+      : [tunnelledPortForwardProtocol, ...portForwardChannelProtocols];
   }
   return upgrade === 'spdy' ? commandSpdyProtocols : commandChannelProtocols;
 }

@@ -54,7 +54,10 @@ const pullFailures = new Map([
   ['ImagePullBackOff', 'trying and failing to pull image'],
 ]);
 
-/** The container run whose log is requested. @throws HttpError with upstream's message when there is none */
+/**
+ * The container run whose log is requested.
+ * @throws HttpError with upstream's message when there is none
+ */
 export function loggedContainer(found: FoundContainer, previous: boolean): RuntimeContainer {
   const name = found.spec.name;
   const podName = found.pod.metadata?.name ?? '';

@@ -7,9 +7,9 @@ import { messageOf } from '@wherry/formats';
 import { dialPod, type ForwardTarget } from './port-forward.ts';
 import { SpdyConnection, type SpdyStream } from './spdy/connection.ts';
 
-export const portForwardProtocol = 'portforward.k8s.io';
+export const PORT_FORWARD_PROTOCOL = 'portforward.k8s.io';
 /** SPDY tunnelled through a WebSocket: kubectl's first choice since 1.30. */
-export const tunnelledPortForwardProtocol = `SPDY/3.1+${portForwardProtocol}`;
+export const tunnelledPortForwardProtocol = `SPDY/3.1+${PORT_FORWARD_PROTOCOL}`;
 
 /** Time for the second stream of a pair to arrive. */
 const PAIR_MS_MAX = 30_000;

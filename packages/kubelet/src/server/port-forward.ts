@@ -22,7 +22,7 @@ export interface ForwardTarget {
   readonly pid: number | undefined;
 }
 
-const portsMax = 64;
+const PORTS_MAX = 64;
 
 export function portsOf(query: URLSearchParams): readonly number[] {
   const texts = [...query.getAll('port'), ...query.getAll('ports')].flatMap((text) => text.split(','));
@@ -30,7 +30,7 @@ export function portsOf(query: URLSearchParams): readonly number[] {
   if (ports.length === 0) throw new HttpError(400, 'query parameter "port" is required');
   const bad = ports.findIndex((port) => !Number.isInteger(port) || port < 1 || port > 65_535);
   if (bad !== -1) throw new HttpError(400, `invalid port "${texts[bad]}"`);
-  if (ports.length > portsMax) throw new HttpError(400, `too many ports: ${ports.length}, at most ${portsMax}`);
+  if (ports.length > PORTS_MAX) throw new HttpError(400, `too many ports: ${ports.length}, at most ${PORTS_MAX}`);
   return ports;
 }
 

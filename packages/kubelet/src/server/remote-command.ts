@@ -120,7 +120,8 @@ async function forward(
 }
 
 /**
- * Runs until the process exits or the client disconnects. @param attached true for attach, which reports no exit code
+ * Runs until the process exits or the client disconnects.
+ * @param attached true for attach, which reports no exit code
  */
 export async function serveSession(
   client: CommandClient,

@@ -43,7 +43,11 @@ export interface Answer {
 
 export const PLAIN_TEXT = 'text/plain; charset=utf-8';
 
-/** Answers an authorized request. @param signal aborts when the client has left @throws what `statusOf` maps */
+/**
+ * Answers an authorized request.
+ * @param signal aborts when the client has left
+ * @throws what `statusOf` maps
+ */
 export async function answer(
   url: URL,
   { directory, runtime, stats, configuration }: ServedNode,

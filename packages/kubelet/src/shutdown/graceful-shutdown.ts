@@ -10,7 +10,10 @@ import { type ShutdownGrace, shutdownWaves } from './plan/shutdown-order.ts';
 export interface ShutdownInhibitor {
   /** Calls back with true when a shutdown begins and with false when it is cancelled, until the signal aborts. */
   follow(onChange: (isShuttingDown: boolean) => void, signal: AbortSignal): Promise<void>;
-  /** Takes an inhibitor lock that delays a shutdown by at most `graceMs`. @returns a function that releases it */
+  /**
+   * Takes an inhibitor lock that delays a shutdown by at most `graceMs`.
+   * @returns a function that releases it
+   */
   hold(graceMs: number): Promise<() => void>;
 }
 
@@ -23,14 +26,14 @@ export interface GracefulShutdownOptions {
   readonly logger: Logger;
 }
 
-const message = 'Pod was terminated in response to imminent node shutdown.';
+const MESSAGE = 'Pod was terminated in response to imminent node shutdown.';
 const termination: TerminationReason = {
   reason: 'Terminated',
-  message,
-  disruption: { reason: 'TerminationByKubelet', message },
+  message: MESSAGE,
+  disruption: { reason: 'TerminationByKubelet', message: MESSAGE },
 };
-const pollMs = 100;
-const retryMs = 1_000;
+const POLL_MS = 100;
+const RETRY_MS = 1_000;
 
 export class GracefulShutdown {
   readonly #options: GracefulShutdownOptions;
@@ -69,7 +72,7 @@ export class GracefulShutdown {
       }
       // During a shutdown the lock is released once the pods have terminated.
       if (!this.isShuttingDown) release?.();
-    } while (await pause(clock, retryMs, signal));
+    } while (await pause(clock, RETRY_MS, signal));
   }
 
   #changed(isShuttingDown: boolean, release: () => void, signal: AbortSignal): void {
@@ -98,7 +101,7 @@ export class GracefulShutdown {
       const uids = wave.pods.map(({ metadata }) => metadata.uid);
       for (const uid of uids) workers.evict(uid, termination, wave.graceMs);
       while (!uids.every((uid) => workers.isOver(uid)) && clock.monotonicMs() < untilMs) {
-        if (!(await pause(clock, pollMs, signal))) return;
+        if (!(await pause(clock, POLL_MS, signal))) return;
       }
     }
   }

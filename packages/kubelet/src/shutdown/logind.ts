@@ -9,16 +9,16 @@ import { writeAtomically } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
-const bus = 'org.freedesktop.login1';
-const manager = [bus, '/org/freedesktop/login1', `${bus}.Manager`] as const;
+const BUS = 'org.freedesktop.login1';
+const manager = [BUS, '/org/freedesktop/login1', `${BUS}.Manager`] as const;
 const systemd = ['org.freedesktop.systemd1', '/org/freedesktop/systemd1', 'org.freedesktop.systemd1.Manager'] as const;
-const settingsFile = '/etc/systemd/logind.conf.d/99-kubelet.conf';
+const SETTINGS_FILE = '/etc/systemd/logind.conf.d/99-kubelet.conf';
 
 export class Logind implements ShutdownInhibitor {
   readonly #run: RunCommand;
   readonly #settingsFile: string;
 
-  constructor(run: RunCommand, settings = settingsFile) {
+  constructor(run: RunCommand, settings = SETTINGS_FILE) {
     this.#run = run;
     this.#settingsFile = settings;
   }
@@ -70,7 +70,10 @@ export function parseShutdownSignal(line: string): boolean | undefined {
   return message.member === 'PrepareForShutdown' && typeof value === 'boolean' ? value : undefined;
 }
 
-/** Waits until systemd-inhibit has the lock. @throws Error with its standard error if it exits instead */
+/**
+ * Waits until systemd-inhibit has the lock.
+ * @throws Error with its standard error if it exits instead
+ */
 async function waitForLock(child: ChildProcessWithoutNullStreams): Promise<void> {
   let stderr = '';
   child.stderr.on('data', (chunk: Buffer) => {

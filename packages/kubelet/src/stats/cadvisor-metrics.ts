@@ -10,7 +10,7 @@ import { readySandbox } from '../runtime/plan/runtime-state.ts';
 import type { Machine } from './machine.ts';
 import type { Measured, MeasuredNode, MeasuredPod } from './node-meter.ts';
 
-const nanosPerSecond = 1e9;
+const NANOS_PER_SECOND = 1e9;
 
 interface Group {
   readonly labels: Sample['labels'];
@@ -133,7 +133,7 @@ export function cadvisorMetrics(
       const value = read(usage);
       return value === undefined ? [] : [{ labels: { ...labels, ...more }, value, atMs: usage.atMs }];
     });
-  const cpu = each(({ cpuNanos }) => cpuNanos / nanosPerSecond, { cpu: 'total' });
+  const cpu = each(({ cpuNanos }) => cpuNanos / NANOS_PER_SECOND, { cpu: 'total' });
   const failures = groups.flatMap(({ labels, measured: { usage } }) =>
     Object.entries({ pgfault: usage.memory.pageFaults, pgmajfault: usage.memory.majorPageFaults }).map(
       ([failure_type, value]) => ({ labels: { ...labels, failure_type, scope: 'hierarchy' }, value, atMs: usage.atMs }),

@@ -7,7 +7,7 @@ interface Reading {
 }
 
 /** Minimum window of a rate, so that two requests in quick succession do not get a noisy value. */
-const windowMsMin = 5_000;
+const WINDOW_MS_MIN = 5_000;
 
 export class CpuRates {
   #readings = new Map<string, Reading>();
@@ -16,7 +16,7 @@ export class CpuRates {
   /** Nanocores since the last reading that is old enough, or at first since the start. */
   rate(key: string, { atMs, cpuNanos }: Pick<Reading, 'atMs' | 'cpuNanos'>, startedAtMs: number): number {
     const before = this.#readings.get(key);
-    const isFresh = before !== undefined && atMs - before.atMs < windowMsMin;
+    const isFresh = before !== undefined && atMs - before.atMs < WINDOW_MS_MIN;
     const start = before ?? { atMs: startedAtMs, cpuNanos: 0 };
     const elapsedMs = atMs - start.atMs;
     const used = Math.max(0, cpuNanos - start.cpuNanos);

@@ -25,14 +25,14 @@ interface CacheEntry {
   readonly use: Promise<DiskUse>;
 }
 
-const cacheMs = 60_000;
-const walksMax = 2;
-const bytesPerBlock = 512;
-const cacheEntriesMax = 2_000;
+const CACHE_MS = 60_000;
+const WALKS_MAX = 2;
+const BYTES_PER_BLOCK = 512;
+const CACHE_ENTRIES_MAX = 2_000;
 
 export class DiskUsage {
   readonly #clock: Clock;
-  readonly #walks = new Semaphore(walksMax);
+  readonly #walks = new Semaphore(WALKS_MAX);
   readonly #cache = new Map<string, CacheEntry>();
 
   constructor(clock: Clock) {
@@ -52,12 +52,12 @@ export class DiskUsage {
   #cached(key: string, measure: () => Promise<DiskUse>): Promise<DiskUse> {
     const atMs = this.#clock.now();
     const known = this.#cache.get(key);
-    if (known !== undefined && atMs - known.atMs < cacheMs) return known.use;
+    if (known !== undefined && atMs - known.atMs < CACHE_MS) return known.use;
     const use = this.#walks.run(measure);
     this.#cache.delete(key);
     this.#cache.set(key, { atMs, use });
     for (const [oldest, result] of this.#cache) {
-      if (this.#cache.size <= cacheEntriesMax && atMs - result.atMs < cacheMs) break;
+      if (this.#cache.size <= CACHE_ENTRIES_MAX && atMs - result.atMs < CACHE_MS) break;
       this.#cache.delete(oldest);
     }
     return use;
@@ -65,10 +65,10 @@ export class DiskUsage {
 }
 
 /** A volume may be large or its server down. A slow measurement is left out, and shows in a later request. */
-const waitMsMax = 1_000;
+const WAIT_MS_MAX = 1_000;
 
 export function unlessSlow<T>(result: Promise<T>, clock: Clock): Promise<T | undefined> {
-  return waitAtMost(clock, waitMsMax, result);
+  return waitAtMost(clock, WAIT_MS_MAX, result);
 }
 
 export async function fileSystemOf(path: string): Promise<FileSystem> {
@@ -79,7 +79,7 @@ export async function fileSystemOf(path: string): Promise<FileSystem> {
 async function walk(path: string): Promise<DiskUse> {
   const top = await lstat(path).catch(unlessSystemError);
   if (top === undefined) return { bytes: 0, inodes: 0 };
-  let bytes = top.blocks * bytesPerBlock;
+  let bytes = top.blocks * BYTES_PER_BLOCK;
   let inodes = 1;
   const folders = top.isDirectory() ? [path] : [];
   for (let folder = folders.pop(); folder !== undefined; folder = folders.pop()) {
@@ -89,7 +89,7 @@ async function walk(path: string): Promise<DiskUse> {
         const child = join(folder, entry.name);
         const stats = await lstat(child).catch(unlessSystemError);
         if (stats === undefined || stats.dev !== top.dev) continue;
-        bytes += stats.blocks * bytesPerBlock;
+        bytes += stats.blocks * BYTES_PER_BLOCK;
         inodes++;
         if (stats.isDirectory()) folders.push(child);
       }

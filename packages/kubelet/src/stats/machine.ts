@@ -20,7 +20,7 @@ export interface Machine {
 }
 
 /** The kernel counts CPU time of /proc/stat in hundredths of a second. */
-const nanosPerTick = 10_000_000;
+const NANOS_PER_TICK = 10_000_000;
 
 function numberIn(text: string, pattern: RegExp): number {
   return Number(pattern.exec(text)?.[1] ?? 0);
@@ -41,7 +41,7 @@ export function linuxMachine(clock: Clock): Machine {
       const usageBytes = totalmem() - bytes('MemFree');
       return {
         atMs: clock.now(),
-        cpuNanos: (user + nice + system + irq + softirq + steal) * nanosPerTick,
+        cpuNanos: (user + nice + system + irq + softirq + steal) * NANOS_PER_TICK,
         memory: {
           usageBytes,
           workingSetBytes: Math.max(0, usageBytes - bytes('Inactive\\(file\\)')),

@@ -3,7 +3,7 @@ import type { BoundPod } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
-import { exposition, expositionContentType, type Family } from '../prometheus/exposition.ts';
+import { EXPOSITION_CONTENT_TYPE, exposition, type Family } from '../prometheus/exposition.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { cadvisorMetrics } from './cadvisor-metrics.ts';
 import type { Machine } from './machine.ts';
@@ -61,5 +61,5 @@ export function nodeStats({ description, directory, runtime, clock, probes, plac
 }
 
 function asText(families: readonly Family[]): StatsResponse {
-  return { contentType: expositionContentType, body: exposition(families) };
+  return { contentType: EXPOSITION_CONTENT_TYPE, body: exposition(families) };
 }

@@ -6,7 +6,7 @@ import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import { counter, type Family, gauge, type Sample, single } from '../prometheus/exposition.ts';
 import type { MeasuredNode } from './node-meter.ts';
 
-const nanosPerSecond = 1e9;
+const NANOS_PER_SECOND = 1e9;
 
 interface Subject {
   readonly labels: Sample['labels'];
@@ -17,7 +17,7 @@ interface Subject {
 function usageFamilies(kind: 'node' | 'pod' | 'container', subjects: readonly Subject[]): readonly Family[] {
   const samples = (read: (usage: ResourceUsage) => number) =>
     subjects.map(({ labels, usage }) => ({ labels, value: read(usage), atMs: usage.atMs }));
-  const cpu = samples(({ cpuNanos }) => cpuNanos / nanosPerSecond);
+  const cpu = samples(({ cpuNanos }) => cpuNanos / NANOS_PER_SECOND);
   const memory = samples((usage) => usage.memory.workingSetBytes);
   return [
     counter(

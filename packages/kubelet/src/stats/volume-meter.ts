@@ -14,16 +14,16 @@ interface CacheEntry {
   readonly stats: Promise<VolumeStats | undefined>;
 }
 
-const cacheMs = 60_000;
-const walksMax = 2;
-const systemMsMax = 5_000;
+const CACHE_MS = 60_000;
+const WALKS_MAX = 2;
+const SYSTEM_MS_MAX = 5_000;
 /** A volume whose files cannot be counted in this time gets no statistics. */
-const walkMsMax = 120_000;
+const WALK_MS_MAX = 120_000;
 
 export class VolumeMeter {
   readonly #run: RunCommand;
   readonly #clock: Clock;
-  readonly #walks = new Semaphore(walksMax);
+  readonly #walks = new Semaphore(WALKS_MAX);
   readonly #cache = new Map<string, CacheEntry>();
 
   constructor(run: RunCommand, clock: Clock) {
@@ -31,10 +31,13 @@ export class VolumeMeter {
     this.#clock = clock;
   }
 
-  /** Cached for a minute. @returns undefined when the volume is gone or does not respond */
+  /**
+   * Cached for a minute.
+   * @returns undefined when the volume is gone or does not respond
+   */
   measure(path: string): Promise<VolumeStats | undefined> {
     const atMs = this.#clock.now();
-    for (const [known, entry] of this.#cache) if (atMs - entry.atMs >= cacheMs) this.#cache.delete(known);
+    for (const [known, entry] of this.#cache) if (atMs - entry.atMs >= CACHE_MS) this.#cache.delete(known);
     const entry = this.#cache.get(path) ?? { atMs, stats: this.#read(path) };
     this.#cache.set(path, entry);
     return entry.stats;
@@ -43,7 +46,7 @@ export class VolumeMeter {
   async #read(path: string): Promise<VolumeStats | undefined> {
     try {
       const format = '--format=%S %b %a %c %d';
-      const text = await this.#run('stat', ['--file-system', format, '--', path], { timeoutMs: systemMsMax });
+      const text = await this.#run('stat', ['--file-system', format, '--', path], { timeoutMs: SYSTEM_MS_MAX });
       const [blockBytes = 0, blocks = 0, available = 0, inodes = 0, inodesFree = 0] = text.split(' ').map(Number);
       const system = { capacityBytes: blocks * blockBytes, availableBytes: available * blockBytes, inodes, inodesFree };
       const use = await this.#walks.run(async () => ({
@@ -60,7 +63,7 @@ export class VolumeMeter {
   async #sum(unitFlag: string, path: string): Promise<number> {
     const args = ['--summarize', '--one-file-system', unitFlag, '--', path];
     try {
-      return Number.parseInt(await this.#run('du', args, { timeoutMs: walkMsMax }), 10);
+      return Number.parseInt(await this.#run('du', args, { timeoutMs: WALK_MS_MAX }), 10);
     } catch (error) {
       // du fails for files that were removed meanwhile, but still prints the sum of the others.
       const sum = error instanceof CommandError && !error.timedOut ? Number.parseInt(error.output, 10) : Number.NaN;

@@ -6,8 +6,8 @@ import { expect } from 'vitest';
 import { runCommand } from '../host/commands.ts';
 import { KernelNetworkPlugin } from '../network/kernel-plugin.ts';
 import { ipv4, ipv6 } from '../network/plan/ip-family.ts';
-import { routeProtocol } from '../network/plan/node-routes.ts';
-import { nodeTable } from '../network/plan/node-ruleset.ts';
+import { ROUTE_PROTOCOL } from '../network/plan/node-routes.ts';
+import { NODE_TABLE } from '../network/plan/node-ruleset.ts';
 import { connectCri } from '../runtime/cri/connect.ts';
 import { connectDocker } from '../runtime/docker/connect.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -154,7 +154,7 @@ export class DockerNode {
 
 export async function removeNodeRules(): Promise<void> {
   for (const { nft, flag } of [ipv4, ipv6]) {
-    await runCommand('nft', ['delete', 'table', nft, nodeTable]).catch(() => undefined);
-    await runCommand('ip', [flag, 'route', 'flush', 'proto', String(routeProtocol)]);
+    await runCommand('nft', ['delete', 'table', nft, NODE_TABLE]).catch(() => undefined);
+    await runCommand('ip', [flag, 'route', 'flush', 'proto', String(ROUTE_PROTOCOL)]);
   }
 }

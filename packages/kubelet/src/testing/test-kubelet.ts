@@ -173,7 +173,10 @@ export function isReady(api: FakeApi, name: string): boolean {
   return statusOf(api, name).conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
 
-/** Polls until the condition holds. @throws Error with `what` on a timeout */
+/**
+ * Polls until the condition holds.
+ * @throws Error with `what` on a timeout
+ */
 export async function until(what: string, holds: () => unknown, timeoutMs = 60_000): Promise<void> {
   const endsAtMs = systemClock.monotonicMs() + timeoutMs;
   while (!holds()) {

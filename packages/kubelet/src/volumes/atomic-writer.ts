@@ -18,15 +18,18 @@ import { join } from 'node:path';
 import { unlessMissing } from '../host/errors.ts';
 import type { Payload } from './plan/volume-payload.ts';
 
-const dataLink = '..data';
-const newDataLink = '..data_tmp';
+const DATA_LINK = '..data';
+const NEW_DATA_LINK = '..data_tmp';
 
 export interface AtomicWriteOptions {
   /** Name of this version's directory; unique within the volume, and beginning with `..`. */
   readonly version: string;
   /** The pod's fsGroup, which owns the files and directories. */
   readonly group: number | undefined;
-  /** Gives the volume's folder the sticky bit, as the root of a tmpfs has. @default false */
+  /**
+   * Gives the volume's folder the sticky bit, as the root of a tmpfs has.
+   * @default false
+   */
   readonly sticky?: boolean;
 }
 
@@ -65,9 +68,9 @@ export async function writeAtomically(directory: string, payload: Payload, optio
     await rm(join(directory, options.version), { recursive: true, force: true });
     throw error;
   }
-  await rm(join(directory, newDataLink), { force: true });
-  await symlink(options.version, join(directory, newDataLink));
-  await rename(join(directory, newDataLink), join(directory, dataLink));
+  await rm(join(directory, NEW_DATA_LINK), { force: true });
+  await symlink(options.version, join(directory, NEW_DATA_LINK));
+  await rename(join(directory, NEW_DATA_LINK), join(directory, DATA_LINK));
   await syncLinks(directory, payload);
 }
 
@@ -80,11 +83,11 @@ export async function syncLinks(directory: string, payload: Payload): Promise<vo
   const names = new Set([...payload.keys()].map((path) => path.split('/')[0] ?? path));
   for (const name of names) {
     const link = join(directory, name);
-    if (!(await lstat(link).catch(unlessMissing))) await symlink(join(dataLink, name), link);
+    if (!(await lstat(link).catch(unlessMissing))) await symlink(join(DATA_LINK, name), link);
   }
   for (const entry of await readdir(directory, { withFileTypes: true })) {
     const { name } = entry;
-    if (name === dataLink || name === version || names.has(name)) continue;
+    if (name === DATA_LINK || name === version || names.has(name)) continue;
     if (name.startsWith('..')) await rm(join(directory, name), { recursive: true, force: true });
     // An entry that is not a symlink is the mount point of a nested volume.
     else if (entry.isSymbolicLink()) await unlink(join(directory, name));
@@ -93,5 +96,5 @@ export async function syncLinks(directory: string, payload: Payload): Promise<vo
 
 /** The directory name of the current version; undefined before the first write. */
 export async function currentVersion(directory: string): Promise<string | undefined> {
-  return readlink(join(directory, dataLink)).catch(unlessMissing);
+  return readlink(join(directory, DATA_LINK)).catch(unlessMissing);
 }

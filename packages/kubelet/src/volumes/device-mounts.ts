@@ -10,8 +10,8 @@ import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 /** Formatting a large disk takes minutes. */
-const formatMsMax = 600_000;
-const fsTypeDefault = 'ext4';
+const FORMAT_MS_MAX = 600_000;
+const FS_TYPE_DEFAULT = 'ext4';
 
 export interface DeviceVolume {
   readonly name: string;
@@ -28,7 +28,7 @@ export async function mountDevice(
   run: RunCommand,
   rootDirectory: string,
   podUid: string,
-  { name, device, fsType = fsTypeDefault, mountOptions }: DeviceVolume,
+  { name, device, fsType = FS_TYPE_DEFAULT, mountOptions }: DeviceVolume,
 ): Promise<string> {
   const shared = join(globalFolder(rootDirectory), name);
   await mkdir(shared, { recursive: true, mode: 0o750 });
@@ -78,5 +78,5 @@ async function fileSystemOn(run: RunCommand, device: string): Promise<string | u
 
 async function format(run: RunCommand, device: string, fsType: string): Promise<void> {
   const options = fsType.startsWith('ext') ? ['-F', '-m0'] : [];
-  await run(`mkfs.${fsType}`, [...options, device], { timeoutMs: formatMsMax });
+  await run(`mkfs.${fsType}`, [...options, device], { timeoutMs: FORMAT_MS_MAX });
 }

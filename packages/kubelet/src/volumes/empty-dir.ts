@@ -9,10 +9,10 @@ import { mountsBelow, mountTmpfs } from './mount/mounts.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 /** World-writable, as upstream. A tmpfs keeps the sticky bit that the kernel gives it. */
-const openToAll = 0o777;
-const sticky = 0o1000;
+const OPEN_TO_ALL = 0o777;
+const STICKY = 0o1000;
 /** The setgid bit: new files inherit the pod's fsGroup. */
-const setgid = 0o2000;
+const SETGID = 0o2000;
 
 /**
  * Creates the directory if it does not exist. Containers may change its mode and owner afterwards, and those are kept.
@@ -28,7 +28,7 @@ export async function emptyDir(
   if (medium.startsWith('HugePages')) throw new VolumeError(`storage medium "${medium}" is not supported`);
   if (!inMemory && medium !== '') throw new VolumeError(`unknown storage medium "${medium}"`);
   const group = pod.spec?.securityContext?.fsGroup;
-  const mode = openToAll | (inMemory ? sticky : 0) | (group === undefined ? 0 : setgid);
+  const mode = OPEN_TO_ALL | (inMemory ? STICKY : 0) | (group === undefined ? 0 : SETGID);
   if (inMemory) {
     // After a node restart the directory exists, but its tmpfs is gone.
     if ((await mountsBelow(path)).includes(path)) return;

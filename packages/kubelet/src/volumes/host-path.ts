@@ -26,7 +26,10 @@ const requiredKinds: Readonly<Record<string, Kind>> = {
   BlockDevice: 'block device',
 };
 
-/** Returns the path once it has the required type. @throws VolumeError with upstream's message if it has not */
+/**
+ * Returns the path once it has the required type.
+ * @throws VolumeError with upstream's message if it has not
+ */
 export async function hostPath(source: HostPathVolumeSource): Promise<string> {
   const { path, type = '' } = source;
   if (type === '') return path;

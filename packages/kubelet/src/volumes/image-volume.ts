@@ -5,7 +5,7 @@ import type { RunCommand } from '../host/commands.ts';
 import type { HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 
-const options = 'ro,nosuid,nodev';
+const OPTIONS = 'ro,nosuid,nodev';
 
 /** The mount is read-only and allows execution, whatever a container requests. */
 const volumeAt = (path: string): HostVolume => ({ path, kind: 'files', readOnly: true, keepsOptions: true });
@@ -21,7 +21,7 @@ export async function mountLayers(run: RunCommand, layers: readonly string[], ta
   const [only = '', ...others] = layers;
   if (others.length === 0) {
     await run('mount', ['--bind', only, target]);
-    await run('mount', ['-o', `remount,bind,${options}`, target]);
+    await run('mount', ['-o', `remount,bind,${OPTIONS}`, target]);
     return volumeAt(target);
   }
   // Mount options are limited to 4 KiB, which about forty layer paths fill, so each layer gets a short symlink.
@@ -30,7 +30,7 @@ export async function mountLayers(run: RunCommand, layers: readonly string[], ta
     for (const [index, layer] of layers.entries()) await symlink(layer, join(names, String(index)));
     const lower = layers.map((_, index) => index).join(':');
     const mount = 'cd "$1" && LIBMOUNT_FORCE_MOUNT2=always exec mount -t overlay -o "$2" overlay "$3"';
-    await run('sh', ['-c', mount, 'sh', names, `${options},lowerdir=${lower}`, target]);
+    await run('sh', ['-c', mount, 'sh', names, `${OPTIONS},lowerdir=${lower}`, target]);
     return volumeAt(target);
   } finally {
     await rm(names, { recursive: true });

@@ -5,7 +5,7 @@ import { files, type HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
 
 /** mount(8) blocks for a long time on an unresponsive server. Upstream has the same timeout. */
-const mountMsMax = 120_000;
+const MOUNT_MS_MAX = 120_000;
 
 /** Mounts an export below the pod's folder, once. The host needs the program mount.nfs. */
 export async function nfsVolume(
@@ -21,7 +21,7 @@ export async function nfsVolume(
     // An IPv6 address has colons of its own.
     const host = server.includes(':') && !server.startsWith('[') ? `[${server}]` : server;
     const flags = options.length === 0 ? [] : ['-o', options.join()];
-    await run('mount', ['-t', 'nfs', ...flags, `${host}:${path}`, target], { timeoutMs: mountMsMax });
+    await run('mount', ['-t', 'nfs', ...flags, `${host}:${path}`, target], { timeoutMs: MOUNT_MS_MAX });
   }
   return files(target, readOnly);
 }

@@ -10,7 +10,7 @@ import type { ServiceAccountTokens } from './objects/service-account-tokens.ts';
 import {
   cleanPath,
   configMapPayload,
-  defaultFileMode,
+  DEFAULT_FILE_MODE,
   downwardPayload,
   type KeyedSource,
   mergePayloads,
@@ -39,7 +39,7 @@ function keyed(
   source: { readonly items?: KeyedSource['items']; readonly optional?: boolean },
   mode: number | undefined,
 ): Keyed {
-  return { items: source.items, optional: source.optional === true, mode: mode ?? defaultFileMode };
+  return { items: source.items, optional: source.optional === true, mode: mode ?? DEFAULT_FILE_MODE };
 }
 
 async function fromConfigMap(context: Context, name: string, source: Keyed): Promise<Payload> {
@@ -81,7 +81,10 @@ function fromDownward(context: Context, items: Parameters<typeof downwardPayload
   return downwardPayload(context.pod, items, mode, { podIps, hostIps }, allocatable());
 }
 
-/** The volume's files; undefined for other volume types. @throws VolumeError */
+/**
+ * The volume's files; undefined for other volume types.
+ * @throws VolumeError
+ */
 export async function volumePayload(
   pod: BoundPod,
   volume: Volume,
@@ -94,9 +97,9 @@ export async function volumePayload(
     return fromConfigMap(context, configMap.name ?? '', keyed(configMap, configMap.defaultMode));
   if (secret !== undefined) return fromSecret(context, secret.secretName ?? '', keyed(secret, secret.defaultMode));
   if (downwardAPI !== undefined)
-    return fromDownward(context, downwardAPI.items ?? [], downwardAPI.defaultMode ?? defaultFileMode);
+    return fromDownward(context, downwardAPI.items ?? [], downwardAPI.defaultMode ?? DEFAULT_FILE_MODE);
   if (projected === undefined) return undefined;
-  const mode = projected.defaultMode ?? defaultFileMode;
+  const mode = projected.defaultMode ?? DEFAULT_FILE_MODE;
   const parts = await Promise.allSettled(
     (projected.sources ?? []).map((source) => fromProjection(context, source, mode)),
   );

@@ -48,7 +48,10 @@ export class PersistentVolumes {
     return this.#mounted.get(podUid) ?? new Map();
   }
 
-  /** Sets up the volume, or refreshes it if it exists. @throws VolumeError */
+  /**
+   * Sets up the volume, or refreshes it if it exists.
+   * @throws VolumeError
+   */
   async setUp(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed?: OnClaimed): Promise<HostVolume> {
     const { uid } = pod.metadata;
     const known = this.#mounted.get(uid)?.get(volume.name);

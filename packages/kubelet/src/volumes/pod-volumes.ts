@@ -44,7 +44,10 @@ export interface PodVolumes {
   persistent(podUid: string): HostVolumes;
   /** An image volume, if it is mounted. */
   image(pod: BoundPod, name: string): Promise<HostVolume | undefined>;
-  /** @param image an image that the node has. @throws RuntimeError when the runtime cannot provide its files */
+  /**
+   * @param image an image that the node has.
+   * @throws RuntimeError when the runtime cannot provide its files
+   */
   mountImage(pod: BoundPod, name: string, image: ImageInfo): Promise<HostVolume>;
   /** The attached volumes that are mounted, for the node's `volumesInUse`. */
   readonly inUse: readonly string[];

@@ -8,7 +8,10 @@ import { mountTable } from './mount/mounts.ts';
 import { podPaths } from './mount/paths.ts';
 import { volumeMounts } from './volume-mounts.ts';
 
-/** Gives the kubelet a mount table with a FUSE file system. @returns how often it was read */
+/**
+ * Gives the kubelet a mount table with a FUSE file system.
+ * @returns how often it was read
+ */
 function countReads() {
   const table = '1 0 8:1 / / rw shared:1 - ext4 /dev/a rw\n2 1 0:9 / /fuse rw - fuse.lxcfs lxcfs rw\n';
   let reads = 0;

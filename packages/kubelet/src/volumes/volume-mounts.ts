@@ -102,7 +102,10 @@ async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number,
   }
 }
 
-/** The mount's subPath, or its expanded subPathExpr. @throws ContainerConfigError with upstream's message */
+/**
+ * The mount's subPath, or its expanded subPathExpr.
+ * @throws ContainerConfigError with upstream's message
+ */
 export function subPathOf(
   { subPath, subPathExpr }: VolumeMount,
   lookUp: (name: string) => string | undefined,

@@ -38,7 +38,10 @@ const parts = {
 const cluster = shape('cluster', { stores: { enum: [1, 3, 5, 7] } }, ['stores']);
 const challengeFile = shape('challenge', { ...parts, cluster }, Object.keys(parts));
 
-/** Parses and validates a challenge file. @throws BadExperiment with the line of the first mistake */
+/**
+ * Parses and validates a challenge file.
+ * @throws BadExperiment with the line of the first mistake
+ */
 export function readChallenge(name: string, yaml: string): Challenge {
   const { content, errorAt } = readFile<Omit<Challenge<readonly RawStep[]>, 'name'>>(name, yaml, challengeFile);
   return {

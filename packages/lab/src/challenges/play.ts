@@ -17,7 +17,10 @@ const noFaults = {
   end: async () => undefined,
 };
 
-/** Breaks the cluster. @returns the step that failed, if any, and the variables for the solution's commands */
+/**
+ * Breaks the cluster.
+ * @returns the step that failed, if any, and the variables for the solution's commands
+ */
 export function playSetUp(
   { setup }: Challenge,
   options: ChallengeOptions,

@@ -3,10 +3,10 @@ import { type Clock, pause } from '@wherry/daemon';
 import type Docker from 'dockerode';
 import type { ContainerRun } from './container-runs.ts';
 
-const podNameLabel = 'io.kubernetes.pod.name';
-const podNamespaceLabel = 'io.kubernetes.pod.namespace';
-const podUidLabel = 'io.kubernetes.pod.uid';
-const containerLabel = 'io.kubernetes.container.name';
+const POD_NAME_LABEL = 'io.kubernetes.pod.name';
+const POD_NAMESPACE_LABEL = 'io.kubernetes.pod.namespace';
+const POD_UID_LABEL = 'io.kubernetes.pod.uid';
+const CONTAINER_LABEL = 'io.kubernetes.container.name';
 const RECONNECT_MS = 200;
 
 /** A set of containers on one Docker engine. */
@@ -75,7 +75,7 @@ export class ContainerObserver {
 
   /** Subscribes to events before listing, so that no change is missed in between. */
   async #follow(): Promise<void> {
-    const label = [this.#label, containerLabel];
+    const label = [this.#label, CONTAINER_LABEL];
     const stream = (await this.docker.getEvents({ filters: { type: ['container'], label } })) as Readable;
     const onAbort = (): void => void stream.destroy();
     this.#stop.signal.addEventListener('abort', onAbort);
@@ -103,8 +103,8 @@ export class ContainerObserver {
 
   #started(id: string, labels: Readonly<Record<string, string>>, startedMs: number): void {
     if (this.#runs.has(id)) return;
-    const identity = `${labels[podNamespaceLabel]}/${labels[podNameLabel]}/${labels[containerLabel]}`;
-    this.#runs.set(id, { id, identity, podUid: labels[podUidLabel] ?? '', startedMs, endedMs: undefined });
+    const identity = `${labels[POD_NAMESPACE_LABEL]}/${labels[POD_NAME_LABEL]}/${labels[CONTAINER_LABEL]}`;
+    this.#runs.set(id, { id, identity, podUid: labels[POD_UID_LABEL] ?? '', startedMs, endedMs: undefined });
   }
 
   #ended(id: string, endedMs: number): void {

@@ -47,7 +47,10 @@ export const settledResources: readonly Resource<ApiObject>[] = [
 
 type Say = (what: string) => void;
 
-/** Lists every way in which the cluster differs from its specs. @param wanted objects that must exist, as `Kind key` */
+/**
+ * Lists every way in which the cluster differs from its specs.
+ * @param wanted objects that must exist, as `Kind key`
+ */
 export function unmetSpecs(objects: Objects, wanted: Iterable<string> = []): readonly string[] {
   const found: string[] = [];
   for (const object of wanted) {

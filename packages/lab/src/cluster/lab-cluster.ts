@@ -53,13 +53,22 @@ export interface LabCluster {
   command(words: readonly string[]): Promise<{ readonly code: number; readonly output: string }>;
   /** An admin connection to the API server. */
   connection(): Promise<ServerConnection>;
-  /** A daemon's metrics in Prometheus' text format. @throws Error if it does not answer */
+  /**
+   * A daemon's metrics in Prometheus' text format.
+   * @throws Error if it does not answer
+   */
   readonly metrics?: (member: string) => Promise<string>;
   /** Hashes of the store members that respond, all at one revision. */
   readonly storeHashes?: () => Promise<readonly StoreHash[]>;
-  /** Objects as the store has them, not an API server's cache. @param path such as `configmaps/default` */
+  /**
+   * Objects as the store has them, not an API server's cache.
+   * @param path such as `configmaps/default`
+   */
   readonly storedObjects?: (path: string) => Promise<readonly ApiObject[]>;
-  /** The store's own history, as far as it is not compacted. @param prefixes of keys, such as `pods/` */
+  /**
+   * The store's own history, as far as it is not compacted.
+   * @param prefixes of keys, such as `pods/`
+   */
   readonly storedHistory?: (prefixes: readonly string[], afterRevision: number) => Promise<StoredHistory>;
   /** The containers of all pods, if a single engine runs them. */
   containers?(): Containers | undefined;

@@ -45,7 +45,10 @@ export interface RawStep {
   readonly parallel?: readonly (RawStep | RawStep[])[];
 }
 
-/** @param path where the list is in its file @throws BadExperiment */
+/**
+ * @param path where the list is in its file
+ * @throws BadExperiment
+ */
 export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: ErrorAt): readonly Step[] {
   const parse = (step: RawStep, at: Path): Step => {
     const common = withoutUndefined({ as: step.name, note: step.note, phase: step.phase });

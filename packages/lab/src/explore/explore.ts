@@ -38,7 +38,10 @@ export interface Trial {
   readonly violations: readonly Violation[];
 }
 
-/** Plays generated experiments until one has a violation. @returns that one, if any, and the number of trials */
+/**
+ * Plays generated experiments until one has a violation.
+ * @returns that one, if any, and the number of trials
+ */
 export async function explore(options: ExploreOptions): Promise<{ readonly trials: number; readonly found?: Trial }> {
   const random = seededRandom(options.seed);
   const [nextWorkload, nextFault] = [dealer(random, workloadScenes), dealer(random, faultScenes)];

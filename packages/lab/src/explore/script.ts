@@ -33,7 +33,10 @@ export class Script {
     return least + this.random.integer(most - least + 1);
   }
 
-  /** @param undo the step that ends it @returns a function that adds `undo` */
+  /**
+   * @param undo the step that ends it
+   * @returns a function that adds `undo`
+   */
   add(step: RawStep, undo?: RawStep): () => void {
     const { scene } = this;
     const unit = this.lines.length;

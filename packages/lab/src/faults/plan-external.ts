@@ -49,7 +49,10 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
   }
 }
 
-/** Plans a fault on a standalone host, which knows other hosts only by IP address. @throws like `planInCompose` */
+/**
+ * Plans a fault on a standalone host, which knows other hosts only by IP address.
+ * @throws like `planInCompose`
+ */
 export function planOnHost(request: FaultRequest, members: readonly Member[], fault: string): readonly FaultStep[] {
   checkRequest(request);
   const { kind, targets, oneWay = false } = request;

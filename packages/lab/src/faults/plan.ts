@@ -29,7 +29,11 @@ interface CpuQuota {
 /** The target name of the Docker engine, which can be killed or be the far end of a kubelet's link. */
 const DOCKER = 'docker';
 
-/** Turns a fault request into steps. @param id the fault's ID @throws Error when the target does not exist */
+/**
+ * Turns a fault request into steps.
+ * @param id the fault's ID
+ * @throws Error when the target does not exist
+ */
 export function planFault(
   request: FaultRequest,
   members: readonly Member[],

@@ -110,7 +110,10 @@ export function targetedPod({ targets: [target = ''] }: FaultRequest): { namespa
   return namespace === undefined || name === undefined ? undefined : { namespace, name };
 }
 
-/** Parses the value of `--field`. @throws Error that shows the expected format */
+/**
+ * Parses the value of `--field`.
+ * @throws Error that shows the expected format
+ */
 export function readField(text: string): {
   readonly object: string;
   readonly path: readonly string[];

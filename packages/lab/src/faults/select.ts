@@ -10,7 +10,10 @@ export function select(members: readonly Member[], target: string): readonly Mem
   return [...new Set(found)];
 }
 
-/** Like `select`, but only running daemons. @throws Error when none is running */
+/**
+ * Like `select`, but only running daemons.
+ * @throws Error when none is running
+ */
 export function running(members: readonly Member[], target: string): readonly Member[] {
   const found = select(members, target).filter(({ state }) => state === 'running');
   if (found.length === 0) throw new Error(`"${target}" does not run`);

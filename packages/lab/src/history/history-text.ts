@@ -92,7 +92,10 @@ function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent
   return [...ordered, ...statuses.slice(next)];
 }
 
-/** Who, why, and what a plan did if its reason does not say so. @param about the object that is being explained */
+/**
+ * Who, why, and what a plan did if its reason does not say so.
+ * @param about the object that is being explained
+ */
 function describe(event: TimelineEvent, about: string, all: boolean): string {
   if (event.kind === 'request') return event.text;
   const actor = actorOf(event);

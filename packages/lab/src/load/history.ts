@@ -42,7 +42,10 @@ export class History {
     return this.#size > OPERATIONS_MAX ? undefined : this.#objects;
   }
 
-  /** Call before a request is sent. @returns takes the answer, or undefined for a write that may or may not have happened */
+  /**
+   * Call before a request is sent.
+   * @returns takes the answer, or undefined for a write that may or may not have happened
+   */
   begin(client: string, name: string, input: Request): (output: Version | undefined) => void {
     const startedMs = this.#clock.monotonicMs() - this.#originMs;
     return (output) => {

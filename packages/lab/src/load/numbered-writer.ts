@@ -120,7 +120,10 @@ export class NumberedWriter {
     return longest;
   }
 
-  /** Reads all objects back. @returns lost writes, and values that were never written */
+  /**
+   * Reads all objects back.
+   * @returns lost writes, and values that were never written
+   */
   async problems(forgotten?: LostWriteWindow): Promise<readonly string[]> {
     const { client, namespace } = this.#options;
     const { items } = await client.list(resources.configmaps, { namespace });
@@ -192,7 +195,10 @@ export class NumberedWriter {
     }
   }
 
-  /** Performs one write. @returns the current object, or undefined if it does not exist */
+  /**
+   * Performs one write.
+   * @returns the current object, or undefined if it does not exist
+   */
   async #tryWrite(name: string, numbers: Numbers, before: ConfigMap | undefined): Promise<ConfigMap | undefined> {
     numbers.asked = numbers.acknowledged + 1;
     const sentMs = this.#options.clock.now();

@@ -4,7 +4,10 @@ export function splitArguments(line: string): readonly string[] {
   return words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, (_, double, single) => double ?? single));
 }
 
-/** Replaces each `{{name}}` with the output saved under that name. @throws Error for an unknown name */
+/**
+ * Replaces each `{{name}}` with the output saved under that name.
+ * @throws Error for an unknown name
+ */
 export function substituteVariables(text: string, variables: ReadonlyMap<string, string>): string {
   return text.replace(/\{\{([a-z]+)\}\}/g, (_, name: string) => {
     const value = variables.get(name);

@@ -145,7 +145,10 @@ async function checkSettled(
 const names = (members: readonly { readonly name: string }[]): string =>
   members.length === 0 ? 'none' : members.map(({ name }) => name).join(', ');
 
-/** Parses `resource/name` or `resource/namespace/name`. @throws Error for an unknown resource */
+/**
+ * Parses `resource/name` or `resource/namespace/name`.
+ * @throws Error for an unknown resource
+ */
 export function parseObjectPath(text: string) {
   const [plural = '', ...rest] = text.split('/');
   const found = ownValue<Resource<ApiObject>>(resources, plural);

@@ -79,7 +79,10 @@ export class StepRunner {
     this.variables = new Map([['folder', options.cluster.folder]]);
   }
 
-  /** Stops at the first failed step, because later steps depend on it. @returns that step, if any */
+  /**
+   * Stops at the first failed step, because later steps depend on it.
+   * @returns that step, if any
+   */
   run(steps: readonly Step[]): Promise<StepResult | undefined> {
     const { profile, random, signal } = this.#options;
     return this.#runInOrder(planSteps(steps, profile, random), signal);
@@ -270,7 +273,10 @@ export class StepRunner {
   }
 }
 
-/** Polls until `check` returns true. @throws Error with the last observed state on timeout */
+/**
+ * Polls until `check` returns true.
+ * @throws Error with the last observed state on timeout
+ */
 export async function pollUntil(
   check: () => Promise<true | string>,
   msMax: number,

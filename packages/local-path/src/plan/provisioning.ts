@@ -78,7 +78,7 @@ export function directoryName(claim: Claim): string {
   return `${volumeName(claim)}_${namespace}_${name}`.slice(0, 250);
 }
 
-const hostnameLabel = 'kubernetes.io/hostname';
+const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 export function newVolume(
   claim: Claim,
@@ -89,7 +89,7 @@ export function newVolume(
 ): PersistentVolume {
   const { name, namespace = '', uid, resourceVersion } = claim.metadata;
   const { reclaimPolicy = 'Delete' } = storageClass;
-  const values = [node.metadata.labels?.[hostnameLabel] ?? node.metadata.name];
+  const values = [node.metadata.labels?.[HOSTNAME_LABEL] ?? node.metadata.name];
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
@@ -107,7 +107,7 @@ export function newVolume(
       volumeMode: 'Filesystem',
       local: { path },
       nodeAffinity: {
-        required: { nodeSelectorTerms: [{ matchExpressions: [{ key: hostnameLabel, operator: 'In', values }] }] },
+        required: { nodeSelectorTerms: [{ matchExpressions: [{ key: HOSTNAME_LABEL, operator: 'In', values }] }] },
       },
     },
   };

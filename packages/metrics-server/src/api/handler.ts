@@ -102,7 +102,10 @@ function selectionOf(query: URLSearchParams): Selects {
   }
 }
 
-/** The object, list or table for a request. @throws StatusError */
+/**
+ * The object, list or table for a request.
+ * @throws StatusError
+ */
 export function answer(sources: Sources, target: Target, query: URLSearchParams, accept: string): object {
   const { kind, resource, namespace, name } = target;
   const watch = query.get('watch');

@@ -22,15 +22,15 @@ export interface KubeletsOptions {
 }
 
 /** A node with 110 pods sends about 60 KB. */
-const bodyBytesMax = 16 << 20;
+const BODY_BYTES_MAX = 16 << 20;
 /**
  * Cached TLS sessions, which make the next handshake with a node cheap. With fewer entries than nodes, each would be
  * evicted before its next use. Kubernetes supports 5,000 nodes.
  */
-const sessionsMax = 5_000;
+const SESSIONS_MAX = 5_000;
 
 /** Node's default list makes a key share for slow curves too: a resumed handshake took 3.8 ms instead of 1.8. */
-const curves = 'X25519:P-256:P-384:P-521';
+const CURVES = 'X25519:P-256:P-384:P-521';
 
 export class Kubelets {
   readonly #options: KubeletsOptions;
@@ -40,7 +40,7 @@ export class Kubelets {
     this.#options = options;
     const { cert, key, authority } = options.credentials;
     const settings = { cert, key, ca: authority, insecureSkipTlsVerify: authority === undefined };
-    this.#agent = new TlsAgent(new TlsClient(settings, { ecdhCurve: curves }), { maxCachedSessions: sessionsMax });
+    this.#agent = new TlsAgent(new TlsClient(settings, { ecdhCurve: CURVES }), { maxCachedSessions: SESSIONS_MAX });
   }
 
   /** @throws when the node has no address, times out, or responds with an error */
@@ -61,7 +61,7 @@ export class Kubelets {
 }
 
 async function textOf(response: IncomingMessage): Promise<string> {
-  const text = String(await readAtMost(response, bodyBytesMax, `more than ${bodyBytesMax} bytes`));
+  const text = String(await readAtMost(response, BODY_BYTES_MAX, `more than ${BODY_BYTES_MAX} bytes`));
   if (response.statusCode !== 200) throw new Error(`status ${response.statusCode}: ${text.slice(0, 200)}`);
   return text;
 }

@@ -16,9 +16,9 @@ export interface ScraperOptions {
 }
 
 /** Concurrent scrapes. */
-const concurrencyMax = 16;
+const CONCURRENCY_MAX = 16;
 /** A CPU rate needs two readings, so a new node is scraped again after this delay instead of in the next round. */
-const secondReadingMs = 1_000;
+const SECOND_READING_MS = 1_000;
 
 export class Scraper {
   readonly #options: ScraperOptions;
@@ -58,7 +58,7 @@ export class Scraper {
         for (const name of this.#failing) if (!names.has(name)) this.#failing.delete(name);
         this.#rounds++;
       }
-      const nextMs = all.some(this.#isNew) ? Math.min(startedMs + secondReadingMs, roundMs) : roundMs;
+      const nextMs = all.some(this.#isNew) ? Math.min(startedMs + SECOND_READING_MS, roundMs) : roundMs;
       waitMs = Math.max(0, nextMs - clock.monotonicMs());
     }
   }
@@ -73,7 +73,7 @@ export class Scraper {
       for (let node = left.pop(); node !== undefined && !signal.aborted; node = left.pop())
         await this.#read(node, signal);
     };
-    await Promise.all(Array.from({ length: concurrencyMax }, work));
+    await Promise.all(Array.from({ length: CONCURRENCY_MAX }, work));
   }
 
   async #read(node: Stored<Node>, signal: AbortSignal): Promise<void> {

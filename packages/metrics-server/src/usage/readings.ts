@@ -9,7 +9,7 @@ interface Reading {
 }
 
 /** A node's readings expire after this many rounds without a successful scrape. */
-const roundsMax = 3;
+const ROUNDS_MAX = 3;
 
 export class Readings {
   readonly #resolutionMs: number;
@@ -38,7 +38,7 @@ export class Readings {
   /** Drops the readings of deleted nodes, and expired ones. */
   keepOnly(nodes: ReadonlySet<string>, nowMs: number): void {
     for (const [name, { takenAtMs }] of this.#byNode) {
-      const isExpired = nowMs - takenAtMs > roundsMax * this.#resolutionMs;
+      const isExpired = nowMs - takenAtMs > ROUNDS_MAX * this.#resolutionMs;
       if (isExpired || !nodes.has(name)) this.#byNode.delete(name);
     }
   }

@@ -19,7 +19,7 @@ export interface PodUsage {
 }
 
 /** As upstream, a younger container has no usage yet, because its average would only show its start-up. */
-const ageMsMin = 10_000;
+const AGE_MS_MIN = 10_000;
 
 /** @returns undefined when the container restarted or the counter was reset in between */
 export function usageBetween(before: Point, last: Point): MeasuredUsage | undefined {
@@ -33,7 +33,7 @@ export function usageBetween(before: Point, last: Point): MeasuredUsage | undefi
 /** For a container that started between two scrapes, its start time counts as a reading of zero. */
 function sinceStart(last: Point, resolutionMs: number): MeasuredUsage | undefined {
   const { startedAtMs, atMs } = last;
-  if (startedAtMs === undefined || atMs - startedAtMs < ageMsMin || atMs - startedAtMs > resolutionMs + ageMsMin) {
+  if (startedAtMs === undefined || atMs - startedAtMs < AGE_MS_MIN || atMs - startedAtMs > resolutionMs + AGE_MS_MIN) {
     return undefined;
   }
   return usageBetween({ atMs: startedAtMs, startedAtMs, cpuSeconds: 0, memoryBytes: 0 }, last);

@@ -25,7 +25,10 @@ function playableChallenge(name: string): Challenge {
   throw new Error(`"${name}" needs real processes: ${reason}. Run "wherry lab challenge start ${name}"`);
 }
 
-/** The cluster of `wherry lab challenge start`. @throws Error if the challenge is unknown or needs real processes */
+/**
+ * The cluster of `wherry lab challenge start`.
+ * @throws Error if the challenge is unknown or needs real processes
+ */
 export const challengeSettings = (name: string): Partial<ClusterSettings> => ({
   hollowNodes: 3,
   ...playableChallenge(name).cluster,

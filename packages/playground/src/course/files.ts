@@ -7,7 +7,10 @@ const files: Readonly<Record<Kind, Readonly<Record<string, string>>>> = JSON.par
 
 export const builtInNames = (kind: Kind): readonly string[] => Object.keys(files[kind]);
 
-/** The YAML of one of the lab's files. @throws Error for an unknown name */
+/**
+ * The YAML of one of the lab's files.
+ * @throws Error for an unknown name
+ */
 export function builtInText(kind: Kind, name: string): string {
   const found = ownValue(files[kind], name);
   if (found !== undefined) return found;

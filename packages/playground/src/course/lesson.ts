@@ -25,4 +25,4 @@ export interface Lesson {
   readonly source: Prose;
 }
 
-export const choiceLetters = 'ABC';
+export const CHOICE_LETTERS = 'ABC';

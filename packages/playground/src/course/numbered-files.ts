@@ -8,7 +8,10 @@ export interface NumberedFile {
   readonly text: string;
 }
 
-/** For `*.build-time.ts` modules: the numbered files of a folder, in order. @param folder from the repository's root */
+/**
+ * For `*.build-time.ts` modules: the numbered files of a folder, in order.
+ * @param folder from the repository's root
+ */
 export function numberedFiles(folder: string): readonly NumberedFile[] {
   const absolute = join(import.meta.dirname, '../../../..', folder);
   return readdirSync(absolute)

@@ -1,5 +1,5 @@
 import { messageOf } from '@wherry/formats';
-import { choiceLetters, type Lesson, type Prose, type ProseElement } from './lesson.ts';
+import { CHOICE_LETTERS, type Lesson, type Prose, type ProseElement } from './lesson.ts';
 import { readProse } from './read-prose.ts';
 
 const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Questions', 'Source'] as const;
@@ -41,7 +41,7 @@ function parse(markdown: string, experiments: readonly string[]): Lesson {
     introduction: readProse(introduction),
     question: readProse(question),
     choices: labelled.map((choice) => readProse(choice.slice(label.length)).flatMap(childrenOf)),
-    right: choiceLetters.indexOf(letter),
+    right: CHOICE_LETTERS.indexOf(letter),
     explanation: readProse(answer.replace(label, '')),
     exercises: readProse(exercises),
     questions: readProse(questions).map(splitQuestion),

@@ -32,7 +32,10 @@ const actions: Readonly<Record<Action['kind'], (action: Fields) => boolean>> = {
 const isOneOf = (kinds: Readonly<Record<string, (value: Fields) => boolean>>, value: unknown): boolean =>
   isFields(value) && Object.entries(kinds).some(([kind, isValid]) => value['kind'] === kind && isValid(value));
 
-/** @param refusal the first half of the error's message @throws Error unless the value is a recording within the limits */
+/**
+ * @param refusal the first half of the error's message
+ * @throws Error unless the value is a recording within the limits
+ */
 export function checkRecording(value: object, refusal: string): Recording {
   const problem = problemOf(value as Fields);
   if (problem !== undefined) throw new Error(`${refusal}: ${problem}.`);

@@ -15,7 +15,10 @@ export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED)
   untilUs: 0,
 });
 
-/** @returns the fragment, without its `#` @throws Error if the run is too long for a link */
+/**
+ * @returns the fragment, without its `#`
+ * @throws Error if the run is too long for a link
+ */
 export async function toFragment({ version, seed, scene, actions, untilUs }: Recording): Promise<string> {
   const run = { seed, scene, actions: actions.filter(([atUs]) => atUs <= untilUs), untilUs };
   checkRecording({ version, ...run }, 'This run does not fit in a link');

@@ -13,7 +13,10 @@ export interface Calls {
   setSpeed(speed: number): Promise<void>;
   /** Pauses just after the next message is sent. */
   step(skipsRoutine: boolean): Promise<void>;
-  /** Runs ahead to the next thing that happens. @returns what that is */
+  /**
+   * Runs ahead to the next thing that happens.
+   * @returns what that is
+   */
   skip(): Promise<string>;
   /** A message on its way, as YAML. */
   message(id: number): Promise<string>;

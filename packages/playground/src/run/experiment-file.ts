@@ -13,7 +13,10 @@ const DESCRIPTION =
 
 type Step = Readonly<Record<string, unknown>>;
 
-/** What the user has done, as a file for `wherry lab run`. @throws Error if that is no valid experiment */
+/**
+ * What the user has done, as a file for `wherry lab run`.
+ * @throws Error if that is no valid experiment
+ */
 export async function experimentFile({ recording, draft, cluster, experiments }: Run): Promise<string> {
   const { scene } = recording;
   if (scene.kind === 'challenge')

@@ -39,7 +39,10 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     return { verdict, ...(this.#result && { report: '' }) };
   };
 
-  /** @param text absent for a built-in experiment, or that of the scene @returns the verdict */
+  /**
+   * @param text absent for a built-in experiment, or that of the scene
+   * @returns the verdict
+   */
   async play(
     name: string,
     text: string | undefined,

@@ -14,7 +14,10 @@ import type { ExperimentStatus } from '../protocol/status.ts';
 
 export { playOn };
 
-/** @param text absent for a built-in experiment @throws Error if it is invalid, or needs real processes */
+/**
+ * @param text absent for a built-in experiment
+ * @throws Error if it is invalid, or needs real processes
+ */
 export function loadExperiment(name: string, text?: string): Experiment {
   const experiment = text === undefined ? builtInExperiment(name) : readExperiment(name, text, true);
   const reason = whyNotSimulated(experiment);

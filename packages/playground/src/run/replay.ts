@@ -14,7 +14,11 @@ export interface ReplayOptions {
   readonly signal: AbortSignal;
 }
 
-/** Plays a link to its end. @returns the version that made it, and the trace @throws Error for a damaged link */
+/**
+ * Plays a link to its end.
+ * @returns the version that made it, and the trace
+ * @throws Error for a damaged link
+ */
 export async function replayLink(
   link: string,
   { version, nextTurn, write, signal }: ReplayOptions,

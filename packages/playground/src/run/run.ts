@@ -40,7 +40,10 @@ export class Run {
   #done = 0;
   #characters = 0;
 
-  /** Resolves when the scene is set. @throws Error if it cannot be */
+  /**
+   * Resolves when the scene is set.
+   * @throws Error if it cannot be
+   */
   static async start(recording: Recording, host: RunHost): Promise<Run> {
     const run = new Run(recording, await prepareScene(recording.scene), host);
     await run.#runUntil(run.#setScene());

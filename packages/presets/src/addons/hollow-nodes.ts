@@ -1,5 +1,5 @@
 /** The user of the `hollow-nodes` daemon. It may read nodes and pods, and impersonate each of its nodes. */
-export const hollowUser = 'wherry:hollow-nodes';
+export const HOLLOW_USER = 'wherry:hollow-nodes';
 
 /** With the daemon's default prefix. */
 export const hollowNodeNames = ({

@@ -1,6 +1,6 @@
 import { type ApiObject, type ClusterRole, type ClusterRoleBinding, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
-import { hollowNodeNames, hollowUser } from './hollow-nodes.ts';
+import { HOLLOW_USER, hollowNodeNames } from './hollow-nodes.ts';
 import { deleteIfExists } from './objects.ts';
 
 /**
@@ -14,8 +14,8 @@ export async function ensureHollowRbac(
   signal: AbortSignal,
 ): Promise<void> {
   if (config.hollowNodes === undefined) {
-    await deleteIfExists(client, resources.clusterrolebindings, hollowUser, signal);
-    await deleteIfExists(client, resources.clusterroles, hollowUser, signal);
+    await deleteIfExists(client, resources.clusterrolebindings, HOLLOW_USER, signal);
+    await deleteIfExists(client, resources.clusterroles, HOLLOW_USER, signal);
     return;
   }
   const [role, binding] = addon as readonly [ClusterRole, ClusterRoleBinding];
@@ -24,7 +24,7 @@ export async function ensureHollowRbac(
     ...(role.rules ?? []),
     { apiGroups: [''], resources: ['users'], resourceNames, verbs: ['impersonate'] },
   ];
-  if (await unlessNotFound(client.patch(resources.clusterroles, hollowUser, { rules }, { signal }))) return;
+  if (await unlessNotFound(client.patch(resources.clusterroles, HOLLOW_USER, { rules }, { signal }))) return;
   await client.create(resources.clusterroles, { ...role, rules }, { signal });
   await client.create(resources.clusterrolebindings, binding, { signal });
 }

@@ -2,7 +2,7 @@ import { type APIService, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound } from '@wherry/client';
 import { deleteIfExists } from './objects.ts';
 
-export const metricsApiName = 'v1beta1.metrics.k8s.io';
+export const METRICS_API_NAME = 'v1beta1.metrics.k8s.io';
 const NAME = 'metrics-server';
 const NAMESPACE = 'kube-system';
 
@@ -16,7 +16,7 @@ export async function ensureMetricsApi(
   daemon: { readonly authority: string; readonly loopbackPort?: number } | undefined,
   signal: AbortSignal,
 ): Promise<void> {
-  const name = metricsApiName;
+  const name = METRICS_API_NAME;
   if (daemon === undefined) {
     await deleteIfExists(client, resources.apiservices, name, signal);
     return;

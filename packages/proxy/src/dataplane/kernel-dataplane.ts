@@ -19,7 +19,10 @@ export interface KernelDataplaneOptions {
 /** Programs rules with nftables, iptables or IPVS. It receives only rules of address families that the node has. */
 export interface KernelRules {
   readonly mode: 'nftables' | 'iptables' | 'ipvs';
-  /** Replaces all rules. @param families those that a rule or a ServiceCIDR uses */
+  /**
+   * Replaces all rules.
+   * @param families those that a rule or a ServiceCIDR uses
+   */
   resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void>;
   apply(changes: readonly RuleChange[]): Promise<void>;
   isIntact(): Promise<boolean>;

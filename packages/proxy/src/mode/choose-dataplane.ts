@@ -83,7 +83,8 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
 }
 
 /**
- * Removes the rules and addresses of all modes except the one in use. @returns the errors; one does not stop the others
+ * Removes the rules and addresses of all modes except the one in use.
+ * @returns the errors; one does not stop the others
  */
 export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
   const outcomes = await Promise.allSettled([

@@ -20,7 +20,10 @@ export function blockElements(cidr: string, except: readonly string[] = []): rea
     .map(({ first, last }) => [...new Set([first, last])].map((value) => formatIpNumber(family, value)).join('-'));
 }
 
-/** Whether an ipBlock contains the address. @param address in canonical form */
+/**
+ * Whether an ipBlock contains the address.
+ * @param address in canonical form
+ */
 export function blockContains(address: string, cidr: string, except: readonly string[] = []): boolean {
   if (familyOf(address) !== familyOf(cidr)) return false;
   const range = rangeOf(cidr);

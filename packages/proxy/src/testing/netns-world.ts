@@ -113,7 +113,10 @@ export class NetnsWorld {
   async call(call: 'resync', rules: readonly ServiceRule[]): Promise<number>;
   async call(call: 'apply', changes: readonly RuleChange[]): Promise<number>;
   async call(call: 'cleanUp'): Promise<number>;
-  /** Calls the data plane. @returns how long it took, in milliseconds */
+  /**
+   * Calls the data plane.
+   * @returns how long it took, in milliseconds
+   */
   async call(call: string, argument?: unknown): Promise<number> {
     return (await this.#call(call, argument)).ms;
   }
@@ -122,7 +125,10 @@ export class NetnsWorld {
     return (await this.#call(question)).value;
   }
 
-  /** Runs a program to its end. @returns its output */
+  /**
+   * Runs a program to its end.
+   * @returns its output
+   */
   run(place: Place, ...argv: string[]): string {
     return execFileSync('ip', ['netns', 'exec', this.namespace(place), ...argv], { stdio: 'pipe' }).toString();
   }

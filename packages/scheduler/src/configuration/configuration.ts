@@ -11,7 +11,8 @@ export interface SchedulerConfiguration {
   /** @default 10 */
   readonly podMaxBackoffSeconds?: number;
   /**
-   * The search stops after this percentage of all nodes is found feasible. @default 0, which adapts to the cluster size
+   * The search stops after this percentage of all nodes is found feasible.
+   * @default 0, which adapts to the cluster size
    */
   readonly percentageOfNodesToScore?: number;
   readonly profiles?: readonly ProfileConfiguration[];

@@ -2,7 +2,10 @@ import type { AttemptLog } from './attempt-log.ts';
 import type { AttemptRecord } from './attempt-record.ts';
 import { numbersText } from './numbers.ts';
 
-/** The answer to `GET /attempts`. @param pod `namespace/name` */
+/**
+ * The answer to `GET /attempts`.
+ * @param pod `namespace/name`
+ */
 export const attemptsJson = (attempts: AttemptLog, pod: string): object => ({ attempts: attempts.of(pod).map(toJson) });
 
 /** Lists refusals by node, formats their amounts, and converts typed arrays, which JSON would encode as objects. */

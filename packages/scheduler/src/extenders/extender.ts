@@ -9,7 +9,10 @@ import type { Candidate } from '../framework/preemption.ts';
 /** The plugin name under which an extender's rejections are reported. */
 const NAME = 'Extender';
 
-/** POSTs a body to one of the extender's verbs. @throws unless the response is 200 */
+/**
+ * POSTs a body to one of the extender's verbs.
+ * @throws unless the response is 200
+ */
 export type Post = (verb: string, body: object, signal: AbortSignal) => Promise<unknown>;
 
 interface FilterResult {

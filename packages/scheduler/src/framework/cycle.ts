@@ -180,7 +180,10 @@ export class SchedulingCycle {
     return { prepared, rows, refusals, explain: explainer(prepared) };
   }
 
-  /** Scores the feasible nodes and picks the best. @param search must have at least one row */
+  /**
+   * Scores the feasible nodes and picks the best.
+   * @param search must have at least one row
+   */
   choose(pod: PodInfo, view: ClusterView, search: Search, extra?: (nodeName: string) => number): Placed {
     const { rows, refusals, explain } = search;
     const ranking = rows.length === 1 ? undefined : rank(this.profile.scores, pod, view, rows, extra);

@@ -95,21 +95,33 @@ export interface WeightedScorePlugin {
 
 /** How many preemption candidates to find before choosing one. */
 export interface PreemptionLimits {
-  /** A percentage of the nodes on which preemption could help. @default 10 */
+  /**
+   * A percentage of the nodes on which preemption could help.
+   * @default 10
+   */
   readonly minCandidateNodesPercentage: number;
-  /** The lower bound of that number. @default 100 */
+  /**
+   * The lower bound of that number.
+   * @default 100
+   */
   readonly minCandidateNodesAbsolute: number;
 }
 
 /** Settings for binding WaitForFirstConsumer claims. */
 export interface VolumeLimits {
-  /** Includes the time to provision a volume. @default 600,000 */
+  /**
+   * Includes the time to provision a volume.
+   * @default 600,000
+   */
   readonly bindTimeoutMs: number;
 }
 
 /** Settings for allocating devices. */
 export interface DeviceLimits {
-  /** The most steps of the search on one node. @default 200,000 */
+  /**
+   * The most steps of the search on one node.
+   * @default 200,000
+   */
   readonly nodeStepsMax: number;
 }
 

@@ -28,13 +28,22 @@ export interface PluginArguments {
     readonly minCandidateNodesAbsolute?: number;
   };
   readonly DynamicResources: {
-    /** Limits the search on one node, at 20 steps for each millisecond; 0 lifts that limit. @default '10s' */
+    /**
+     * Limits the search on one node, at 20 steps for each millisecond; 0 lifts that limit.
+     * @default '10s'
+     */
     readonly filterTimeout?: string;
   };
   readonly InterPodAffinity: {
-    /** The score weight of an existing pod's required affinity term. @default 1 */
+    /**
+     * The score weight of an existing pod's required affinity term.
+     * @default 1
+     */
     readonly hardPodAffinityWeight?: number;
-    /** Skip scoring for pods that have no preferred terms of their own. @default false */
+    /**
+     * Skip scoring for pods that have no preferred terms of their own.
+     * @default false
+     */
     readonly ignorePreferredTermsOfExistingPods?: boolean;
   };
   readonly NodeAffinity: {

@@ -5,11 +5,17 @@ import type { PodInfo } from '../framework/pod-info.ts';
 import { Heap } from './heap.ts';
 
 export interface QueueLimits {
-  /** Back-off after the first failed attempt; it doubles with each further one. @default 1000 */
+  /**
+   * Back-off after the first failed attempt; it doubles with each further one.
+   * @default 1000
+   */
   readonly backoffMsMin: number;
   /** @default 10,000 */
   readonly backoffMsMax: number;
-  /** An unschedulable pod is retried after this long even without an event. @default 300,000 */
+  /**
+   * An unschedulable pod is retried after this long even without an event.
+   * @default 300,000
+   */
   readonly unschedulableMsMax: number;
 }
 
@@ -136,7 +142,10 @@ export class SchedulingQueue {
     if (this.isQueued(queued)) this.#pods.delete(queued.info.key);
   }
 
-  /** Marks a pod as unschedulable. @param plugins the plugins that rejected it */
+  /**
+   * Marks a pod as unschedulable.
+   * @param plugins the plugins that rejected it
+   */
   refused(queued: QueuedPod, plugins: ReadonlySet<string>, nowMs: number): void {
     if (!this.#recordFailure(queued, nowMs)) return;
     queued.refusedBy = plugins;
@@ -157,7 +166,10 @@ export class SchedulingQueue {
     this.#errorBackoff.push(queued);
   }
 
-  /** Requeues the unschedulable pods that the event may help. @returns their number */
+  /**
+   * Requeues the unschedulable pods that the event may help.
+   * @returns their number
+   */
   onEvent(event: ClusterEvent, nowMs: number): number {
     this.#eventCount++;
     let moved = 0;

@@ -27,7 +27,10 @@ export interface Reservation {
   readonly plugin: string;
   /** Whether `preBind` only writes to the API server, and waits for no other component. */
   readonly isQuick?: boolean;
-  /** Waits until the resources are ready (upstream's PreBind). @throws if they cannot be obtained */
+  /**
+   * Waits until the resources are ready (upstream's PreBind).
+   * @throws if they cannot be obtained
+   */
   preBind(signal: AbortSignal): Promise<void>;
   /** Drops the reservation. Called after binding, whether that succeeded or not. */
   release(): void;

@@ -80,7 +80,10 @@ export class ClaimReserver {
     };
   }
 
-  /** For a pod that fits nowhere: releases a claim whose devices are on a node that cannot take it. @returns the message */
+  /**
+   * For a pod that fits nowhere: releases a claim whose devices are on a node that cannot take it.
+   * @returns the message
+   */
   deallocate({ pod, key }: PodInfo, { nodeStepsMax }: DeviceLimits): string | undefined {
     const { cache, client, logger, scope } = this.#options;
     if (pod.spec?.resourceClaims === undefined) return undefined;

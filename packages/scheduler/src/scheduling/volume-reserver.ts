@@ -160,7 +160,10 @@ export class VolumeReserver {
   }
 }
 
-/** Whether the claim is bound. @throws if it cannot get a volume on this node */
+/**
+ * Whether the claim is bound.
+ * @throws if it cannot get a volume on this node
+ */
 function isClaimReady(
   given: Stored<PersistentVolumeClaim>,
   node: Stored<Node>,

@@ -57,7 +57,10 @@ export class SimulatedCluster {
     return this.world.timeline.advance(ms);
   }
 
-  /** A new connection from outside. @param address one API server; by default the one that all clients use */
+  /**
+   * A new connection from outside.
+   * @param address one API server; by default the one that all clients use
+   */
   transport(address = apiAddress(this.settings), identity: Identity | 'anonymous' = ADMIN): Transport {
     const caller = identity === 'anonymous' ? undefined : identity;
     const plain = new HttpTransport(this.world.network, this.outside, address, caller);
@@ -67,7 +70,10 @@ export class SimulatedCluster {
     };
   }
 
-  /** @param name of a daemon, or of a kind that has only one @throws Error if there is no such daemon */
+  /**
+   * @param name of a daemon, or of a kind that has only one
+   * @throws Error if there is no such daemon
+   */
   process(name: string): SimulatedProcess {
     const [ofKind, second] = [...this.processes.values()].filter(({ spec }) => spec.kind === name);
     const found = this.processes.get(name) ?? (second === undefined ? ofKind : undefined);
@@ -132,7 +138,10 @@ export class SimulatedCluster {
     });
   }
 
-  /** @param processes by default those that run @throws Error if one has ended, or is not ready in two minutes */
+  /**
+   * @param processes by default those that run
+   * @throws Error if one has ended, or is not ready in two minutes
+   */
   async untilReady(processes = [...this.processes.values()].filter(({ state }) => state === 'running')): Promise<void> {
     for (const process of processes) await untilReady(this.world.clock, process);
   }

@@ -50,7 +50,10 @@ export class InFlight {
     return (this.#cluster.world.timeline.nowMs - sentMs) / FLIGHT_MS;
   }
 
-  /** Neither side learns of the loss. @returns false if the message is not on its way */
+  /**
+   * Neither side learns of the loss.
+   * @returns false if the message is not on its way
+   */
   drop(id: number): boolean {
     return this.messages.delete(id);
   }

@@ -2,7 +2,11 @@ import type { ApiClient } from '@wherry/client';
 import { nodePortUrl, type Visit } from '@wherry/lab';
 import type { SimulatedCluster } from './cluster.ts';
 
-/** How users reach a Service from outside. @param service `namespace/name` @throws Error if they cannot */
+/**
+ * How users reach a Service from outside.
+ * @param service `namespace/name`
+ * @throws Error if they cannot
+ */
 export async function reach({ nodes }: SimulatedCluster, service: string, client: ApiClient): Promise<Visit> {
   const url = await nodePortUrl(client, service);
   return (signal) =>

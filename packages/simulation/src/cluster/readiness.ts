@@ -39,7 +39,10 @@ export async function untilReady(clock: Clock, process: SimulatedProcess): Promi
   if (process.host === undefined) throw new Error(await unreadiness(process));
 }
 
-/** @param problem says what is still missing @throws Error after two minutes */
+/**
+ * @param problem says what is still missing
+ * @throws Error after two minutes
+ */
 export async function untilNoProblem(clock: Clock, problem: () => Promise<string | undefined>): Promise<void> {
   for (const endMs = clock.now() + READY_MS_MAX; ; await clock.sleep(POLL_MS)) {
     const found = await problem().catch(messageOf);

@@ -12,7 +12,10 @@ export type Write = (text: string, stream: 'stdout' | 'stderr') => void;
 
 export interface ProgramOptions {
   readonly write: Write;
-  /** The width of the help. @default 80 */
+  /**
+   * The width of the help.
+   * @default 80
+   */
   readonly columns?: number | undefined;
   /** More commands, which do nothing but wait for the cluster. */
   readonly more?: Definitions;
@@ -20,7 +23,10 @@ export interface ProgramOptions {
   readonly epilogue?: string;
 }
 
-/** Builds the command tree. @param first the first argument; if it names a command, the others are left out, which is faster */
+/**
+ * Builds the command tree.
+ * @param first the first argument; if it names a command, the others are left out, which is faster
+ */
 export function createProgram(
   first: string | undefined,
   context: Context,

@@ -53,7 +53,10 @@ export function checkLength(output: string): void {
   if (output.length > OUTPUT_CHARACTERS_MAX) throw new Failure('the command wrote more than 64 MiB');
 }
 
-/** Like `runCommand`, but writes while it runs. @returns the exit code */
+/**
+ * Like `runCommand`, but writes while it runs.
+ * @returns the exit code
+ */
 export async function streamCommand(
   cluster: SimulatedCluster,
   words: readonly string[],

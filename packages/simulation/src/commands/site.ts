@@ -6,7 +6,10 @@ import type { SimulatedCluster } from '../cluster/cluster.ts';
 /** What a command has besides kubectl's context. */
 export interface CommandSite {
   readonly cluster: SimulatedCluster;
-  /** Time passes while a command waits for this transport. @param address by default that of the API */
+  /**
+   * Time passes while a command waits for this transport.
+   * @param address by default that of the API
+   */
   readonly connect: (address?: string) => Transport;
 }
 

@@ -71,7 +71,10 @@ export function controllerManagerSpecs(
 
 type Page = (query: URLSearchParams) => object;
 
-/** The API server asks it for `kubectl get componentstatuses`. @param pages more paths, which answer with JSON */
+/**
+ * The API server asks it for `kubectl get componentstatuses`.
+ * @param pages more paths, which answer with JSON
+ */
 function healthServer(host: SimulatedHost, ip: string, pages?: ReadonlyMap<string, Page>): Platform['serveOps'] {
   return async ({ health, port }) => {
     host.health = health;

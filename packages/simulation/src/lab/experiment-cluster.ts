@@ -4,7 +4,10 @@ import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { reach } from '../cluster/reach.ts';
 import { runCommand } from './lazy-commands.ts';
 
-/** A simulated cluster as experiments see it. @param files what its commands can read; by default nothing */
+/**
+ * A simulated cluster as experiments see it.
+ * @param files what its commands can read; by default nothing
+ */
 export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal, files?: Files): ExperimentCluster {
   const { store, nodes } = cluster;
   return {

@@ -2,7 +2,7 @@
 import { ApiClient } from '@wherry/client';
 import { parseFlags } from '@wherry/daemon';
 import { checkFlags, configOf, hollowFlags, kubeletFlags, runHollowNodes, runKubelet } from '@wherry/kubelet';
-import { hollowUser, timings } from '@wherry/presets';
+import { HOLLOW_USER, timings } from '@wherry/presets';
 import { apiAddress, CLUSTER_CIDR, CLUSTER_DNS, type ClusterSettings } from '../daemons/settings.ts';
 import { simulatedTransport } from '../process/platform.ts';
 import type { DaemonSpec } from '../process/process.ts';
@@ -59,7 +59,7 @@ export function hollowNodesSpecs(settings: ClusterSettings): readonly DaemonSpec
     run(args, host) {
       const flags = parseFlags(hollowFlags, args);
       return runHollowNodes(flags, host, {
-        transport: simulatedTransport(host, apiAddress(settings), { name: hollowUser, groups: [] }, 'kubelet'),
+        transport: simulatedTransport(host, apiAddress(settings), { name: HOLLOW_USER, groups: [] }, 'kubelet'),
         architecture: machine.architecture,
         systemInfo: () => machine.systemInfo('hollow://1'),
         serve: async (serving, ips) => serveKubeletPort(host, serving, ips, flags.port),

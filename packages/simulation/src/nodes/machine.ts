@@ -4,13 +4,13 @@ import { type ApiClient, connectionError } from '@wherry/client';
 import { formatHostPort } from '@wherry/formats';
 import {
   connectionMessage,
-  headersTimeout,
+  HEADERS_TIMEOUT,
+  HTTP_RESPONSE_TO_HTTPS,
   hollowAdapters,
   hollowNetworkPlugin,
   hollowVolumes,
-  httpResponseToHttps,
+  KUBELET_VERSION,
   type KubeletAdapters,
-  kubeletVersion,
   type MachineInfo,
   type ProbeSockets,
   processServices,
@@ -38,7 +38,7 @@ export const machine: MachineInfo = {
     containerRuntimeVersion,
     kernelVersion: 'simulated',
     kubeProxyVersion: '',
-    kubeletVersion,
+    kubeletVersion: KUBELET_VERSION,
     machineID: '',
     operatingSystem: 'linux',
     osImage: 'Simulated',
@@ -148,9 +148,9 @@ function socketsOf(origin: Origin, routes: Routes): ProbeSockets {
       const failure = (reason: string) => new Error(`Get ${quote(url)}: ${reason}`);
       const response = await routes.get(origin, new URL(url), signal).catch((error: unknown) => {
         const address = formatHostPort(request.host, request.port);
-        throw failure(signal.aborted ? headersTimeout : `dial tcp ${address}: ${connectionMessage(error)}`);
+        throw failure(signal.aborted ? HEADERS_TIMEOUT : `dial tcp ${address}: ${connectionMessage(error)}`);
       });
-      if (request.scheme === 'https') throw failure(httpResponseToHttps);
+      if (request.scheme === 'https') throw failure(HTTP_RESPONSE_TO_HTTPS);
       return response;
     },
     async checkHealth(name, port, _service, signal) {

@@ -90,7 +90,10 @@ export class SimulatedNodes {
     return signal === undefined ? this.#get(origin, url, TIMEOUT_MS) : this.#routes.get(origin, new URL(url), signal);
   }
 
-  /** @param pod `namespace/name` @returns undefined if it runs on none of the nodes */
+  /**
+   * @param pod `namespace/name`
+   * @returns undefined if it runs on none of the nodes
+   */
   uidOf(pod: string): string | undefined {
     return this.#find(isNamed(pod))?.sandbox.spec.pod.uid;
   }

@@ -15,14 +15,20 @@ export interface ProgramHost {
   readonly hostname: string;
   readonly ip: string;
   log(line: string): void;
-  /** @returns a function that stops listening @throws Error if the port is taken */
+  /**
+   * @returns a function that stops listening
+   * @throws Error if the port is taken
+   */
   listen(port: number, answer: (url: URL) => Promise<PodResponse>): () => void;
   /** @throws Error with the `code` that Node.js gives */
   get(url: string, timeoutMs: number): Promise<PodResponse>;
   exit(code: number): void;
 }
 
-/** An exception ends it with exit code 1. @returns its handler of SIGTERM */
+/**
+ * An exception ends it with exit code 1.
+ * @returns its handler of SIGTERM
+ */
 export type Program = (host: ProgramHost) => () => void;
 
 /** By the name of the script or applet. */

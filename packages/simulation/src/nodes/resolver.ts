@@ -19,7 +19,8 @@ const NXDOMAIN = 3;
 
 /**
  * @param routeTo the way to a name server: a string if it refuses, undefined if packets are lost
- * @returns the first IPv4 address @throws Error with the code ENOTFOUND or EAI_AGAIN
+ * @returns the first IPv4 address
+ * @throws Error with the code ENOTFOUND or EAI_AGAIN
  */
 export async function lookUp(
   name: string,
@@ -60,7 +61,10 @@ export async function lookUp(
   throw Object.assign(new Error(`getaddrinfo ${code} ${name}`), { code });
 }
 
-/** One query over UDP. @returns undefined if nothing listens, or the answer does not come in time */
+/**
+ * One query over UDP.
+ * @returns undefined if nothing listens, or the answer does not come in time
+ */
 export function exchange(
   network: Network,
   client: NetworkHost,

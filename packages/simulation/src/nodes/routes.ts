@@ -37,7 +37,10 @@ export class Routes {
     this.#nodes = nodes;
   }
 
-  /** A GET on a new connection. @throws Error with the `code` that Node.js gives, or the signal's reason */
+  /**
+   * A GET on a new connection.
+   * @throws Error with the `code` that Node.js gives, or the signal's reason
+   */
   async get(origin: Origin, url: URL, signal: AbortSignal): Promise<PodResponse> {
     const route = await this.open(
       origin,

@@ -40,7 +40,10 @@ export interface NodeRuntimeOptions {
   readonly clock: Clock;
   /** Sends a request of a program. */
   readonly get: (sandbox: Sandbox, host: NetworkHost, url: string, timeoutMs: number) => Promise<PodResponse>;
-  /** Called when a container starts. @returns what to call when it ends */
+  /**
+   * Called when a container starts.
+   * @returns what to call when it ends
+   */
   readonly onRun: (id: string, spec: ContainerSpec) => () => void;
 }
 

@@ -39,7 +39,10 @@ export interface SimulatedHost extends Host, NetworkHost {
   health?: Health;
   /** Writes a line to its log, as standard output would. */
   print(line: string): void;
-  /** Ends the process at once, as an uncaught error does. @param what the message of its last log line */
+  /**
+   * Ends the process at once, as an uncaught error does.
+   * @param what the message of its last log line
+   */
   crash(error: unknown, what?: string): void;
 }
 
@@ -74,7 +77,10 @@ export class SimulatedProcess {
     return this.host.life.isRunning ? 'running' : 'paused';
   }
 
-  /** Does nothing if the process exists. @param clockRate see `Life` */
+  /**
+   * Does nothing if the process exists.
+   * @param clockRate see `Life`
+   */
   start(clockRate = 1): void {
     if (this.host !== undefined) return;
     const host = this.#newHost(new Life(this.#world.timeline, clockRate));

@@ -8,7 +8,10 @@ import { PROGRAM_NAMES } from './parse-line.ts';
 
 /** What the caller knows of the cluster without asking it. */
 export interface KnownNames {
-  /** @param resource a plural, such as `pods` @param namespace empty for a resource that has none */
+  /**
+   * @param resource a plural, such as `pods`
+   * @param namespace empty for a resource that has none
+   */
   names(resource: string, namespace: string): readonly string[];
   readonly daemons: readonly string[];
   readonly files: readonly string[];

@@ -7,7 +7,10 @@ import { RE2JS } from 're2js';
 import { newProgram, type ProgramOptions } from '../commands/program.ts';
 
 export interface Filter {
-  /** @param isCut the input has ended without a newline @returns false if it wants no more lines */
+  /**
+   * @param isCut the input has ended without a newline
+   * @returns false if it wants no more lines
+   */
   line(text: string, isCut?: true): boolean;
   /** @returns the exit code */
   end(): number;
@@ -20,7 +23,10 @@ const filters: Readonly<Record<string, OpenFilter>> = { grep, head, tail, wc };
 
 export const filterNames: readonly string[] = Object.keys(filters);
 
-/** @returns undefined for any other command @throws Failure or CommanderError for wrong arguments */
+/**
+ * @returns undefined for any other command
+ * @throws Failure or CommanderError for wrong arguments
+ */
 export function openFilter(
   [name = '', ...args]: readonly string[],
   output: ProgramOptions,

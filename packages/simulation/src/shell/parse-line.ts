@@ -21,7 +21,10 @@ const TOKEN = /(?:[ \t\r]|\\\n)+|#.*|(?<operator>&&|\|(?!\|)|[;\n])/y;
 const WORD_PART =
   /'(?<single>[^']*)'|"(?<double>(?:[^"\\]|\\[\s\S])*)"|\\(?<escaped>[\s\S])|(?<plain>[^ \t\r\n'"\\|&;<>()$`]+|\$(?![\w{(?@*#!$-]))/y;
 
-/** @returns the lists that `;` or a newline separates @throws Failure for syntax that is wrong or not supported */
+/**
+ * @returns the lists that `;` or a newline separates
+ * @throws Failure for syntax that is wrong or not supported
+ */
 export function parseLine(line: string): readonly AndList[] {
   if (line.length > LINE_CHARACTERS_MAX) throw new Failure(`A line may have ${LINE_CHARACTERS_MAX} characters`);
   const lists: AndList[] = [];

@@ -147,7 +147,10 @@ export class SimulatedStore {
     return members.filter((member) => 'hash' in member);
   }
 
-  /** Objects as the store has them, not an API server's cache. @param path such as `configmaps/default` */
+  /**
+   * Objects as the store has them, not an API server's cache.
+   * @param path such as `configmaps/default`
+   */
   async storedObjects(path: string): Promise<readonly ApiObject[]> {
     const request = { kind: 'readPrefix', prefix: `/registry/${path}/` };
     const { values } = await this.operate<{ values: readonly { value: string; modRevision: number }[] }>(request);

@@ -12,7 +12,10 @@ export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
   #ended = false;
   #failure: unknown;
 
-  /** @param onTaken after the reader took a batch; @param onReturn when the reader leaves its loop */
+  /**
+   * @param onTaken after the reader took a batch;
+   * @param onReturn when the reader leaves its loop
+   */
   constructor(onTaken: () => void, onReturn: () => void) {
     this.#onTaken = onTaken;
     this.#onReturn = onReturn;

@@ -41,19 +41,31 @@ export interface WatchOptions {
  * After `error.outcome === 'unknown'` a write may or may not have happened, and the caller must find out.
  */
 export interface StoreClient extends AsyncDisposable {
-  /** Linearizable unless `serializable`. @throws StoreError compacted, futureRevision, unavailable, timeout */
+  /**
+   * Linearizable unless `serializable`.
+   * @throws StoreError compacted, futureRevision, unavailable, timeout
+   */
   range(request: RangeRequest, options?: CallOptions): Promise<RangeResponse>;
   put(request: PutRequest, options?: CallOptions): Promise<PutResponse>;
   deleteRange(request: DeleteRangeRequest, options?: CallOptions): Promise<DeleteRangeResponse>;
   txn(request: TxnRequest, options?: CallOptions): Promise<TxnResponse>;
-  /** Forget history below `revision`. @throws StoreError compacted (already past it), futureRevision */
+  /**
+   * Forget history below `revision`.
+   * @throws StoreError compacted (already past it), futureRevision
+   */
   compact(revision: number, options?: CallOptions): Promise<CompactResponse>;
   /** Starts at once; reconnects and resumes by itself. See {@link StoreWatch}. */
   watch(request: WatchRequest, options?: WatchOptions): StoreWatch;
   leaseGrant(request: LeaseGrantRequest, options?: CallOptions): Promise<LeaseGrantResponse>;
-  /** Deletes the attached keys too. @throws StoreError leaseNotFound */
+  /**
+   * Deletes the attached keys too.
+   * @throws StoreError leaseNotFound
+   */
   leaseRevoke(id: number | bigint, options?: CallOptions): Promise<LeaseRevokeResponse>;
-  /** One renewal. @throws StoreError leaseNotFound */
+  /**
+   * One renewal.
+   * @throws StoreError leaseNotFound
+   */
   leaseKeepAlive(id: number | bigint, options?: CallOptions): Promise<LeaseKeepAliveResponse>;
   leaseTimeToLive(
     id: number | bigint,

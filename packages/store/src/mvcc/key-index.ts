@@ -70,7 +70,10 @@ export class KeyIndex {
     this.#freeNumbers.push(page.number);
   }
 
-  /** Records a change of a key. @param live the change in the number of live keys: -1, 0 or 1 */
+  /**
+   * Records a change of a key.
+   * @param live the change in the number of live keys: -1, 0 or 1
+   */
   changed(key: KeyRow, revision: number, live: number): void {
     const page = this.#pageOf(key);
     page.live += live;

@@ -124,7 +124,10 @@ export class Mvcc {
     this.#change(key, { createRevision: 0 as Revision, version: 0, lease: NO_LEASE }, EMPTY, -1);
   }
 
-  /** Commits the open change set as one revision and notifies watchers. @returns the current revision */
+  /**
+   * Commits the open change set as one revision and notifies watchers.
+   * @returns the current revision
+   */
   commit(): Revision {
     if (this.#changes.length > 0) {
       this.#revision = this.nextRevision;

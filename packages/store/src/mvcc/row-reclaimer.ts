@@ -43,7 +43,10 @@ export class RowReclaimer {
     } else this.#remove(version);
   }
 
-  /** Frees up to `countMax` rows, unless readers remain. @returns false if there is more to do now */
+  /**
+   * Frees up to `countMax` rows, unless readers remain.
+   * @returns false if there is more to do now
+   */
   clear(countMax: number): boolean {
     if (this.#readers.size > 0) return true;
     const count = Math.min(countMax, this.#pinned.length);

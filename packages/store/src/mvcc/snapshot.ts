@@ -110,7 +110,10 @@ export class SnapshotSink {
     else throw new MalformedBytes(`unknown snapshot chunk ${type}`);
   }
 
-  /** Sorts one bucket into history. @returns true when the state is complete */
+  /**
+   * Sorts one bucket into history.
+   * @returns true when the state is complete
+   */
   settle(): boolean {
     if (this.#revision === 0) throw new MalformedBytes('snapshot without a head');
     this.#order ??= [...this.#runs.keys()].sort((a, b) => b - a);

@@ -122,7 +122,10 @@ export class VersionTable {
     return this.slab(row).peek(this.offset(row), this.length(row));
   }
 
-  /** Moves the value out of a sparse slab. @returns the bytes moved */
+  /**
+   * Moves the value out of a sparse slab.
+   * @returns the bytes moved
+   */
   defragment(row: VersionRow): number {
     const slab = this.#rows.word(row, narrow.slab);
     if (!this.values.isSparse(slab)) return 0;

@@ -83,7 +83,8 @@ export class BackupFile implements AsyncDisposable {
   }
 
   /**
-   * Loads the state. @param bumpRevisions see `Rebuild.finish`
+   * Loads the state.
+   * @param bumpRevisions see `Rebuild.finish`
    * @param onChange sees every version, oldest first; that of a deletion has an empty value
    */
   restore(bumpRevisions: number, onChange?: (kv: KeyValue) => void): Promise<Mvcc> {

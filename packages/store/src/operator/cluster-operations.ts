@@ -77,7 +77,10 @@ export async function alarms(client: Channel, disarm: boolean): Promise<object> 
   return { alarms: raised.map(({ memberId, alarm }: AlarmMember) => ({ member: nameOf(memberId), alarm })) };
 }
 
-/** Compacts physically. @param wanted defaults to the current revision */
+/**
+ * Compacts physically.
+ * @param wanted defaults to the current revision
+ */
 export async function compact(client: Channel, wanted: number | undefined): Promise<object> {
   const revision = wanted ?? (await clusterRevision(client));
   await client.unary('KV/Compact', compactRequest, { revision, physical: true }, compactResponse);

@@ -14,10 +14,16 @@ export interface OperatorMachine {
   createFile(path: string, fill: (append: (bytes: Buffer) => Promise<void>) => Promise<void>): Promise<void>;
   /** Undefined if there is no such directory. */
   openDataDir(dataDir: string): Promise<Disk | undefined>;
-  /** The directory gets its name only if `fill` succeeds. @throws Error if it exists and is not empty */
+  /**
+   * The directory gets its name only if `fill` succeeds.
+   * @throws Error if it exists and is not empty
+   */
   createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void>): Promise<void>;
   removeDataDir(dataDir: string): Promise<void>;
-  /** Keeps members from using the directory until the result is called. @throws Error if one uses it */
+  /**
+   * Keeps members from using the directory until the result is called.
+   * @throws Error if one uses it
+   */
   lockDataDir(dataDir: string): Promise<() => Promise<void>>;
 }
 

@@ -80,7 +80,10 @@ export function writeMessage(writer: ByteWriter, message: Message): void {
   message satisfies never;
 }
 
-/** Copies entry data, which outlives the socket's chunk. @throws MalformedBytes */
+/**
+ * Copies entry data, which outlives the socket's chunk.
+ * @throws MalformedBytes
+ */
 export function readMessage(reader: ByteReader): Message {
   const kind = kindsByNumber.get(reader.u8());
   const head = { from: reader.varint() as NodeId, to: reader.varint() as NodeId, term: reader.varint() as Term };

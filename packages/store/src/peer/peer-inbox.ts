@@ -28,7 +28,10 @@ export interface PeerInboxParts {
   readonly clock: Clock;
   /** Undefined until the member has recovered. */
   readonly events: () => PeerEvents | undefined;
-  /** Handles a forwarded request. @throws MalformedBytes */
+  /**
+   * Handles a forwarded request.
+   * @throws MalformedBytes
+   */
   readonly handleRequest: (payload: Buffer) => Promise<Buffer>;
   readonly logger: Logger;
 }

@@ -14,7 +14,10 @@ export class PeerRequests {
     this.#clock = clock;
   }
 
-  /** @param write sends the request under the given id @returns undefined if no response came */
+  /**
+   * @param write sends the request under the given id
+   * @returns undefined if no response came
+   */
   send(write: (id: number) => void): Promise<Buffer | undefined> {
     if (this.#waiting.size >= REQUESTS_MAX) return Promise.resolve(undefined);
     this.#last = (this.#last + 1) % 2 ** 32;

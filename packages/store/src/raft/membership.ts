@@ -51,7 +51,10 @@ function append(state: RaftState, data: Buffer): void {
   state.broadcastDue = true;
 }
 
-/** The driver has applied the last configuration entry it was given. @param change undefined if it had no effect */
+/**
+ * The driver has applied the last configuration entry it was given.
+ * @param change undefined if it had no effect
+ */
 export function configure(state: RaftState, index: LogIndex, change: ConfigurationChange | undefined): void {
   assert(state.configuring === index, () => `Configuration of entry ${index} was applied, ${state.configuring} is due`);
   state.configuring = undefined;

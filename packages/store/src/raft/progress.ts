@@ -49,7 +49,10 @@ export class Progress {
     this.#inflightBytes += sizeBytes;
   }
 
-  /** The follower's log matches up to `match`. @returns whether `match` advanced */
+  /**
+   * The follower's log matches up to `match`.
+   * @returns whether `match` advanced
+   */
   acknowledge(match: LogIndex): boolean {
     const advanced = match > this.match;
     if (advanced) this.match = match;
@@ -60,7 +63,10 @@ export class Progress {
     return advanced;
   }
 
-  /** The follower rejected the AppendEntries after `prevIndex`. @returns false if the rejection is stale */
+  /**
+   * The follower rejected the AppendEntries after `prevIndex`.
+   * @returns false if the rejection is stale
+   */
   reject(prevIndex: LogIndex, agreeAt: LogIndex): boolean {
     if (this.state === 'installSnapshot') return false;
     // Up to `match` no probe can go further back. If the logs differ there after all, repeating it at once would never end.

@@ -135,29 +135,52 @@ export type MessageOf<K extends Message['kind']> = Extract<Message, { readonly k
 
 export interface RaftConfig {
   readonly id: NodeId;
-  /** Ticks without a message from the leader before a follower campaigns, randomized to 1–2 times this. @default 10 */
+  /**
+   * Ticks without a message from the leader before a follower campaigns, randomized to 1–2 times this.
+   * @default 10
+   */
   readonly electionTicks: number;
-  /** Ticks between a leader's heartbeats. Must be well below `electionTicks`. @default 1 */
+  /**
+   * Ticks between a leader's heartbeats. Must be well below `electionTicks`.
+   * @default 1
+   */
   readonly heartbeatTicks: number;
-  /** PreVote (thesis §9.6). Without it, a partitioned member that rejoins deposes a healthy leader. @default true */
+  /**
+   * PreVote (thesis §9.6). Without it, a partitioned member that rejoins deposes a healthy leader.
+   * @default true
+   */
   readonly preVote: boolean;
   /**
    * A leader steps down without a responsive quorum, and followers of a live leader ignore candidates (thesis §6.2,
-   * §4.2.3). Without it, a leader that can send but not receive blocks all writes. @default true
+   * §4.2.3). Without it, a leader that can send but not receive blocks all writes.
+   * @default true
    */
   readonly checkQuorum: boolean;
-  /** Entry bytes per AppendEntries. A single larger entry is sent alone. @default 1 MiB */
+  /**
+   * Entry bytes per AppendEntries. A single larger entry is sent alone.
+   * @default 1 MiB
+   */
   readonly appendBytesMax: number;
   /**
-   * Unacknowledged AppendEntries per follower, in count and bytes; beyond this the leader pauses. @default 256, 16 MiB
+   * Unacknowledged AppendEntries per follower, in count and bytes; beyond this the leader pauses.
+   * @default 256, 16 MiB
    */
   readonly inflightMessagesMax: number;
   readonly inflightBytesMax: number;
-  /** Bytes of proposals not committed yet; beyond it new ones are refused. @default 64 MiB */
+  /**
+   * Bytes of proposals not committed yet; beyond it new ones are refused.
+   * @default 64 MiB
+   */
   readonly uncommittedBytesMax: number;
-  /** Entry bytes handed out for applying at once, so that applying never takes long. @default 4 MiB */
+  /**
+   * Entry bytes handed out for applying at once, so that applying never takes long.
+   * @default 4 MiB
+   */
   readonly applyBytesMax: number;
-  /** Reads waiting for a leader's confirmation; beyond it new ones are refused. @default 10000 */
+  /**
+   * Reads waiting for a leader's confirmation; beyond it new ones are refused.
+   * @default 10000
+   */
   readonly readsMax: number;
   /** Uniform in [0, 1): spreads election timeouts. Injected, so that a seed repeats a run. */
   readonly random: () => number;

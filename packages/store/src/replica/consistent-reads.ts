@@ -39,7 +39,10 @@ export class ConsistentReads {
     return true;
   }
 
-  /** Turns the queued reads into one ReadIndex request. @returns its context, or undefined if none is queued */
+  /**
+   * Turns the queued reads into one ReadIndex request.
+   * @returns its context, or undefined if none is queued
+   */
   startBatch(): number | undefined {
     if (this.#queued.length === 0) return undefined;
     const batch = this.#queued;

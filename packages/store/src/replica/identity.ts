@@ -21,7 +21,10 @@ export interface ClusterFlags {
   readonly initialClusterToken: string | undefined;
 }
 
-/** Reads `name=https://host:port,…`. @throws Error naming what is wrong */
+/**
+ * Reads `name=https://host:port,…`.
+ * @throws Error naming what is wrong
+ */
 export function parseInitialCluster(text: string): InitialMember[] {
   const members = text.split(',').map((part) => {
     const at = part.indexOf('=');
@@ -108,7 +111,10 @@ export interface Address {
   readonly port: number;
 }
 
-/** Host and port of a listen or peer URL; https only. @throws Error */
+/**
+ * Host and port of a listen or peer URL; https only.
+ * @throws Error
+ */
 export function addressOf(url: string): Address {
   const { protocol, hostname, port } = new URL(url);
   if (protocol !== 'https:') throw new Error(`Cannot use ${url}: the store supports only https`);

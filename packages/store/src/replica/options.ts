@@ -8,15 +8,24 @@ import type { Peers } from './peers.ts';
 export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuorum'> {
   readonly clusterId: number;
   readonly memberId: NodeId;
-  /** Duration of one Raft tick. @default 100 */
+  /**
+   * Duration of one Raft tick.
+   * @default 100
+   */
   readonly heartbeatMs: number;
   /** @default 1000 */
   readonly electionMs: number;
-  /** Size limit of the state; beyond it writes that add data are refused. @default 2 GiB */
+  /**
+   * Size limit of the state; beyond it writes that add data are refused.
+   * @default 2 GiB
+   */
   readonly quotaBytes: number;
   /** @default 10000 */
   readonly snapshotCount: number;
-  /** Entries kept before a snapshot, so that a slightly slow follower does not need it (as in etcd). @default 5000 */
+  /**
+   * Entries kept before a snapshot, so that a slightly slow follower does not need it (as in etcd).
+   * @default 5000
+   */
   readonly keptEntries: number;
 }
 

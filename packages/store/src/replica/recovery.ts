@@ -27,9 +27,10 @@ export interface Bootstrap {
 /**
  * Loads a member's directory: the newest snapshot, then the WAL after it.
  * @param bootstrap called for an empty directory, or with the owner of a directory from an earlier version that stores
- * no cluster state
+ *   no cluster state
  * @param files where values go once there are many
- * @throws CorruptFile @throws ForeignData
+ * @throws CorruptFile
+ * @throws ForeignData
  */
 export async function recoverMember(
   disk: Disk,

@@ -31,7 +31,10 @@ export class StateSink {
     return this.#cluster;
   }
 
-  /** See `SnapshotSink.settle`. @throws MalformedBytes */
+  /**
+   * See `SnapshotSink.settle`.
+   * @throws MalformedBytes
+   */
   settle(): boolean {
     return this.#keys.settle();
   }

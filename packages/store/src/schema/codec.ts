@@ -163,7 +163,10 @@ export function nested<V>(codec: Codec<V> | (() => Codec<V>)): FieldType<V> {
   };
 }
 
-/** A repeated field. @param number the field number, needed here because each item has its own tag */
+/**
+ * A repeated field.
+ * @param number the field number, needed here because each item has its own tag
+ */
 export function list<V>(number: number, item: FieldType<V>): FieldType<readonly V[]> {
   const tag = (number << 3) | item.wire;
   const packed: Pick<FieldType<readonly V[]>, 'readPacked'> = item.wire === 2

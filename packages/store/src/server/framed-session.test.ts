@@ -30,7 +30,10 @@ function bytesOf({ kind, id, payload }: Frame): Buffer {
 
 const ASKED_LAST = 4_000_000_000;
 
-/** Sends frames, and then a good request. @returns the kind of answer to each id */
+/**
+ * Sends frames, and then a good request.
+ * @returns the kind of answer to each id
+ */
 async function answersTo(frames: readonly Frame[]): Promise<ReadonlyMap<number, number>> {
   const stream = member.connect();
   const heard = new Map<number, number>();

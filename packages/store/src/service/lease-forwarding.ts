@@ -21,7 +21,10 @@ export class LeaseForwarding {
     this.#callPeer = callPeer;
   }
 
-  /** Forwards a request in its framed-protocol encoding. @param kind a request kind of `frames.ts` */
+  /**
+   * Forwards a request in its framed-protocol encoding.
+   * @param kind a request kind of `frames.ts`
+   */
   forward<T extends object>(kind: number, request: Buffer, response: Codec<T>, answer: Answer<T>): void {
     const { leader } = this.#replica.raft;
     if (leader === NO_MEMBER || this.#replica.isLeader)

@@ -48,7 +48,10 @@ export class Requests {
     this.#random = random;
   }
 
-  /** Validates and proposes a command. @param encoded the request as it was received, if available */
+  /**
+   * Validates and proposes a command.
+   * @param encoded the request as it was received, if available
+   */
   command(command: Command, encoded: Buffer | undefined, answer: Answer<CommandResponse>): void {
     const refusal = checkCommand(command);
     if (refusal !== undefined) answer(refusal);

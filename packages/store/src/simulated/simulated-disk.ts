@@ -6,7 +6,10 @@ type DirectoryChange = (files: Map<string, SimulatedFile>) => void;
 export interface SimulatedDiskOptions {
   /** Uniform in [0, 1); decides how much of a write survives a crash. */
   readonly random: () => number;
-  /** Called for each durable write; resolves when the disk is done. @default at once */
+  /**
+   * Called for each durable write; resolves when the disk is done.
+   * @default at once
+   */
   readonly delay?: () => Promise<void>;
   /** Called before each modifying operation, so that a test can crash there. */
   readonly onOperation?: () => void;

@@ -12,7 +12,10 @@ export interface SlabFiles {
 }
 
 export interface SlabFile {
-  /** The result is overwritten by the next read of any file. @throws if the file is damaged */
+  /**
+   * The result is overwritten by the next read of any file.
+   * @throws if the file is damaged
+   */
   read(offset: number, length: number): Buffer;
   remove(): void;
 }

@@ -51,14 +51,20 @@ export class TestCluster {
     }
   }
 
-  /** Creates an empty disk. @param voters the initial configuration */
+  /**
+   * Creates an empty disk.
+   * @param voters the initial configuration
+   */
   join(id: NodeId, voters: readonly NodeId[]): void {
     const snapshot = { index: 0 as LogIndex, term: 0 as Term, configuration: votersOnly(voters) };
     const hardState = { term: 0 as Term, vote: NO_MEMBER, commit: 0 as LogIndex };
     this.disks.set(id, { hardState, snapshot, entries: [] });
   }
 
-  /** (Re)starts a member from its disk. @param electionTimeout in ticks, 10 … 19 */
+  /**
+   * (Re)starts a member from its disk.
+   * @param electionTimeout in ticks, 10 … 19
+   */
   start(id: NodeId, electionTimeout: number): void {
     const disk = this.disk(id);
     const random = () => (electionTimeout - 10) / 10;
@@ -94,7 +100,10 @@ export class TestCluster {
     this.input(id, { kind: 'proposeConfiguration', change, data: Buffer.from(JSON.stringify(change)) });
   }
 
-  /** Takes a snapshot at the applied index. @param kept entries to keep before it */
+  /**
+   * Takes a snapshot at the applied index.
+   * @param kept entries to keep before it
+   */
   snapshot(id: number, kept: number): void {
     const { log, configuration } = this.member(id).inspect;
     const index = log.applied;

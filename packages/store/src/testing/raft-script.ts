@@ -8,7 +8,10 @@ import { configurationText, TestCluster } from './raft-cluster.ts';
 export class Script {
   #cluster = new TestCluster([]);
 
-  /** Runs one line of commands. @returns one line per event */
+  /**
+   * Runs one line of commands.
+   * @returns one line per event
+   */
   run(line: string): string[] {
     const output: string[] = [];
     for (const command of line.split(';')) {

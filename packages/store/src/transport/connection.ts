@@ -19,7 +19,10 @@ export interface StoreConnection {
   call<Q, A>(method: Method<Q, A>, request: Q, signal: AbortSignal): Promise<A>;
   /** The member's status, once it knows a leader other than `not` or after `LEADER_WAIT_MS`. */
   leader(not: MemberId, signal: AbortSignal): Promise<StatusResponse>;
-  /** Opens a watch. @returns its id for the methods below */
+  /**
+   * Opens a watch.
+   * @returns its id for the methods below
+   */
   watch(request: WatchRequest, events: WatchEvents): number;
   /** Acknowledges a batch, so that the member may send one more. */
   watchTaken(id: number): void;

@@ -3,7 +3,10 @@ import { MalformedBytes } from '@wherry/formats';
 import { FrameReader, type OnFrame } from '../schema/frames.ts';
 import type { ByteStream } from './byte-stream.ts';
 
-/** Splits a stream into frames and destroys it on malformed input. @param after called after each chunk */
+/**
+ * Splits a stream into frames and destroys it on malformed input.
+ * @param after called after each chunk
+ */
 export function feedFrames(
   stream: ByteStream,
   bytesMax: number,

@@ -53,7 +53,8 @@ export class ForeignData extends Error {
 /**
  * Reads the whole WAL. A torn last write is discarded; any other damage stops the member.
  * @param expected the required owner, if any
- * @throws CorruptFile @throws ForeignData
+ * @throws CorruptFile
+ * @throws ForeignData
  */
 export async function recover(disk: Disk, expected?: WalIdentity): Promise<Recovered> {
   const names = (await disk.list()).filter((name) => /^[0-9a-f]{16}\.wal$/.test(name)).sort();

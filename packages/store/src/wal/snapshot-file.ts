@@ -114,7 +114,11 @@ function encodeMeta(identity: WalIdentity, meta: SnapshotMeta): Buffer {
   return writer.finish();
 }
 
-/** Reads a snapshot's first chunk. @throws CorruptFile @throws ForeignData */
+/**
+ * Reads a snapshot's first chunk.
+ * @throws CorruptFile
+ * @throws ForeignData
+ */
 export function decodeMeta(
   path: string,
   bytes: Buffer,

@@ -15,7 +15,8 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
 
   /**
    * Opens the directory's newest snapshot, if any. Until closed it stays readable, even if a newer one replaces it.
-   * @throws CorruptFile @throws ForeignData
+   * @throws CorruptFile
+   * @throws ForeignData
    */
   static async openNewest(
     disk: Disk,
@@ -43,7 +44,10 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
     this.#checksum = checksum;
   }
 
-  /** Yields the chunks; iterate once. @throws CorruptFile if the file is damaged or truncated */
+  /**
+   * Yields the chunks; iterate once.
+   * @throws CorruptFile if the file is damaged or truncated
+   */
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
     for (;;) {
       const chunk = await this.#chunks.next(this.#checksum);
@@ -78,7 +82,10 @@ class ChunkReader {
     this.#path = path;
   }
 
-  /** Undefined at the end marker, which must be the end of the file. @throws CorruptFile */
+  /**
+   * Undefined at the end marker, which must be the end of the file.
+   * @throws CorruptFile
+   */
   async next(checksum: Checksum): Promise<Buffer | undefined> {
     const reading = this.#ahead ?? this.#read(0, await this.file.read(0, CHUNK_HEADER_BYTES));
     const { offset, checksum: expected, chunk, nextHeader } = await reading;

@@ -2,7 +2,10 @@
 import { compareQuantities, parseQuantity } from '@wherry/api';
 import type { ContainerPolicy, VerticalPodAutoscaler } from '../api/types.ts';
 
-/** Validates what the CRD's schema cannot. @returns upstream's error message, or undefined if the object is valid */
+/**
+ * Validates what the CRD's schema cannot.
+ * @returns upstream's error message, or undefined if the object is valid
+ */
 export function validateAutoscaler({ spec = {} }: VerticalPodAutoscaler, isNew: boolean): string | undefined {
   const { updatePolicy, resourcePolicy, targetRef, recommenders = [] } = spec;
   if (updatePolicy !== undefined) {

@@ -82,17 +82,17 @@ export interface Checkpoint extends ApiObject {
   readonly status?: CheckpointStatus;
 }
 
-const version = 'v1';
+const VERSION = 'v1';
 export const autoscalers: Resource<VerticalPodAutoscaler> = {
   group: GROUP,
-  version,
+  version: VERSION,
   resource: 'verticalpodautoscalers',
   kind: 'VerticalPodAutoscaler',
   namespaced: true,
 };
 export const checkpoints: Resource<Checkpoint> = {
   group: GROUP,
-  version,
+  version: VERSION,
   resource: 'verticalpodautoscalercheckpoints',
   kind: 'VerticalPodAutoscalerCheckpoint',
   namespaced: true,

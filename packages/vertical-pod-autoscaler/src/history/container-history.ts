@@ -16,9 +16,9 @@ export interface HistorySettings {
 }
 
 /** The version of the checkpoint format and buckets. Other versions are ignored. */
-const checkpointVersion = 'v3';
+const CHECKPOINT_VERSION = 'v3';
 /** All CPU samples weigh the same. */
-const cpuSampleWeight = 0.1;
+const CPU_SAMPLE_WEIGHT = 0.1;
 
 /** The aggregated usage of all containers of one name in the pods of one autoscaler. */
 export class ContainerHistory {
@@ -32,7 +32,7 @@ export class ContainerHistory {
   samples: number;
 
   constructor(settings: HistorySettings, saved: CheckpointStatus = {}) {
-    const usable = saved.version === checkpointVersion ? saved : {};
+    const usable = saved.version === CHECKPOINT_VERSION ? saved : {};
     this.cpu = new DecayingHistogram(cpuBuckets, settings.cpuHalfLifeMs, usable.cpuHistogram);
     this.memoryPeaks = new DecayingHistogram(memoryBuckets, settings.memoryHalfLifeMs, usable.memoryHistogram);
     this.firstSampleMs = parseTime(usable.firstSampleStart);
@@ -41,7 +41,7 @@ export class ContainerHistory {
   }
 
   addCpu(cores: number, atMs: number): void {
-    this.cpu.add(cores, cpuSampleWeight, atMs);
+    this.cpu.add(cores, CPU_SAMPLE_WEIGHT, atMs);
     this.firstSampleMs = Math.min(this.firstSampleMs ?? atMs, atMs);
     this.lastSampleMs = Math.max(this.lastSampleMs ?? atMs, atMs);
     this.samples++;
@@ -55,7 +55,7 @@ export class ContainerHistory {
     const format = (ms: number | undefined) => (ms === undefined ? null : rfc3339(ms));
     return {
       lastUpdateTime: rfc3339(nowMs),
-      version: checkpointVersion,
+      version: CHECKPOINT_VERSION,
       cpuHistogram: this.cpu.checkpoint(),
       memoryHistogram: this.memoryPeaks.checkpoint(),
       firstSampleStart: format(this.firstSampleMs),

@@ -3,15 +3,15 @@ import { rfc3339 } from '@wherry/formats';
 import type { HistogramCheckpoint } from '../api/types.ts';
 
 /** The ratio of the widths of consecutive buckets. */
-const growth = 1.05;
+const GROWTH = 1.05;
 /** A bucket below this weight counts as empty; it is a thousandth of the lightest sample. */
-const emptyWeight = 0.0001;
+const EMPTY_WEIGHT = 0.0001;
 /**
  * Newer samples get larger weights instead of old ones shrinking. Rescale after this many half-lives, to avoid
  * overflow.
  */
-const halfLivesMax = 100;
-const checkpointWeightMax = 10_000;
+const HALF_LIVES_MAX = 100;
+const CHECKPOINT_WEIGHT_MAX = 10_000;
 
 export interface Buckets {
   /** The width of the first bucket. */
@@ -29,7 +29,7 @@ function bucketsUpTo(max: number, first: number): Buckets {
 }
 
 function indexOf(value: number, first: number): number {
-  return Math.log((value * (growth - 1)) / first + 1) / Math.log(growth);
+  return Math.log((value * (GROWTH - 1)) / first + 1) / Math.log(GROWTH);
 }
 
 /** A histogram in which a sample's weight halves with each half-life, so that recent usage counts most. */
@@ -62,17 +62,21 @@ export class DecayingHistogram {
   subtract(value: number, weight: number, atMs: number): void {
     const index = this.#bucketOf(value);
     const rest = (this.#weights[index] ?? 0) - weight * this.#factorAt(atMs);
-    this.#weights[index] = rest < emptyWeight ? 0 : rest;
+    this.#weights[index] = rest < EMPTY_WEIGHT ? 0 : rest;
   }
 
-  /** The end of the bucket in which the percentile lies. @param share from 0 to 1 @returns 0 without samples */
+  /**
+   * The end of the bucket in which the percentile lies.
+   * @param share from 0 to 1
+   * @returns 0 without samples
+   */
   percentile(share: number): number {
-    const last = this.#weights.findLastIndex((weight) => weight >= emptyWeight);
+    const last = this.#weights.findLastIndex((weight) => weight >= EMPTY_WEIGHT);
     if (last === -1) return 0;
     const threshold = share * this.#total();
     let sum = 0;
     const found = this.#weights.findIndex((weight) => {
-      sum += weight >= emptyWeight ? weight : 0;
+      sum += weight >= EMPTY_WEIGHT ? weight : 0;
       return sum > 0 && sum >= threshold;
     });
     const index = found === -1 ? last : Math.min(found, last);
@@ -80,7 +84,7 @@ export class DecayingHistogram {
   }
 
   checkpoint(): HistogramCheckpoint {
-    const ratio = checkpointWeightMax / Math.max(...this.#weights);
+    const ratio = CHECKPOINT_WEIGHT_MAX / Math.max(...this.#weights);
     const rounded = [...this.#weights].map((weight, index) => [index, Math.round(weight * ratio)] as const);
     return {
       referenceTimestamp: rfc3339(this.#referenceMs),
@@ -99,11 +103,11 @@ export class DecayingHistogram {
   }
 
   #startOf(index: number): number {
-    return (this.#buckets.first * (growth ** index - 1)) / (growth - 1);
+    return (this.#buckets.first * (GROWTH ** index - 1)) / (GROWTH - 1);
   }
 
   #factorAt(atMs: number): number {
-    if (atMs > this.#referenceMs + halfLivesMax * this.#halfLifeMs) {
+    if (atMs > this.#referenceMs + HALF_LIVES_MAX * this.#halfLifeMs) {
       const referenceMs = Math.round(atMs / this.#halfLifeMs) * this.#halfLifeMs;
       const factor = 2 ** ((this.#referenceMs - referenceMs) / this.#halfLifeMs);
       for (const [index, weight] of this.#weights.entries()) this.#weights[index] = weight * factor;

@@ -31,7 +31,10 @@ export class RunningContainer {
     if (atMs >= this.#lastMemoryMs) this.#addMemory(history, bytes, atMs, false);
   }
 
-  /** Records an OOM kill. @param requestedBytes the container's memory request */
+  /**
+   * Records an OOM kill.
+   * @param requestedBytes the container's memory request
+   */
   addOom(history: ContainerHistory, requestedBytes: number, atMs: number): void {
     const { oomBumpUpRatio, oomMinBumpUpBytes, memoryIntervalMs } = this.#settings;
     if (atMs < this.#intervalEndMs - memoryIntervalMs) return;

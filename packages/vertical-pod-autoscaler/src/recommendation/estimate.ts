@@ -23,8 +23,8 @@ export interface EstimateSettings {
 }
 
 /** Stands for an unlimited upper bound when there is no history. */
-const amountMax = 1e14;
-const minuteMs = 60_000;
+const AMOUNT_MAX = 1e14;
+const MINUTE_MS = 60_000;
 
 /** Computes the recommendation for each container from its history, sorted by container name. */
 export function recommend(
@@ -58,7 +58,10 @@ export function recommend(
   });
 }
 
-/** In millicores or bytes. @param containers the number of containers that share the pod's minimum */
+/**
+ * In millicores or bytes.
+ * @param containers the number of containers that share the pod's minimum
+ */
 function estimate(
   history: ContainerHistory,
   resource: Estimated,
@@ -72,14 +75,14 @@ function estimate(
   );
   const withMargin = used + Math.trunc(used * settings.marginFraction);
   const factor = confidenceFactor(field, confidence(history, settings.confidenceIntervalMs[resource]));
-  const amount = withMargin === 0 ? 0 : Math.min(Math.trunc(withMargin * factor), amountMax);
+  const amount = withMargin === 0 ? 0 : Math.min(Math.trunc(withMargin * factor), AMOUNT_MAX);
   const unit = settings.rounding[resource];
   return Math.ceil(Math.max(amount, Math.trunc(settings.podMinimum[resource] / containers)) / unit) * unit;
 }
 
 /** 1 for a full interval with one sample a minute; less if the history is shorter or sparser. */
 function confidence({ firstSampleMs = 0, lastSampleMs = 0, samples }: ContainerHistory, intervalMs: number): number {
-  return Math.min(lastSampleMs - firstSampleMs, samples * minuteMs) / intervalMs;
+  return Math.min(lastSampleMs - firstSampleMs, samples * MINUTE_MS) / intervalMs;
 }
 
 /** Lower confidence widens the bounds within which a pod is not updated. */

@@ -6,7 +6,10 @@ export function targetKey({ kind, name }: { readonly kind: string; readonly name
   return `${kind}/${name}`;
 }
 
-/** The autoscaler that controls a target: the oldest, if several name it. @param autoscalers of one namespace */
+/**
+ * The autoscaler that controls a target: the oldest, if several name it.
+ * @param autoscalers of one namespace
+ */
 export function controllingAutoscaler(
   autoscalers: readonly Stored<VerticalPodAutoscaler>[],
   target: string,

@@ -31,8 +31,8 @@ export interface Update {
 }
 
 /** How long a resize may stay deferred, or in progress, before the pod is evicted instead. */
-const deferredMsMax = 5 * 60_000;
-const inProgressMsMax = 60 * 60_000;
+const DEFERRED_MS_MAX = 5 * 60_000;
+const IN_PROGRESS_MS_MAX = 60 * 60_000;
 
 /** The pods to resize or evict now, most urgent first, within each workload's eviction tolerance. */
 export function planUpdates(input: UpdateInput): readonly Update[] {
@@ -91,6 +91,6 @@ function resizeState({ status }: Stored<Pod>, nowMs: number): 'none' | 'in-progr
   if (condition?.status !== 'True') return 'none';
   const lastedMs = nowMs - Date.parse(condition.lastTransitionTime ?? '');
   if (pending !== undefined)
-    return pending.reason === 'Deferred' && !(lastedMs > deferredMsMax) ? 'in-progress' : 'failed';
-  return condition.reason === 'Error' || lastedMs > inProgressMsMax ? 'failed' : 'in-progress';
+    return pending.reason === 'Deferred' && !(lastedMs > DEFERRED_MS_MAX) ? 'in-progress' : 'failed';
+  return condition.reason === 'Error' || lastedMs > IN_PROGRESS_MS_MAX ? 'failed' : 'in-progress';
 }

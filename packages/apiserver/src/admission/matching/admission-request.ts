@@ -26,7 +26,7 @@ export interface AdmissionRequest {
   readonly view: SubresourceView | undefined;
 }
 
-const admissionGroup = 'admissionregistration.k8s.io';
+const ADMISSION_GROUP = 'admissionregistration.k8s.io';
 
 /**
  * Undefined for requests that webhooks and policies do not see: those on their own configuration, and the server's own.
@@ -34,7 +34,7 @@ const admissionGroup = 'admissionregistration.k8s.io';
  */
 export function admissionRequestOf(attributes: RequestAttributes, exempt = /^/): AdmissionRequest | undefined {
   const { context } = attributes;
-  if (context === undefined || (context.info.group === admissionGroup && exempt.test(context.info.resource)))
+  if (context === undefined || (context.info.group === ADMISSION_GROUP && exempt.test(context.info.resource)))
     return undefined;
   const { kind: served, info, view } = context;
   const subresource = view?.subresource ?? info.subresource;

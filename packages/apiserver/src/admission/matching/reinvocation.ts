@@ -17,7 +17,10 @@ export class Reinvocation {
     return this.#due.has(id);
   }
 
-  /** Records a call. @param changed whether that call changed the object */
+  /**
+   * Records a call.
+   * @param changed whether that call changed the object
+   */
   invoked(id: string, changed: boolean, isReinvocable: boolean): void {
     if (changed) this.changed();
     if (isReinvocable) this.#seen.add(id);

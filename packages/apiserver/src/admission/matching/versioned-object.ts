@@ -22,14 +22,20 @@ export class VersionedObject {
     return this.#request.view === undefined ? (this.#object.metadata.labels ?? {}) : {};
   }
 
-  /** Null when there is no object. @throws StatusError when the conversion fails */
+  /**
+   * Null when there is no object.
+   * @throws StatusError when the conversion fails
+   */
   object(target: TargetVersion): Promise<ApiObject | null> {
     return getOrInsert(this.#objects, target.served, async () =>
       this.#object === undefined ? null : await toTargetVersion(target, this.#request, this.#object),
     );
   }
 
-  /** The object as JSON. @throws StatusError when the conversion fails */
+  /**
+   * The object as JSON.
+   * @throws StatusError when the conversion fails
+   */
   text(target: TargetVersion): Promise<string> {
     return getOrInsert(this.#texts, target.served, async () => JSON.stringify(await this.object(target)));
   }

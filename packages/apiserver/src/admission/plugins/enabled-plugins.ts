@@ -78,7 +78,10 @@ const offByDefault = new Set(['ExtendedResourceToleration']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
 const alwaysOn = new Set(['DeviceAdminAccess', 'RBACEscalation']);
 
-/** The enabled plugins, in upstream's order. @throws Error for an unknown name */
+/**
+ * The enabled plugins, in upstream's order.
+ * @throws Error for an unknown name
+ */
 export function admissionPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlugin[] {
   const { enable, disable } = dependencies.admission;
   const all = allPlugins(dependencies);

@@ -15,7 +15,7 @@ import {
 } from './violation.ts';
 
 const profileTypes = new Set(['RuntimeDefault', 'Localhost']);
-const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/';
+const APP_ARMOR_PREFIX = 'container.apparmor.security.beta.kubernetes.io/';
 
 function forbiddenProfiles(spec: PodSpec, profile: 'appArmorProfile' | 'seccompProfile') {
   const badTypes = ({ securityContext }: PodSpec | Container): readonly string[] => {
@@ -29,7 +29,7 @@ function forbiddenProfiles(spec: PodSpec, profile: 'appArmorProfile' | 'seccompP
 export const appArmor: PodCheck = (spec, metadata) => {
   const { isBadPod, containers, types } = forbiddenProfiles(spec, 'appArmorProfile');
   const annotations = Object.entries(metadata.annotations ?? {})
-    .filter(([key, value]) => key.startsWith(appArmorPrefix) && !isAppArmorAnnotation(value))
+    .filter(([key, value]) => key.startsWith(APP_ARMOR_PREFIX) && !isAppArmorAnnotation(value))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
     .sort();
   const setters = [
@@ -166,12 +166,12 @@ function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
   };
 }
 
-export const seccompPod = 'seccomp.security.alpha.kubernetes.io/pod';
-export const seccompContainer = 'container.seccomp.security.alpha.kubernetes.io/';
+export const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
+export const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 
 /** For policy versions before 1.19, when seccomp profiles were annotations. */
 export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {
-  const keys = [seccompPod, ...everyContainer(spec).map(({ name }) => `${seccompContainer}${name}`)];
+  const keys = [SECCOMP_POD, ...everyContainer(spec).map(({ name }) => `${SECCOMP_CONTAINER}${name}`)];
   const bad = keys.flatMap((key) => {
     const value = annotations[key];
     return value === undefined || isSeccompAnnotation(value) ? [] : [`${key}=${JSON.stringify(value)}`];

@@ -160,7 +160,8 @@ function evaluatePod(
 }
 
 /**
- * Validates the labels, and warns about existing pods when the enforce level gets stricter. @throws StatusError Invalid
+ * Validates the labels, and warns about existing pods when the enforce level gets stricter.
+ * @throws StatusError Invalid
  */
 function checkNamespace(
   { object, old, operation, warnings, storedKind }: AdmissionAttributes,

@@ -1,9 +1,9 @@
 import type { Container, Pod } from '@wherry/api';
-import { seccompContainer, seccompPod } from './baseline.ts';
+import { SECCOMP_CONTAINER, SECCOMP_POD } from './baseline.ts';
 
 /** Whether an update changes a field that the checks depend on. Most of a pod is immutable. */
 export function isSignificantUpdate(next: Pod, old: Pod): boolean {
-  if (annotation(next, seccompPod) !== annotation(old, seccompPod)) {
+  if (annotation(next, SECCOMP_POD) !== annotation(old, SECCOMP_POD)) {
     return true;
   }
   const lists = ['containers', 'initContainers'] as const;
@@ -24,7 +24,7 @@ export function isSignificantUpdate(next: Pod, old: Pod): boolean {
 }
 
 function isSignificant(next: Container, old: Container | undefined, pod: Pod, before: Pod): boolean {
-  const key = `${seccompContainer}${next.name}`;
+  const key = `${SECCOMP_CONTAINER}${next.name}`;
   return old === undefined || next.image !== old.image || annotation(pod, key) !== annotation(before, key);
 }
 

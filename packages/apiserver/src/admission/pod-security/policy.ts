@@ -18,7 +18,7 @@ export interface Policy {
 const privileged: LevelVersion = { level: 'privileged', version: 'latest' };
 export const defaultPolicy: Policy = { enforce: privileged, audit: privileged, warn: privileged };
 
-const prefix = 'pod-security.kubernetes.io/';
+const PREFIX = 'pod-security.kubernetes.io/';
 const levels: readonly string[] = ['privileged', 'baseline', 'restricted'];
 const versionPattern = /^v1\.(0|[1-9]\d*)$/;
 
@@ -31,8 +31,8 @@ type Labels = Readonly<Record<string, string>>;
 export function policyOf(labels: Labels, defaults: Policy): { policy: Policy; errors: readonly FieldError[] } {
   const errors: FieldError[] = [];
   const mode = (name: 'enforce' | 'audit' | 'warn'): LevelVersion => {
-    const level = labels[`${prefix}${name}`];
-    const version = labels[`${prefix}${name}-version`];
+    const level = labels[`${PREFIX}${name}`];
+    const version = labels[`${PREFIX}${name}-version`];
     if (level === undefined && version === undefined) {
       return defaults[name];
     }
@@ -49,14 +49,14 @@ function levelOf(text: string, mode: string, errors: FieldError[]): Level {
   if (isLevel(text)) {
     return text;
   }
-  errors.push(invalidValue(`metadata.labels[${prefix}${mode}]`, text, `must be one of ${levels.join(', ')}`));
+  errors.push(invalidValue(`metadata.labels[${PREFIX}${mode}]`, text, `must be one of ${levels.join(', ')}`));
   return mode === 'enforce' ? 'restricted' : 'privileged';
 }
 
 function versionOf(text: string, mode: string, errors: FieldError[]): number | 'latest' {
   const version = parseVersion(text);
   if (version === undefined) {
-    errors.push(invalidValue(`metadata.labels[${prefix}${mode}-version]`, text, 'must be "latest" or "v1.x"'));
+    errors.push(invalidValue(`metadata.labels[${PREFIX}${mode}-version]`, text, 'must be "latest" or "v1.x"'));
     return 'latest';
   }
   return version;

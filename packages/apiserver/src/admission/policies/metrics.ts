@@ -25,11 +25,11 @@ export class PolicyMetrics {
 
 export type EnforcementAction = 'allow' | 'audit' | 'deny' | 'warn';
 
-const byAction = 'labeled by policy and further identified by binding and enforcement action taken.';
+const BY_ACTION = 'labeled by policy and further identified by binding and enforcement action taken.';
 const help = {
   validating: {
-    total: `Validation admission policy check total, ${byAction}`,
-    duration: `Validation admission latency for individual validation expressions in seconds, ${byAction}`,
+    total: `Validation admission policy check total, ${BY_ACTION}`,
+    duration: `Validation admission latency for individual validation expressions in seconds, ${BY_ACTION}`,
   },
   mutating: {
     total: 'Mutation admission policy check total, labeled by policy and further identified by binding.',

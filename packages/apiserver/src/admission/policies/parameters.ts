@@ -39,7 +39,10 @@ export class Parameters {
     return entries.map((entry) => servedObject(served, entry));
   }
 
-  /** Undefined for a policy without a paramKind. @throws ConfigurationError */
+  /**
+   * Undefined for a policy without a paramKind.
+   * @throws ConfigurationError
+   */
   kindOf(paramKind: ParamKind | undefined): ServedKind | undefined {
     if (paramKind === undefined) return undefined;
     const { apiVersion = '', kind = '' } = paramKind;

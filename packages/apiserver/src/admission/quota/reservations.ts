@@ -48,7 +48,8 @@ export class QuotaReservations {
   }
 
   /**
-   * Resolves with the reason for a denial, or '' once the usage is reserved. @throws StatusError when the write fails
+   * Resolves with the reason for a denial, or '' once the usage is reserved.
+   * @throws StatusError when the write fails
    */
   reserve(namespace: string, request: QuotaRequest, dryRun: boolean): Promise<string> {
     return new Promise((settle, fail) => {

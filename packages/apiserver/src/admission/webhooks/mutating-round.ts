@@ -78,7 +78,10 @@ function applyPatch(document: Json, patch: Json): Json {
   }
 }
 
-/** The patch operations; undefined when there are none. @throws StatusError InternalError, CallFailure */
+/**
+ * The patch operations; undefined when there are none.
+ * @throws StatusError InternalError, CallFailure
+ */
 function patchOf(
   { patch, patchType }: WebhookResult,
   webhook: string,

@@ -24,7 +24,10 @@ export function validatingAdmissionWebhook(
   };
 }
 
-/** Waits for all calls, so that none is cancelled midway, and throws the first error. @throws StatusError */
+/**
+ * Waits for all calls, so that none is cancelled midway, and throws the first error.
+ * @throws StatusError
+ */
 async function validate(
   { request, matched }: MatchedWebhooks,
   selection: WebhookSelection,

@@ -44,7 +44,10 @@ function asProtobufError<T>(decode: () => T, named?: KindName): T {
   }
 }
 
-/** A message without the envelope. @throws MalformedBytes */
+/**
+ * A message without the envelope.
+ * @throws MalformedBytes
+ */
 export function decodeMessage(
   message: Message,
   bytes: Buffer,

@@ -27,7 +27,10 @@ export function encodeObject(value: object): Buffer {
   return encodeBody(encodableMessage(apiVersion, kind), apiVersion, kind, value);
 }
 
-/** A value with the envelope of the given kind. @throws EncodeError */
+/**
+ * A value with the envelope of the given kind.
+ * @throws EncodeError
+ */
 export function encodeBody(message: Message, apiVersion: string, kind: string, value: object): Buffer {
   return encodeWith(() => {
     writer.raw(ENVELOPE_END);

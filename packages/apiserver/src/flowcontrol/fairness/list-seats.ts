@@ -7,7 +7,10 @@ const BYTES_AT_ONCE_MAX = 1_000_000;
 /** The largest fraction of a level's seats that one request may take. */
 const LEVEL_FRACTION_MAX = 0.15;
 
-/** The seats of a list, by its estimated size. @param limit the list's limit; 0 for none */
+/**
+ * The seats of a list, by its estimated size.
+ * @param limit the list's limit; 0 for none
+ */
 export function listSeats(
   resource: { readonly count: number; readonly sizeBytes: number },
   limit: number,

@@ -61,7 +61,10 @@ export class ServiceAllocation {
     return this.#options.ranges.map(({ family }) => family);
   }
 
-  /** Fills in a Service's cluster IPs and node ports. @throws StatusError Invalid */
+  /**
+   * Fills in a Service's cluster IPs and node ports.
+   * @throws StatusError Invalid
+   */
   async allocate(service: Service, old: Service | undefined, dryRun: boolean): Promise<Allocated> {
     const needs = serviceNeeds(service, old);
     const claims: Claims = { service, dryRun, addresses: [], ports: [] };

@@ -24,7 +24,10 @@ export interface ConversionOptions {
   readonly random: Random;
 }
 
-/** @returns the objects converted to `apiVersion`, in the same order. @throws StatusError */
+/**
+ * @returns the objects converted to `apiVersion`, in the same order.
+ * @throws StatusError
+ */
 export type Convert = (objects: readonly ApiObject[], apiVersion: string) => Promise<readonly ApiObject[]>;
 
 /** Undefined for conversion strategy None. */

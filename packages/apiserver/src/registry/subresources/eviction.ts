@@ -184,7 +184,10 @@ function violation(message: string, retryAfterSeconds = 0): StatusError {
   ]);
 }
 
-/** The budget with one allowed disruption fewer. @throws StatusError TooManyRequests when none is left */
+/**
+ * The budget with one allowed disruption fewer.
+ * @throws StatusError TooManyRequests when none is left
+ */
 function decremented(budget: PodDisruptionBudget, podName: string, now: string): PodDisruptionBudget {
   const name = budget.metadata?.name ?? '';
   const { status } = budget;

@@ -37,7 +37,10 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
   return { ...chosen, secure };
 }
 
-/** `name`, `name:port` or `scheme:name:port`. @throws StatusError BadRequest */
+/**
+ * `name`, `name:port` or `scheme:name:port`.
+ * @throws StatusError BadRequest
+ */
 export function splitName({ resource, name: text }: RequestInfo): { scheme: string; name: string; port: string } {
   const [, scheme = '', name, port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/s.exec(text) ?? [];
   if (name === undefined) throw badRequest(`invalid ${resource.slice(0, -1)} request ${JSON.stringify(text)}`);

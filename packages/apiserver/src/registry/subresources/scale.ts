@@ -6,7 +6,7 @@ import type { Entry } from '../../cache/entry.ts';
 import { valueResponse } from '../../codecs/respond.ts';
 import type { Applied } from '../../managedfields/apply.ts';
 import { writeFilter } from '../../managedfields/reset-fields.ts';
-import { parentEntries, scaleApiVersion, scaleEntries } from '../../managedfields/scale.ts';
+import { parentEntries, SCALE_API_VERSION, scaleEntries } from '../../managedfields/scale.ts';
 import { shapeOfKind } from '../../managedfields/shape.ts';
 import { trackUpdate, type Writer } from '../../managedfields/track-update.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
@@ -40,7 +40,7 @@ const resource = { group: 'autoscaling', resource: 'scale', subresource: 'scale'
 function tracked(): TrackedKind {
   const { node } = expected();
   const blank = { metadata: {}, ...decodeObject(node, {}, { fieldValidation: 'Ignore' }).object };
-  return { apiVersion: scaleApiVersion, shape: shapeOfKind(node), blank, inVersion: () => undefined };
+  return { apiVersion: SCALE_API_VERSION, shape: shapeOfKind(node), blank, inVersion: () => undefined };
 }
 
 /** get, update and patch of `<resource>/scale`. */

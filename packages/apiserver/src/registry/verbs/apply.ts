@@ -18,10 +18,10 @@ import { entryResponse } from '../responses/object-response.ts';
 import { readConfig } from './applied-config.ts';
 import { type DesiredObject, writeUpdate } from './update.ts';
 
-export const applyType = 'application/apply-patch+yaml';
+export const APPLY_TYPE = 'application/apply-patch+yaml';
 
 export function isApply({ request }: StoredContext): boolean {
-  return mediaType(request.header('content-type')) === applyType;
+  return mediaType(request.header('content-type')) === APPLY_TYPE;
 }
 
 /** Server-side apply to an object, or to a subresource that has the object's schema. */
@@ -56,7 +56,10 @@ function applyToExisting(
   return { object: checkName(context, decodedObject(applied, expected)), managed: { entries: applied.managed } };
 }
 
-/** Apply creates a missing object, which needs the `create` permission. @throws StatusError Forbidden, Conflict */
+/**
+ * Apply creates a missing object, which needs the `create` permission.
+ * @throws StatusError Forbidden, Conflict
+ */
 function applyToMissing(
   context: StoredContext,
   applyRequest: Omit<ApplyRequest, 'live' | 'managed'>,

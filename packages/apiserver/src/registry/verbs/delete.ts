@@ -37,7 +37,7 @@ export interface Deletion extends DeletionRequest {
   readonly admissionInput?: { readonly context: StoredContext; readonly options: DeleteOptions };
 }
 
-const orphanWarning =
+const ORPHAN_WARNING =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
 
 export async function remove(context: StoredContext): Promise<ApiResponse> {
@@ -68,7 +68,7 @@ async function deleteResponse(context: StoredContext, result: Updated): Promise<
 
 export function warnOfOrphans({ storedKind, warnings }: StoredContext, { propagation }: Deletion): void {
   if (storedKind.group === 'batch' && storedKind.resource === 'jobs' && propagation === undefined)
-    warnings.push(orphanWarning);
+    warnings.push(ORPHAN_WARNING);
 }
 
 /** A gracefully deleted object is returned with its deletion fields set, even if it was removed at once. */
@@ -88,7 +88,10 @@ function removedStatus(context: StoredContext, entry: Entry): Status {
   return success(withoutUndefined({ name: entry.name, group: group || undefined, kind: resource, uid }));
 }
 
-/** Removes one object, or marks it as terminating. @throws StatusError NotFound, Conflict, Forbidden */
+/**
+ * Removes one object, or marks it as terminating.
+ * @throws StatusError NotFound, Conflict, Forbidden
+ */
 export async function removeObject(
   context: Pick<StoredContext, 'registry' | 'storedKind'>,
   namespace: string,

@@ -39,7 +39,7 @@ import { checkName } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { entryResponse } from '../responses/object-response.ts';
-import { apply, applyType, isApply } from './apply.ts';
+import { APPLY_TYPE, apply, isApply } from './apply.ts';
 import { type DesiredObject, writeUpdate } from './update.ts';
 
 type PatchType = 'json' | 'merge' | 'strategic';
@@ -104,7 +104,7 @@ export async function readPatch(context: StoredContext): Promise<ParsedPatch> {
   }
   if (type === undefined) {
     throw unsupportedMediaType(
-      `the body of the request was in an unknown format - accepted media types include: ${[...types, applyType].join(', ')}`,
+      `the body of the request was in an unknown format - accepted media types include: ${[...types, APPLY_TYPE].join(', ')}`,
     );
   }
   const bytes = await context.request.readBody(BODY_BYTES_MAX);

@@ -35,7 +35,10 @@ export async function getEntry(context: StoredContext): Promise<Entry> {
   return entry;
 }
 
-/** Waits for the cache. @param revision undefined: a consistent read; 0: any state; otherwise at least this revision */
+/**
+ * Waits for the cache.
+ * @param revision undefined: a consistent read; 0: any state; otherwise at least this revision
+ */
 export async function awaitRevision(context: StoredContext, revision: number | undefined): Promise<void> {
   const { objects, watchCache } = context.registry;
   if (revision === undefined) {

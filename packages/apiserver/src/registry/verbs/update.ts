@@ -124,7 +124,8 @@ function storageErrorText(
 }
 
 /**
- * Runs defaults, field tracking, admission, strategy and validation. @throws StatusError Conflict, Invalid, Forbidden
+ * Runs defaults, field tracking, admission, strategy and validation.
+ * @throws StatusError Conflict, Invalid, Forbidden
  */
 async function planUpdate(
   context: StoredContext,

@@ -40,7 +40,10 @@ const candidates = ({ home }: Context): readonly ClusterLayout[] =>
 export const challengeCluster = (context: Context): ClusterLayout | undefined =>
   candidates(context).find((layout) => existsSync(progressFile(layout)));
 
-/** A name that none of the user's clusters has. @throws Failure if all are taken */
+/**
+ * A name that none of the user's clusters has.
+ * @throws Failure if all are taken
+ */
 export function unusedCluster(context: Context): ClusterLayout {
   const free = candidates(context).find(({ folder }) => !existsSync(folder));
   if (free !== undefined) return free;
@@ -59,7 +62,10 @@ export async function writeProgress(layout: ClusterLayout, progress: Progress): 
   await writeVersioned(progressFile(layout), progress);
 }
 
-/** The challenge last started. @throws Failure if there is none, or it has another name, or its start did not finish */
+/**
+ * The challenge last started.
+ * @throws Failure if there is none, or it has another name, or its start did not finish
+ */
 export function requireStarted(context: Context, name: string | undefined): Started {
   const named = name === undefined ? undefined : findChallenge(context, name);
   const layout = challengeCluster(context);

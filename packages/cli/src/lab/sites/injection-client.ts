@@ -24,7 +24,8 @@ export interface InjectionTarget {
 
 /**
  * Sends a fault to a daemon's fault injection API, and waits for a daemon that has just started to open it.
- * @returns the fault's ID there @throws Failure if it is rejected
+ * @returns the fault's ID there
+ * @throws Failure if it is rejected
  */
 export async function injectFault(
   { clock, signal }: Pick<Context, 'clock' | 'signal'>,

@@ -16,7 +16,7 @@ import { dockerAt } from '../../engine/docker.ts';
 import { dockerHost } from '../../engine/provider.ts';
 import { signalProcess, stateOf } from '../../host/process-identity.ts';
 import { restartDaemon } from '../../lifecycle/restart-daemon.ts';
-import { clusterLabel } from '../../nodes/network.ts';
+import { CLUSTER_LABEL } from '../../nodes/network.ts';
 import { plugNode } from '../../nodes/node-link.ts';
 import { select } from '../../operations/daemon.ts';
 import { killNode, startNode } from '../../operations/node.ts';
@@ -87,7 +87,7 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     storedHistory: (prefixes, afterRevision) => storedHistory(context, layout, prefixes, afterRevision),
     containers: () =>
       nodeNetwork(requireConfig(layout)) && requireConfig(layout).runtime === 'docker'
-        ? { docker: dockerAt(dockerHost(context)), label: `${clusterLabel}=${name}` }
+        ? { docker: dockerAt(dockerHost(context)), label: `${CLUSTER_LABEL}=${name}` }
         : undefined,
     logs: async () => listLogs(layout),
   };

@@ -7,7 +7,10 @@ type Host = Pick<Context, 'userId' | 'platform'>;
 
 const fromOutside: readonly FaultRequest['kind'][] = ['kill', 'move', 'pause', 'kill-node', 'unplug'];
 
-/** It goes by the targets' names, so that it needs no running cluster. @throws Failure if the fault cannot be made */
+/**
+ * It goes by the targets' names, so that it needs no running cluster.
+ * @throws Failure if the fault cannot be made
+ */
 export function checkOfficialFault(
   { userId, platform }: Host,
   { kind, alias, targets }: FaultRequest,

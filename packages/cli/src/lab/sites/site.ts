@@ -12,7 +12,10 @@ export interface FaultSite {
   /** The flag of `wherry fault` that selects it. */
   readonly flag: string;
   readonly parts: FaultTarget;
-  /** @param id the fault's ID @throws Failure if the site does not support the fault */
+  /**
+   * @param id the fault's ID
+   * @throws Failure if the site does not support the fault
+   */
   plan(request: FaultRequest, id: string): Promise<readonly FaultStep[]>;
 }
 

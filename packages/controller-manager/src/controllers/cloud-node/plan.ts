@@ -68,7 +68,10 @@ export type LifecyclePlan = { readonly why: string } & (
   | { readonly kind: 'taint'; readonly taints: readonly Taint[] }
 );
 
-/** For a node that needs monitoring. @param machines not read if the node is Ready */
+/**
+ * For a node that needs monitoring.
+ * @param machines not read if the node is Ready
+ */
 export function planLifecycle(node: Node, cluster: string, machines: readonly Machine[]): LifecyclePlan | undefined {
   const others = taintsWithout(node, shutdownTaint);
   if (isNodeReady(node)) return { kind: 'taint', taints: others, why: 'the node is Ready again' };

@@ -68,7 +68,10 @@ export class Draft {
     this.#replicaSets.set(nameOf(replicaSet), withAnnotations(replicaSet, annotations));
   }
 
-  /** Also refreshes stale size annotations. @returns whether the replicas change */
+  /**
+   * Also refreshes stale size annotations.
+   * @returns whether the replicas change
+   */
   scale(replicaSet: ReplicaSet, replicas: number, why: string): boolean {
     const current = this.current(replicaSet);
     const from = specReplicas(current);

@@ -15,7 +15,10 @@ import {
 import type { Draft } from './draft.ts';
 import { byAge } from './replica-sets.ts';
 
-/** One step of a rolling update. @returns whether anything was scaled */
+/**
+ * One step of a rolling update.
+ * @returns whether anything was scaled
+ */
 export function rollingStep(draft: Draft, newest: ReplicaSet, old: readonly ReplicaSet[]): boolean {
   return scaleNewest(draft, newest) || scaleOld(draft, newest, old);
 }

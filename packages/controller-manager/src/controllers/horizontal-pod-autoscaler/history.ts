@@ -29,7 +29,10 @@ export function recommend(history: History, replicas: number, windowMs: number, 
   return { ...history, recommendations: [...kept, { replicas, atMs: nowMs }] };
 }
 
-/** Records a scale event. @param periodMs the longest policy period; older events are dropped */
+/**
+ * Records a scale event.
+ * @param periodMs the longest policy period; older events are dropped
+ */
 export function scaled(history: History, from: number, to: number, periodMs: number, nowMs: number): History {
   const add = (events: readonly ScaleEvent[]) => [
     ...events.filter(({ atMs }) => atMs >= nowMs - periodMs),

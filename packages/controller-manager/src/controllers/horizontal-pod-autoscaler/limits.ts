@@ -101,14 +101,14 @@ export function limitByDefault(input: LimitInput): Limited {
   return result(input, stable, downStabilized, bounded, history);
 }
 
-const secondMs = 1_000;
+const SECOND_MS = 1_000;
 
 export function limitByBehavior(input: LimitInput, behavior: HorizontalPodAutoscalerBehavior): Limited {
   const { current, wanted, downscaleStabilizationMs, nowMs } = input;
   const { scaleUp = {}, scaleDown = {} } = behavior;
-  const upMs = (scaleUp.stabilizationWindowSeconds ?? 0) * secondMs;
+  const upMs = (scaleUp.stabilizationWindowSeconds ?? 0) * SECOND_MS;
   const downSeconds = scaleDown.stabilizationWindowSeconds;
-  const downMs = downSeconds === undefined ? downscaleStabilizationMs : downSeconds * secondMs;
+  const downMs = downSeconds === undefined ? downscaleStabilizationMs : downSeconds * SECOND_MS;
   const since = (windowMs: number) =>
     input.history.recommendations.filter(({ atMs }) => atMs > nowMs - windowMs).map(({ replicas }) => replicas);
   const lowest = Math.min(wanted, ...since(upMs));
@@ -139,7 +139,7 @@ function bound(
 
 /** The replicas at the start of a policy's period. */
 function replicasAtPeriodStart(periodSeconds: number, current: number, { ups, downs }: History, nowMs: number): number {
-  const periodMs = periodSeconds * secondMs;
+  const periodMs = periodSeconds * SECOND_MS;
   return current - changeWithin(ups, periodMs, nowMs) + changeWithin(downs, periodMs, nowMs);
 }
 
@@ -164,5 +164,5 @@ function scaleDownLimit(current: number, history: History, rules: HPAScalingRule
 
 /** The longest periodSeconds of the policies, in milliseconds. */
 export function longestPeriodMs(rules: HPAScalingRules | undefined): number {
-  return Math.max(0, ...(rules?.policies ?? []).map(({ periodSeconds }) => periodSeconds)) * secondMs;
+  return Math.max(0, ...(rules?.policies ?? []).map(({ periodSeconds }) => periodSeconds)) * SECOND_MS;
 }

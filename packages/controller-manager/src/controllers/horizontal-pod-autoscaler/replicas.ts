@@ -62,7 +62,10 @@ function assumed(value: number): PodMetric {
   return { value, atMs: 0, windowMs: 0 };
 }
 
-/** The metrics of ready pods. @throws MetricFailure if there are none */
+/**
+ * The metrics of ready pods.
+ * @throws MetricFailure if there are none
+ */
 function usableMetrics(metrics: PodMetrics, { unready, ignored }: PodGroups): Map<string, PodMetric> {
   const usable = new Map(metrics);
   for (const name of [...unready, ...ignored]) usable.delete(name);
@@ -108,7 +111,10 @@ function requirePods({ pods }: ReplicaInput): void {
   if (pods.length === 0) throw new MetricFailure('no pods returned by selector while calculating replica count');
 }
 
-/** For a Utilization target: usage as a percentage of requests. @param container the container to count; '' for all */
+/**
+ * For a Utilization target: usage as a percentage of requests.
+ * @param container the container to count; '' for all
+ */
 export function byUtilization(
   state: ReplicaInput,
   metrics: PodMetrics,
@@ -125,7 +131,10 @@ export function byUtilization(
   return replicasByPods(state, groups, usable, utilizationRatio(requests, target), full);
 }
 
-/** For an AverageValue target of a per-pod metric. @param resource undefined for custom metrics */
+/**
+ * For an AverageValue target of a per-pod metric.
+ * @param resource undefined for custom metrics
+ */
 export function byUsage(
   state: ReplicaInput,
   metrics: PodMetrics,
@@ -154,7 +163,10 @@ export function byValue(state: ReplicaInput, usage: number, target: number): Pro
   return { replicas: Math.ceil(ratio * ready.length), usage };
 }
 
-/** For an AverageValue target of an Object or External metric. @param statusReplicas the target's status.replicas */
+/**
+ * For an AverageValue target of an Object or External metric.
+ * @param statusReplicas the target's status.replicas
+ */
 export function byAverageValue(
   tolerances: Tolerances,
   statusReplicas: number,

@@ -121,14 +121,14 @@ function planProvision(className: string, storageClass: StorageClass | undefined
   return { kind: 'provision', provisioner, event: normal('ExternalProvisioning', message) };
 }
 
-const betaProvisioner = 'volume.beta.kubernetes.io/storage-provisioner';
+const BETA_PROVISIONER = 'volume.beta.kubernetes.io/storage-provisioner';
 
 /** The annotations that trigger an external provisioner; undefined if already set. */
 export function provisionerAnnotations(
   { metadata }: PersistentVolumeClaim,
   provisioner: string,
 ): Readonly<Record<string, string>> | undefined {
-  const wanted = { [betaProvisioner]: provisioner, [STORAGE_PROVISIONER]: provisioner };
+  const wanted = { [BETA_PROVISIONER]: provisioner, [STORAGE_PROVISIONER]: provisioner };
   const has = Object.entries(wanted).every(([key, value]) => metadata?.annotations?.[key] === value);
   return has ? undefined : wanted;
 }

@@ -32,7 +32,10 @@ export function claimsOf(
   };
 }
 
-/** The Secret with its missing data filled in; undefined if it is complete. @param sign signs the claims as a JWT */
+/**
+ * The Secret with its missing data filled in; undefined if it is complete.
+ * @param sign signs the claims as a JWT
+ */
 export function planTokenSecret(
   secret: Stored<Secret>,
   account: Stored<ServiceAccount>,

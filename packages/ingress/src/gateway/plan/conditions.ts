@@ -11,7 +11,10 @@ export function no(type: string, reason: string, message: string): DesiredCondit
   return { type, status: 'False', reason, message };
 }
 
-/** Completes conditions, and keeps lastTransitionTime where the status is unchanged. @param now RFC 3339 */
+/**
+ * Completes conditions, and keeps lastTransitionTime where the status is unchanged.
+ * @param now RFC 3339
+ */
 export function withTransitionTimes(
   desired: readonly DesiredCondition[],
   present: readonly Condition[] | undefined,

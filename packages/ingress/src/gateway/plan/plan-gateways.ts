@@ -45,7 +45,10 @@ export interface GatewayPlan {
 export interface DesiredStatus<T> {
   /** The generation that the plan was made for. */
   readonly generation: number | undefined;
-  /** @param object the current object @param now RFC 3339 */
+  /**
+   * @param object the current object
+   * @param now RFC 3339
+   */
   readonly status: (object: T, now: string) => object;
 }
 

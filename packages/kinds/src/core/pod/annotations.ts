@@ -6,18 +6,18 @@ import type { StringMap } from '../../validation/fields.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
-export const mirrorPodAnnotation = 'kubernetes.io/config.mirror';
-export const podDeletionCostAnnotation = 'controller.kubernetes.io/pod-deletion-cost';
-export const appArmorAnnotationPrefix = 'container.apparmor.security.beta.kubernetes.io/';
-export const seccompPodAnnotation = 'seccomp.security.alpha.kubernetes.io/pod';
-export const seccompContainerAnnotationPrefix = 'container.seccomp.security.alpha.kubernetes.io/';
+export const MIRROR_POD_ANNOTATION = 'kubernetes.io/config.mirror';
+export const POD_DELETION_COST_ANNOTATION = 'controller.kubernetes.io/pod-deletion-cost';
+export const APP_ARMOR_ANNOTATION_PREFIX = 'container.apparmor.security.beta.kubernetes.io/';
+export const SECCOMP_POD_ANNOTATION = 'seccomp.security.alpha.kubernetes.io/pod';
+export const SECCOMP_CONTAINER_ANNOTATION_PREFIX = 'container.seccomp.security.alpha.kubernetes.io/';
 
 /** Whether a key is a seccomp or AppArmor annotation. Fields of the security context have replaced both. */
 export function isProfileAnnotation(key: string): boolean {
   return (
-    key.startsWith(appArmorAnnotationPrefix) ||
-    key.startsWith(seccompContainerAnnotationPrefix) ||
-    key === seccompPodAnnotation
+    key.startsWith(APP_ARMOR_ANNOTATION_PREFIX) ||
+    key.startsWith(SECCOMP_CONTAINER_ANNOTATION_PREFIX) ||
+    key === SECCOMP_POD_ANNOTATION
   );
 }
 
@@ -29,20 +29,20 @@ export function validatePodAnnotations(
 ): void {
   const annotations = metadata?.annotations;
   if (annotations === undefined) return;
-  const mirror = annotations[mirrorPodAnnotation];
+  const mirror = annotations[MIRROR_POD_ANNOTATION];
   if (mirror !== undefined && !spec.nodeName) {
     const detail = 'must set spec.nodeName if mirror pod annotation is set';
-    errors.push(invalid(`${path}[${mirrorPodAnnotation}]`, mirror, detail));
+    errors.push(invalid(`${path}[${MIRROR_POD_ANNOTATION}]`, mirror, detail));
   }
-  const cost = annotations[podDeletionCostAnnotation];
+  const cost = annotations[POD_DELETION_COST_ANNOTATION];
   if (cost !== undefined && !isInt32(cost)) {
-    errors.push(invalid(`${path}[${podDeletionCostAnnotation}]`, cost, 'must be a 32bit integer'));
+    errors.push(invalid(`${path}[${POD_DELETION_COST_ANNOTATION}]`, cost, 'must be a 32bit integer'));
   }
   for (const key in annotations) {
     const value = annotations[key] ?? '';
-    if (key === seccompPodAnnotation || key.startsWith(seccompContainerAnnotationPrefix)) {
+    if (key === SECCOMP_POD_ANNOTATION || key.startsWith(SECCOMP_CONTAINER_ANNOTATION_PREFIX)) {
       validateSeccompAnnotation(errors, value, `${path}.${key}`);
-    } else if (key.startsWith(appArmorAnnotationPrefix)) {
+    } else if (key.startsWith(APP_ARMOR_ANNOTATION_PREFIX)) {
       validateAppArmorAnnotation(errors, key, value, spec, `${path}[${key}]`);
     }
   }
@@ -59,18 +59,18 @@ export function validateProfilesAgree(
   if (annotations === undefined || !Object.keys(annotations).some(isProfileAnnotation)) return;
   validateSeccompAgrees(
     errors,
-    annotations[seccompPodAnnotation],
+    annotations[SECCOMP_POD_ANNOTATION],
     spec.securityContext?.seccompProfile,
     `${path}.securityContext.seccompProfile`,
   );
   eachContainer(spec, path, (container, at) => {
-    const annotation = annotations[`${seccompContainerAnnotationPrefix}${container.name}`];
+    const annotation = annotations[`${SECCOMP_CONTAINER_ANNOTATION_PREFIX}${container.name}`];
     const profile = container.securityContext?.seccompProfile;
     validateSeccompAgrees(errors, annotation, profile, `${at}.securityContext.seccompProfile`);
   });
   if (spec.os?.name === 'windows') return;
   eachContainer(spec, path, (container, at) => {
-    const annotation = annotations[`${appArmorAnnotationPrefix}${container.name}`];
+    const annotation = annotations[`${APP_ARMOR_ANNOTATION_PREFIX}${container.name}`];
     const profile = container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile;
     validateAppArmorAgrees(errors, annotation, profile, `${at}.securityContext.appArmorProfile`);
   });
@@ -81,7 +81,7 @@ export function appArmorOfAnnotation(
   annotations: StringMap | undefined,
   container: AnyContainer,
 ): AppArmorProfile | undefined {
-  const text = annotations?.[`${appArmorAnnotationPrefix}${container.name}`];
+  const text = annotations?.[`${APP_ARMOR_ANNOTATION_PREFIX}${container.name}`];
   if (text === 'unconfined') return { type: 'Unconfined' };
   if (text === 'runtime/default') return { type: 'RuntimeDefault' };
   const localhostProfile = text?.startsWith('localhost/') === true ? text.slice('localhost/'.length) : '';
@@ -102,7 +102,7 @@ function validateAppArmorAnnotation(
   spec: PodSpec,
   path: string,
 ): void {
-  const name = key.slice(appArmorAnnotationPrefix.length);
+  const name = key.slice(APP_ARMOR_ANNOTATION_PREFIX.length);
   if (!someContainer(spec, (container) => container.name === name))
     errors.push(invalid(path, name, 'container not found'));
   const isKnown = profile === '' || profile === 'runtime/default' || profile === 'unconfined';

@@ -1,7 +1,7 @@
 // Upstream: pkg/printers/internalversion/printers.go, printPod.
 import type { ContainerStatus, Pod, PodStatus, TableRowCondition } from '@wherry/api';
 import { ownValue, since } from '@wherry/formats';
-import { ageColumn, nameColumn, none, text, wide } from '../../strategy/columns.ts';
+import { ageColumn, NONE, nameColumn, text, wide } from '../../strategy/columns.ts';
 import type { Column } from '../../strategy/strategy.ts';
 import { isSidecar } from './visit-containers.ts';
 
@@ -29,9 +29,9 @@ export const podColumnList: readonly Column<Pod>[] = [
       : `${restarts} (${since(lastRestart, nowMs)} ago)`;
   }),
   ageColumn,
-  wide(text('IP', (pod) => pod.status?.podIPs?.[0]?.ip || none)),
-  wide(text('Node', (pod) => pod.spec?.nodeName || none)),
-  wide(text('Nominated Node', (pod) => pod.status?.nominatedNodeName || none)),
+  wide(text('IP', (pod) => pod.status?.podIPs?.[0]?.ip || NONE)),
+  wide(text('Node', (pod) => pod.spec?.nodeName || NONE)),
+  wide(text('Nominated Node', (pod) => pod.status?.nominatedNodeName || NONE)),
   wide(text('Readiness Gates', readinessGates)),
 ];
 
@@ -172,7 +172,7 @@ function isTrue(status: PodStatus, type: string): boolean {
 
 function readinessGates(pod: Pod): string {
   const gates = pod.spec?.readinessGates ?? [];
-  if (gates.length === 0) return none;
+  if (gates.length === 0) return NONE;
   const conditions = pod.status?.conditions ?? [];
   const passed = gates.filter(
     (gate) => conditions.find((condition) => condition.type === gate.conditionType)?.status === 'True',

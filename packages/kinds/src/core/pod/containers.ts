@@ -22,7 +22,7 @@ export interface PodScope {
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const messagePolicies = ['File', 'FallbackToLogsOnError'];
-const onlySidecars = 'may not be set for init containers without restartPolicy=Always';
+const ONLY_SIDECARS = 'may not be set for init containers without restartPolicy=Always';
 
 export function validateContainers(errors: ErrorList, scope: PodScope, path: string): void {
   const { containers } = scope.spec;
@@ -60,7 +60,7 @@ export function validateInitContainers(errors: ErrorList, scope: PodScope, path:
       continue;
     }
     for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
-      if (container[field] !== undefined) errors.push(forbidden(`${at}.${field}`, onlySidecars));
+      if (container[field] !== undefined) errors.push(forbidden(`${at}.${field}`, ONLY_SIDECARS));
     }
   }
 }

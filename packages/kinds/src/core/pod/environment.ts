@@ -7,9 +7,9 @@ import { validateNonReservedPath } from '../../validation/paths.ts';
 import { validateKeySelector, validateObjectField, validateResourceField } from './value-selectors.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
-const noSource =
+const NO_SOURCE =
   'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`';
-const severalSources = 'may not have more than one field specified at a time';
+const SEVERAL_SOURCES = 'may not have more than one field specified at a time';
 
 export function validateEnvironment(errors: ErrorList, variables: readonly EnvVar[] | undefined, path: string): void {
   if (variables === undefined) return;
@@ -48,7 +48,7 @@ export function validateEnvironmentFrom(
       }
     }
     if (count === 0) errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'));
-    else if (count > 1) errors.push(invalid(path, '', severalSources));
+    else if (count > 1) errors.push(invalid(path, '', SEVERAL_SOURCES));
   }
 }
 
@@ -74,9 +74,9 @@ function validateSource(errors: ErrorList, source: EnvVarSource, value: string, 
     count++;
     validateFileKey(errors, source.fileKeyRef, `${path}.fileKeyRef`);
   }
-  if (count === 0) errors.push(invalid(path, '', noSource));
+  if (count === 0) errors.push(invalid(path, '', NO_SOURCE));
   else if (value !== '') errors.push(invalid(path, '', 'may not be specified when `value` is not empty'));
-  else if (count > 1) errors.push(invalid(path, '', severalSources));
+  else if (count > 1) errors.push(invalid(path, '', SEVERAL_SOURCES));
 }
 
 /** A `fileKeyRef` must refer to an emptyDir volume of the pod. */

@@ -6,11 +6,11 @@ import { validateRequired } from '../../validation/fields.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
 import { validateObjectField, validateResourceField } from './value-selectors.ts';
 
-const fileModeMax = 0o777;
-const fileModeMessage = 'must be a number between 0 and 0777 (octal), both inclusive';
+const FILE_MODE_MAX = 0o777;
+const FILE_MODE_MESSAGE = 'must be a number between 0 and 0777 (octal), both inclusive';
 
 export function validateMode(errors: ErrorList, mode: number | undefined, path: string): void {
-  if (mode !== undefined && (mode < 0 || mode > fileModeMax)) errors.push(invalid(path, mode, fileModeMessage));
+  if (mode !== undefined && (mode < 0 || mode > FILE_MODE_MAX)) errors.push(invalid(path, mode, FILE_MODE_MESSAGE));
 }
 
 export function validateKeysToPaths(errors: ErrorList, items: readonly KeyToPath[] | undefined, path: string): void {

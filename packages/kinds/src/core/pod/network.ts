@@ -6,9 +6,9 @@ import { validateDnsLabel, validateDnsSubdomain, validateWith } from '../../vali
 import { validateIp } from '../../validation/ip.ts';
 import { searchDomain } from '../../validation/names.ts';
 
-const nameserversMax = 3;
-const searchesMax = 32;
-const searchesLengthMax = 2048;
+const NAMESERVERS_MAX = 3;
+const SEARCHES_MAX = 32;
+const SEARCHES_LENGTH_MAX = 2048;
 
 /** `path` is that of `dnsConfig`. */
 export function validateDns(errors: ErrorList, spec: PodSpec, path: string): void {
@@ -26,8 +26,8 @@ export function validateDns(errors: ErrorList, spec: PodSpec, path: string): voi
     }
   }
   if (config === undefined) return;
-  if (nameservers.length > nameserversMax) {
-    const detail = `must not have more than ${nameserversMax} nameservers`;
+  if (nameservers.length > NAMESERVERS_MAX) {
+    const detail = `must not have more than ${NAMESERVERS_MAX} nameservers`;
     errors.push(invalid(`${path}.nameservers`, nameservers, detail));
   }
   for (const [index, server] of nameservers.entries()) validateIp(errors, server, `${path}.nameservers[${index}]`);
@@ -38,11 +38,11 @@ export function validateDns(errors: ErrorList, spec: PodSpec, path: string): voi
 }
 
 function validateSearches(errors: ErrorList, searches: readonly string[], path: string): void {
-  if (searches.length > searchesMax) {
-    errors.push(invalid(path, searches, `must not have more than ${searchesMax} search paths`));
+  if (searches.length > SEARCHES_MAX) {
+    errors.push(invalid(path, searches, `must not have more than ${SEARCHES_MAX} search paths`));
   }
-  if (searches.join(' ').length > searchesLengthMax) {
-    const detail = `must not have more than ${searchesLengthMax} characters (including spaces) in the search list`;
+  if (searches.join(' ').length > SEARCHES_LENGTH_MAX) {
+    const detail = `must not have more than ${SEARCHES_LENGTH_MAX} characters (including spaces) in the search list`;
     errors.push(invalid(path, searches, detail));
   }
   for (const [index, search] of searches.entries()) {

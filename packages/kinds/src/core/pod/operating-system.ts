@@ -11,12 +11,12 @@ import { type AnyContainer, eachContainer, someContainer } from './visit-contain
 type WindowsOptions = NonNullable<SecurityContext['windowsOptions']>;
 
 const systems = ['linux', 'windows'];
-const windowsPod = 'cannot be set for a windows pod';
-const credentialSpecKibMax = 64;
-const domainLengthMax = 256;
-const userLengthMax = 104;
-const dnsLabel = '[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?';
-const dnsDomain = new RegExp(`^${dnsLabel}(?:\\.${dnsLabel})*$`);
+const WINDOWS_POD = 'cannot be set for a windows pod';
+const CREDENTIAL_SPEC_KIB_MAX = 64;
+const DOMAIN_LENGTH_MAX = 256;
+const USER_LENGTH_MAX = 104;
+const DNS_LABEL = '[a-zA-Z0-9](?:[a-zA-Z0-9-]{0,61}[a-zA-Z0-9])?';
+const dnsDomain = new RegExp(`^${DNS_LABEL}(?:\\.${DNS_LABEL})*$`);
 const netBiosDomain = /^[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}$/;
 
 export function validateOperatingSystem(errors: ErrorList, spec: PodSpec, path: string): void {
@@ -65,8 +65,8 @@ export function validateWindowsOptions(errors: ErrorList, options: WindowsOption
   if (gmsaCredentialSpec === '') {
     const detail = 'gmsaCredentialSpec cannot be an empty string';
     errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
-  } else if (gmsaCredentialSpec !== undefined && utf8Length(gmsaCredentialSpec) > credentialSpecKibMax * 1024) {
-    const detail = `gmsaCredentialSpec size must be under ${credentialSpecKibMax} KiB`;
+  } else if (gmsaCredentialSpec !== undefined && utf8Length(gmsaCredentialSpec) > CREDENTIAL_SPEC_KIB_MAX * 1024) {
+    const detail = `gmsaCredentialSpec size must be under ${CREDENTIAL_SPEC_KIB_MAX} KiB`;
     errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
   }
   if (runAsUserName === undefined) return;
@@ -84,16 +84,16 @@ function userNameProblems(name: string): readonly string[] {
   const [user = '', domain] = parts.toReversed();
   const problems: string[] = [];
   if (domain !== undefined) {
-    if (domain.length >= domainLengthMax) {
-      problems.push(`'s Domain length must be under ${domainLengthMax} characters`);
+    if (domain.length >= DOMAIN_LENGTH_MAX) {
+      problems.push(`'s Domain length must be under ${DOMAIN_LENGTH_MAX} characters`);
     }
     if (!netBiosDomain.test(domain) && !dnsDomain.test(domain)) {
       problems.push("'s Domain doesn't match the NetBios nor the DNS format");
     }
   }
   if (user === '') problems.push("'s User cannot be empty");
-  else if (user.length > userLengthMax) {
-    problems.push(`'s User length must not be longer than ${userLengthMax} characters`);
+  else if (user.length > USER_LENGTH_MAX) {
+    problems.push(`'s User length must not be longer than ${USER_LENGTH_MAX} characters`);
   }
   if (/^[. ]+$/.test(user)) problems.push("'s User cannot contain only periods or spaces");
   if (/["/\\:;|=,+*?<>@[\]]/.test(user)) {
@@ -147,12 +147,12 @@ function validateWindows(errors: ErrorList, spec: PodSpec, path: string): void {
     ['securityContext.seLinuxChangePolicy', context.seLinuxChangePolicy],
   ];
   for (const [field, value] of linuxOnly) {
-    if (value !== undefined) errors.push(forbidden(`${path}.${field}`, windowsPod));
+    if (value !== undefined) errors.push(forbidden(`${path}.${field}`, WINDOWS_POD));
   }
   eachContainer(spec, path, (container, at) => {
     for (const field of linuxOnlyContainerFields) {
       if (container.securityContext?.[field] === undefined) continue;
-      errors.push(forbidden(`${at}.securityContext.${field}`, windowsPod));
+      errors.push(forbidden(`${at}.securityContext.${field}`, WINDOWS_POD));
     }
   });
 }

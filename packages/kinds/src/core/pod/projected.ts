@@ -12,11 +12,11 @@ import { validateNonReservedPath } from '../../validation/paths.ts';
 import { trustBundleName, validateSignerName } from '../../validation/signer-names.ts';
 import { validateDownwardFile, validateKeysToPaths, validateMode } from './files.ts';
 
-const tokenSecondsMin = 600;
-const tokenSecondsMax = 2 ** 32;
-const certificateSecondsMin = 3600;
+const TOKEN_SECONDS_MIN = 600;
+const TOKEN_SECONDS_MAX = 2 ** 32;
+const CERTIFICATE_SECONDS_MIN = 3600;
 const keyTypes = ['RSA3072', 'RSA4096', 'ECDSAP256', 'ECDSAP384', 'ECDSAP521', 'ED25519'];
-const conflictingPaths = 'conflicting duplicate paths';
+const CONFLICTING_PATHS = 'conflicting duplicate paths';
 
 /** All sources share one directory, so no path may appear twice. */
 export function validateProjected(errors: ErrorList, source: ProjectedVolumeSource, path: string): void {
@@ -36,7 +36,7 @@ function validateProjection(
 ): void {
   const { clusterTrustBundle, configMap, downwardAPI, podCertificate, secret, serviceAccountToken } = projection;
   const claimPath = (file: string, owner: string): void => {
-    if (taken.has(file)) errors.push(invalid(volumePath, owner, conflictingPaths));
+    if (taken.has(file)) errors.push(invalid(volumePath, owner, CONFLICTING_PATHS));
     taken.add(file);
   };
   for (const [field, keys] of [
@@ -74,10 +74,10 @@ function validateToken(
 ): void {
   const seconds = token.expirationSeconds ?? 0;
   const at = `${path}.expirationSeconds`;
-  if (seconds < tokenSecondsMin) {
+  if (seconds < TOKEN_SECONDS_MIN) {
     errors.push(invalid(at, seconds, 'may not specify a duration less than 10 minutes'));
   }
-  if (seconds > tokenSecondsMax) {
+  if (seconds > TOKEN_SECONDS_MAX) {
     errors.push(invalid(at, seconds, 'may not specify a duration larger than 2^32 seconds'));
   }
   if (validateRequired(errors, token.path, `${volumePath}.path`)) {
@@ -118,8 +118,8 @@ function validatePodCertificate(
   validateSignerName(errors, certificate.signerName ?? '', `${path}.signerName`);
   validateSupported(errors, certificate.keyType ?? '', keyTypes, `${path}.keyType`);
   const seconds = certificate.maxExpirationSeconds;
-  if (seconds !== undefined && seconds < certificateSecondsMin) {
-    const detail = `if provided, maxExpirationSeconds must be >= ${certificateSecondsMin}`;
+  if (seconds !== undefined && seconds < CERTIFICATE_SECONDS_MIN) {
+    const detail = `if provided, maxExpirationSeconds must be >= ${CERTIFICATE_SECONDS_MIN}`;
     errors.push(invalid(`${path}.maxExpirationSeconds`, seconds, detail));
   }
   let count = 0;

@@ -4,8 +4,8 @@ import { type ErrorList, forbidden, required, tooMany } from '../../validation/e
 import { validateSupported } from '../../validation/fields.ts';
 
 const policies = ['Always', 'Never', 'OnFailure'];
-const rulesMax = 20;
-const exitCodesMax = 255;
+const RULES_MAX = 20;
+const EXIT_CODES_MAX = 255;
 
 /** Validates a container's `restartPolicy` and `restartPolicyRules`. */
 export function validateRestartPolicy(
@@ -26,7 +26,7 @@ export function validateRestartPolicy(
   if (restartPolicy === undefined) {
     errors.push(required(`${path}.restartPolicy`, 'must specify restartPolicy when restart rules are used'));
   }
-  if (restartPolicyRules.length > rulesMax) errors.push(tooMany(at, restartPolicyRules.length, rulesMax));
+  if (restartPolicyRules.length > RULES_MAX) errors.push(tooMany(at, restartPolicyRules.length, RULES_MAX));
   for (const [index, rule] of restartPolicyRules.entries()) validateRule(errors, rule, `${at}[${index}]`);
 }
 
@@ -39,5 +39,5 @@ function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: strin
   }
   validateSupported(errors, exitCodes.operator, ['In', 'NotIn'], `${path}.exitCodes.operator`);
   const count = exitCodes.values?.length ?? 0;
-  if (count > exitCodesMax) errors.push(tooMany(`${path}.exitCodes.values`, count, exitCodesMax));
+  if (count > EXIT_CODES_MAX) errors.push(tooMany(`${path}.exitCodes.values`, count, EXIT_CODES_MAX));
 }

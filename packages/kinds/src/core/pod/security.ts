@@ -7,22 +7,22 @@ import { validateRange, validateRequired, validateSupported } from '../../valida
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { validateWindowsOptions } from './operating-system.ts';
 
-const idMax = 2_147_483_647;
+const ID_MAX = 2_147_483_647;
 const profileTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];
-const localhostProfileLengthMax = 4095;
-const sysctlLengthMax = 253;
-const sysctlPattern = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$';
-const sysctlName = new RegExp(sysctlPattern);
+const LOCALHOST_PROFILE_LENGTH_MAX = 4095;
+const SYSCTL_LENGTH_MAX = 253;
+const SYSCTL_PATTERN = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$';
+const sysctlName = new RegExp(SYSCTL_PATTERN);
 
 export function validatePodSecurity(errors: ErrorList, spec: PodSpec, path: string): void {
   const context = spec.securityContext;
   const at = `${path}.securityContext`;
   if (context !== undefined) {
-    validateRange(errors, context.fsGroup, 0, idMax, `${at}.fsGroup`);
-    validateRange(errors, context.runAsUser, 0, idMax, `${at}.runAsUser`);
-    validateRange(errors, context.runAsGroup, 0, idMax, `${at}.runAsGroup`);
+    validateRange(errors, context.fsGroup, 0, ID_MAX, `${at}.fsGroup`);
+    validateRange(errors, context.runAsUser, 0, ID_MAX, `${at}.runAsUser`);
+    validateRange(errors, context.runAsGroup, 0, ID_MAX, `${at}.runAsGroup`);
     for (const [index, group] of (context.supplementalGroups ?? []).entries()) {
-      validateRange(errors, group, 0, idMax, `${at}.supplementalGroups[${index}]`);
+      validateRange(errors, group, 0, ID_MAX, `${at}.supplementalGroups[${index}]`);
     }
   }
   if (spec.shareProcessNamespace === true && spec.hostPID === true) {
@@ -47,8 +47,8 @@ export function validateContainerSecurity(
   path: string,
 ): void {
   if (context === undefined) return;
-  validateRange(errors, context.runAsUser, 0, idMax, `${path}.runAsUser`);
-  validateRange(errors, context.runAsGroup, 0, idMax, `${path}.runAsGroup`);
+  validateRange(errors, context.runAsUser, 0, ID_MAX, `${path}.runAsUser`);
+  validateRange(errors, context.runAsGroup, 0, ID_MAX, `${path}.runAsGroup`);
   if (context.procMount !== undefined) {
     validateSupported(errors, context.procMount, ['Default', 'Unmasked'], `${path}.procMount`);
     if (hostUsers && context.procMount === 'Unmasked') {
@@ -105,8 +105,8 @@ function validateAppArmor(errors: ErrorList, profile: AppArmorProfile | undefine
   } else if (localhostProfile.trim() !== localhostProfile) {
     errors.push(invalid(at, localhostProfile, 'must not be padded with whitespace'));
   }
-  if (utf8Length(localhostProfile ?? '') > localhostProfileLengthMax) {
-    errors.push(tooLong(at, localhostProfileLengthMax));
+  if (utf8Length(localhostProfile ?? '') > LOCALHOST_PROFILE_LENGTH_MAX) {
+    errors.push(tooLong(at, LOCALHOST_PROFILE_LENGTH_MAX));
   }
 }
 
@@ -116,8 +116,8 @@ function validateSysctls(errors: ErrorList, sysctls: readonly Sysctl[] | undefin
   for (const [index, { name }] of sysctls.entries()) {
     const at = `${path}[${index}].name`;
     if (name === '') errors.push(required(at));
-    else if (name.length > sysctlLengthMax || !sysctlName.test(name)) {
-      const detail = `must have at most ${sysctlLengthMax} characters and match regex ${sysctlPattern}`;
+    else if (name.length > SYSCTL_LENGTH_MAX || !sysctlName.test(name)) {
+      const detail = `must have at most ${SYSCTL_LENGTH_MAX} characters and match regex ${SYSCTL_PATTERN}`;
       errors.push(invalid(at, name, detail));
     } else if (seen.has(name)) errors.push(duplicate(at, name));
     seen.add(name);

@@ -15,7 +15,7 @@ import { validateAnnotationUpdates } from './update.ts';
 import { isSidecar } from './visit-containers.ts';
 
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
-const idMax = 2_147_483_647;
+const ID_MAX = 2_147_483_647;
 const statusFields = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const;
 type StatusField = (typeof statusFields)[number];
 
@@ -114,10 +114,10 @@ function validateUsers(
       errors.push(forbidden(at, 'cannot be set for a windows pod'));
       continue;
     }
-    validateRange(errors, user.uid, 0, idMax, `${at}.uid`);
-    validateRange(errors, user.gid, 0, idMax, `${at}.gid`);
+    validateRange(errors, user.uid, 0, ID_MAX, `${at}.uid`);
+    validateRange(errors, user.gid, 0, ID_MAX, `${at}.gid`);
     for (const [position, group] of (user.supplementalGroups ?? []).entries()) {
-      validateRange(errors, group, 0, idMax, `${at}.supplementalGroups[${position}]`);
+      validateRange(errors, group, 0, ID_MAX, `${at}.supplementalGroups[${position}]`);
     }
   }
 }

@@ -15,7 +15,7 @@ import { defineStrategy } from '../../strategy/define.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
 import { semanticEqual } from '../../validation/equality.ts';
 import type { StringMap } from '../../validation/fields.ts';
-import { appArmorAnnotationPrefix, appArmorOfAnnotation } from './annotations.ts';
+import { APP_ARMOR_ANNOTATION_PREFIX, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
 import { podQosClass } from './qos.ts';
 import { podStatusWarnings, validatePodStatusUpdate } from './status.ts';
@@ -128,7 +128,7 @@ function observedGenerationField({ observedGeneration }: { readonly observedGene
 /** Copies AppArmor annotations into the security context fields, which are what kubelets read. */
 function withAppArmor(spec: PodSpec, metadata: ObjectMeta | undefined): PodSpec {
   const { annotations } = metadata ?? {};
-  const isUsed = Object.keys(annotations ?? {}).some((key) => key.startsWith(appArmorAnnotationPrefix));
+  const isUsed = Object.keys(annotations ?? {}).some((key) => key.startsWith(APP_ARMOR_ANNOTATION_PREFIX));
   if (!isUsed || spec.os?.name === 'windows') return spec;
   const fill = (container: Container): Container => {
     const appArmorProfile = appArmorOfAnnotation(annotations, container);

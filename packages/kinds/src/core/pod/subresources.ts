@@ -5,7 +5,7 @@ import { ownValue, pick } from '@wherry/formats';
 import type { SubresourceOptions } from '../../strategy/define.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid } from '../../validation/errors.ts';
-import { mirrorPodAnnotation } from './annotations.ts';
+import { MIRROR_POD_ANNOTATION } from './annotations.ts';
 import { podQosClass } from './qos.ts';
 import { validateAnnotationUpdates } from './update.ts';
 import { validatePod } from './validation.ts';
@@ -156,5 +156,5 @@ function withSpec(next: Pod, old: Pod, changes: Partial<NonNullable<Pod['spec']>
 }
 
 function isMirror(pod: Pod): boolean {
-  return pod.metadata?.annotations?.[mirrorPodAnnotation] !== undefined;
+  return pod.metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined;
 }

@@ -6,10 +6,10 @@ import { describeDifference, semanticEqual } from '../../validation/equality.ts'
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import { inclusiveRange, type StringMap } from '../../validation/fields.ts';
 import { validateTolerations } from '../scheduling/constraints.ts';
-import { appArmorAnnotationPrefix, mirrorPodAnnotation, validatePodAnnotations } from './annotations.ts';
+import { APP_ARMOR_ANNOTATION_PREFIX, MIRROR_POD_ANNOTATION, validatePodAnnotations } from './annotations.ts';
 import { validatePod } from './validation.ts';
 
-const int32Max = 2_147_483_647;
+const INT32_MAX = 2_147_483_647;
 
 const updatableFields = [
   '`spec.containers[*].image`',
@@ -40,8 +40,8 @@ export function validatePodUpdate(errors: ErrorList, next: Pod, old: Pod): void 
 export function validateAnnotationUpdates(errors: ErrorList, next: Pod, old: Pod): void {
   const after = next.metadata?.annotations ?? {};
   const before = old.metadata?.annotations ?? {};
-  const isMirror = (key: string): boolean => key === mirrorPodAnnotation;
-  const isAppArmor = (key: string): boolean => key.startsWith(appArmorAnnotationPrefix);
+  const isMirror = (key: string): boolean => key === MIRROR_POD_ANNOTATION;
+  const isAppArmor = (key: string): boolean => key.startsWith(APP_ARMOR_ANNOTATION_PREFIX);
   for (const key in before) {
     if (before[key] === after[key]) continue;
     const at = `metadata.annotations[${key}]`;
@@ -88,8 +88,8 @@ function validateDeadline(errors: ErrorList, spec: PodSpec, oldSpec: PodSpec): b
     }
     return true;
   }
-  if (next < 0 || next > int32Max) {
-    errors.push(invalid(at, next, inclusiveRange(0, int32Max)));
+  if (next < 0 || next > INT32_MAX) {
+    errors.push(invalid(at, next, inclusiveRange(0, INT32_MAX)));
     return false;
   }
   if (old !== undefined && old < next) {

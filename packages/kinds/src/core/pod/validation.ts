@@ -28,7 +28,7 @@ import { validateVolumes } from './volumes.ts';
 const restartPolicies = ['Always', 'OnFailure', 'Never'];
 const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 const preemptionPolicies = ['PreemptLowerPriority', 'Never'];
-const int32Max = 2_147_483_647;
+const INT32_MAX = 2_147_483_647;
 const noContainers: PodSpec = { containers: [] };
 
 /** The validation that create and update share. */
@@ -103,7 +103,7 @@ function validateRemainingFields(errors: ErrorList, spec: PodSpec, path: string)
   const { nodeName, priorityClassName, runtimeClassName, serviceAccountName } = spec;
   if (serviceAccountName) validateDnsSubdomain(errors, serviceAccountName, `${path}.serviceAccountName`);
   if (nodeName) validateDnsSubdomain(errors, nodeName, `${path}.nodeName`);
-  validateRange(errors, spec.activeDeadlineSeconds, 1, int32Max, `${path}.activeDeadlineSeconds`);
+  validateRange(errors, spec.activeDeadlineSeconds, 1, INT32_MAX, `${path}.activeDeadlineSeconds`);
   validateNames(errors, spec, path);
   validateTolerations(errors, spec.tolerations, `${path}.tolerations`);
   if (spec.hostAliases !== undefined) validateHostAliases(errors, spec.hostAliases, `${path}.hostAliases`);

@@ -28,7 +28,7 @@ import type { VolumesByName } from './mounts.ts';
 import { validateProjected } from './projected.ts';
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
-const iscsiNameLengthMax = 64;
+const ISCSI_NAME_LENGTH_MAX = 64;
 
 type SourceField = Exclude<keyof Volume, 'name'>;
 type Validator<F extends SourceField> = (errors: ErrorList, source: NonNullable<Volume[F]>, path: string) => void;
@@ -124,7 +124,7 @@ function validateSource(errors: ErrorList, volume: Volume, podName: string | und
   }
   if (count === 0) errors.push(required(path, 'must specify a volume type'));
   const target = volume.iscsi;
-  if (target?.initiatorName !== undefined && `${volume.name}:${target.targetPortal}`.length > iscsiNameLengthMax) {
+  if (target?.initiatorName !== undefined && `${volume.name}:${target.targetPortal}`.length > ISCSI_NAME_LENGTH_MAX) {
     const detail =
       'Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.';
     errors.push(invalid(`${path}.name`, volume.name, detail));

@@ -8,10 +8,10 @@ import { isWholeQuantity } from '../../validation/quantities.ts';
 import { nodeLabelWarning } from '../scheduling/node-labels.ts';
 import { volumeWarnings } from '../volume/warnings.ts';
 import {
-  appArmorAnnotationPrefix,
+  APP_ARMOR_ANNOTATION_PREFIX,
   isProfileAnnotation,
-  seccompContainerAnnotationPrefix,
-  seccompPodAnnotation,
+  SECCOMP_CONTAINER_ANNOTATION_PREFIX,
+  SECCOMP_POD_ANNOTATION,
 } from './annotations.ts';
 import { portWarnings } from './port-warnings.ts';
 import { type AnyContainer, eachContainer } from './visit-containers.ts';
@@ -128,23 +128,23 @@ function placementWarnings(warnings: string[], spec: PodSpec, path: string): voi
     const at = `${path}.topologySpreadConstraints[${index}]`;
     const advice = nodeLabelWarning(topologyKey);
     if (advice !== undefined) warnings.push(`${at}.topologyKey: ${topologyKey} is ${advice}`);
-    if (labelSelector === undefined) warnings.push(`${at}.labelSelector: ${matchesNothing}`);
+    if (labelSelector === undefined) warnings.push(`${at}.labelSelector: ${MATCHES_NOTHING}`);
   }
 }
 
-const matchesNothing = 'a null labelSelector results in matching no pod';
+const MATCHES_NOTHING = 'a null labelSelector results in matching no pod';
 
 function affinityWarnings(warnings: string[], affinity: PodAffinity | undefined, path: string): void {
   for (const [index, term] of (affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).entries()) {
     if (term.labelSelector !== undefined) continue;
-    warnings.push(`${path}.requiredDuringSchedulingIgnoredDuringExecution[${index}].labelSelector: ${matchesNothing}`);
+    warnings.push(`${path}.requiredDuringSchedulingIgnoredDuringExecution[${index}].labelSelector: ${MATCHES_NOTHING}`);
   }
   for (const [index, { podAffinityTerm }] of (
     affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []
   ).entries()) {
     if (podAffinityTerm.labelSelector !== undefined) continue;
     const at = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}]`;
-    warnings.push(`${at}.podAffinityTerm.labelSelector: ${matchesNothing}`);
+    warnings.push(`${at}.podAffinityTerm.labelSelector: ${MATCHES_NOTHING}`);
   }
 }
 
@@ -171,15 +171,15 @@ function duplicateWarnings(warnings: string[], spec: PodSpec, path: string): voi
 function profileWarnings(warnings: string[], spec: PodSpec, annotations: StringMap, prefix: string): void {
   if (!Object.keys(annotations).some(isProfileAnnotation)) return;
   const seccomp = 'non-functional in v1.27+; use the "seccompProfile" field instead';
-  if (Object.hasOwn(annotations, seccompPodAnnotation) && spec.securityContext?.seccompProfile === undefined) {
-    warnings.push(`${prefix}metadata.annotations[${seccompPodAnnotation}]: ${seccomp}`);
+  if (Object.hasOwn(annotations, SECCOMP_POD_ANNOTATION) && spec.securityContext?.seccompProfile === undefined) {
+    warnings.push(`${prefix}metadata.annotations[${SECCOMP_POD_ANNOTATION}]: ${seccomp}`);
   }
   eachContainer(spec, `${prefix}spec`, (container) => {
-    const seccompKey = `${seccompContainerAnnotationPrefix}${container.name}`;
+    const seccompKey = `${SECCOMP_CONTAINER_ANNOTATION_PREFIX}${container.name}`;
     if (Object.hasOwn(annotations, seccompKey) && container.securityContext?.seccompProfile === undefined) {
       warnings.push(`${prefix}metadata.annotations[${seccompKey}]: ${seccomp}`);
     }
-    const appArmorKey = `${appArmorAnnotationPrefix}${container.name}`;
+    const appArmorKey = `${APP_ARMOR_ANNOTATION_PREFIX}${container.name}`;
     const profile = container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile;
     if (Object.hasOwn(annotations, appArmorKey) && (prefix === '' || profile === undefined)) {
       const detail = 'deprecated since v1.30; use the "appArmorProfile" field instead';

@@ -11,7 +11,7 @@ import {
   required,
 } from '../../validation/errors.ts';
 import {
-  notPositive,
+  NOT_POSITIVE,
   validateLabelSelector,
   validateQualifiedName,
   validateSupported,
@@ -61,7 +61,7 @@ export function validateTopologySpread(
   for (const [index, constraint] of constraints.entries()) {
     const at = `${path}[${index}]`;
     const { maxSkew, minDomains, topologyKey } = constraint;
-    if (maxSkew <= 0) errors.push(invalid(`${at}.maxSkew`, maxSkew, notPositive));
+    if (maxSkew <= 0) errors.push(invalid(`${at}.maxSkew`, maxSkew, NOT_POSITIVE));
     if (topologyKey === '') errors.push(required(`${at}.topologyKey`, 'can not be empty'));
     validateSupported(errors, constraint.whenUnsatisfiable, whenUnsatisfiable, `${at}.whenUnsatisfiable`);
     if (constraints.some((other, position) => position > index && isSameSpread(constraint, other))) {
@@ -122,7 +122,7 @@ function isSameSpread(left: TopologySpreadConstraint, right: TopologySpreadConst
 }
 
 function validateMinDomains(errors: ErrorList, minDomains: number, action: string, path: string): void {
-  if (minDomains <= 0) errors.push(invalid(`${path}.minDomains`, minDomains, notPositive));
+  if (minDomains <= 0) errors.push(invalid(`${path}.minDomains`, minDomains, NOT_POSITIVE));
   if (action !== 'DoNotSchedule') {
     const detail = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`;
     errors.push(invalid(`${path}.minDomains`, minDomains, detail));

@@ -8,7 +8,7 @@ import { isHeadless, needsHealthCheckPort, specOf } from './types.ts';
 
 const families = ['IPv4', 'IPv6'];
 const familyPolicies = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
-const onceSet = 'may not change once set';
+const ONCE_SET = 'may not change once set';
 
 /** The errors that depend on neither the cluster's IP families nor the old Service. */
 export function clusterIpErrors(spec: ServiceSpec): ErrorList {
@@ -50,7 +50,7 @@ export function validateServiceUpdate(errors: ErrorList, next: Service, old: Ser
   }
   if (spec.type === 'LoadBalancer' && oldSpec.type === 'LoadBalancer') {
     if (spec.loadBalancerClass !== oldSpec.loadBalancerClass) {
-      errors.push(invalid('spec.loadBalancerClass', spec.loadBalancerClass, onceSet));
+      errors.push(invalid('spec.loadBalancerClass', spec.loadBalancerClass, ONCE_SET));
     }
   }
   const keepsHealthCheck = needsHealthCheckPort(oldSpec) && needsHealthCheckPort(spec);
@@ -94,7 +94,7 @@ function validateAddressChange(errors: ErrorList, spec: ServiceSpec, oldSpec: Se
   const old = oldSpec.clusterIPs ?? [];
   if (addresses.length === old.length) {
     for (const [index, address] of old.entries()) {
-      if (address !== addresses[index]) errors.push(invalid(`spec.clusterIPs[${index}]`, addresses, onceSet));
+      if (address !== addresses[index]) errors.push(invalid(`spec.clusterIPs[${index}]`, addresses, ONCE_SET));
     }
     return;
   }
@@ -102,7 +102,7 @@ function validateAddressChange(errors: ErrorList, spec: ServiceSpec, oldSpec: Se
   if (addresses.length === 0) {
     errors.push(invalid('spec.clusterIPs[0]', addresses, 'primary clusterIP can not be unset'));
   } else if (addresses[0] !== old[0]) {
-    errors.push(invalid('spec.clusterIPs[0]', addresses, onceSet));
+    errors.push(invalid('spec.clusterIPs[0]', addresses, ONCE_SET));
   }
   if (addresses.length === 1) validateReleased(errors, spec, 'clusterIP');
 }
@@ -113,7 +113,7 @@ function validateFamilyChange(errors: ErrorList, spec: ServiceSpec, oldSpec: Ser
   const old = oldSpec.ipFamilies ?? [];
   if (next.length === old.length) {
     for (const [index, family] of old.entries()) {
-      if (family !== next[index]) errors.push(invalid('spec.ipFamilies[0]', next, onceSet));
+      if (family !== next[index]) errors.push(invalid('spec.ipFamilies[0]', next, ONCE_SET));
     }
     return;
   }
@@ -121,7 +121,7 @@ function validateFamilyChange(errors: ErrorList, spec: ServiceSpec, oldSpec: Ser
     errors.push(invalid('spec.ipFamilies[0]', next, 'primary ipFamily can not be unset'));
   }
   if (old.length > 0 && next.length > 0 && next[0] !== old[0]) {
-    errors.push(invalid('spec.ipFamilies[0]', spec.clusterIPs, onceSet));
+    errors.push(invalid('spec.ipFamilies[0]', spec.clusterIPs, ONCE_SET));
   }
   if (next.length === 1 && old.length > 1) validateReleased(errors, spec, 'ipFamily');
 }

@@ -12,7 +12,7 @@ export type Resolution =
   /** Upstream resolves families before validation, so these errors hide all others. */
   | { readonly kind: 'invalid'; readonly errors: ErrorList };
 
-const policyPath = 'spec.ipFamilyPolicy';
+const POLICY_PATH = 'spec.ipFamilyPolicy';
 
 /**
  * Returns the spec with `ipFamilies` and `ipFamilyPolicy` set, and without the cluster IPs that it releases. Resolving
@@ -76,7 +76,7 @@ function requestedAddresses(
 ): Requested {
   let { clusterIPs = [], ipFamilies = [] } = spec;
   const old = { clusterIPs: oldSpec?.clusterIPs ?? [], ipFamilies: oldSpec?.ipFamilies ?? [] };
-  const addError = (detail: string) => errors.push(invalid(policyPath, policy, detail));
+  const addError = (detail: string) => errors.push(invalid(POLICY_PATH, policy, detail));
   if (policy !== 'SingleStack') {
     const isReduced = (next: readonly string[], last: readonly string[]) =>
       next.length > 0 && next.length < last.length;
@@ -118,7 +118,7 @@ function validateFamiliesConfigured(
   clusterFamilies: readonly string[],
 ): void {
   if (policy === 'RequireDualStack' && clusterFamilies.length < 2) {
-    errors.push(invalid(policyPath, policy, 'this cluster is not configured for dual-stack services'));
+    errors.push(invalid(POLICY_PATH, policy, 'this cluster is not configured for dual-stack services'));
   }
   for (const [index, family] of families.entries()) {
     if (clusterFamilies.includes(family)) continue;

@@ -1,7 +1,7 @@
 // Upstream: pkg/registry/core/service/strategy.go.
 import type { Service, ServicePort } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
-import { ageColumn, labelsText, nameColumn, none, text, wide } from '../../strategy/columns.ts';
+import { ageColumn, labelsText, NONE, nameColumn, text, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
 import { type ErrorList, forbidden } from '../../validation/errors.ts';
 import { asPrefix, dns1035Label } from '../../validation/names.ts';
@@ -44,9 +44,9 @@ export const serviceStrategy = defineStrategy<Service>({
   columns: [
     nameColumn,
     text('Type', (service) => specOf(service).type ?? ''),
-    text('Cluster-IP', (service) => specOf(service).clusterIPs?.[0] ?? none),
+    text('Cluster-IP', (service) => specOf(service).clusterIPs?.[0] ?? NONE),
     text('External-IP', externalIp),
-    text('Port(s)', (service) => (specOf(service).ports ?? []).map(portText).join(',') || none),
+    text('Port(s)', (service) => (specOf(service).ports ?? []).map(portText).join(',') || NONE),
     ageColumn,
     wide(text('Selector', (service) => labelsText(specOf(service).selector))),
   ],
@@ -69,7 +69,7 @@ function externalIp(service: Service): string {
   switch (spec.type) {
     case 'ClusterIP':
     case 'NodePort':
-      return external.join(',') || none;
+      return external.join(',') || NONE;
     case 'LoadBalancer': {
       const ingress = ingressPointsText(service.status?.loadBalancer?.ingress);
       return [...(ingress === '' ? [] : [ingress]), ...external].join(',') || '<pending>';

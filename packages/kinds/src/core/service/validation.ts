@@ -21,11 +21,11 @@ const affinities = ['ClientIP', 'None'];
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const trafficPolicies = ['Cluster', 'Local'];
 const distributions = ['PreferClose', 'PreferSameZone', 'PreferSameNode'];
-const affinitySecondsMax = 86_400;
-const onlyLoadBalancer = "may only be used when `type` is 'LoadBalancer'";
-const topologyModeAnnotation = 'service.kubernetes.io/topology-mode';
-export const topologyHintsAnnotation = 'service.kubernetes.io/topology-aware-hints';
-const sourceRangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+const AFFINITY_SECONDS_MAX = 86_400;
+const ONLY_LOAD_BALANCER = "may only be used when `type` is 'LoadBalancer'";
+const TOPOLOGY_MODE_ANNOTATION = 'service.kubernetes.io/topology-mode';
+export const TOPOLOGY_HINTS_ANNOTATION = 'service.kubernetes.io/topology-aware-hints';
+const SOURCE_RANGES_ANNOTATION = 'service.beta.kubernetes.io/load-balancer-source-ranges';
 
 export function validateService(errors: ErrorList, service: Service): void {
   const spec = specOf(service);
@@ -46,11 +46,11 @@ export function validateService(errors: ErrorList, service: Service): void {
 }
 
 function validateTopologyMode(errors: ErrorList, annotations: StringMap): void {
-  const mode = annotations[topologyModeAnnotation];
-  const hints = annotations[topologyHintsAnnotation];
+  const mode = annotations[TOPOLOGY_MODE_ANNOTATION];
+  const hints = annotations[TOPOLOGY_HINTS_ANNOTATION];
   if (mode === undefined || hints === undefined || mode === hints) return;
-  const detail = `must match annotations[${topologyHintsAnnotation}] when both are specified`;
-  errors.push(invalid(`metadata.annotations[${topologyModeAnnotation}]`, mode, detail));
+  const detail = `must match annotations[${TOPOLOGY_HINTS_ANNOTATION}] when both are specified`;
+  errors.push(invalid(`metadata.annotations[${TOPOLOGY_MODE_ANNOTATION}]`, mode, detail));
 }
 
 function validateTypeRules(errors: ErrorList, spec: ServiceSpec): void {
@@ -136,8 +136,8 @@ function validateAffinity(errors: ErrorList, spec: ServiceSpec): void {
   if (config === undefined) errors.push(required(path, detail));
   else if (config.clientIP === undefined) errors.push(required(`${path}.clientIP`, detail));
   else if (seconds === undefined) errors.push(required(`${path}.clientIP.timeoutSeconds`, detail));
-  else if (seconds <= 0 || seconds > affinitySecondsMax) {
-    const range = `must be greater than 0 and less than ${affinitySecondsMax}`;
+  else if (seconds <= 0 || seconds > AFFINITY_SECONDS_MAX) {
+    const range = `must be greater than 0 and less than ${AFFINITY_SECONDS_MAX}`;
     errors.push(invalid(`${path}.clientIP.timeoutSeconds`, seconds, range));
   }
 }
@@ -145,25 +145,25 @@ function validateAffinity(errors: ErrorList, spec: ServiceSpec): void {
 function validateLoadBalancer(errors: ErrorList, service: Service, spec: ServiceSpec): void {
   const isLoadBalancer = spec.type === 'LoadBalancer';
   const ranges = spec.loadBalancerSourceRanges ?? [];
-  const annotation = service.metadata?.annotations?.[sourceRangesAnnotation];
+  const annotation = service.metadata?.annotations?.[SOURCE_RANGES_ANNOTATION];
   if (ranges.length > 0) {
     const path = 'spec.LoadBalancerSourceRanges';
-    if (!isLoadBalancer) errors.push(forbidden(path, onlyLoadBalancer));
+    if (!isLoadBalancer) errors.push(forbidden(path, ONLY_LOAD_BALANCER));
     for (const [index, range] of ranges.entries()) validateCidr(errors, range.trim(), `${path}[${index}]`);
   } else if (annotation !== undefined) {
-    const path = `metadata.annotations[${sourceRangesAnnotation}]`;
-    if (!isLoadBalancer) errors.push(forbidden(path, onlyLoadBalancer));
+    const path = `metadata.annotations[${SOURCE_RANGES_ANNOTATION}]`;
+    if (!isLoadBalancer) errors.push(forbidden(path, ONLY_LOAD_BALANCER));
     for (const range of annotation.trim() === '' ? [] : annotation.split(',')) validateCidr(errors, range.trim(), path);
   }
   if (spec.allocateLoadBalancerNodePorts !== undefined && !isLoadBalancer) {
-    errors.push(forbidden('spec.allocateLoadBalancerNodePorts', onlyLoadBalancer));
+    errors.push(forbidden('spec.allocateLoadBalancerNodePorts', ONLY_LOAD_BALANCER));
   }
   if (isLoadBalancer && spec.allocateLoadBalancerNodePorts === undefined) {
     errors.push(required('allocateLoadBalancerNodePorts'));
   }
   if (spec.loadBalancerClass === undefined) return;
   if (isLoadBalancer) validateQualifiedName(errors, spec.loadBalancerClass, 'spec.loadBalancerClass');
-  else errors.push(forbidden('spec.loadBalancerClass', onlyLoadBalancer));
+  else errors.push(forbidden('spec.loadBalancerClass', ONLY_LOAD_BALANCER));
 }
 
 function validateTraffic(errors: ErrorList, spec: ServiceSpec): void {

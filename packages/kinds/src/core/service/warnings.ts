@@ -2,15 +2,15 @@
 import type { Service } from '@wherry/api';
 import { cidrWarnings, ipWarnings } from '../../validation/ip-format.ts';
 import { isHeadless, specOf } from './types.ts';
-import { topologyHintsAnnotation } from './validation.ts';
+import { TOPOLOGY_HINTS_ANNOTATION } from './validation.ts';
 
 /** Warns of fields that have no effect on this Service, of deprecated ones, and of non-canonical IPs. */
 export function serviceWarnings(service: Service): readonly string[] {
   const spec = specOf(service);
   const warnings: string[] = [];
-  if (service.metadata?.annotations?.[topologyHintsAnnotation] !== undefined) {
+  if (service.metadata?.annotations?.[TOPOLOGY_HINTS_ANNOTATION] !== undefined) {
     const instead = 'service.kubernetes.io/topology-mode';
-    warnings.push(`annotation ${topologyHintsAnnotation} is deprecated, please use ${instead} instead`);
+    warnings.push(`annotation ${TOPOLOGY_HINTS_ANNOTATION} is deprecated, please use ${instead} instead`);
   }
   const externalIps = spec.externalIPs ?? [];
   if (isHeadless(spec)) {

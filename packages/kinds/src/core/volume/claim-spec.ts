@@ -8,7 +8,7 @@ import type {
 } from '@wherry/api';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
-  notPositive,
+  NOT_POSITIVE,
   validateAnnotations,
   validateDnsSubdomain,
   validateLabelSelector,
@@ -37,7 +37,7 @@ export function validateClaimSpec(
   const storage = spec.resources?.requests?.['storage'];
   if (storage === undefined) errors.push(required(`${path}.resources[storage]`));
   else if (!isPositiveQuantity(storage)) {
-    errors.push(invalid(`${path}.resources[storage]`, storage, notPositive));
+    errors.push(invalid(`${path}.resources[storage]`, storage, NOT_POSITIVE));
   }
   if (spec.storageClassName) validateDnsSubdomain(errors, spec.storageClassName, `${path}.storageClassName`);
   validateSupported(errors, spec.volumeMode, volumeModes, `${path}.volumeMode`);

@@ -6,16 +6,16 @@ import {
   type PersistentVolumeClaimStatus,
   quantityValue,
 } from '@wherry/api';
-import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
+import { ageColumn, nameColumn, text, UNSET, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
-import { fieldIsImmutable, type StringMap, validateImmutable, validateWith } from '../../validation/fields.ts';
+import { FIELD_IS_IMMUTABLE, type StringMap, validateImmutable, validateWith } from '../../validation/fields.ts';
 import { qualifiedName } from '../../validation/names.ts';
 import { compareQuantities, isNegativeQuantity } from '../../validation/quantities.ts';
 import { isNativeResource } from '../../validation/resource-names.ts';
 import { validateClaimSpec } from './claim-spec.ts';
-import { accessModesText, classAnnotation, classAnnotationWarning } from './texts.ts';
+import { accessModesText, CLASS_ANNOTATION, classAnnotationWarning } from './texts.ts';
 import { claimWarnings } from './warnings.ts';
 
 const emptySpec: PersistentVolumeClaimSpec = {};
@@ -45,7 +45,7 @@ export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClai
     validateAllocation(errors, next.status ?? {});
   },
   warnings: (claim) => [
-    ...(claim.metadata?.annotations?.[classAnnotation] === undefined ? [] : [classAnnotationWarning]),
+    ...(claim.metadata?.annotations?.[CLASS_ANNOTATION] === undefined ? [] : [classAnnotationWarning]),
     ...claimWarnings(claim.spec, 'spec'),
   ],
   columns: [
@@ -58,11 +58,11 @@ export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClai
     text('Access Modes', (claim) => (claim.spec?.volumeName ? accessModesText(claim.status?.accessModes) : '')),
     text(
       'StorageClass',
-      (claim) => claim.metadata?.annotations?.[classAnnotation] ?? claim.spec?.storageClassName ?? '',
+      (claim) => claim.metadata?.annotations?.[CLASS_ANNOTATION] ?? claim.spec?.storageClassName ?? '',
     ),
-    text('VolumeAttributesClass', (claim) => claim.spec?.volumeAttributesClassName ?? unset),
+    text('VolumeAttributesClass', (claim) => claim.spec?.volumeAttributesClassName ?? UNSET),
     ageColumn,
-    wide(text('VolumeMode', (claim) => claim.spec?.volumeMode ?? unset)),
+    wide(text('VolumeMode', (claim) => claim.spec?.volumeMode ?? UNSET)),
   ],
 });
 
@@ -102,8 +102,8 @@ function withBothDataSources(claim: PersistentVolumeClaim): PersistentVolumeClai
 function validateClaimUpdate(errors: ErrorList, next: PersistentVolumeClaim, old: PersistentVolumeClaim): void {
   const spec = next.spec ?? emptySpec;
   const oldSpec = old.spec ?? emptySpec;
-  const annotated = next.metadata?.annotations?.[classAnnotation];
-  const oldAnnotated = old.metadata?.annotations?.[classAnnotation];
+  const annotated = next.metadata?.annotations?.[CLASS_ANNOTATION];
+  const oldAnnotated = old.metadata?.annotations?.[CLASS_ANNOTATION];
   // The class may move from the beta annotation to the field, or be set if there was none.
   const isMoved =
     oldAnnotated !== undefined &&
@@ -111,7 +111,7 @@ function validateClaimUpdate(errors: ErrorList, next: PersistentVolumeClaim, old
     spec.storageClassName === oldAnnotated &&
     (annotated ?? oldAnnotated) === oldAnnotated;
   if (!isMoved && annotated !== oldAnnotated) {
-    errors.push(invalid(`metadata.annotations.${classAnnotation}`, annotated ?? '', fieldIsImmutable));
+    errors.push(invalid(`metadata.annotations.${CLASS_ANNOTATION}`, annotated ?? '', FIELD_IS_IMMUTABLE));
   }
   const isFilledIn = oldSpec.storageClassName === undefined && (isMoved || oldAnnotated === undefined);
   const comparable = withMutableFieldsReset(spec, oldSpec, isFilledIn, next.status?.phase === 'Bound');

@@ -8,13 +8,13 @@ import {
   type SecretReference,
   type VolumeNodeAffinity,
 } from '@wherry/api';
-import { ageColumn, nameColumn, text, unset, wide } from '../../strategy/columns.ts';
+import { ageColumn, nameColumn, text, UNSET, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
-  fieldIsImmutable,
-  notPositive,
+  FIELD_IS_IMMUTABLE,
+  NOT_POSITIVE,
   validateDnsLabel,
   validateDnsSubdomain,
   validateImmutable,
@@ -37,10 +37,10 @@ import {
   validateNfs,
   validateVendorSource,
 } from './sources.ts';
-import { accessModesText, classAnnotation, classAnnotationWarning } from './texts.ts';
+import { accessModesText, CLASS_ANNOTATION, classAnnotationWarning } from './texts.ts';
 import { deprecatedSourceWarnings } from './warnings.ts';
 
-const mountOptionsAnnotation = 'volume.beta.kubernetes.io/mount-options';
+const MOUNT_OPTIONS_ANNOTATION = 'volume.beta.kubernetes.io/mount-options';
 const reclaimPolicies = ['Delete', 'Recycle', 'Retain'];
 
 type SourceField = keyof PersistentVolumeSpec & keyof typeof sourceChecks;
@@ -127,19 +127,19 @@ export const persistentVolumeStrategy = defineStrategy<PersistentVolume>({
       spec?.claimRef === undefined ? '' : `${spec.claimRef.namespace ?? ''}/${spec.claimRef.name ?? ''}`,
     ),
     text('StorageClass', storageClass),
-    text('VolumeAttributesClass', (volume) => volume.spec?.volumeAttributesClassName ?? unset),
+    text('VolumeAttributesClass', (volume) => volume.spec?.volumeAttributesClassName ?? UNSET),
     text('Reason', (volume) => volume.status?.reason ?? ''),
     ageColumn,
-    wide(text('VolumeMode', (volume) => volume.spec?.volumeMode ?? unset)),
+    wide(text('VolumeMode', (volume) => volume.spec?.volumeMode ?? UNSET)),
   ],
 });
 
 function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly string[] {
   const warnings: string[] = [];
-  if (metadata?.annotations?.[classAnnotation] !== undefined) warnings.push(classAnnotationWarning);
-  if (metadata?.annotations?.[mountOptionsAnnotation] !== undefined) {
+  if (metadata?.annotations?.[CLASS_ANNOTATION] !== undefined) warnings.push(classAnnotationWarning);
+  if (metadata?.annotations?.[MOUNT_OPTIONS_ANNOTATION] !== undefined) {
     const advice = 'deprecated since v1.31; use "mountOptions" attribute instead';
-    warnings.push(`metadata.annotations[${mountOptionsAnnotation}]: ${advice}`);
+    warnings.push(`metadata.annotations[${MOUNT_OPTIONS_ANNOTATION}]: ${advice}`);
   }
   if (spec.persistentVolumeReclaimPolicy === 'Recycle') {
     const advice =
@@ -171,7 +171,7 @@ function validateVolume(errors: ErrorList, spec: PersistentVolumeSpec): void {
     if (isNegativeQuantity(quantity)) {
       errors.push(invalid(at, Math.ceil(quantityValue(quantity)), 'must be a valid resource quantity'));
     }
-    if (!isPositiveQuantity(quantity)) errors.push(invalid(at, quantity, notPositive));
+    if (!isPositiveQuantity(quantity)) errors.push(invalid(at, quantity, NOT_POSITIVE));
   }
   if (spec.persistentVolumeReclaimPolicy) {
     validateSupported(
@@ -269,7 +269,7 @@ function validateVolumeUpdate(errors: ErrorList, next: PersistentVolumeSpec, old
   }
   validateImmutable(errors, next.volumeMode, old.volumeMode, 'volumeMode');
   if (old.nodeAffinity !== undefined && !semanticEqual(next.nodeAffinity, withStableKeys(old.nodeAffinity, next))) {
-    const detail = `${fieldIsImmutable}, except for updating from beta label to GA`;
+    const detail = `${FIELD_IS_IMMUTABLE}, except for updating from beta label to GA`;
     errors.push(invalid('nodeAffinity', next.nodeAffinity, detail));
   }
   if (old.volumeAttributesClassName !== undefined && next.volumeAttributesClassName === undefined) {
@@ -299,6 +299,6 @@ function withStableKeys(old: VolumeNodeAffinity, next: PersistentVolumeSpec): Vo
 }
 
 function storageClass(volume: PersistentVolume): string {
-  const annotated = volume.metadata?.annotations?.[classAnnotation];
+  const annotated = volume.metadata?.annotations?.[CLASS_ANNOTATION];
   return annotated ?? volume.spec?.storageClassName ?? '';
 }

@@ -25,7 +25,7 @@ const hostPathTypes = [
   'FileOrCreate',
   'Socket',
 ];
-const csiDriverNameLengthMax = 63;
+const CSI_DRIVER_NAME_LENGTH_MAX = 63;
 
 export function validateHostPath(errors: ErrorList, source: HostPathVolumeSource, path: string): void {
   if (!validateRequired(errors, source.path, `${path}.path`)) return;
@@ -41,7 +41,7 @@ export function validateNfs(errors: ErrorList, source: NFSVolumeSource, path: st
 
 export function validateCsiDriverName(errors: ErrorList, name: string, path: string): void {
   validateRequired(errors, name, path);
-  if (name.length > csiDriverNameLengthMax) errors.push(tooLong(path, csiDriverNameLengthMax));
+  if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX));
   for (const message of dns1123Subdomain(name.toLowerCase())) errors.push(invalid(path, name, message));
 }
 
@@ -98,7 +98,7 @@ export function validateVendorSource(errors: ErrorList, kind: VendorSource, sour
   for (const field of requiredFields[kind]) {
     const value = source[field];
     const isMissing = value === undefined || value === '' || (Array.isArray(value) && value.length === 0);
-    if (isMissing) errors.push(required(`${path}.${field}`, field === 'registry' ? registryMessage : ''));
+    if (isMissing) errors.push(required(`${path}.${field}`, field === 'registry' ? REGISTRY_MESSAGE : ''));
   }
   const { options, partition } = source;
   if (typeof partition === 'number' && (partition < 0 || partition > 255)) {
@@ -123,23 +123,23 @@ export function validateVendorSource(errors: ErrorList, kind: VendorSource, sour
 
 function validateRegistries(errors: ErrorList, value: string, path: string): void {
   const isPair = (text: string): boolean => /^(?:[^:[\]]*|\[[^[\]]*\]):[^:[\]]*$/.test(text);
-  if (value !== '' && !value.split(',').every(isPair)) errors.push(invalid(path, value, registryMessage));
+  if (value !== '' && !value.split(',').every(isPair)) errors.push(invalid(path, value, REGISTRY_MESSAGE));
 }
 
 const cachingModes = ['None', 'ReadOnly', 'ReadWrite'];
 const diskKinds = ['Dedicated', 'Managed', 'Shared'];
-const managedDisk = '/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}';
-const blobDisk = 'https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd';
+const MANAGED_DISK = '/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}';
+const BLOB_DISK = 'https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd';
 
 function validateAzureDisk(errors: ErrorList, source: Source, path: string): void {
   const { cachingMode, diskURI, kind } = source as Readonly<Record<string, string | undefined>>;
   validateSupported(errors, cachingMode, cachingModes, `${path}.cachingMode`);
   validateSupported(errors, kind, diskKinds, `${path}.kind`);
-  const [prefix, form] = kind === 'Managed' ? ['/subscriptions/', managedDisk] : ['https://', blobDisk];
+  const [prefix, form] = kind === 'Managed' ? ['/subscriptions/', MANAGED_DISK] : ['https://', BLOB_DISK];
   if (diskURI?.startsWith(prefix) !== true) errors.push(notSupported(`${path}.diskURI`, diskURI ?? '', [form]));
 }
 
-const registryMessage = 'must be a host:port pair or multiple pairs separated by commas';
+const REGISTRY_MESSAGE = 'must be a host:port pair or multiple pairs separated by commas';
 
 function validateFlexOptions(errors: ErrorList, keys: readonly string[], path: string): void {
   for (const key of keys) {

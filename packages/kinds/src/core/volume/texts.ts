@@ -15,5 +15,5 @@ export function accessModesText(modes: readonly string[] | undefined): string {
 }
 
 /** The annotation that `storageClassName` replaced. */
-export const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
-export const classAnnotationWarning = `metadata.annotations[${classAnnotation}]: deprecated since v1.8; use "storageClassName" attribute instead`;
+export const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
+export const classAnnotationWarning = `metadata.annotations[${CLASS_ANNOTATION}]: deprecated since v1.8; use "storageClassName" attribute instead`;

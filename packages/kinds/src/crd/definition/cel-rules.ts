@@ -8,13 +8,13 @@ import { type ErrorList, forbidden, internal, invalid, notSupported, required } 
 import { type CompiledRule, compileRules } from '../schema/cel-compilation.ts';
 import { fieldPathIn } from '../schema/field-path.ts';
 
-const keyword = 'x-kubernetes-validations';
+const KEYWORD = 'x-kubernetes-validations';
 const reasons = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired'];
 const lineBreak = /[\n\r]/;
 
 export function validateRuleFields(errors: ErrorList, schema: JSONSchemaProps, path: string): void {
-  for (const [index, rule] of (schema[keyword] ?? []).entries()) {
-    const at = `${path}.${keyword}[${index}]`;
+  for (const [index, rule] of (schema[KEYWORD] ?? []).entries()) {
+    const at = `${path}.${KEYWORD}[${index}]`;
     validateMessage(errors, rule, at);
     const { reason, fieldPath = '' } = rule;
     if (reason !== undefined && !reasons.includes(reason)) {
@@ -95,8 +95,8 @@ class ExpressionValidator {
       const count = product(context.count, schema.maxItems);
       this.walk(items as JSONSchemaProps, `${path}.items`, { isRoot: false, count, uncorrelated });
     }
-    if ((schema[keyword] ?? []).length > 0 && !this.#invalidPaths.some((invalidPath) => invalidPath.startsWith(path))) {
-      this.#validateNode(schema, `${path}.${keyword}`, context);
+    if ((schema[KEYWORD] ?? []).length > 0 && !this.#invalidPaths.some((invalidPath) => invalidPath.startsWith(path))) {
+      this.#validateNode(schema, `${path}.${KEYWORD}`, context);
     }
   }
 
@@ -106,14 +106,14 @@ class ExpressionValidator {
     const costly = this.#costs.filter(({ cost }) => cost >= SCHEMA_COST_MAX / 100).sort((a, b) => b.cost - a.cost);
     const detail = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema';
     for (const { path: at } of costly.slice(0, COSTLIEST_REPORTED)) this.#errors.push(forbidden(at, detail));
-    const subject = `${keyword} estimated rule cost total for entire OpenAPIv3 schema`;
+    const subject = `${KEYWORD} estimated rule cost total for entire OpenAPIv3 schema`;
     this.#errors.push(forbidden(path, costText(subject, total, SCHEMA_COST_MAX)));
   }
 
   #validateNode(schema: JSONSchemaProps, path: string, { isRoot, count, uncorrelated }: NodeContext): void {
     const compiled = compileRules(schema, isRoot);
     if (compiled === undefined) {
-      const detail = `internal error: failed to construct type information for ${keyword} rules: unable to convert structural schema to CEL declarations`;
+      const detail = `internal error: failed to construct type information for ${KEYWORD} rules: unable to convert structural schema to CEL declarations`;
       this.#errors.push(internal(path, detail));
       return;
     }

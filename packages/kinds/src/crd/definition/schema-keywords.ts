@@ -13,7 +13,7 @@ const unsupported = ['id', 'additionalItems', 'patternProperties', 'definitions'
 const listTypes = ['atomic', 'set', 'map'];
 const mapTypes = ['atomic', 'granular'];
 const resourceFields = new Set(['apiVersion', 'kind', 'metadata']);
-const preserve = 'x-kubernetes-preserve-unknown-fields';
+const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
 
 /** Where a schema node is. `noDefaults` is the reason why defaults are forbidden there. */
 type Level = 'root' | 'field' | { readonly noDefaults: string };
@@ -71,7 +71,7 @@ function validateNodeKeywords(errors: ErrorList, schema: Schema, path: string, l
     const detail = 'uniqueItems cannot be set to true since the runtime complexity becomes quadratic';
     errors.push(forbidden(`${path}.uniqueItems`, detail));
   }
-  if (schema[preserve] === false) errors.push(invalid(`${path}.${preserve}`, false, 'must be true or undefined'));
+  if (schema[PRESERVE] === false) errors.push(invalid(`${path}.${PRESERVE}`, false, 'must be true or undefined'));
 }
 
 function validateMapType(errors: ErrorList, { 'x-kubernetes-map-type': mapType, type }: Schema, path: string): void {

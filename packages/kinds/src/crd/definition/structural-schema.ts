@@ -19,9 +19,9 @@ const typeMissing: Readonly<Record<Level, string>> = {
   item: 'must not be empty for specified array items',
   field: 'must not be empty for specified object fields',
 };
-const preserve = 'x-kubernetes-preserve-unknown-fields';
-const intOrString = 'x-kubernetes-int-or-string';
-const embedded = 'x-kubernetes-embedded-resource';
+const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
+const INT_OR_STRING = 'x-kubernetes-int-or-string';
+const EMBEDDED = 'x-kubernetes-embedded-resource';
 
 export function validateSchema(errors: ErrorList, schema: Schema, path: string): void {
   if (schema.nullable === true) errors.push(forbidden(`${path}.nullable`, 'nullable cannot be true at the root'));
@@ -60,12 +60,12 @@ function validateNode(errors: ErrorList, schema: Schema, path: string, level: Le
   validateIntOrString(errors, schema, path);
   validateValueValidations(errors, schema, path, schema);
   validateType(errors, schema, path, level);
-  if (level === 'root' || schema[embedded] === true) validateResourceFields(errors, schema, path, level);
+  if (level === 'root' || schema[EMBEDDED] === true) validateResourceFields(errors, schema, path, level);
 }
 
 function validateIntOrString(errors: ErrorList, schema: Schema, path: string): void {
-  if (schema[intOrString] !== true) return;
-  for (const extension of [preserve, embedded] as const) {
+  if (schema[INT_OR_STRING] !== true) return;
+  for (const extension of [PRESERVE, EMBEDDED] as const) {
     if (schema[extension] !== true) continue;
     errors.push(invalid(`${path}.${extension}`, true, 'must be false if x-kubernetes-int-or-string is true'));
   }
@@ -74,12 +74,12 @@ function validateIntOrString(errors: ErrorList, schema: Schema, path: string): v
 function validateType(errors: ErrorList, schema: Schema, path: string, level: Level): void {
   const { type = '' } = schema;
   const at = `${path}.type`;
-  if (schema[embedded] === true) {
+  if (schema[EMBEDDED] === true) {
     if (schema.additionalProperties !== undefined) {
       const message = 'must not be used if x-kubernetes-embedded-resource is set';
       errors.push(forbidden(`${path}.additionalProperties`, message));
     }
-    if (schema[preserve] !== true && Object.keys(schema.properties ?? {}).length === 0) {
+    if (schema[PRESERVE] !== true && Object.keys(schema.properties ?? {}).length === 0) {
       const message =
         'must not be empty if x-kubernetes-embedded-resource is true without x-kubernetes-preserve-unknown-fields';
       errors.push(required(`${path}.properties`, message));
@@ -87,7 +87,7 @@ function validateType(errors: ErrorList, schema: Schema, path: string, level: Le
     const detail = 'must be object if x-kubernetes-embedded-resource is true';
     if (type === '') errors.push(required(at, detail));
     else if (type !== 'object') errors.push(invalid(at, type, detail));
-  } else if (type === '' && schema[intOrString] !== true && schema[preserve] !== true) {
+  } else if (type === '' && schema[INT_OR_STRING] !== true && schema[PRESERVE] !== true) {
     errors.push(required(at, typeMissing[level]));
   }
   if (level === 'root' && type !== '' && type !== 'object') {
@@ -145,9 +145,9 @@ const structuralKeywords = {
   title: 'empty',
   description: 'empty',
   nullable: 'false',
-  [preserve]: 'false',
-  [embedded]: 'false',
-  [intOrString]: 'false',
+  [PRESERVE]: 'false',
+  [EMBEDDED]: 'false',
+  [INT_OR_STRING]: 'false',
   'x-kubernetes-list-map-keys': 'empty',
   'x-kubernetes-list-type': 'undefined',
   'x-kubernetes-map-type': 'undefined',

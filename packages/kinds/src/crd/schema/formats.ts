@@ -14,10 +14,10 @@ const matching =
   (text) =>
     pattern.test(text);
 
-const hex = '[0-9a-f]';
+const HEX = '[0-9a-f]';
 const uuid = (third: string, fourth: string): Format =>
-  matching(new RegExp(`^${hex}{8}-?${hex}{4}-?${third}-?${fourth}-?${hex}{12}$`, 'i'));
-const byte = '(?:0|[1-9]\\d?|1\\d\\d?|2[0-4]\\d|25[0-5])';
+  matching(new RegExp(`^${HEX}{8}-?${HEX}{4}-?${third}-?${fourth}-?${HEX}{12}$`, 'i'));
+const BYTE = '(?:0|[1-9]\\d?|1\\d\\d?|2[0-4]\\d|25[0-5])';
 const name = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/;
 
 // Go's mail.ParseAddress, without groups and nested comments.
@@ -40,17 +40,17 @@ const formats: Readonly<Record<string, Format>> = {
   mac: matching(
     /^(?:(?:[0-9a-f]{2}([:-]))(?:[0-9a-f]{2}\1){4}(?:(?:[0-9a-f]{2}\1){2}|(?:[0-9a-f]{2}\1){14})?[0-9a-f]{2}|(?:[0-9a-f]{4}\.){2}(?:[0-9a-f]{4}\.|(?:[0-9a-f]{4}\.){7})?[0-9a-f]{4})$/i,
   ),
-  uuid: uuid(`${hex}{4}`, `${hex}{4}`),
-  uuid3: uuid(`3${hex}{3}`, `${hex}{4}`),
-  uuid4: uuid(`4${hex}{3}`, `[89ab]${hex}{3}`),
-  uuid5: uuid(`5${hex}{3}`, `[89ab]${hex}{3}`),
+  uuid: uuid(`${HEX}{4}`, `${HEX}{4}`),
+  uuid3: uuid(`3${HEX}{3}`, `${HEX}{4}`),
+  uuid4: uuid(`4${HEX}{3}`, `[89ab]${HEX}{3}`),
+  uuid5: uuid(`5${HEX}{3}`, `[89ab]${HEX}{3}`),
   isbn: (text) => isIsbn10(text) || isIsbn13(text),
   isbn10: isIsbn10,
   isbn13: isIsbn13,
   creditcard: isCreditCard,
   ssn: matching(/^\d{3}[- ]?\d{2}[- ]?\d{4}$/),
   hexcolor: matching(/^#?(?:[0-9a-f]{3}|[0-9a-f]{6})$/i),
-  rgbcolor: matching(new RegExp(`^rgb\\(\\s*${byte}\\s*,\\s*${byte}\\s*,\\s*${byte}\\s*\\)$`)),
+  rgbcolor: matching(new RegExp(`^rgb\\(\\s*${BYTE}\\s*,\\s*${BYTE}\\s*,\\s*${BYTE}\\s*\\)$`)),
   byte: matching(/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/),
   password: () => true,
   date: isDate,

@@ -15,17 +15,17 @@ import {
   writeEvents,
 } from './rule.ts';
 
-const coordination = 'coordination.k8s.io';
-const certificates = 'certificates.k8s.io';
-const storage = 'storage.k8s.io';
-const resource = 'resource.k8s.io';
+const COORDINATION = 'coordination.k8s.io';
+const CERTIFICATES = 'certificates.k8s.io';
+const STORAGE = 'storage.k8s.io';
+const RESOURCE = 'resource.k8s.io';
 
 const reviewTokens = rule('create', 'authentication.k8s.io', 'tokenreviews');
 const reviewAccess = rule('create', 'authorization.k8s.io', 'subjectaccessreviews');
 
 function approver(signer: string): ClusterRole {
   const role = `system:certificates.k8s.io:${signer.slice('kubernetes.io/'.length)}-approver`;
-  return clusterRole(role, [rule('approve', certificates, 'signers', signer)]);
+  return clusterRole(role, [rule('approve', CERTIFICATES, 'signers', signer)]);
 }
 
 export const componentRoles: readonly ClusterRole[] = [
@@ -45,16 +45,16 @@ export const componentRoles: readonly ClusterRole[] = [
     rule(read, core, 'configmaps secrets'),
     rule('get', core, 'persistentvolumeclaims persistentvolumes'),
     rule('get', core, 'endpoints'),
-    rule('create get list watch', certificates, 'certificatesigningrequests'),
-    rule('create delete get patch update', coordination, 'leases'),
-    rule('get', storage, 'volumeattachments'),
+    rule('create get list watch', CERTIFICATES, 'certificatesigningrequests'),
+    rule('create delete get patch update', COORDINATION, 'leases'),
+    rule('get', STORAGE, 'volumeattachments'),
     rule('get patch update', core, 'persistentvolumeclaims/status'),
     rule('create', core, 'serviceaccounts/token'),
-    rule(read, storage, 'csidrivers'),
-    rule('create delete get patch update', storage, 'csinodes'),
+    rule(read, STORAGE, 'csidrivers'),
+    rule('create delete get patch update', STORAGE, 'csinodes'),
     rule(read, 'node.k8s.io', 'runtimeclasses'),
-    rule('get', resource, 'resourceclaims'),
-    rule('deletecollection', resource, 'resourceslices'),
+    rule('get', RESOURCE, 'resourceclaims'),
+    rule('deletecollection', RESOURCE, 'resourceslices'),
     rule('get', core, 'serviceaccounts'),
   ]),
   clusterRole('system:node-problem-detector', [
@@ -68,13 +68,13 @@ export const componentRoles: readonly ClusterRole[] = [
     rule('*', core, 'nodes/log nodes/metrics nodes/proxy nodes/stats'),
     rule('*', core, 'nodes/configz nodes/healthz nodes/pods'),
   ]),
-  clusterRole('system:node-bootstrapper', [rule('create get list watch', certificates, 'certificatesigningrequests')]),
+  clusterRole('system:node-bootstrapper', [rule('create get list watch', CERTIFICATES, 'certificatesigningrequests')]),
   clusterRole('system:auth-delegator', [reviewTokens, reviewAccess]),
   clusterRole('system:kube-aggregator', [rule(read, core, 'endpoints services')]),
   clusterRole('system:kube-controller-manager', [
     writeEvents,
-    rule('create', coordination, 'leases'),
-    rule('get update', coordination, 'leases', 'kube-controller-manager'),
+    rule('create', COORDINATION, 'leases'),
+    rule('get update', COORDINATION, 'leases', 'kube-controller-manager'),
     rule('create', core, 'secrets serviceaccounts'),
     rule('delete', core, 'secrets'),
     rule('get', core, 'configmaps namespaces secrets serviceaccounts'),
@@ -92,15 +92,15 @@ export const componentRoles: readonly ClusterRole[] = [
   clusterRole('system:persistent-volume-provisioner', [
     rule('create delete get list watch', core, 'persistentvolumes'),
     rule('get list update watch', core, 'persistentvolumeclaims'),
-    rule(read, storage, 'storageclasses'),
+    rule(read, STORAGE, 'storageclasses'),
     rule('watch', core, 'events'),
     writeEvents,
   ]),
   clusterRole('system:certificates.k8s.io:certificatesigningrequests:nodeclient', [
-    rule('create', certificates, 'certificatesigningrequests/nodeclient'),
+    rule('create', CERTIFICATES, 'certificatesigningrequests/nodeclient'),
   ]),
   clusterRole('system:certificates.k8s.io:certificatesigningrequests:selfnodeclient', [
-    rule('create', certificates, 'certificatesigningrequests/selfnodeclient'),
+    rule('create', CERTIFICATES, 'certificatesigningrequests/selfnodeclient'),
   ]),
   approver('kubernetes.io/kube-apiserver-client'),
   approver('kubernetes.io/kube-apiserver-client-kubelet'),
@@ -108,7 +108,7 @@ export const componentRoles: readonly ClusterRole[] = [
   approver('kubernetes.io/legacy-unknown'),
   clusterRole('system:volume-scheduler', [
     rule('get list patch update watch', core, 'persistentvolumes'),
-    rule(read, storage, 'storageclasses'),
+    rule(read, STORAGE, 'storageclasses'),
     rule('get list patch update watch', core, 'persistentvolumeclaims'),
   ]),
   clusterRole('system:service-account-issuer-discovery', [
@@ -126,9 +126,9 @@ export const componentRoles: readonly ClusterRole[] = [
   ]),
   clusterRole('system:kube-scheduler', [
     writeEvents,
-    rule('create', coordination, 'leases'),
-    rule('get list update watch', coordination, 'leases', 'kube-scheduler'),
-    rule(readWrite, coordination, 'leasecandidates'),
+    rule('create', COORDINATION, 'leases'),
+    rule('get list update watch', COORDINATION, 'leases', 'kube-scheduler'),
+    rule(readWrite, COORDINATION, 'leasecandidates'),
     rule(read, core, 'nodes'),
     rule('delete get list watch', core, 'pods'),
     rule('create', core, 'bindings pods/binding'),
@@ -140,16 +140,16 @@ export const componentRoles: readonly ClusterRole[] = [
     rule(read, core, 'persistentvolumeclaims persistentvolumes'),
     reviewTokens,
     reviewAccess,
-    rule(read, storage, 'csinodes'),
-    rule(read, storage, 'volumeattachments'),
+    rule(read, STORAGE, 'csinodes'),
+    rule(read, STORAGE, 'volumeattachments'),
     rule(read, core, 'namespaces'),
-    rule(read, storage, 'csidrivers'),
-    rule(read, storage, 'csistoragecapacities'),
-    rule(read, resource, 'deviceclasses'),
-    rule('get list patch update watch', resource, 'resourceclaims'),
-    rule('get list patch update watch', resource, 'resourceclaims/status'),
+    rule(read, STORAGE, 'csidrivers'),
+    rule(read, STORAGE, 'csistoragecapacities'),
+    rule(read, RESOURCE, 'deviceclasses'),
+    rule('get list patch update watch', RESOURCE, 'resourceclaims'),
+    rule('get list patch update watch', RESOURCE, 'resourceclaims/status'),
     rule('update', core, 'pods/finalizers'),
-    rule(read, resource, 'resourceslices'),
+    rule(read, RESOURCE, 'resourceslices'),
   ]),
 ];
 

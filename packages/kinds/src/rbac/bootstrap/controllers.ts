@@ -3,13 +3,13 @@
 import type { ClusterRole, ClusterRoleBinding, PolicyRule } from '@wherry/api';
 import { apps, clusterBinding, clusterRole, core, read, rule, serviceAccount, user, writeEvents } from './rule.ts';
 
-const batch = 'batch';
-const certificates = 'certificates.k8s.io';
-const discovery = 'discovery.k8s.io';
-const networking = 'networking.k8s.io';
-const policy = 'policy';
-const resource = 'resource.k8s.io';
-const storage = 'storage.k8s.io';
+const BATCH = 'batch';
+const CERTIFICATES = 'certificates.k8s.io';
+const DISCOVERY = 'discovery.k8s.io';
+const NETWORKING = 'networking.k8s.io';
+const POLICY = 'policy';
+const RESOURCE = 'resource.k8s.io';
+const STORAGE = 'storage.k8s.io';
 
 /** The pod permissions that workload controllers share. */
 const managePods = rule('create delete list patch watch', core, 'pods');
@@ -21,18 +21,18 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule('patch update', core, 'nodes/status'),
     rule('list watch', core, 'pods'),
     writeEvents,
-    rule('create delete get list watch', storage, 'volumeattachments'),
-    rule(read, storage, 'csidrivers'),
-    rule(read, storage, 'csinodes'),
+    rule('create delete get list watch', STORAGE, 'volumeattachments'),
+    rule(read, STORAGE, 'csidrivers'),
+    rule(read, STORAGE, 'csinodes'),
   ],
   'clusterrole-aggregation-controller': [
     rule('escalate get list patch update watch', 'rbac.authorization.k8s.io', 'clusterroles'),
   ],
   'cronjob-controller': [
-    rule('get list update watch', batch, 'cronjobs'),
-    rule('create delete get list patch update watch', batch, 'jobs'),
-    rule('update', batch, 'cronjobs/status'),
-    rule('update', batch, 'cronjobs/finalizers'),
+    rule('get list update watch', BATCH, 'cronjobs'),
+    rule('create delete get list patch update watch', BATCH, 'jobs'),
+    rule('update', BATCH, 'cronjobs/status'),
+    rule('update', BATCH, 'cronjobs/finalizers'),
     rule('delete list watch', core, 'pods'),
     writeEvents,
   ],
@@ -58,9 +58,9 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule(read, apps, 'deployments'),
     rule(read, apps, 'replicasets'),
     rule(read, core, 'replicationcontrollers'),
-    rule(read, policy, 'poddisruptionbudgets'),
+    rule(read, POLICY, 'poddisruptionbudgets'),
     rule(read, 'apps', 'statefulsets'),
-    rule('update', policy, 'poddisruptionbudgets/status'),
+    rule('update', POLICY, 'poddisruptionbudgets/status'),
     rule('patch update', core, 'pods/status'),
     rule('get', '*', '*/scale'),
     writeEvents,
@@ -74,14 +74,14 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
   'endpointslice-controller': [
     rule(read, core, 'nodes pods services'),
     rule('update', core, 'services/finalizers'),
-    rule('create delete get list update watch', discovery, 'endpointslices'),
+    rule('create delete get list update watch', DISCOVERY, 'endpointslices'),
     writeEvents,
   ],
   'endpointslicemirroring-controller': [
     rule(read, core, 'endpoints services'),
     rule('update', core, 'services/finalizers'),
     rule('update', core, 'endpoints/finalizers'),
-    rule('create delete get list update watch', discovery, 'endpointslices'),
+    rule('create delete get list update watch', DISCOVERY, 'endpointslices'),
     writeEvents,
   ],
   'expand-controller': [
@@ -99,8 +99,8 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
   'resource-claim-controller': [
     rule(read, core, 'pods'),
     rule('update', core, 'pods/finalizers'),
-    rule('create delete get list watch', resource, 'resourceclaims'),
-    rule('patch update', resource, 'resourceclaims resourceclaims/status'),
+    rule('create delete get list watch', RESOURCE, 'resourceclaims'),
+    rule('patch update', RESOURCE, 'resourceclaims resourceclaims/status'),
     rule('patch update', core, 'pods/status'),
     writeEvents,
   ],
@@ -116,9 +116,9 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     writeEvents,
   ],
   'job-controller': [
-    rule('get list patch update watch', batch, 'jobs'),
-    rule('update', batch, 'jobs/status'),
-    rule('update', batch, 'jobs/finalizers'),
+    rule('get list patch update watch', BATCH, 'jobs'),
+    rule('update', BATCH, 'jobs/status'),
+    rule('update', BATCH, 'jobs/finalizers'),
     managePods,
     writeEvents,
   ],
@@ -140,7 +140,7 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule('get list update watch', core, 'persistentvolumeclaims'),
     rule('update', core, 'persistentvolumeclaims/status'),
     rule('create delete get list watch', core, 'pods'),
-    rule(read, storage, 'storageclasses'),
+    rule(read, STORAGE, 'storageclasses'),
     rule('list watch', core, 'nodes'),
     writeEvents,
     rule('watch', core, 'events'),
@@ -175,7 +175,7 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule(read, core, 'persistentvolumes'),
     rule(read, core, 'persistentvolumeclaims'),
     rule(read, core, 'pods'),
-    rule(read, storage, 'csidrivers'),
+    rule(read, STORAGE, 'csidrivers'),
   ],
   'service-account-controller': [rule('create', core, 'serviceaccounts'), writeEvents],
   'service-controller': [
@@ -185,10 +185,10 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     writeEvents,
   ],
   'service-cidrs-controller': [
-    rule('get list patch update watch', networking, 'servicecidrs'),
-    rule('patch update', networking, 'servicecidrs/finalizers'),
-    rule('patch update', networking, 'servicecidrs/status'),
-    rule(read, networking, 'ipaddresses'),
+    rule('get list patch update watch', NETWORKING, 'servicecidrs'),
+    rule('patch update', NETWORKING, 'servicecidrs/finalizers'),
+    rule('patch update', NETWORKING, 'servicecidrs/status'),
+    rule(read, NETWORKING, 'ipaddresses'),
     writeEvents,
   ],
   'statefulset-controller': [
@@ -205,12 +205,12 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
   ],
   'ttl-controller': [rule('list patch update watch', core, 'nodes'), writeEvents],
   'certificate-controller': [
-    rule('delete get list watch', certificates, 'certificatesigningrequests'),
-    rule('update', certificates, 'certificatesigningrequests/approval certificatesigningrequests/status'),
-    rule('approve', certificates, 'signers', 'kubernetes.io/kube-apiserver-client-kubelet'),
+    rule('delete get list watch', CERTIFICATES, 'certificatesigningrequests'),
+    rule('update', CERTIFICATES, 'certificatesigningrequests/approval certificatesigningrequests/status'),
+    rule('approve', CERTIFICATES, 'signers', 'kubernetes.io/kube-apiserver-client-kubelet'),
     rule(
       'sign',
-      certificates,
+      CERTIFICATES,
       'signers',
       'kubernetes.io/kube-apiserver-client kubernetes.io/kube-apiserver-client-kubelet kubernetes.io/kubelet-serving kubernetes.io/legacy-unknown',
     ),
@@ -226,10 +226,10 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
   'volumeattributesclass-protection-controller': [
     rule(read, core, 'persistentvolumeclaims'),
     rule(read, core, 'persistentvolumes'),
-    rule('get list update watch', storage, 'volumeattributesclasses'),
+    rule('get list update watch', STORAGE, 'volumeattributesclasses'),
     writeEvents,
   ],
-  'ttl-after-finished-controller': [rule('delete get list watch', batch, 'jobs'), writeEvents],
+  'ttl-after-finished-controller': [rule('delete get list watch', BATCH, 'jobs'), writeEvents],
   'root-ca-cert-publisher': [rule('create update', core, 'configmaps'), writeEvents],
   'validatingadmissionpolicy-status-controller': [
     rule(read, 'admissionregistration.k8s.io', 'validatingadmissionpolicies'),

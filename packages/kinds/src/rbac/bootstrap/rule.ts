@@ -51,7 +51,7 @@ export function clusterBinding(role: string, subjects: readonly Subject[], name 
   return {
     ...typeMeta('ClusterRoleBinding'),
     metadata: bootstrapMeta(name),
-    roleRef: { apiGroup: rbacGroup, kind: 'ClusterRole', name: role },
+    roleRef: { apiGroup: RBAC_GROUP, kind: 'ClusterRole', name: role },
     ...(subjects.length === 0 ? {} : { subjects }),
   };
 }
@@ -69,27 +69,27 @@ export function binding(
   return {
     ...typeMeta('RoleBinding'),
     metadata: { ...bootstrapMeta(name), namespace },
-    roleRef: { apiGroup: rbacGroup, kind: 'Role', name: roleName },
+    roleRef: { apiGroup: RBAC_GROUP, kind: 'Role', name: roleName },
     subjects,
   };
 }
 
 export function user(name: string): Subject {
-  return { apiGroup: rbacGroup, kind: 'User', name };
+  return { apiGroup: RBAC_GROUP, kind: 'User', name };
 }
 
 export function group(name: string): Subject {
-  return { apiGroup: rbacGroup, kind: 'Group', name };
+  return { apiGroup: RBAC_GROUP, kind: 'Group', name };
 }
 
 export function serviceAccount(namespace: string, name: string): Subject {
   return { kind: 'ServiceAccount', name, namespace };
 }
 
-const rbacGroup = 'rbac.authorization.k8s.io';
+const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 function typeMeta(kind: string): { apiVersion: string; kind: string } {
-  return { apiVersion: `${rbacGroup}/v1`, kind };
+  return { apiVersion: `${RBAC_GROUP}/v1`, kind };
 }
 
 /** The annotation lets the server add missing permissions at startup. An administrator can set it to false. */

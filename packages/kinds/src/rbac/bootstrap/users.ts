@@ -16,38 +16,38 @@ import {
   write,
 } from './rule.ts';
 
-const toAdmin = 'rbac.authorization.k8s.io/aggregate-to-admin';
-const toEdit = 'rbac.authorization.k8s.io/aggregate-to-edit';
-const toView = 'rbac.authorization.k8s.io/aggregate-to-view';
+const TO_ADMIN = 'rbac.authorization.k8s.io/aggregate-to-admin';
+const TO_EDIT = 'rbac.authorization.k8s.io/aggregate-to-edit';
+const TO_VIEW = 'rbac.authorization.k8s.io/aggregate-to-view';
 
-const workloads =
+const WORKLOADS =
   'daemonsets deployments deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale';
-const health = '/healthz /livez /readyz';
+const HEALTH = '/healthz /livez /readyz';
 
 export const userRoles: readonly ClusterRole[] = [
   clusterRole('cluster-admin', [rule('*', '*', '*'), urls('*', '*')]),
   clusterRole('system:discovery', [
-    urls('get', `${health} /api /api/* /apis /apis/* /openapi /openapi/* /version /version/`),
+    urls('get', `${HEALTH} /api /api/* /apis /apis/* /openapi /openapi/* /version /version/`),
   ]),
   clusterRole('system:monitoring', [
-    urls('get', `${health} /healthz/* /livez/* /metrics /metrics/slis /readyz/*`),
+    urls('get', `${HEALTH} /healthz/* /livez/* /metrics /metrics/slis /readyz/*`),
     rule('get', core, 'nodes/metrics'),
   ]),
   clusterRole('system:basic-user', [
     rule('create', 'authorization.k8s.io', 'selfsubjectaccessreviews selfsubjectrulesreviews'),
     rule('create', 'authentication.k8s.io', 'selfsubjectreviews'),
   ]),
-  clusterRole('system:public-info-viewer', [urls('get', `${health} /version /version/`)]),
-  aggregatedRole('admin', toAdmin),
-  aggregatedRole('edit', toEdit, { [toAdmin]: 'true' }),
-  aggregatedRole('view', toView, { [toEdit]: 'true' }),
+  clusterRole('system:public-info-viewer', [urls('get', `${HEALTH} /version /version/`)]),
+  aggregatedRole('admin', TO_ADMIN),
+  aggregatedRole('edit', TO_EDIT, { [TO_ADMIN]: 'true' }),
+  aggregatedRole('view', TO_VIEW, { [TO_EDIT]: 'true' }),
   clusterRole(
     'system:aggregate-to-admin',
     [
       rule('create', 'authorization.k8s.io', 'localsubjectaccessreviews'),
       rule(readWrite, 'rbac.authorization.k8s.io', 'rolebindings roles'),
     ],
-    { [toAdmin]: 'true' },
+    { [TO_ADMIN]: 'true' },
   ),
   clusterRole(
     'system:aggregate-to-edit',
@@ -64,7 +64,7 @@ export const userRoles: readonly ClusterRole[] = [
       ),
       rule('create', core, 'serviceaccounts/token'),
       rule(write, coreAndEvents, 'events'),
-      rule(write, 'apps', `${workloads} deployments/rollback`),
+      rule(write, 'apps', `${WORKLOADS} deployments/rollback`),
       rule(write, 'autoscaling', 'horizontalpodautoscalers'),
       rule(write, 'batch', 'cronjobs jobs'),
       rule(
@@ -77,7 +77,7 @@ export const userRoles: readonly ClusterRole[] = [
       rule(readWrite, 'coordination.k8s.io', 'leases'),
       rule(write, 'resource.k8s.io', 'resourceclaims resourceclaimtemplates'),
     ],
-    { [toEdit]: 'true' },
+    { [TO_EDIT]: 'true' },
   ),
   clusterRole(
     'system:aggregate-to-view',
@@ -98,7 +98,7 @@ export const userRoles: readonly ClusterRole[] = [
       rule(
         read,
         'apps',
-        `controllerrevisions ${workloads} daemonsets/status deployments/status replicasets/status statefulsets/status`,
+        `controllerrevisions ${WORKLOADS} daemonsets/status deployments/status replicasets/status statefulsets/status`,
       ),
       rule(read, 'autoscaling', 'horizontalpodautoscalers horizontalpodautoscalers/status'),
       rule(read, 'batch', 'cronjobs cronjobs/status jobs jobs/status'),
@@ -111,7 +111,7 @@ export const userRoles: readonly ClusterRole[] = [
       rule(read, 'networking.k8s.io', 'ingresses ingresses/status networkpolicies'),
       rule(read, 'resource.k8s.io', 'resourceclaims resourceclaims/status resourceclaimtemplates'),
     ],
-    { [toView]: 'true' },
+    { [TO_VIEW]: 'true' },
   ),
   clusterRole('system:heapster', [
     rule(read, core, 'events namespaces nodes pods'),

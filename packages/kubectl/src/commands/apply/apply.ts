@@ -171,7 +171,10 @@ async function applyOne(
   }
 }
 
-/** For --overwrite=false. @param changed what others have changed since the last apply */
+/**
+ * For --overwrite=false.
+ * @param changed what others have changed since the last apply
+ */
 function refuseOverwrite(patch: unknown, changed: unknown, path: string): void {
   if (changed === undefined || path.endsWith(LAST_APPLIED)) return;
   if (isObject(patch) && isObject(changed)) {

@@ -12,7 +12,10 @@ interface CommandInfo {
   readonly argumentKind: 'type' | 'target' | 'none';
 }
 
-/** Generates the completion script from the registered commands. @throws CommandError for an unknown shell */
+/**
+ * Generates the completion script from the registered commands.
+ * @throws CommandError for an unknown shell
+ */
 export function completionScript(program: Command, shell: string): string {
   if (shell !== 'bash' && shell !== 'zsh') throw new CommandError(`Unsupported shell type "${shell}".`);
   const infos = describeCommands(program, '');

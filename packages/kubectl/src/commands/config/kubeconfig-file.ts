@@ -75,7 +75,10 @@ export function redacted(file: KubeconfigFile): KubeconfigFile {
   };
 }
 
-/** Keeps only the current context, its cluster and its user. @throws CommandError if there is no current context */
+/**
+ * Keeps only the current context, its cluster and its user.
+ * @throws CommandError if there is no current context
+ */
 export function minified(file: KubeconfigFile): KubeconfigFile {
   const current = file.contexts?.find(({ name }) => name === file['current-context']);
   if (current === undefined) throw new CommandError('current-context must exist in order to minify');

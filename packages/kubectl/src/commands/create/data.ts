@@ -90,7 +90,10 @@ function named(name: string, content: object, { appendHash }: DataFlags): ApiObj
   return { apiVersion: 'v1', ...content, metadata: { name: name + suffix } };
 }
 
-/** The entries of --from-literal, --from-file and --from-env-file. @throws CommandError for an invalid or duplicate key */
+/**
+ * The entries of --from-literal, --from-file and --from-env-file.
+ * @throws CommandError for an invalid or duplicate key
+ */
 function collectData({
   fromLiteral = [],
   fromFile = [],

@@ -65,7 +65,10 @@ function readCustomProfile(path: string): JsonObject {
   return custom as JsonObject;
 }
 
-/** Creates the debug container. @returns its pod, and its name unless only images were changed */
+/**
+ * Creates the debug container.
+ * @returns its pod, and its name unless only images were changed
+ */
 async function start(
   session: Session,
   target: Target,

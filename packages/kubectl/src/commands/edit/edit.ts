@@ -105,7 +105,10 @@ function parse(text: string): ApiObject {
   }
 }
 
-/** Patches the object. @returns false if nothing changed */
+/**
+ * Patches the object.
+ * @returns false if nothing changed
+ */
 async function save(
   session: Session,
   { resource, namespace, name }: Target,

@@ -19,8 +19,8 @@ export function folderNames(parent: string): CgroupNames {
   };
 }
 
-const suffix = '.slice';
-const beforeUid = '-pod';
+const SUFFIX = '.slice';
+const BEFORE_UID = '-pod';
 
 /**
  * A dash in a slice name separates levels, so dashes within a name become underscores, as upstream.
@@ -28,15 +28,15 @@ const beforeUid = '-pod';
  */
 export function sliceNames(parents: readonly string[]): CgroupNames {
   return {
-    name: (group) => [...parents, ...group.split('/')].map((part) => part.replaceAll('-', '_')).join('-') + suffix,
+    name: (group) => [...parents, ...group.split('/')].map((part) => part.replaceAll('-', '_')).join('-') + SUFFIX,
     folder: (name) => {
-      const parts = name.slice(0, -suffix.length).split('-');
-      return parts.map((_, index) => `/${parts.slice(0, index + 1).join('-')}${suffix}`).join('');
+      const parts = name.slice(0, -SUFFIX.length).split('-');
+      return parts.map((_, index) => `/${parts.slice(0, index + 1).join('-')}${SUFFIX}`).join('');
     },
     podUid: (folder) => {
-      const at = folder.lastIndexOf(beforeUid);
-      if (at < 0 || !folder.endsWith(suffix)) return undefined;
-      return folder.slice(at + beforeUid.length, -suffix.length).replaceAll('_', '-');
+      const at = folder.lastIndexOf(BEFORE_UID);
+      if (at < 0 || !folder.endsWith(SUFFIX)) return undefined;
+      return folder.slice(at + BEFORE_UID.length, -SUFFIX.length).replaceAll('_', '-');
     },
   };
 }

@@ -18,7 +18,7 @@ export interface CgroupSettings {
 export type CgroupLimits = Pick<CgroupSettings, 'cpuShares' | 'cpuQuotaMicros' | 'memoryBytes'>;
 
 /** The CFS period of CPU quotas. */
-export const periodMicros = 100_000;
+export const PERIOD_MICROS = 100_000;
 const QUOTA_MICROS_MIN = 1_000;
 export const SHARES_MIN = 2;
 export const SHARES_MAX = 262_144;
@@ -37,14 +37,14 @@ export function sharesWithin(shares: number): number {
 /** CPU quota for each period; a limit below one millisecond would starve the container for good. */
 export function cpuQuotaMicros(millis: number): number {
   if (millis === 0) return 0;
-  return Math.max(QUOTA_MICROS_MIN, Math.floor((millis * periodMicros) / 1000));
+  return Math.max(QUOTA_MICROS_MIN, Math.floor((millis * PERIOD_MICROS) / 1000));
 }
 
 /**
  * systemd keeps a quota in whole percents of a CPU and writes that to the cgroup at each reload. So, as in runc, the quota
  * is rounded up from the start: 255m is 260m.
  */
-export const systemdQuotaStepMicros = periodMicros / 100;
+export const SYSTEMD_QUOTA_STEP_MICROS = PERIOD_MICROS / 100;
 
 /** The limits with their CPU quota rounded up to a multiple of the step. */
 export function roundedQuota<Limits extends CgroupLimits>(limits: Limits, stepMicros: number): Limits {
@@ -69,7 +69,7 @@ export function cgroupSettings(pod: Pod, container: Container, memoryCapacityByt
   return {
     cpuShares: cpuShares(cpuRequest),
     cpuQuotaMicros: cpuQuotaMicros(cpuLimit ?? 0),
-    cpuPeriodMicros: periodMicros,
+    cpuPeriodMicros: PERIOD_MICROS,
     memoryBytes: memory === undefined ? 0 : quantityValue(memory),
     oomScoreAdj: oomScoreAdjust(pod, container, memoryCapacityBytes),
   };

@@ -12,7 +12,10 @@ export interface DiskCounters {
 /** /proc/diskstats counts in these units, whatever the device's own sector size is. */
 const SECTOR_BYTES = 512;
 
-/** @param operations `blkio.throttle.io_serviced_recursive` @param bytes `blkio.throttle.io_service_bytes_recursive` */
+/**
+ * @param operations `blkio.throttle.io_serviced_recursive`
+ * @param bytes `blkio.throttle.io_service_bytes_recursive`
+ */
 export function parseDisksV1(operations: string, bytes: string): readonly DiskCounters[] {
   return [...operations.matchAll(/^(\d+:\d+) Read /gm)].map(([, device = '']) => {
     const [read, written] = ['Read', 'Write'].map((kind) => new RegExp(`^${device} ${kind} (\\d+)`, 'm'));

@@ -7,7 +7,7 @@ import {
   cpuQuotaMicros,
   cpuShares,
   isSameQuota,
-  periodMicros,
+  PERIOD_MICROS,
   SHARES_MAX,
   SHARES_MIN,
 } from './container-cgroup.ts';
@@ -45,11 +45,11 @@ function isLimited({ spec }: Pod, name: string): boolean {
 }
 
 /** Upstream's names under the cgroupfs driver. Guaranteed pods have no QoS cgroup. */
-export const kubepodsCgroup = 'kubepods';
+export const KUBEPODS_CGROUP = 'kubepods';
 export const qosCgroups: Readonly<Record<QosClass, string>> = {
-  Guaranteed: kubepodsCgroup,
-  Burstable: `${kubepodsCgroup}/burstable`,
-  BestEffort: `${kubepodsCgroup}/besteffort`,
+  Guaranteed: KUBEPODS_CGROUP,
+  Burstable: `${KUBEPODS_CGROUP}/burstable`,
+  BestEffort: `${KUBEPODS_CGROUP}/besteffort`,
 };
 export function podCgroupPath(qos: QosClass, podUid: string): string {
   return `${qosCgroups[qos]}/pod${podUid}`;
@@ -78,7 +78,7 @@ export function cgroupFiles(version: CgroupVersion, limits: CgroupUpdate): reado
     if (memoryBytes !== undefined) add('memory', 'memory.limit_in_bytes', memoryBytes || -1);
   } else {
     if (shares !== undefined) add('cpu', 'cpu.weight', weightOfShares(shares));
-    if (quota !== undefined) add('cpu', 'cpu.max', `${quota || 'max'} ${periodMicros}`);
+    if (quota !== undefined) add('cpu', 'cpu.max', `${quota || 'max'} ${PERIOD_MICROS}`);
     if (memoryBytes !== undefined) add('memory', 'memory.max', memoryBytes || 'max');
   }
   if (processes !== undefined) add('pids', 'pids.max', processes || 'max');
@@ -97,7 +97,7 @@ export function sharesOfWeight(weight: number): number {
 }
 
 /** The kernel reports "no limit" as a value above this. */
-const memoryBytesMax = 2 ** 62;
+const MEMORY_BYTES_MAX = 2 ** 62;
 
 /** How this machine rounds limits. */
 export interface CgroupPrecision {
@@ -124,7 +124,7 @@ export function readCgroup(
       ...precision,
       cpuShares: positive(read('cpu', 'cpu.shares')),
       cpuQuotaMicros: positive(read('cpu', 'cpu.cfs_quota_us')),
-      memoryBytes: memoryBytes < memoryBytesMax ? memoryBytes : 0,
+      memoryBytes: memoryBytes < MEMORY_BYTES_MAX ? memoryBytes : 0,
     };
   }
   return {

@@ -57,7 +57,7 @@ export type CgroupPaths =
   | { readonly version: 2; readonly path: string };
 
 /** The kernel reports "no limit" as a value above this (cAdvisor's rule). */
-const limitBytesMax = 2 ** 62;
+const LIMIT_BYTES_MAX = 2 ** 62;
 
 /** @param mountInfo `/proc/self/mountinfo` */
 export function cgroupMounts(mountInfo: string): readonly CgroupMount[] {
@@ -119,7 +119,7 @@ function parseFlatKeyed(text: string): ReadonlyMap<string, number> {
 }
 
 function memoryUsage(usageBytes: number, inactive: number, rest: Omit<MemoryUsage, 'usageBytes' | 'workingSetBytes'>) {
-  const limited = rest.limitBytes !== undefined && rest.limitBytes < limitBytesMax;
+  const limited = rest.limitBytes !== undefined && rest.limitBytes < LIMIT_BYTES_MAX;
   return {
     ...rest,
     usageBytes,
@@ -128,7 +128,11 @@ function memoryUsage(usageBytes: number, inactive: number, rest: Omit<MemoryUsag
   };
 }
 
-/** @param usage `memory.usage_in_bytes` @param limit `memory.limit_in_bytes` @param stat `memory.stat` */
+/**
+ * @param usage `memory.usage_in_bytes`
+ * @param limit `memory.limit_in_bytes`
+ * @param stat `memory.stat`
+ */
 export function parseMemoryV1(usage: string, limit: string, stat: string): MemoryUsage {
   const numbers = parseFlatKeyed(stat);
   const total = (name: string) => numbers.get(`total_${name}`) ?? numbers.get(name) ?? 0;
@@ -142,7 +146,12 @@ export function parseMemoryV1(usage: string, limit: string, stat: string): Memor
   });
 }
 
-/** @param current `memory.current` @param max `memory.max` @param stat `memory.stat` @param swap `memory.swap.current` */
+/**
+ * @param current `memory.current`
+ * @param max `memory.max`
+ * @param stat `memory.stat`
+ * @param swap `memory.swap.current`
+ */
 export function parseMemoryV2(current: string, max: string, stat: string, swap = '0'): MemoryUsage {
   const numbers = parseFlatKeyed(stat);
   return memoryUsage(Number(current), numbers.get('inactive_file') ?? 0, {
@@ -160,7 +169,11 @@ export function parseCpuNanosV2(stat: string): number {
   return (parseFlatKeyed(stat).get('usage_usec') ?? 0) * 1000;
 }
 
-/** @param quota `cpu.cfs_quota_us` or `cpu.max` @param stat `cpu.stat` @returns undefined without a limit */
+/**
+ * @param quota `cpu.cfs_quota_us` or `cpu.max`
+ * @param stat `cpu.stat`
+ * @returns undefined without a limit
+ */
 export function parseThrottling(quota: string, stat: string): Throttling | undefined {
   if (!/^\d/.test(quota)) return undefined;
   const numbers = parseFlatKeyed(stat);

@@ -10,7 +10,10 @@ export function parseLabels(flags: readonly string[]): Readonly<Record<string, s
   return Object.fromEntries(flags.map((label) => label.split('=', 2)).map(([key = '', value = '']) => [key, value]));
 }
 
-/** @param flag `key=value:effect` or `key:effect` @throws Error when it is neither */
+/**
+ * @param flag `key=value:effect` or `key:effect`
+ * @throws Error when it is neither
+ */
 export function parseTaint(flag: string): Taint {
   const [, key = '', value, effect = ''] = /^([^=:]+)(?:=([^:]*))?:(.+)$/.exec(flag) ?? [];
   if (key === '' || !effects.includes(effect)) {
@@ -22,8 +25,8 @@ export function parseTaint(flag: string): Taint {
 }
 
 /**
- * @param flag --node-ip: an address, or one for each IP family with a comma between @throws Error with upstream's
- * message
+ * @param flag --node-ip: an address, or one for each IP family with a comma between
+ * @throws Error with upstream's message
  */
 export function parseNodeIps(flag: string): readonly string[] {
   const ips = listOf(flag);
@@ -36,7 +39,10 @@ export function parseNodeIps(flag: string): readonly string[] {
   return addresses;
 }
 
-/** @param flag --cloud-provider @throws Error with upstream's message */
+/**
+ * @param flag --cloud-provider
+ * @throws Error with upstream's message
+ */
 export function isExternalProvider(flag = ''): boolean {
   if (flag === '' || flag === 'external') return flag !== '';
   throw new Error(

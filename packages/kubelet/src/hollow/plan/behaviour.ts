@@ -31,10 +31,10 @@ export interface HollowBehaviour {
 export type HollowDefaults = Pick<HollowBehaviour, 'pullMs' | 'startMs' | 'stopMs'>;
 
 /** By default, containers exit in pods whose restartPolicy is not Always (Jobs), and so do init containers. */
-const jobRunMs = 1_000;
-const initRunMs = 100;
+const JOB_RUN_MS = 1_000;
+const INIT_RUN_MS = 100;
 
-const prefix = 'hollow.wherry.io/';
+const PREFIX = 'hollow.wherry.io/';
 const durations = {
   'pull-time': 'pullMs',
   'start-time': 'startMs',
@@ -79,12 +79,12 @@ function isInitContainer(pod: Pod, container: string): boolean {
 /** A setting for one container, or else the one for all regular containers. */
 export function hollowAnnotation(pod: Pod, setting: string, container: string): string | undefined {
   const annotations = pod.metadata?.annotations ?? {};
-  const own = annotations[`${prefix}${setting}.${container}`];
-  return own ?? (isInitContainer(pod, container) ? undefined : annotations[prefix + setting]);
+  const own = annotations[`${PREFIX}${setting}.${container}`];
+  return own ?? (isInitContainer(pod, container) ? undefined : annotations[PREFIX + setting]);
 }
 
 function hasOwnAnnotations(pod: Pod): boolean {
-  return Object.keys(pod.metadata?.annotations ?? {}).some((key) => key.startsWith(prefix));
+  return Object.keys(pod.metadata?.annotations ?? {}).some((key) => key.startsWith(PREFIX));
 }
 
 /** Invalid annotations are ignored here; `hollowAnnotationErrors` reports them. */
@@ -97,7 +97,7 @@ export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDef
     unreadyAfterMs: never,
     unreadyForMs: never,
     unhealthyAfterMs: never,
-    runMs: isInitContainer(pod, container) ? initRunMs : ends ? jobRunMs : never,
+    runMs: isInitContainer(pod, container) ? INIT_RUN_MS : ends ? JOB_RUN_MS : never,
     exitCode: 0,
   };
   if (!hasOwnAnnotations(pod)) return fallback;
@@ -122,8 +122,8 @@ export function hollowAnnotationErrors(pod: Pod): readonly string[] {
   if (!hasOwnAnnotations(pod)) return [];
   const names = everyContainer(pod).map(({ name }) => name);
   return Object.entries(pod.metadata?.annotations ?? {}).flatMap(([key, text]) => {
-    if (!key.startsWith(prefix)) return [];
-    const [setting = '', container] = splitOnce(key.slice(prefix.length));
+    if (!key.startsWith(PREFIX)) return [];
+    const [setting = '', container] = splitOnce(key.slice(PREFIX.length));
     if (container !== undefined && !names.includes(container))
       return [`annotation ${key}: the pod has no container "${container}"`];
     if (Object.hasOwn(durations, setting)) {

@@ -9,7 +9,7 @@ export interface HollowUsage {
   readonly memoryBytes: number;
 }
 
-const shareOfRequests = 0.5;
+const SHARE_OF_REQUESTS = 0.5;
 
 export function hollowUsage(pod: Pod, container: string): HollowUsage {
   const requests = allContainers(pod.spec).find(({ name }) => name === container)?.resources?.requests ?? {};
@@ -17,7 +17,7 @@ export function hollowUsage(pod: Pod, container: string): HollowUsage {
     const annotated = hollowAnnotation(pod, setting, container);
     if (annotated !== undefined && isUsage(annotated)) return numberOf(annotated);
     const requested = requests[resource];
-    return requested === undefined ? 0 : numberOf(requested) * shareOfRequests;
+    return requested === undefined ? 0 : numberOf(requested) * SHARE_OF_REQUESTS;
   };
   return {
     cpuMillis: read('usage-cpu', 'cpu', milliValue),
@@ -26,7 +26,7 @@ export function hollowUsage(pod: Pod, container: string): HollowUsage {
 }
 
 /** CPU time of one millicore in a millisecond. */
-const nanosPerMilliCpuMs = 1_000;
+const NANOS_PER_MILLI_CPU_MS = 1_000;
 
 /** Charges the time since the last reading at the current rate, so the CPU counter never decreases. */
 export function usageSince(
@@ -34,7 +34,7 @@ export function usageSince(
   atMs: number,
   { cpuMillis, memoryBytes }: HollowUsage,
 ): ResourceUsage {
-  const cpuNanos = before.cpuNanos + Math.round((atMs - before.atMs) * cpuMillis * nanosPerMilliCpuMs);
+  const cpuNanos = before.cpuNanos + Math.round((atMs - before.atMs) * cpuMillis * NANOS_PER_MILLI_CPU_MS);
   const bytes = { usageBytes: memoryBytes, workingSetBytes: memoryBytes, rssBytes: memoryBytes };
   return {
     atMs,

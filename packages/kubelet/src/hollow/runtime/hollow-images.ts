@@ -2,7 +2,7 @@
 import type { Clock } from '@wherry/daemon';
 import { type ImageInfo, RuntimeError } from '../../runtime/runtime.ts';
 
-const imageSizeBytes = 10 << 20;
+const IMAGE_SIZE_BYTES = 10 << 20;
 
 export class HollowImages {
   readonly #clock: Clock;
@@ -25,7 +25,7 @@ export class HollowImages {
   add(reference: string): void {
     if (this.#present.has(reference)) return;
     const id = `hollow:${reference}`;
-    this.#present.set(reference, { id, reference: id, names: [reference], sizeBytes: imageSizeBytes, user: '' });
+    this.#present.set(reference, { id, reference: id, names: [reference], sizeBytes: IMAGE_SIZE_BYTES, user: '' });
   }
 
   remove(id: string): void {

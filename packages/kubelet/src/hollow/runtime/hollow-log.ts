@@ -5,7 +5,7 @@ import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 import type { LogOptions, PodIdentity } from '../../runtime/runtime.ts';
 
 /** Poll interval of `logs --follow`. */
-const followMs = 500;
+const FOLLOW_MS = 500;
 
 export interface LogLine {
   readonly atMs: number;
@@ -43,7 +43,7 @@ export async function* readLog(
   const first = log.lines.filter(since);
   const tail = options?.tailLines;
   yield* (tail === undefined ? first : first.slice(Math.max(0, first.length - tail))).map(show);
-  while (options?.follow === true && log.isRunning && (await pause(clock, followMs, signal))) {
+  while (options?.follow === true && log.isRunning && (await pause(clock, FOLLOW_MS, signal))) {
     log = read();
     const fresh = log.lines.slice(Math.max(0, shown - log.dropped));
     shown = log.dropped + log.lines.length;

@@ -119,7 +119,10 @@ export class HollowRuntime implements Runtime {
     return hollowBehaviour(this.#specOf(identity) ?? {}, container, this.#defaults);
   }
 
-  /** A container's behaviour and age. @throws RuntimeError */
+  /**
+   * A container's behaviour and age.
+   * @throws RuntimeError
+   */
   inspect(id: string): { readonly behaviour: HollowBehaviour; readonly ageMs: number } {
     const { pod, container } = this.#find(id);
     const ageMs = this.#options.clock.now() - (container.startedAtMs ?? container.createdAtMs);

@@ -1,6 +1,6 @@
 import type { NodeSystemInfo } from '@wherry/api';
 
-export const kubeletVersion = 'v1.35.0';
+export const KUBELET_VERSION = 'v1.35.0';
 
 export interface HostCapacity {
   readonly cpuMillis: number;

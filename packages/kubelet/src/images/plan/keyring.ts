@@ -65,7 +65,7 @@ function parseEntry(
   return [colon === -1 ? 'malformed' : { server, username: pair.slice(0, colon), password: pair.slice(colon + 1) }];
 }
 
-const hubHost = 'index.docker.io';
+const HUB_HOST = 'index.docker.io';
 
 /**
  * Those that match, the most specific key first; for equal keys in the order given.
@@ -82,7 +82,7 @@ export function lookUp<T extends PullCredential>(credentials: readonly T[], imag
     return hostMatches && port === target.port && `/${image.repository}`.startsWith(path);
   });
   const found =
-    matching.length > 0 || image.registry !== 'docker.io' ? matching : keyed.filter(({ key }) => key === hubHost);
+    matching.length > 0 || image.registry !== 'docker.io' ? matching : keyed.filter(({ key }) => key === HUB_HOST);
   return found
     .toSorted((left, right) => Number(left.key < right.key) - Number(left.key > right.key))
     .map(({ credential }) => credential);
@@ -90,7 +90,7 @@ export function lookUp<T extends PullCredential>(credentials: readonly T[], imag
 
 /** The server address for the engine. The containerd image store sends credentials only to the host that they name. */
 export function serverAddress({ registry }: ImageReference): string {
-  return registry === 'docker.io' ? `https://${hubHost}/v1/` : registry;
+  return registry === 'docker.io' ? `https://${HUB_HOST}/v1/` : registry;
 }
 
 /** Without the scheme, and without the `/v1/` or `/v2/` that Docker's clients add. */

@@ -24,9 +24,12 @@ export interface CniResult {
   readonly ip6?: { readonly ip: string };
 }
 
-export const cniInterface = 'eth0';
+export const CNI_INTERFACE = 'eth0';
 
-/** A `.conflist` holds a list of plugins, and a `.conf` or `.json` one plugin. @throws Error that says what is wrong */
+/**
+ * A `.conflist` holds a list of plugins, and a `.conf` or `.json` one plugin.
+ * @throws Error that says what is wrong
+ */
 export function parseNetwork(fileName: string, text: string): CniNetwork {
   const parsed = JSON.parse(text) ?? {};
   const { name, cniVersion } = parsed;
@@ -76,15 +79,18 @@ function rateOf(pod: BoundPod, direction: string): number | undefined {
 }
 
 /** containerd's burst, in bits. */
-const burst = 2 ** 32 - 1;
+const BURST = 2 ** 32 - 1;
 
-/** The values for the capabilities that plugins may declare. @throws Error for an invalid bandwidth annotation */
+/**
+ * The values for the capabilities that plugins may declare.
+ * @throws Error for an invalid bandwidth annotation
+ */
 export function capabilityValues(pod: BoundPod, ranges: readonly PodRange[]): Readonly<Record<string, unknown>> {
   const portMappings = requestedHostPorts(pod).map(({ hostIp, ...port }) => ({ ...port, hostIP: hostIp }));
   const [ingressRate, egressRate] = [rateOf(pod, 'ingress'), rateOf(pod, 'egress')];
   const bandwidth = {
-    ...(ingressRate && { ingressRate, ingressBurst: burst }),
-    ...(egressRate && { egressRate, egressBurst: burst }),
+    ...(ingressRate && { ingressRate, ingressBurst: BURST }),
+    ...(egressRate && { egressRate, egressBurst: BURST }),
   };
   return {
     portMappings,
@@ -108,6 +114,6 @@ export function pluginInput(
 
 /** The addresses of the pod's interface, without prefix lengths. */
 export function resultAddresses({ interfaces = [], ips = [], ip4, ip6 }: CniResult): readonly string[] {
-  const own = ips.filter((ip) => (interfaces[ip.interface ?? -1]?.name ?? cniInterface) === cniInterface);
+  const own = ips.filter((ip) => (interfaces[ip.interface ?? -1]?.name ?? CNI_INTERFACE) === CNI_INTERFACE);
   return [...own.map(({ address }) => address), ip4?.ip, ip6?.ip].flatMap((cidr) => cidr?.split('/', 1) ?? []);
 }

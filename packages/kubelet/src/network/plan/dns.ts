@@ -14,9 +14,9 @@ export interface ClusterDns {
 }
 
 /** Limits of resolvers, with upstream's values. */
-const searchesMax = 32;
-const searchCharsMax = 2048;
-const nameserversMax = 3;
+const SEARCHES_MAX = 32;
+const SEARCH_CHARS_MAX = 2048;
+const NAMESERVERS_MAX = 3;
 
 /** Loopback resolvers belong to another network namespace (Docker's 127.0.0.11, systemd's 127.0.0.53), as do link-local ones. */
 function isReachable(nameserver: string): boolean {
@@ -53,9 +53,9 @@ export interface TruncatedResolver {
 
 /** Truncates the configuration to the limits of resolvers. */
 export function truncateResolver({ nameservers: given, searches: all, options }: ResolverConfig): TruncatedResolver {
-  const nameservers = given.slice(0, nameserversMax);
-  const fits = (count: number) => all.slice(0, count).join(' ').length <= searchCharsMax;
-  let count = Math.min(all.length, searchesMax);
+  const nameservers = given.slice(0, NAMESERVERS_MAX);
+  const fits = (count: number) => all.slice(0, count).join(' ').length <= SEARCH_CHARS_MAX;
+  let count = Math.min(all.length, SEARCHES_MAX);
   while (!fits(count)) count--;
   const searches = all.slice(0, count);
   const problem = (limit: string, omitted: string, line: string, applied: readonly string[]) =>

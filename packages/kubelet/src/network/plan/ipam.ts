@@ -15,23 +15,23 @@ export interface PodRange {
 }
 
 /** Upstream's limit for an IPv6 network. */
-const addressesMax = 65_536;
+const ADDRESSES_MAX = 65_536;
 /** Offset of the first pod, after the network address and the gateway. */
-const firstPod = 2;
+const FIRST_POD = 2;
 /** The network address, the gateway and the IPv4 broadcast address. */
-const notForPods = 3;
+const NOT_FOR_PODS = 3;
 
 /** Undefined if the CIDR is invalid or too small for a gateway and a pod. */
 export function podRange(cidr: string): PodRange | undefined {
   const [block, family] = [parseIpBlock(cidr), kernelFamilyOf(cidr)];
-  if (block === undefined || block.size <= notForPods) return undefined;
+  if (block === undefined || block.size <= NOT_FOR_PODS) return undefined;
   const network = block.first;
   return {
     family,
     cidr: `${formatIpNumber(family.name, network)}/${block.prefixLength}`,
     network,
     gateway: formatIpNumber(family.name, network + 1n),
-    size: Math.min(Number(block.size), addressesMax) - notForPods,
+    size: Math.min(Number(block.size), ADDRESSES_MAX) - NOT_FOR_PODS,
   };
 }
 
@@ -48,9 +48,9 @@ export function nextAddresses(
   const size = Math.min(...ranges.map((range) => range.size));
   const [primary, address] = [ranges[0], parseIpNumber(lastAllocated ?? '')];
   const last = primary && address?.family === primary.family.name ? Number(address.value - primary.network) : 0;
-  const start = last < firstPod || last >= firstPod + size ? 0 : last - firstPod + 1;
+  const start = last < FIRST_POD || last >= FIRST_POD + size ? 0 : last - FIRST_POD + 1;
   for (let step = 0; step < size; step++) {
-    const offset = BigInt(firstPod + ((start + step) % size));
+    const offset = BigInt(FIRST_POD + ((start + step) % size));
     const addresses = ranges.map(({ family, network }) => formatIpNumber(family.name, network + offset));
     if (!addresses.some((address) => taken.has(address))) return addresses;
   }

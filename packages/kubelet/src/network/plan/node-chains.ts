@@ -4,11 +4,11 @@ import { formatHostPort } from '@wherry/formats';
 import { ipv4, kernelFamilyOf } from './ip-family.ts';
 import { type HostPort, isOnAllAddresses, type NodeRules } from './node-ruleset.ts';
 
-export const nodeChainPrefix = 'WHERRY-NODE-';
+export const NODE_CHAIN_PREFIX = 'WHERRY-NODE-';
 
-const hostPortsChain = `${nodeChainPrefix}HOSTPORTS`;
-const postroutingChain = `${nodeChainPrefix}POSTROUTING`;
-const inputChain = `${nodeChainPrefix}INPUT`;
+const hostPortsChain = `${NODE_CHAIN_PREFIX}HOSTPORTS`;
+const postroutingChain = `${NODE_CHAIN_PREFIX}POSTROUTING`;
+const inputChain = `${NODE_CHAIN_PREFIX}INPUT`;
 
 /** Every match and target that the rules use, for either family. */
 export const sampleNodeChains = {

@@ -18,7 +18,7 @@ function hop({ cidr, via, far }: NodeRoute): string {
 }
 
 /** Hollow nodes have loopback addresses and no real pods, so they get no routes. */
-const loopback = '127.';
+const LOOPBACK = '127.';
 
 /** In the kernel's spelling. The API accepts any text there, which must not become a command. */
 function internalIp(node: Node, family: KernelFamily): string | undefined {
@@ -31,7 +31,7 @@ function internalIp(node: Node, family: KernelFamily): string | undefined {
 
 /** Whether the node has a loopback address. */
 export function isLoopbackNode(node: Node): boolean {
-  return internalIp(node, ipv4)?.startsWith(loopback) === true;
+  return internalIp(node, ipv4)?.startsWith(LOOPBACK) === true;
 }
 
 /** Routes to the pods of all other nodes in one family. A node without CIDR or address has no pods to reach. */
@@ -46,7 +46,7 @@ export function routesToNodes(nodes: readonly Node[], ownName: string, family: K
 }
 
 /** Kernel route protocol number that marks our routes: only those are ever removed. */
-export const routeProtocol = 87;
+export const ROUTE_PROTOCOL = 87;
 
 /** The commands that turn the present routes into the wanted ones; empty if they are equal. */
 export function routeChanges(present: readonly NodeRoute[], wanted: readonly NodeRoute[]): string {
@@ -55,15 +55,18 @@ export function routeChanges(present: readonly NodeRoute[], wanted: readonly Nod
   const gone = present.filter((route) => !wanted.some((other) => other.cidr === route.cidr));
   const added = wanted.filter((route) => !has(present, route));
   return [
-    ...gone.map((route) => `route del ${route.cidr} proto ${routeProtocol}`),
-    ...added.map((route) => `route replace ${route.cidr} via ${hop(route)} proto ${routeProtocol}`),
+    ...gone.map((route) => `route del ${route.cidr} proto ${ROUTE_PROTOCOL}`),
+    ...added.map((route) => `route replace ${route.cidr} via ${hop(route)} proto ${ROUTE_PROTOCOL}`),
   ].join('\n');
 }
 
 /** The routes with our protocol number, from `ip -json route show`. */
-const marked = (json: string) => entriesOf(json).filter(({ protocol }) => protocol === String(routeProtocol));
+const marked = (json: string) => entriesOf(json).filter(({ protocol }) => protocol === String(ROUTE_PROTOCOL));
 
-/** Our routes to other nodes. @param json all routes of one IP family */
+/**
+ * Our routes to other nodes.
+ * @param json all routes of one IP family
+ */
 export function parseRoutes(json: string): readonly NodeRoute[] {
   return marked(json).flatMap(({ dst, gateway }) =>
     gateway === undefined ? [] : [{ cidr: String(dst), via: String(gateway) }],
@@ -77,12 +80,11 @@ export function parseRoutes(json: string): readonly NodeRoute[] {
 export function ownRange({ cidr }: PodRange, json: string): string {
   const isThere = marked(json).some(({ type, dst }) => type === 'unreachable' && dst === cidr);
   if (entriesOf(json).some(({ type, dst }) => type === undefined && dst === cidr))
-    return isThere ? `route del unreachable ${cidr} proto ${routeProtocol}` : '';
-  return isThere ? '' : `route replace unreachable ${cidr} proto ${routeProtocol}`;
+    return isThere ? `route del unreachable ${cidr} proto ${ROUTE_PROTOCOL}` : '';
+  return isThere ? '' : `route replace unreachable ${cidr} proto ${ROUTE_PROTOCOL}`;
 }
 
 /** The network's own address, which no pod has. */
 export function tunnelAddress(cidr: string): string {
   return cidr.split('/')[0] ?? '';
 }
-

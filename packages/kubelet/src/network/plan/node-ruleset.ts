@@ -11,7 +11,7 @@ export interface HostPort {
   readonly containerPort: number;
 }
 
-export const nodeTable = 'wherry-node';
+export const NODE_TABLE = 'wherry-node';
 
 /** The rules of one IP family. */
 export interface NodeRules {
@@ -37,9 +37,9 @@ export function nodeRuleset(rules: NodeRules): string {
     ({ podIp }) => `    ${nft} saddr { ${loopback}, ${podIp} } ${nft} daddr ${podIp} ct status dnat masquerade`,
   );
   return [
-    `table ${nft} ${nodeTable}`,
-    `delete table ${nft} ${nodeTable}`,
-    `table ${nft} ${nodeTable} {`,
+    `table ${nft} ${NODE_TABLE}`,
+    `delete table ${nft} ${NODE_TABLE}`,
+    `table ${nft} ${NODE_TABLE} {`,
     '  set cluster {',
     `    type ${family.nftType}; flags interval; auto-merge`,
     `    elements = { ${cluster.join(', ')} }`,
@@ -77,7 +77,7 @@ export function nodeExpectation({ podCidr, hostPorts }: NodeRules): NftExpectati
 export function sampleNodeRuleset({ hasHostPort }: { readonly hasHostPort: boolean }): string {
   const port: HostPort = { protocol: 'tcp', hostIp: '', hostPort: 80, podIp: '192.0.2.1', containerPort: 80 };
   const rules = { podCidr: '192.0.2.0/24', cluster: [], hostPorts: hasHostPort ? [port] : [] };
-  return nodeRuleset(rules).replaceAll(nodeTable, `${nodeTable}-probe`);
+  return nodeRuleset(rules).replaceAll(NODE_TABLE, `${NODE_TABLE}-probe`);
 }
 
 export function isOnAllAddresses({ hostIp }: HostPort): boolean {

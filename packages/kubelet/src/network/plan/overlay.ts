@@ -8,17 +8,20 @@ import type { PodRange } from './ipam.ts';
 import { type NodeRoute, tunnelAddress } from './node-routes.ts';
 
 /** Linux' own port for VXLAN, which flannel uses too; 4789 is Docker's. */
-const port = 8472;
+const PORT = 8472;
 /** Differs from the VNIs of other overlays on the same hosts. */
-const vni = 87;
+const VNI = 87;
 
 /** `vxlan` on the Node of a kubelet with `--pod-network=vxlan`. */
-export const podNetworkAnnotation = 'wherry.io/pod-network';
+export const POD_NETWORK_ANNOTATION = 'wherry.io/pod-network';
 
 /** A tunnel needs both of its ends, so one node's choice holds for all, and a node that joins needs no flag. */
-export const asksForOverlay = (node: Node): boolean => node.metadata?.annotations?.[podNetworkAnnotation] === 'vxlan';
+export const asksForOverlay = (node: Node): boolean => node.metadata?.annotations?.[POD_NETWORK_ANNOTATION] === 'vxlan';
 
-/** Networks that the node reaches without a gateway. @param json `ip -json route show` for one IP family */
+/**
+ * Networks that the node reaches without a gateway.
+ * @param json `ip -json route show` for one IP family
+ */
 export function connectedNetworks(json: string): readonly string[] {
   return entriesOf(json)
     .filter(({ gateway, type }) => gateway === undefined && type === undefined)
@@ -46,7 +49,7 @@ export function overlayLinkChanges(links: readonly Link[], own: PodRange, linkMt
     return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
   return [
     ...removal,
-    `link add ${device} address ${mac} type vxlan id ${vni} dstport ${port} nolearning`,
+    `link add ${device} address ${mac} type vxlan id ${VNI} dstport ${PORT} nolearning`,
     `link set ${device} mtu ${mtu} up`,
     `addr add ${address}/${bits} dev ${device}${own.family === ipv6 ? ' nodad' : ''}`,
   ].join('\n');
@@ -95,7 +98,6 @@ function entryChanges(table: string, present: readonly string[], wanted: readonl
     ...wanted.filter((entry) => !old.has(entry)).map((entry) => `${table} replace ${entry}`),
   ].join('\n');
 }
-
 
 /**
  * Folds the address into four bytes. Pod CIDRs differ in fewer than four adjacent bytes, so the result is unique for

@@ -5,7 +5,7 @@ import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 
 /** Ethernet's usual size, where the node's own link does not say otherwise; the veth adds no encapsulation. */
-export const defaultMtu = 1500;
+export const DEFAULT_MTU = 1500;
 
 /** Name of the node's end of a pod's veth: at most 15 characters, found again from the sandbox's id. */
 export function vethName(sandboxId: string): string {
@@ -53,7 +53,10 @@ function podRoute(veth: string, { ip, gateway, family }: PodRange & { readonly i
   return `route replace ${hostPrefix(ip, family)} dev ${veth} src ${gateway}`;
 }
 
-/** The links that the family's routes use. @param json output of `ip -json route show` */
+/**
+ * The links that the family's routes use.
+ * @param json output of `ip -json route show`
+ */
 export function routedLinks(json: string): ReadonlySet<string> {
   return new Set(entriesOf(json).flatMap(({ dev, prefsrc }) => (prefsrc === undefined ? [] : [String(dev)])));
 }

@@ -47,14 +47,14 @@ export interface AdmissionContext {
   readonly pressures: readonly string[];
 }
 
-const anyAddress = '0.0.0.0';
+const ANY_ADDRESS = '0.0.0.0';
 
 export function reservationOf(pod: Pod): Reservation {
   const hostPorts = longRunningContainers(pod).flatMap((container) =>
     (container.ports ?? []).flatMap(({ hostPort, hostIP, protocol }) =>
       hostPort === undefined || hostPort === 0
         ? []
-        : [{ ip: hostIP || anyAddress, protocol: protocol ?? 'TCP', port: hostPort }],
+        : [{ ip: hostIP || ANY_ADDRESS, protocol: protocol ?? 'TCP', port: hostPort }],
     ),
   );
   return { requests: podRequests(pod), hostPorts };
@@ -62,7 +62,7 @@ export function reservationOf(pod: Pod): Reservation {
 
 function conflicts(left: HostPort, right: HostPort): boolean {
   if (left.port !== right.port || left.protocol !== right.protocol) return false;
-  return left.ip === right.ip || left.ip === anyAddress || right.ip === anyAddress;
+  return left.ip === right.ip || left.ip === ANY_ADDRESS || right.ip === ANY_ADDRESS;
 }
 
 export interface InsufficientResource {

@@ -3,10 +3,10 @@
 import { applyDefaults, type BoundPod, type Node, type Pod } from '@wherry/api';
 import { fnv1a64, rfc3339 } from '@wherry/formats';
 import {
-  configHashAnnotation,
-  configMirrorAnnotation,
-  configSeenAnnotation,
-  configSourceAnnotation,
+  CONFIG_HASH_ANNOTATION,
+  CONFIG_MIRROR_ANNOTATION,
+  CONFIG_SEEN_ANNOTATION,
+  CONFIG_SOURCE_ANNOTATION,
 } from '../../podspec/pod-kind.ts';
 
 export interface ManifestOrigin {
@@ -20,8 +20,8 @@ function isPodManifest(value: unknown): value is Pod {
 }
 
 /**
- * The static pod for a manifest on this node. A changed manifest gives a new UID. @throws Error when it is not a valid
- * Pod
+ * The static pod for a manifest on this node. A changed manifest gives a new UID.
+ * @throws Error when it is not a valid Pod
  */
 export function staticPod(manifest: unknown, { file, nodeName, nowMs }: ManifestOrigin): BoundPod {
   if (!isPodManifest(manifest)) throw new Error(`Cannot run ${file}: it holds no Pod`);
@@ -39,9 +39,9 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
       uid,
       annotations: {
         ...annotations,
-        [configHashAnnotation]: uid,
-        [configSeenAnnotation]: rfc3339(nowMs),
-        [configSourceAnnotation]: 'file',
+        [CONFIG_HASH_ANNOTATION]: uid,
+        [CONFIG_SEEN_ANNOTATION]: rfc3339(nowMs),
+        [CONFIG_SOURCE_ANNOTATION]: 'file',
       },
     },
     spec: {
@@ -66,7 +66,7 @@ export function mirrorOf(pod: BoundPod, node: Node): Pod {
       ...metadata,
       annotations: {
         ...metadata.annotations,
-        [configMirrorAnnotation]: metadata.annotations?.[configHashAnnotation] ?? '',
+        [CONFIG_MIRROR_ANNOTATION]: metadata.annotations?.[CONFIG_HASH_ANNOTATION] ?? '',
       },
       ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }],
     },
@@ -76,7 +76,7 @@ export function mirrorOf(pod: BoundPod, node: Node): Pod {
 
 export function isMirrorOf(mirror: BoundPod, pod: BoundPod): boolean {
   return (
-    mirror.metadata.annotations?.[configMirrorAnnotation] === pod.metadata.annotations?.[configHashAnnotation] &&
+    mirror.metadata.annotations?.[CONFIG_MIRROR_ANNOTATION] === pod.metadata.annotations?.[CONFIG_HASH_ANNOTATION] &&
     mirror.metadata.deletionTimestamp === undefined
   );
 }

@@ -5,7 +5,7 @@ import { isSidecar } from '@wherry/api';
 import type { RuntimeContainer, RuntimePod } from '../../runtime/plan/runtime-state.ts';
 
 /** Upstream's minimumGracePeriodInSeconds: SIGKILL never follows SIGTERM sooner, whatever the grace period is. */
-export const graceAfterHookMsMin = 2_000;
+export const GRACE_AFTER_HOOK_MS_MIN = 2_000;
 
 /** The pod's grace period, taken from its deletion if it is being deleted. At least 1. */
 export function podGraceSeconds(pod: Pod): number {
@@ -20,7 +20,7 @@ export function probeGraceSeconds(pod: Pod, probe: Probe | undefined): number {
 
 /** Milliseconds that remain for SIGTERM once the preStop hook has taken `hookMs`. */
 export function graceAfterHookMs(graceMs: number, hookMs: number): number {
-  return Math.max(graceAfterHookMsMin, graceMs - hookMs);
+  return Math.max(GRACE_AFTER_HOOK_MS_MIN, graceMs - hookMs);
 }
 
 /**

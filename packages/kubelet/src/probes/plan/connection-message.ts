@@ -1,7 +1,7 @@
-export const httpResponseToHttps = 'http: server gave HTTP response to HTTPS client';
+export const HTTP_RESPONSE_TO_HTTPS = 'http: server gave HTTP response to HTTPS client';
 
 /** Why a request failed whose time was up before its response began. */
-export const headersTimeout = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+export const HEADERS_TIMEOUT = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
 
 const goMessages = new Map([
   ['ECONNREFUSED', 'connect: connection refused'],
@@ -9,7 +9,7 @@ const goMessages = new Map([
   ['ENETUNREACH', 'connect: network is unreachable'],
   ['ECONNRESET', 'read: connection reset by peer'],
   ['ETIMEDOUT', 'i/o timeout'],
-  ['ERR_SSL_WRONG_VERSION_NUMBER', httpResponseToHttps],
+  ['ERR_SSL_WRONG_VERSION_NUMBER', HTTP_RESPONSE_TO_HTTPS],
 ]);
 
 /** A connection error in Go's wording. */

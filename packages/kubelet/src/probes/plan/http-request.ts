@@ -24,7 +24,10 @@ export interface HttpResponse {
   readonly bodyError?: string;
 }
 
-/** The number of a port given by number or by the name of one of the container's ports. @throws Error if there is none */
+/**
+ * The number of a port given by number or by the name of one of the container's ports.
+ * @throws Error if there is none
+ */
 export function portNumber(container: Container, port: number | string): number {
   if (typeof port === 'number') return port;
   const named = container.ports?.find((candidate) => candidate.name === port)?.containerPort;
@@ -110,7 +113,10 @@ export function requestUrl({ scheme, host, port, target }: HttpRequest): string 
   return `${scheme}://${formatHostPort(host, port)}${target}`;
 }
 
-/** What is written to the connection. @throws Error for a header that would break the request */
+/**
+ * What is written to the connection.
+ * @throws Error for a header that would break the request
+ */
 export function requestText({ host, port, target, headers }: HttpRequest): string {
   const all: readonly Header[] =
     headerValue(headers, 'Host') === undefined ? [['Host', formatHostPort(host, port)], ...headers] : headers;

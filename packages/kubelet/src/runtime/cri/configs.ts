@@ -14,7 +14,7 @@ export interface CriSettings {
 }
 
 /** CreateContainer needs the sandbox's configuration again, also after a kubelet restart. */
-export const configAnnotation = 'io.wherry.sandbox-config';
+export const CONFIG_ANNOTATION = 'io.wherry.sandbox-config';
 
 const mode = { pod: 0, own: 1, host: 2, target: 3 } as const;
 const profile = { runtime: 0, unconfined: 1, localhost: 2 } as const;
@@ -63,7 +63,7 @@ export function sandboxConfig(settings: CriSettings, spec: SandboxSpec, cgroupPa
     ...config,
     ports: spec.hostPorts?.map((port) => ({ ...port, protocol: protocols.indexOf(port.protocol) })),
     labels: sandboxLabels(settings.owner, spec),
-    annotations: { ...spec.annotations, [configAnnotation]: JSON.stringify(config) },
+    annotations: { ...spec.annotations, [CONFIG_ANNOTATION]: JSON.stringify(config) },
   };
 }
 

@@ -1,11 +1,11 @@
 // The images of a CRI runtime. Upstream: pkg/kubelet/kuberuntime/kuberuntime_image.go.
-import { sandboxImageReference } from '@wherry/images';
+import { SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import { type HeldImage, type ImageInfo, type RegistryAuth, RuntimeError } from '../runtime.ts';
 import type { CriClient } from './cri-client.ts';
 import type { Image } from './messages.ts';
 
 /** The runtime itself ends a pull that makes no progress. */
-const pullMsMax = 24 * 3_600_000;
+const PULL_MS_MAX = 24 * 3_600_000;
 
 function toImageInfo({ id, tags, digests, size, uid, userName }: Image): ImageInfo {
   const user = uid === null ? userName : String(uid.value);
@@ -28,13 +28,13 @@ export class CriImages {
 
   async images(): Promise<readonly ImageInfo[]> {
     const { items } = await this.client.call('ListImages');
-    const isSandbox = (tag: string) => tag === `docker.io/${sandboxImageReference}` || tag.includes('k8s.io/pause:');
+    const isSandbox = (tag: string) => tag === `docker.io/${SANDBOX_IMAGE_REFERENCE}` || tag.includes('k8s.io/pause:');
     this.pinnedImages = items.filter(({ pinned, tags }) => pinned || tags.some(isSandbox)).map(({ id }) => id);
     return items.map(toImageInfo);
   }
 
   async pullImage(reference: string, auth: RegistryAuth | undefined, signal: AbortSignal): Promise<void> {
-    await this.client.call('PullImage', { image: { image: reference }, auth }, pullMsMax, signal);
+    await this.client.call('PullImage', { image: { image: reference }, auth }, PULL_MS_MAX, signal);
   }
 
   async removeImage(id: string): Promise<void> {

@@ -62,9 +62,9 @@ export interface CriRuntimeOptions extends CriSettings {
   readonly logger: Logger;
 }
 
-const startsMax = 6;
+const STARTS_MAX = 6;
 /** Output limit of a probe or hook. */
-const outputBytesMax = 10 * 1024;
+const OUTPUT_BYTES_MAX = 10 * 1024;
 
 export class CriRuntime extends CriImages implements Runtime {
   readonly name: string;
@@ -75,7 +75,7 @@ export class CriRuntime extends CriImages implements Runtime {
   readonly #hints = new Hints();
   readonly #groups: ContainerCgroups;
   readonly #usage = new CgroupReader();
-  readonly #starts = new Semaphore(startsMax);
+  readonly #starts = new Semaphore(STARTS_MAX);
   /** By pod, in the order of the calls: containers go before their sandbox. */
   readonly #removals = new KeyedMutex();
 
@@ -272,7 +272,7 @@ export class CriRuntime extends CriImages implements Runtime {
       .catch((cause: RuntimeError) => {
         throw cause.failure === 'timeout' ? new RuntimeError('timeout', 'command timed out', { cause }) : cause;
       });
-    return { exitCode, output: Buffer.concat([stdout, stderr]).toString('utf8', 0, outputBytesMax) };
+    return { exitCode, output: Buffer.concat([stdout, stderr]).toString('utf8', 0, OUTPUT_BYTES_MAX) };
   }
 
   async openExec(id: string, options: ExecOptions): Promise<Session> {

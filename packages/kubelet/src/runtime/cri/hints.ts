@@ -5,7 +5,7 @@ import { isSandbox, podOf } from '../docker/labels.ts';
 import type { RuntimeHint } from '../runtime.ts';
 import { containerPhases, type Listed, SANDBOX_READY } from './messages.ts';
 
-const relistMs = 1_000;
+const RELIST_MS = 1_000;
 /** In the order of a container's life. */
 const actions = ['start', 'die', 'destroy'] as const;
 type Action = (typeof actions)[number];
@@ -56,7 +56,7 @@ export class Hints {
         if (answers !== false) logger.warn({ err: error }, 'the container runtime does not answer');
         answers = false;
       }
-    } while (await pause(clock, relistMs, signal));
+    } while (await pause(clock, RELIST_MS, signal));
     if (this.#onHint === onHint) this.#onHint = undefined;
   }
 }

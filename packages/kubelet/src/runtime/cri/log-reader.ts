@@ -6,11 +6,11 @@ import { type Clock, pause } from '@wherry/daemon';
 import { unlessMissing } from '../../host/errors.ts';
 import type { LogOptions } from '../runtime.ts';
 
-const chunkBytes = 64 << 10;
+const CHUNK_BYTES = 64 << 10;
 /** Runtimes split lines at 16 KiB by default. A far longer one means that the file is no log. */
-const lineBytesMax = 1 << 20;
-const followMs = 100;
-const newline = 0x0a;
+const LINE_BYTES_MAX = 1 << 20;
+const FOLLOW_MS = 100;
+const NEWLINE = 0x0a;
 const head = /^(\S+?)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d) std(?:out|err) ([^ :]+)\S* /;
 
 export interface LogSource {
@@ -34,7 +34,7 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
     /** What to do once the file has been read to its end again: the runtime may have written meanwhile. */
     let next: 'wait' | 'reopen' | 'end' = options.follow ? 'wait' : 'end';
     while (position < endBytes) {
-      const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(chunkBytes), 0, chunkBytes, position);
+      const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(CHUNK_BYTES), 0, CHUNK_BYTES, position);
       position += bytesRead;
       if (bytesRead > 0) yield buffer.subarray(0, bytesRead);
       else if (next === 'end') return;
@@ -46,7 +46,7 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
         const current = await stat(path).catch(unlessMissing);
         if (current !== undefined && current.ino !== (await file.stat()).ino) next = 'reopen';
         else if (!runs) next = 'end';
-        if (!(await pause(clock, followMs, signal))) return;
+        if (!(await pause(clock, FOLLOW_MS, signal))) return;
       }
     }
   } finally {
@@ -57,10 +57,10 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
 /** The offset of the last `lines` complete lines. */
 async function tailStart(file: FileHandle, lines: number): Promise<number> {
   let left = lines + 1;
-  for (let end = (await file.stat()).size; end > 0; end -= chunkBytes) {
-    const start = Math.max(0, end - chunkBytes);
+  for (let end = (await file.stat()).size; end > 0; end -= CHUNK_BYTES) {
+    const start = Math.max(0, end - CHUNK_BYTES);
     const { buffer } = await file.read(Buffer.alloc(end - start), 0, end - start, start);
-    for (let at = buffer.length - 1; at >= 0; at--) if (buffer[at] === newline && --left === 0) return start + at + 1;
+    for (let at = buffer.length - 1; at >= 0; at--) if (buffer[at] === NEWLINE && --left === 0) return start + at + 1;
   }
   return 0;
 }
@@ -72,7 +72,7 @@ async function* logText(chunks: AsyncIterable<Buffer>, { timestamps, sinceMs }: 
     // Latin-1 keeps every byte.
     const lines = (pending + chunk.toString('latin1')).split('\n');
     pending = lines.pop() ?? '';
-    if (pending.length > lineBytesMax) throw new Error(`the log has a line of more than ${lineBytesMax} bytes`);
+    if (pending.length > LINE_BYTES_MAX) throw new Error(`the log has a line of more than ${LINE_BYTES_MAX} bytes`);
     let text = '';
     for (const line of lines) {
       const [prefix, seconds, fraction = '', zone, tag] = head.exec(line) ?? [];

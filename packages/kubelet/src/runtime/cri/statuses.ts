@@ -1,15 +1,15 @@
 // Reads pods from a CRI runtime. A status is cached while the list shows the same state.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPods and GetPodStatus.
-import { placeholderAddress } from '@wherry/images';
+import { PLACEHOLDER_ADDRESS } from '@wherry/images';
 import { Semaphore } from '../../concurrency/semaphore.ts';
 import { containerFromLabels, isSandbox, type Labels, podOf, sandboxFromLabels } from '../docker/labels.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { PodIdentity } from '../runtime.ts';
-import { configAnnotation, type SandboxConfig } from './configs.ts';
+import { CONFIG_ANNOTATION, type SandboxConfig } from './configs.ts';
 import { type CriClient, unlessNotFound } from './cri-client.ts';
 import { type ContainerStatus, containerPhases, type Listed, SANDBOX_READY, type SandboxStatus } from './messages.ts';
 
-const statusCallsMax = 8;
+const STATUS_CALLS_MAX = 8;
 
 interface Common {
   readonly state: number;
@@ -34,7 +34,7 @@ const millis = (nanos: number): number => Math.floor(nanos / 1e6);
 
 export class Statuses {
   readonly #client: CriClient;
-  readonly #calls = new Semaphore(statusCallsMax);
+  readonly #calls = new Semaphore(STATUS_CALLS_MAX);
   readonly known = new Map<string, Entry>();
 
   constructor(client: CriClient) {
@@ -79,7 +79,7 @@ function readSandbox(status: SandboxStatus, info: Info): SandboxEntry {
   const ready = state === SANDBOX_READY;
   const pid = ready ? (info.pid ?? 0) : 0;
   const labelled = sandboxFromLabels(labels);
-  const isWired = !labelled.hostNetwork && network !== null && !['', placeholderAddress].includes(network.ip);
+  const isWired = !labelled.hostNetwork && network !== null && !['', PLACEHOLDER_ADDRESS].includes(network.ip);
   const sandbox = {
     id,
     ...labelled,
@@ -88,7 +88,7 @@ function readSandbox(status: SandboxStatus, info: Info): SandboxEntry {
     createdAtMs: millis(status.createdAt),
     ...(pid > 0 && { pid }),
   };
-  return { state, pod: podOf(labels), pid, sandbox, config: JSON.parse(status.annotations[configAnnotation] ?? '{}') };
+  return { state, pod: podOf(labels), pid, sandbox, config: JSON.parse(status.annotations[CONFIG_ANNOTATION] ?? '{}') };
 }
 
 function readContainer(status: ContainerStatus, info: Info): ContainerEntry {

@@ -7,14 +7,14 @@ import { dataHead, FrameReader, HeaderWriter, ping, synStream } from '@wherry/da
 import { write } from '../docker/sessions.ts';
 import { RuntimeError, type Session } from '../runtime.ts';
 
-const statusBytesMax = 1 << 20;
-const upgradeMsMax = 30_000;
+const STATUS_BYTES_MAX = 1 << 20;
+const UPGRADE_MS_MAX = 30_000;
 
 function upgrade(url: string): Promise<Duplex> {
   const headers = { connection: 'Upgrade', upgrade: 'SPDY/3.1', 'x-stream-protocol-version': 'v4.channel.k8s.io' };
   return new Promise((resolve, reject) => {
     const refuse = (why: string) => reject(new RuntimeError('refused', `the runtime's streaming server: ${why}`));
-    const sent = request(url, { method: 'POST', headers, agent: false, timeout: upgradeMsMax });
+    const sent = request(url, { method: 'POST', headers, agent: false, timeout: UPGRADE_MS_MAX });
     sent.on('upgrade', (_, socket, first) => {
       socket.setTimeout(0).setNoDelay().unshift(first);
       resolve(socket);
@@ -57,7 +57,7 @@ export async function openSession(
         if (frame.kind === 'reset' || frame.fin) open.delete(name);
         if (frame.kind === 'reset') continue;
         if (name === 'stdout' || name === 'stderr') await write(outputs[name], frame.payload);
-        if (name === 'error' && status.length < statusBytesMax) status += frame.payload.toString();
+        if (name === 'error' && status.length < STATUS_BYTES_MAX) status += frame.payload.toString();
       }
       if (open.size === 0) break;
     }

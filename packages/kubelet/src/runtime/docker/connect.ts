@@ -5,7 +5,7 @@ import { globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Agent } from 'node:http';
 import { type Clock, type FaultInjector, type Logger, shortSocketPath } from '@wherry/daemon';
-import { sandboxImageReference } from '@wherry/images';
+import { SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import Docker from 'dockerode';
 import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
@@ -43,7 +43,7 @@ function engineAt({ endpoint, faults }: ConnectOptions): Docker {
 }
 
 /** Bit of CAP_SYS_RESOURCE in a capability mask (linux/capability.h). */
-const sysResourceBit = 24n;
+const SYS_RESOURCE_BIT = 24n;
 
 /**
  * Whether this process may lower an OOM score. The engine on the same machine is assumed to have the same capabilities.
@@ -51,7 +51,7 @@ const sysResourceBit = 24n;
 async function mayLowerOomScores(): Promise<boolean> {
   const status = await readFile('/proc/self/status', 'utf8');
   const mask = BigInt(`0x${/^CapBnd:\s*([0-9a-f]+)/m.exec(status)?.[1] ?? '0'}`);
-  return ((mask >> sysResourceBit) & 1n) === 1n;
+  return ((mask >> SYS_RESOURCE_BIT) & 1n) === 1n;
 }
 
 async function findAnchor(docker: Docker, options: ConnectOptions): Promise<string | undefined> {
@@ -80,7 +80,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
     logger: options.logger,
     owner: options.owner,
     anchor,
-    sandboxImage: sandboxImageReference,
+    sandboxImage: SANDBOX_IMAGE_REFERENCE,
     negativeOomScores,
     readOnlyIsRecursive: major > 1 || minor >= 44,
     hostMaskedPaths: globSync('/sys/devices/system/cpu/cpu[0-9]*/thermal_throttle'),

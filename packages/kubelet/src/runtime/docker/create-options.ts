@@ -26,7 +26,7 @@ export interface NodeSettings {
 }
 
 /** A sandbox is the last process of its pod that the kernel should kill (upstream's number). */
-const sandboxOomScoreAdj = -998;
+const SANDBOX_OOM_SCORE_ADJ = -998;
 
 function oomScore(settings: NodeSettings, wanted: number): number {
   return settings.negativeOomScores ? wanted : Math.max(0, wanted);
@@ -64,7 +64,7 @@ export function sandboxOptions(
       IpcMode: spec.hostIpc ? 'host' : 'shareable',
       ...(spec.hostPid && { PidMode: 'host' }),
       ...(group !== undefined && { CgroupParent: group }),
-      OomScoreAdj: oomScore(settings, sandboxOomScoreAdj),
+      OomScoreAdj: oomScore(settings, SANDBOX_OOM_SCORE_ADJ),
       CpuShares: 2,
       LogConfig: { Type: 'none', Config: {} },
       RestartPolicy: { Name: 'no' },

@@ -10,19 +10,19 @@ import { asRuntimeError, statusOf, throwRefused, unlessNotFound, unlessStatus } 
 /**
  * Concurrent calls in each of the two queues. The engine completes about ten a second, and more only make it thrash.
  */
-const heavyCallsMax = 6;
+const HEAVY_CALLS_MAX = 6;
 
 /** Poll interval while a container is being stopped. */
-const stopCheckMs = 2_000;
+const STOP_CHECK_MS = 2_000;
 /** If the engine has not killed a container this long after its grace period, the kubelet does. */
-const killAfterMs = 5_000;
+const KILL_AFTER_MS = 5_000;
 
 export class EngineCalls {
   readonly #docker: Docker;
   readonly #clock: Clock;
-  readonly #starts = new Semaphore(heavyCallsMax);
+  readonly #starts = new Semaphore(HEAVY_CALLS_MAX);
   /** Kills and removals have their own queue: a new pod does not wait for a hundred deleted ones. */
-  readonly #removals = new Semaphore(heavyCallsMax);
+  readonly #removals = new Semaphore(HEAVY_CALLS_MAX);
 
   constructor(docker: Docker, clock: Clock) {
     this.#docker = docker;
@@ -33,7 +33,10 @@ export class EngineCalls {
     return this.#docker.getContainer(id).inspect().catch(unlessNotFound);
   }
 
-  /** @returns the container's ID @throws dockerode's error, so that the caller can resolve a name conflict */
+  /**
+   * @returns the container's ID
+   * @throws dockerode's error, so that the caller can resolve a name conflict
+   */
   async create(options: ContainerCreateOptions, signal: AbortSignal | undefined): Promise<string> {
     return (await this.#starts.run(() => this.#docker.createContainer(createRequest(options)), signal)).id;
   }
@@ -71,8 +74,8 @@ export class EngineCalls {
   /** Resolves when the container has exited. The engine may never answer a second stop call for the same container. */
   async #exited(id: string, graceMs: number, onOverdue: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const clock = this.#clock;
-    const overdueAtMs = clock.monotonicMs() + graceMs + killAfterMs;
-    while (await pause(clock, stopCheckMs, signal)) {
+    const overdueAtMs = clock.monotonicMs() + graceMs + KILL_AFTER_MS;
+    while (await pause(clock, STOP_CHECK_MS, signal)) {
       const info = await this.inspect(id);
       if (info?.State.Running !== true) return;
       if (clock.monotonicMs() > overdueAtMs) await onOverdue();

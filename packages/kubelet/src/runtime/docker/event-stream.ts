@@ -5,9 +5,9 @@ import type { RuntimeHint } from '../runtime.ts';
 import type { ExitCauses } from './exit-causes.ts';
 import { isOwned, type Labels, type Ownership, ownedFilter, podOf } from './labels.ts';
 
-const reconnectMs = 1_000;
+const RECONNECT_MS = 1_000;
 /** An event has a few hundred bytes, so a longer line means that the stream is corrupt. */
-const lineBytesMax = 1 << 20;
+const LINE_BYTES_MAX = 1 << 20;
 
 export interface EventSource {
   readonly docker: Docker;
@@ -45,7 +45,7 @@ export async function followEvents(
       if (signal.aborted) return;
       source.logger.warn({ err: error }, 'the event stream of the Docker engine broke, connecting again');
     }
-    await pause(source.clock, reconnectMs, signal);
+    await pause(source.clock, RECONNECT_MS, signal);
   }
 }
 
@@ -61,7 +61,7 @@ async function followOnce(source: EventSource, onHint: (hint: RuntimeHint) => vo
     pending += chunk.toString('utf8');
     const lines = pending.split('\n');
     pending = lines.pop() ?? '';
-    if (pending.length > lineBytesMax) throw new RangeError('an event of the Docker engine is too long');
+    if (pending.length > LINE_BYTES_MAX) throw new RangeError('an event of the Docker engine is too long');
     for (const line of lines) {
       if (line === '') continue;
       const hint = hintOf(owner, JSON.parse(line) as EngineEvent, causes);

@@ -7,9 +7,9 @@ import type { OomKills } from '../../cgroups/oom-kills.ts';
 import { KILLED_EXIT_CODE } from '../plan/runtime-state.ts';
 
 /** How long the engine may take to report the cause of a recent exit. */
-const lateMs = 1_000;
-const justNowMs = 10_000;
-const checkMs = 20;
+const LATE_MS = 1_000;
+const JUST_NOW_MS = 10_000;
+const CHECK_MS = 20;
 
 export class ExitCauses {
   readonly #clock: Clock;
@@ -47,8 +47,8 @@ export class ExitCauses {
     if (state.OOMKilled) return info;
     if (!this.#causes.has(id) && this.#oomKills.happenedInPod(id)) this.#causes.set(id, 'oom');
     const nowMs = this.#clock.now();
-    const untilMs = nowMs - Date.parse(state.FinishedAt) < justNowMs ? nowMs + lateMs : nowMs;
-    while (!this.#causes.has(id) && this.#clock.now() < untilMs) await this.#clock.sleep(checkMs);
+    const untilMs = nowMs - Date.parse(state.FinishedAt) < JUST_NOW_MS ? nowMs + LATE_MS : nowMs;
+    while (!this.#causes.has(id) && this.#clock.now() < untilMs) await this.#clock.sleep(CHECK_MS);
     // Later OOM kills in the pod are not this container's.
     if (!this.#causes.has(id)) this.#causes.set(id, 'other');
     return this.#causes.get(id) === 'oom' ? oomKilled : info;

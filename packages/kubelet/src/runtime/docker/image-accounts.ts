@@ -10,9 +10,9 @@ import { RuntimeError } from '../runtime.ts';
 import { unlessNotFound } from './errors.ts';
 import type { HeldImages } from './held-images.ts';
 
-const fileBytesMax = 4 << 20;
+const FILE_BYTES_MAX = 4 << 20;
 /** Beyond this the least recently used image is dropped from the cache. */
-const cachedImagesMax = 32;
+const CACHED_IMAGES_MAX = 32;
 
 export class ImageAccountsCache {
   readonly #images: HeldImages;
@@ -25,7 +25,7 @@ export class ImageAccountsCache {
   /** @param podUid the pod whose cleanup removes the temporary container if the kubelet dies meanwhile */
   of(imageId: string, podUid: string): Promise<ImageAccounts> {
     const accounts = this.#byImage.get(imageId) ?? this.#read(imageId, podUid);
-    setNewest(this.#byImage, imageId, accounts, cachedImagesMax);
+    setNewest(this.#byImage, imageId, accounts, CACHED_IMAGES_MAX);
     return accounts;
   }
 
@@ -50,7 +50,7 @@ interface PathStat {
   readonly linkTarget?: string;
 }
 
-const firstTypeBit = 2 ** 24;
+const FIRST_TYPE_BIT = 2 ** 24;
 
 /** Empty if there is no such regular file. */
 async function readContainerFile(container: Docker.Container, path: string, followsLink = true): Promise<string> {
@@ -58,17 +58,17 @@ async function readContainerFile(container: Docker.Container, path: string, foll
   if (response === undefined) return '';
   const header = String(response.headers['x-docker-container-path-stat']);
   const { size, mode, linkTarget } = JSON.parse(Buffer.from(header, 'base64').toString()) as PathStat;
-  if (mode < firstTypeBit && size <= fileBytesMax) return firstFile(await buffer(response), size);
+  if (mode < FIRST_TYPE_BIT && size <= FILE_BYTES_MAX) return firstFile(await buffer(response), size);
   response.destroy();
-  if (mode >= firstTypeBit) return linkTarget && followsLink ? readContainerFile(container, linkTarget, false) : '';
-  throw new RuntimeError('refused', `the image's ${path} is larger than ${fileBytesMax} bytes`);
+  if (mode >= FIRST_TYPE_BIT) return linkTarget && followsLink ? readContainerFile(container, linkTarget, false) : '';
+  throw new RuntimeError('refused', `the image's ${path} is larger than ${FILE_BYTES_MAX} bytes`);
 }
 
-const blockBytes = 512;
+const BLOCK_BYTES = 512;
 
 function firstFile(tar: Buffer, size: number): string {
   // A PAX header, as for extended attributes, may come first.
   const paxBytes = tar.toString('latin1', 156, 157) === 'x' ? Number.parseInt(tar.toString('latin1', 124, 136), 8) : 0;
-  const start = blockBytes * (paxBytes === 0 ? 1 : 2 + Math.ceil(paxBytes / blockBytes));
+  const start = BLOCK_BYTES * (paxBytes === 0 ? 1 : 2 + Math.ceil(paxBytes / BLOCK_BYTES));
   return tar.toString('utf8', start, start + size);
 }

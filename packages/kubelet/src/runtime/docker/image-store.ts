@@ -38,7 +38,10 @@ export async function listImages(docker: Docker): Promise<readonly ImageInfo[]> 
   return images.map((image) => toImageInfo(image, ''));
 }
 
-/** Removes an image with all its names. @throws RuntimeError while a container uses it */
+/**
+ * Removes an image with all its names.
+ * @throws RuntimeError while a container uses it
+ */
 export async function removeImage(docker: Docker, id: string): Promise<void> {
   const names = (await findImage(docker, id))?.names ?? [];
   // Without `force`, the engine removes by ID only an image with one tag in one repository, so the names are removed
@@ -50,7 +53,7 @@ export async function removeImage(docker: Docker, id: string): Promise<void> {
 }
 
 /** A pull without progress is cancelled after this time, like containerd's image_pull_progress_timeout. */
-const pullSilenceMsMax = 300_000;
+const PULL_SILENCE_MS_MAX = 300_000;
 
 /** @throws RuntimeError with the engine's message, also for a failure inside the progress stream */
 export async function pull(
@@ -60,7 +63,7 @@ export async function pull(
   signal: AbortSignal,
 ): Promise<void> {
   const stalled = new AbortController();
-  const armTimeout = () => clock.setTimer(pullSilenceMsMax, () => stalled.abort());
+  const armTimeout = () => clock.setTimer(PULL_SILENCE_MS_MAX, () => stalled.abort());
   let timer = armTimeout();
   const layers = new Map<string | undefined, string>();
   try {
@@ -77,7 +80,7 @@ export async function pull(
     });
   } catch (error) {
     if (!stalled.signal.aborted) throw asRuntimeError(error, 'refused');
-    throw new RuntimeError('timeout', `no progress for ${formatDuration(pullSilenceMsMax)}`, { cause: error });
+    throw new RuntimeError('timeout', `no progress for ${formatDuration(PULL_SILENCE_MS_MAX)}`, { cause: error });
   } finally {
     timer.cancel();
   }

@@ -3,28 +3,28 @@
 import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { ContainerSpec, PodIdentity, SandboxSpec } from '../runtime.ts';
 
-export const podUidLabel = 'io.kubernetes.pod.uid';
-const podNameLabel = 'io.kubernetes.pod.name';
-const podNamespaceLabel = 'io.kubernetes.pod.namespace';
-const containerNameLabel = 'io.kubernetes.container.name';
-const restartCountLabel = 'io.kubernetes.container.restartCount';
-const graceLabel = 'io.kubernetes.pod.terminationGracePeriod';
-const sandboxIdLabel = 'io.kubernetes.sandbox.id';
+export const POD_UID_LABEL = 'io.kubernetes.pod.uid';
+const POD_NAME_LABEL = 'io.kubernetes.pod.name';
+const POD_NAMESPACE_LABEL = 'io.kubernetes.pod.namespace';
+const CONTAINER_NAME_LABEL = 'io.kubernetes.container.name';
+const RESTART_COUNT_LABEL = 'io.kubernetes.container.restartCount';
+const GRACE_LABEL = 'io.kubernetes.pod.terminationGracePeriod';
+const SANDBOX_ID_LABEL = 'io.kubernetes.sandbox.id';
 
-const clusterLabel = 'io.wherry.cluster';
-const nodeLabel = 'io.wherry.node';
-const roleLabel = 'io.wherry.role';
-const attemptLabel = 'io.wherry.attempt';
-const specHashLabel = 'io.wherry.spec-hash';
-const backoffLabel = 'io.wherry.backoff-ms';
+const CLUSTER_LABEL = 'io.wherry.cluster';
+const NODE_LABEL = 'io.wherry.node';
+const ROLE_LABEL = 'io.wherry.role';
+const ATTEMPT_LABEL = 'io.wherry.attempt';
+const SPEC_HASH_LABEL = 'io.wherry.spec-hash';
+const BACKOFF_LABEL = 'io.wherry.backoff-ms';
 /** One address, or two separated by a comma. */
-const podIpLabel = 'io.wherry.pod-ip';
-const hostNetworkLabel = 'io.wherry.host-network';
-const imageLabel = 'io.wherry.image';
-const imageIdLabel = 'io.wherry.image-id';
-/** Differs from `podUidLabel`, which would make the container one of the pod's. */
-const holderLabel = 'io.wherry.image-volume-of';
-const heldImageRole = 'image-volume';
+const POD_IP_LABEL = 'io.wherry.pod-ip';
+const HOST_NETWORK_LABEL = 'io.wherry.host-network';
+const IMAGE_LABEL = 'io.wherry.image';
+const IMAGE_ID_LABEL = 'io.wherry.image-id';
+/** Differs from `POD_UID_LABEL`, which would make the container one of the pod's. */
+const HOLDER_LABEL = 'io.wherry.image-volume-of';
+const HELD_IMAGE_ROLE = 'image-volume';
 
 export type Labels = Readonly<Record<string, string>>;
 
@@ -36,94 +36,99 @@ export interface Ownership {
 
 function common(owner: Ownership, pod: PodIdentity, graceSeconds: number): Record<string, string> {
   return {
-    [clusterLabel]: owner.cluster,
-    [nodeLabel]: owner.node,
-    [podUidLabel]: pod.uid,
-    [podNameLabel]: pod.name,
-    [podNamespaceLabel]: pod.namespace,
-    [graceLabel]: String(graceSeconds),
+    [CLUSTER_LABEL]: owner.cluster,
+    [NODE_LABEL]: owner.node,
+    [POD_UID_LABEL]: pod.uid,
+    [POD_NAME_LABEL]: pod.name,
+    [POD_NAMESPACE_LABEL]: pod.namespace,
+    [GRACE_LABEL]: String(graceSeconds),
   };
 }
 
 /** Labels of the temporary container that reveals the engine's cgroup parent. Removing the node finds it by them. */
 export function scoutLabels(owner: Ownership): Record<string, string> {
-  return { [clusterLabel]: owner.cluster, [nodeLabel]: owner.node, [roleLabel]: 'scout' };
+  return { [CLUSTER_LABEL]: owner.cluster, [NODE_LABEL]: owner.node, [ROLE_LABEL]: 'scout' };
 }
 
 /** Labels of a container that is never started and only pins an image. */
 export function heldImageLabels(owner: Ownership, podUid: string): Record<string, string> {
-  return { [clusterLabel]: owner.cluster, [nodeLabel]: owner.node, [roleLabel]: heldImageRole, [holderLabel]: podUid };
+  return {
+    [CLUSTER_LABEL]: owner.cluster,
+    [NODE_LABEL]: owner.node,
+    [ROLE_LABEL]: HELD_IMAGE_ROLE,
+    [HOLDER_LABEL]: podUid,
+  };
 }
 
 export function heldImageFilter(owner: Ownership): readonly string[] {
-  return [`${clusterLabel}=${owner.cluster}`, `${nodeLabel}=${owner.node}`, `${roleLabel}=${heldImageRole}`];
+  return [`${CLUSTER_LABEL}=${owner.cluster}`, `${NODE_LABEL}=${owner.node}`, `${ROLE_LABEL}=${HELD_IMAGE_ROLE}`];
 }
 
 /** The pod that has the image as a volume. */
 export function holderOf(labels: Labels): string {
-  return labels[holderLabel] ?? '';
+  return labels[HOLDER_LABEL] ?? '';
 }
 
 export function sandboxLabels(owner: Ownership, spec: SandboxSpec): Labels {
   return {
     ...common(owner, spec.pod, spec.graceSeconds),
-    [containerNameLabel]: 'POD',
-    [roleLabel]: 'sandbox',
-    [attemptLabel]: String(spec.attempt),
-    [hostNetworkLabel]: String(spec.hostNetwork),
-    ...(spec.ips !== undefined && { [podIpLabel]: spec.ips.join() }),
+    [CONTAINER_NAME_LABEL]: 'POD',
+    [ROLE_LABEL]: 'sandbox',
+    [ATTEMPT_LABEL]: String(spec.attempt),
+    [HOST_NETWORK_LABEL]: String(spec.hostNetwork),
+    ...(spec.ips !== undefined && { [POD_IP_LABEL]: spec.ips.join() }),
   };
 }
 
 export function containerLabels(owner: Ownership, spec: ContainerSpec): Labels {
   return {
     ...common(owner, spec.pod, spec.graceSeconds),
-    [containerNameLabel]: spec.name,
-    [roleLabel]: 'container',
-    [sandboxIdLabel]: spec.sandboxId,
-    [restartCountLabel]: String(spec.attempt),
-    [attemptLabel]: String(spec.attempt),
-    [specHashLabel]: spec.specHash,
-    [backoffLabel]: String(spec.backoffMs),
-    [imageLabel]: spec.image,
-    [imageIdLabel]: spec.imageId,
+    [CONTAINER_NAME_LABEL]: spec.name,
+    [ROLE_LABEL]: 'container',
+    [SANDBOX_ID_LABEL]: spec.sandboxId,
+    [RESTART_COUNT_LABEL]: String(spec.attempt),
+    [ATTEMPT_LABEL]: String(spec.attempt),
+    [SPEC_HASH_LABEL]: spec.specHash,
+    [BACKOFF_LABEL]: String(spec.backoffMs),
+    [IMAGE_LABEL]: spec.image,
+    [IMAGE_ID_LABEL]: spec.imageId,
   };
 }
 
 /** Docker's filter for this kubelet's pods. Anchors have the first two labels, but no pod UID. */
 export function ownedFilter(owner: Ownership, podUid?: string): readonly string[] {
   return [
-    `${clusterLabel}=${owner.cluster}`,
-    `${nodeLabel}=${owner.node}`,
-    podUid === undefined ? podUidLabel : `${podUidLabel}=${podUid}`,
+    `${CLUSTER_LABEL}=${owner.cluster}`,
+    `${NODE_LABEL}=${owner.node}`,
+    podUid === undefined ? POD_UID_LABEL : `${POD_UID_LABEL}=${podUid}`,
   ];
 }
 
 /** CRI's label selector for this kubelet's pods, or for one of them. */
 export function ownedLabels(owner: Ownership, podUid?: string): Labels {
   return {
-    [clusterLabel]: owner.cluster,
-    [nodeLabel]: owner.node,
-    ...(podUid !== undefined && { [podUidLabel]: podUid }),
+    [CLUSTER_LABEL]: owner.cluster,
+    [NODE_LABEL]: owner.node,
+    ...(podUid !== undefined && { [POD_UID_LABEL]: podUid }),
   };
 }
 
 export function isOwned(owner: Ownership, labels: Labels): boolean {
   return (
-    labels[clusterLabel] === owner.cluster && labels[nodeLabel] === owner.node && labels[podUidLabel] !== undefined
+    labels[CLUSTER_LABEL] === owner.cluster && labels[NODE_LABEL] === owner.node && labels[POD_UID_LABEL] !== undefined
   );
 }
 
 export function podOf(labels: Labels): PodIdentity {
   return {
-    uid: labels[podUidLabel] ?? '',
-    name: labels[podNameLabel] ?? '',
-    namespace: labels[podNamespaceLabel] ?? '',
+    uid: labels[POD_UID_LABEL] ?? '',
+    name: labels[POD_NAME_LABEL] ?? '',
+    namespace: labels[POD_NAMESPACE_LABEL] ?? '',
   };
 }
 
 export function isSandbox(labels: Labels): boolean {
-  return labels[roleLabel] === 'sandbox';
+  return labels[ROLE_LABEL] === 'sandbox';
 }
 
 function number(text: string | undefined, fallback: number): number {
@@ -132,11 +137,11 @@ function number(text: string | undefined, fallback: number): number {
 }
 
 export function sandboxFromLabels(labels: Labels): Pick<RuntimeSandbox, 'podUid' | 'attempt' | 'hostNetwork' | 'ips'> {
-  const ips = labels[podIpLabel]?.split(',');
+  const ips = labels[POD_IP_LABEL]?.split(',');
   return {
-    podUid: labels[podUidLabel] ?? '',
-    attempt: number(labels[attemptLabel], 0),
-    hostNetwork: labels[hostNetworkLabel] === 'true',
+    podUid: labels[POD_UID_LABEL] ?? '',
+    attempt: number(labels[ATTEMPT_LABEL], 0),
+    hostNetwork: labels[HOST_NETWORK_LABEL] === 'true',
     ...(ips !== undefined && { ips }),
   };
 }
@@ -148,14 +153,14 @@ type LabelledContainer = Pick<
 
 export function containerFromLabels(labels: Labels): LabelledContainer {
   return {
-    podUid: labels[podUidLabel] ?? '',
-    name: labels[containerNameLabel] ?? '',
-    attempt: number(labels[restartCountLabel], 0),
-    specHash: labels[specHashLabel] ?? '',
-    image: labels[imageLabel] ?? '',
-    imageId: labels[imageIdLabel] ?? '',
-    sandboxId: labels[sandboxIdLabel] ?? '',
-    backoffMs: number(labels[backoffLabel], 0),
-    graceSeconds: number(labels[graceLabel], 30),
+    podUid: labels[POD_UID_LABEL] ?? '',
+    name: labels[CONTAINER_NAME_LABEL] ?? '',
+    attempt: number(labels[RESTART_COUNT_LABEL], 0),
+    specHash: labels[SPEC_HASH_LABEL] ?? '',
+    image: labels[IMAGE_LABEL] ?? '',
+    imageId: labels[IMAGE_ID_LABEL] ?? '',
+    sandboxId: labels[SANDBOX_ID_LABEL] ?? '',
+    backoffMs: number(labels[BACKOFF_LABEL], 0),
+    graceSeconds: number(labels[GRACE_LABEL], 30),
   };
 }

@@ -12,13 +12,13 @@ export interface LogPiece {
 /** Whether the container's output ended with this piece, in the middle of a line; undefined if that is unknown. */
 export type UnterminatedCheck = (piece: LogPiece) => Promise<boolean | undefined>;
 
-const pieceBytesMax = 16 << 10;
+const PIECE_BYTES_MAX = 16 << 10;
 /** An engine may give its own time zone. */
 const timestampBytesMax = '2006-01-02T15:04:05.000000000+01:00 '.length;
 const timestampPattern = String.raw`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{9}(?:Z|[+-]\d\d:\d\d) `;
 const timestampFirst = new RegExp(`^${timestampPattern}`);
 const timestampAfterReturn = new RegExp(`(?<=\r)${timestampPattern}`);
-const newline = 0x0a;
+const NEWLINE = 0x0a;
 
 function pieceOf(stream: string, bytes: Buffer): LogPiece {
   const timestamp = timestampFirst.exec(bytes.toString('latin1', 0, timestampBytesMax))?.[0] ?? '';
@@ -48,18 +48,21 @@ async function* terminalPieces(chunks: AsyncIterable<Buffer>): AsyncGenerator<Lo
   if (pending.length > 0) yield pieceOf('stdout', pending);
 }
 
-/** Undefined until the piece is complete. @param last content of the previous piece */
+/**
+ * Undefined until the piece is complete.
+ * @param last content of the previous piece
+ */
 function terminalPieceLength(content: Buffer, last: Buffer | undefined): number | undefined {
-  const lineBytes = content.subarray(0, pieceBytesMax).indexOf(newline) + 1;
-  if (last?.at(-1) !== newline) {
+  const lineBytes = content.subarray(0, PIECE_BYTES_MAX).indexOf(NEWLINE) + 1;
+  if (last?.at(-1) !== NEWLINE) {
     // The last piece of a long line may lack its newline: then the next timestamp follows the carriage return.
-    const text = content.toString('latin1', 0, lineBytes || pieceBytesMax + timestampBytesMax);
-    if (last?.length === pieceBytesMax && last.at(-1) === 0x0d && timestampFirst.test(text)) return 0;
+    const text = content.toString('latin1', 0, lineBytes || PIECE_BYTES_MAX + timestampBytesMax);
+    if (last?.length === PIECE_BYTES_MAX && last.at(-1) === 0x0d && timestampFirst.test(text)) return 0;
     const next = text.search(timestampAfterReturn);
     if (next >= 0) return next;
   }
   if (lineBytes > 0) return lineBytes;
-  return content.length >= pieceBytesMax + timestampBytesMax ? pieceBytesMax : undefined;
+  return content.length >= PIECE_BYTES_MAX + timestampBytesMax ? PIECE_BYTES_MAX : undefined;
 }
 
 /** The log with one timestamp for each line, or with none. */
@@ -74,12 +77,12 @@ export async function* logText(
     const { stream, timestamp, content } = piece;
     const continues = inLongLine.delete(stream);
     let bytes = content;
-    if (timestamp !== '' && content.at(-1) !== newline) {
-      if (content.length >= pieceBytesMax) inLongLine.add(stream);
+    if (timestamp !== '' && content.at(-1) !== NEWLINE) {
+      if (content.length >= PIECE_BYTES_MAX) inLongLine.add(stream);
       // Docker 20.10's driver `local` gives the last piece of a long line without its newline.
-      else if (!((await isUnterminated(piece)) ?? !continues)) bytes = Buffer.concat([content, Buffer.of(newline)]);
+      else if (!((await isUnterminated(piece)) ?? !continues)) bytes = Buffer.concat([content, Buffer.of(NEWLINE)]);
     }
     yield withTimestamps && isLineStart ? Buffer.concat([Buffer.from(timestamp), bytes]) : bytes;
-    isLineStart = bytes.at(-1) === newline;
+    isLineStart = bytes.at(-1) === NEWLINE;
   }
 }

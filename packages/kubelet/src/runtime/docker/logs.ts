@@ -62,7 +62,7 @@ function logStream(docker: Docker, id: string, options: LogOptions, signal: Abor
 }
 
 /** Enough for the last entry of standard output and that of standard error. */
-const tailBytes = 40 << 10;
+const TAIL_BYTES = 40 << 10;
 
 /** Looks for the piece at the end of the driver's file, whose entries are protobuf messages (moby's logdriver.LogEntry). */
 function unterminatedIn(path: string): UnterminatedCheck {
@@ -86,7 +86,7 @@ function varint(value: bigint): readonly number[] {
 
 /** undefined where this process does not see the engine's files. */
 function tailOf(path: string): Promise<Buffer | undefined> {
-  return readTail(path, tailBytes).catch((error: unknown): undefined => {
+  return readTail(path, TAIL_BYTES).catch((error: unknown): undefined => {
     if (!hasCode(error, 'ENOENT', 'EACCES')) throw error;
   });
 }

@@ -15,7 +15,7 @@ import { ExitCauses } from './exit-causes.ts';
 import { readContainer, readSandbox } from './inspect.ts';
 import { isSandbox, ownedFilter, podOf } from './labels.ts';
 
-const inspectionsMax = 8;
+const INSPECTIONS_MAX = 8;
 
 interface Inspection {
   readonly listedState: string;
@@ -28,7 +28,7 @@ export class PodReader {
   readonly #options: PodReaderOptions;
   readonly #engine: EngineCalls;
   readonly #groups: ContainerCgroups;
-  readonly #inspections = new Semaphore(inspectionsMax);
+  readonly #inspections = new Semaphore(INSPECTIONS_MAX);
   readonly #known = new Map<string, Inspection>();
   readonly #cgroupReader = new CgroupReader();
   readonly #oomKills = new OomKills();

@@ -26,7 +26,7 @@ async function* terminalFrames(connection: AsyncIterable<Buffer>): AsyncGenerato
 }
 
 /** The start of the error that the engine writes to the command's own output when it cannot start it. */
-const startErrorPrefix = 'OCI runtime exec failed: ';
+const START_ERROR_PREFIX = 'OCI runtime exec failed: ';
 
 /**
  * Holds back a first frame that looks like the engine's start error, until the end of the stream shows whether it is
@@ -42,7 +42,9 @@ async function* detectStartError(
   for await (const frame of output) {
     if (held !== undefined) yield held;
     held =
-      isFirst && frame.payload.toString('latin1', 0, startErrorPrefix.length) === startErrorPrefix ? frame : undefined;
+      isFirst && frame.payload.toString('latin1', 0, START_ERROR_PREFIX.length) === START_ERROR_PREFIX
+        ? frame
+        : undefined;
     isFirst = false;
     if (held === undefined) yield frame;
   }
@@ -144,7 +146,7 @@ export async function openAttach(
 }
 
 /** Output limit of a probe or hook. */
-const outputBytesMax = 10 * 1024;
+const OUTPUT_BYTES_MAX = 10 * 1024;
 
 async function collect(readable: Readable, into: Buffer[], budget: { left: number }): Promise<void> {
   for await (const chunk of readable as AsyncIterable<Buffer>) {
@@ -156,15 +158,15 @@ async function collect(readable: Readable, into: Buffer[], budget: { left: numbe
 
 const timedOut = (): RuntimeError => new RuntimeError('timeout', 'command timed out');
 
-const startPollMs = 25;
-const startPollsMax = 200;
+const START_POLL_MS = 25;
+const START_POLLS_MAX = 200;
 
 /** The engine answers the start of an exec before it creates the process. Resolves to 0 if it creates none in 5 s. */
 async function pidOf(exec: Docker.Exec, clock: Clock): Promise<number> {
-  for (let poll = 0; poll < startPollsMax; poll++) {
+  for (let poll = 0; poll < START_POLLS_MAX; poll++) {
     const { Pid, ExitCode } = await exec.inspect();
     if (Pid > 0 || ExitCode !== null) return Pid;
-    await clock.sleep(startPollMs);
+    await clock.sleep(START_POLL_MS);
   }
   return 0;
 }
@@ -199,7 +201,7 @@ export async function execToEnd(
   }
   const { session } = begun;
   const chunks: Buffer[] = [];
-  const budget = { left: outputBytesMax };
+  const budget = { left: OUTPUT_BYTES_MAX };
   const ended = Promise.all([collect(session.stdout, chunks, budget), collect(session.stderr, chunks, budget)]);
   const outcome = await Promise.race([ended, expired]);
   if (outcome === 'timeout') {

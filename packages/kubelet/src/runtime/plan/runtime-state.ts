@@ -37,7 +37,10 @@ export interface RuntimeContainer {
   readonly user?: ProcessUser;
   /** Its current limits; undefined if the runtime enforces none. */
   readonly cgroup?: CgroupLimits;
-  /** Its CPU quota is rounded up to a multiple of this. @default 1 */
+  /**
+   * Its CPU quota is rounded up to a multiple of this.
+   * @default 1
+   */
   readonly quotaStepMicros?: number;
 }
 

@@ -76,7 +76,10 @@ export class SpdyConnection {
     this.#onStream = onStream;
   }
 
-  /** Serves until either side closes the connection. @throws SpdyError on a protocol error */
+  /**
+   * Serves until either side closes the connection.
+   * @throws SpdyError on a protocol error
+   */
   async run(): Promise<void> {
     try {
       for await (const chunk of this.#transport as AsyncIterable<Buffer>) {

@@ -4,7 +4,7 @@ import { type CSINode, isAlreadyExists, isConflict, isNotFound, type Node, resou
 import type { ApiClient } from '@wherry/client';
 import type { RegisteredDriver } from './plugin-registry.ts';
 
-const nodeIds = 'csi.volume.kubernetes.io/nodeid';
+const NODE_IDS = 'csi.volume.kubernetes.io/nodeid';
 
 export function wantedCsiNode(node: Stored<Node>, drivers: readonly RegisteredDriver[]): CSINode {
   const { name, uid } = node.metadata;
@@ -32,7 +32,7 @@ export async function publishDrivers(
   const node = await client.get(resources.nodes, nodeName);
   const labels = Object.assign({}, ...drivers.map(({ info }) => info.accessibleTopology?.segments ?? {}));
   const ids = JSON.stringify(Object.fromEntries(drivers.map(({ name, info }) => [name, info.nodeId])));
-  const annotations = { [nodeIds]: drivers.length === 0 ? null : ids };
+  const annotations = { [NODE_IDS]: drivers.length === 0 ? null : ids };
   const patch = { metadata: { labels, annotations } };
   await client.patch(resources.nodes, nodeName, patch);
   const wanted = wantedCsiNode(node, drivers);

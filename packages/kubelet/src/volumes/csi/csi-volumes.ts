@@ -66,8 +66,8 @@ interface Publication {
   readonly secrets: Secrets;
 }
 
-const dataFile = 'vol_data.json';
-const draftFile = 'vol_data.json.new';
+const DATA_FILE = 'vol_data.json';
+const DRAFT_FILE = 'vol_data.json.new';
 /** The mutex key for `refreshUse`. Staging keys contain a slash, so it collides with none. */
 const IN_USE = 'in use';
 const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -304,8 +304,8 @@ export class CsiVolumes {
   }
 
   /**
-   * Unpublishes all CSI volumes of a pod, and unstages those that no other pod uses. @throws while a driver is
-   * unavailable
+   * Unpublishes all CSI volumes of a pod, and unstages those that no other pod uses.
+   * @throws while a driver is unavailable
    */
   async tearDown(podUid: string): Promise<void> {
     this.#publications.delete(podUid);
@@ -354,18 +354,18 @@ const stagingKey = ({ driverName, volumeHandle }: VolumeKey): string => `${drive
 /** Atomic, because the file is read concurrently and the kubelet may be killed. */
 async function writeVolumeData(folder: string, data: VolumeData): Promise<void> {
   await mkdir(folder, { recursive: true, mode: 0o750 });
-  await writeAtomically(join(folder, dataFile), JSON.stringify(data), 0o666);
+  await writeAtomically(join(folder, DATA_FILE), JSON.stringify(data), 0o666);
 }
 
 async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
-  const text = await readFile(join(folder, dataFile), 'utf8').catch(unlessMissing);
+  const text = await readFile(join(folder, DATA_FILE), 'utf8').catch(unlessMissing);
   return text === undefined ? undefined : (JSON.parse(text) as VolumeData);
 }
 
 /** Removes the directory and its vol_data.json, but never anything inside a volume. */
 async function removeVolumeData(folder: string, target: string): Promise<void> {
   if ((await mountsBelow(target)).length > 0) throw new VolumeError(`${target} is still mounted`);
-  for (const name of [draftFile, dataFile]) await rm(join(folder, name), { force: true });
+  for (const name of [DRAFT_FILE, DATA_FILE]) await rm(join(folder, name), { force: true });
   await rmdir(target).catch(unlessMissing);
   await rmdir(folder).catch(unlessMissing);
 }

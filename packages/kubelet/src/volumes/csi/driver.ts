@@ -26,8 +26,8 @@ const methods = {
 };
 
 /** Upstream's csiTimeout. */
-const volumeMsMax = 120_000;
-const queryMsMax = 15_000;
+const VOLUME_MS_MAX = 120_000;
+const QUERY_MS_MAX = 15_000;
 /** Some of NodeServiceCapability: STAGE_UNSTAGE_VOLUME, EXPAND_VOLUME. */
 const capabilities = { stage: 1, expand: 3 };
 
@@ -40,37 +40,37 @@ export class CsiDriver implements Disposable {
   }
 
   info(): Promise<NodeInfo> {
-    return this.#client.call(methods.info, {}, queryMsMax);
+    return this.#client.call(methods.info, {}, QUERY_MS_MAX);
   }
 
   /** Whether the driver has a node capability. The list is read once. */
   async can(capability: keyof typeof capabilities): Promise<boolean> {
     if (this.#capabilities === undefined) {
       type Answer = { readonly capabilities: readonly { readonly rpc?: { readonly type: number } }[] };
-      const answer = await this.#client.call<Answer>(methods.capabilities, {}, queryMsMax);
+      const answer = await this.#client.call<Answer>(methods.capabilities, {}, QUERY_MS_MAX);
       this.#capabilities = new Set(answer.capabilities.flatMap(({ rpc }) => rpc?.type ?? []));
     }
     return this.#capabilities.has(capabilities[capability]);
   }
 
   async stage(request: StageRequest): Promise<void> {
-    await this.#client.call(methods.stage, request, volumeMsMax);
+    await this.#client.call(methods.stage, request, VOLUME_MS_MAX);
   }
 
   async unstage(volumeId: string, stagingTargetPath: string): Promise<void> {
-    await this.#client.call(methods.unstage, { volumeId, stagingTargetPath }, volumeMsMax);
+    await this.#client.call(methods.unstage, { volumeId, stagingTargetPath }, VOLUME_MS_MAX);
   }
 
   async publish(request: PublishRequest): Promise<void> {
-    await this.#client.call(methods.publish, request, volumeMsMax);
+    await this.#client.call(methods.publish, request, VOLUME_MS_MAX);
   }
 
   async unpublish(volumeId: string, targetPath: string): Promise<void> {
-    await this.#client.call(methods.unpublish, { volumeId, targetPath }, volumeMsMax);
+    await this.#client.call(methods.unpublish, { volumeId, targetPath }, VOLUME_MS_MAX);
   }
 
   async expand(request: ExpandRequest): Promise<void> {
-    await this.#client.call(methods.expand, request, volumeMsMax);
+    await this.#client.call(methods.expand, request, VOLUME_MS_MAX);
   }
 
   [Symbol.dispose](): void {
@@ -92,12 +92,12 @@ export async function registerPlugin(
   using client = new PluginClient(socketPath, csiMessages, clock);
   const getInfo = registration('GetInfo', 'Nothing', 'PluginInfo');
   const notify = registration('NotifyRegistrationStatus', 'RegistrationStatus');
-  const info = await client.call<PluginInfo>(getInfo, {}, queryMsMax);
+  const info = await client.call<PluginInfo>(getInfo, {}, QUERY_MS_MAX);
   try {
     await accept(info);
   } catch (error) {
-    await client.call(notify, { pluginRegistered: false, error: messageOf(error) }, queryMsMax);
+    await client.call(notify, { pluginRegistered: false, error: messageOf(error) }, QUERY_MS_MAX);
     throw error;
   }
-  await client.call(notify, { pluginRegistered: true, error: '' }, queryMsMax);
+  await client.call(notify, { pluginRegistered: true, error: '' }, QUERY_MS_MAX);
 }

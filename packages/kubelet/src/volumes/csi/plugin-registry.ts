@@ -20,9 +20,15 @@ export interface RegisteredDriver {
 
 export interface PluginRegistryOptions {
   readonly rootDirectory: string;
-  /** Writes the list of drivers to the API. @throws when that fails */
+  /**
+   * Writes the list of drivers to the API.
+   * @throws when that fails
+   */
   readonly publish: (drivers: readonly RegisteredDriver[]) => Promise<void>;
-  /** Takes a plugin of the type DRAPlugin. @returns what deregisters it */
+  /**
+   * Takes a plugin of the type DRAPlugin.
+   * @returns what deregisters it
+   */
   readonly registerDra?: (name: string, socketPath: string, services: readonly string[]) => Promise<Disposable>;
   /** @default that of node:fs */
   readonly watch?: (folder: string, onChange: () => void) => FSWatcher;
@@ -32,10 +38,10 @@ export interface PluginRegistryOptions {
 }
 
 /** Interval of the periodic scan, which finds what inotify missed. */
-const scanMs = 10_000;
-const settleMs = 100;
-/** The first retry delay. It doubles up to `scanMs`, because a killed driver leaves its socket behind forever. */
-const retryMs = 1_000;
+const SCAN_MS = 10_000;
+const SETTLE_MS = 100;
+/** The first retry delay. It doubles up to `SCAN_MS`, because a killed driver leaves its socket behind forever. */
+const RETRY_MS = 1_000;
 
 export class PluginRegistry {
   readonly #options: PluginRegistryOptions;
@@ -86,11 +92,11 @@ export class PluginRegistry {
         logger[isNotFound(error) ? 'debug' : 'warn']({ err: error }, 'cannot sync the list of plugins');
         return false;
       });
-      const waitMs = allRegistered ? scanMs : exponentialBackoffMs(retryMs, scanMs, failures);
+      const waitMs = allRegistered ? SCAN_MS : exponentialBackoffMs(RETRY_MS, SCAN_MS, failures);
       failures = allRegistered ? 0 : failures + 1;
       await pause(clock, waitMs, AbortSignal.any([signal, this.#hint.signal]));
       // Changes come in bursts, and a socket exists shortly before its server listens.
-      await pause(clock, settleMs, signal);
+      await pause(clock, SETTLE_MS, signal);
     }
   }
 

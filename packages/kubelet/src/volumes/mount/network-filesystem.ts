@@ -6,7 +6,7 @@ import { VolumeError } from '../plan/volume-payload.ts';
 import { mountTable } from './mounts.ts';
 
 const types = /^(nfs|cifs|smb|fuse|ceph|9p|gluster|lustre|beegfs|afs|gfs2|ocfs2)/;
-const timeoutMs = 5_000;
+const TIMEOUT_MS = 5_000;
 
 export const isNetworkFilesystem = ({ type }: MountEntry): boolean => types.test(type);
 
@@ -18,7 +18,7 @@ export async function assertResponsive(run: RunCommand, paths: readonly string[]
   // All mounts count, because a symlink may lead to any of them.
   if (!(await table).some(isNetworkFilesystem) || paths.length === 0) return;
   try {
-    await run('stat', ['--file-system', '--format=%T', '--', ...paths], { timeoutMs });
+    await run('stat', ['--file-system', '--format=%T', '--', ...paths], { timeoutMs: TIMEOUT_MS });
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     // Any other failure is left to the next access, which reports it better.

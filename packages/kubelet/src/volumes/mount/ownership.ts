@@ -6,12 +6,12 @@ import type { PodSecurityContext } from '@wherry/api';
 import type { Logger } from '@wherry/daemon';
 import type { RunCommand } from '../../host/commands.ts';
 import { assertResponsive } from './network-filesystem.ts';
-import { openPath } from './sub-path.ts';
+import { OPEN_PATH } from './sub-path.ts';
 
-const groupReads = 0o440;
-const groupWrites = 0o660;
+const GROUP_READS = 0o440;
+const GROUP_WRITES = 0o660;
 /** Directories also get the execute bits and setgid. */
-const groupEnters = 0o2110;
+const GROUP_ENTERS = 0o2110;
 
 export interface OwnershipOptions {
   readonly group: number;
@@ -24,7 +24,7 @@ export interface OwnershipOptions {
 /** The group gets ownership of every file and read access, and write access unless the volume is read-only. */
 export async function applyFsGroup(run: RunCommand, path: string, options: OwnershipOptions): Promise<void> {
   await assertResponsive(run, [path]);
-  const access = options.readOnly ? groupReads : groupWrites;
+  const access = options.readOnly ? GROUP_READS : GROUP_WRITES;
   if (options.policy === 'OnRootMismatch' && (await hasOwnership(path, options.group, access))) return;
   // As upstream, a file that cannot be changed does not fail the mount: a file server may refuse root.
   let failures = 0;
@@ -38,7 +38,7 @@ export async function applyFsGroup(run: RunCommand, path: string, options: Owner
 
 async function hasOwnership(path: string, group: number, access: number): Promise<boolean> {
   const { gid, mode } = await stat(path);
-  const wanted = access | groupEnters;
+  const wanted = access | GROUP_ENTERS;
   return gid === group && (mode & wanted) === wanted;
 }
 
@@ -52,7 +52,7 @@ async function changeOwnership(
   access: number,
   onError: (error: unknown) => void,
 ): Promise<void> {
-  await using file = await open(path, openPath | constants.O_NOFOLLOW);
+  await using file = await open(path, OPEN_PATH | constants.O_NOFOLLOW);
   const stats = await file.stat();
   // A symlink has no mode, and its target may be outside the volume.
   if (stats.isSymbolicLink()) return await lchown(path, stats.uid, group);
@@ -63,5 +63,5 @@ async function changeOwnership(
       await changeOwnership(`${opened}/${entry.name}`, group, access, onError).catch(onError);
   }
   await chown(opened, stats.uid, group).catch(onError);
-  await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? groupEnters : 0)).catch(onError);
+  await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? GROUP_ENTERS : 0)).catch(onError);
 }

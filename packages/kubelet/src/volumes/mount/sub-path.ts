@@ -10,7 +10,7 @@ import { ContainerConfigError } from '../../podspec/environment.ts';
 import { mountTable, unmountBelow } from './mounts.ts';
 
 /** Linux's O_PATH, which Node does not export. It opens a file without read permission or side effects. */
-export const openPath = 0o10000000;
+export const OPEN_PATH = 0o10000000;
 
 /**
  * Bind-mounts a path within the volume at `target`, which only the kubelet can change, and returns `target`. Missing
@@ -98,11 +98,11 @@ async function makeFolder(path: string): Promise<boolean> {
  * is rejected.
  */
 export async function openInside(root: string, names: readonly string[], sub: string): Promise<FileHandle> {
-  let handle = await open(root, openPath | constants.O_NOFOLLOW | constants.O_DIRECTORY);
+  let handle = await open(root, OPEN_PATH | constants.O_NOFOLLOW | constants.O_DIRECTORY);
   for (const name of names) {
     const parent = handle;
     try {
-      handle = await open(`/proc/self/fd/${parent.fd}/${name}`, openPath | constants.O_NOFOLLOW);
+      handle = await open(`/proc/self/fd/${parent.fd}/${name}`, OPEN_PATH | constants.O_NOFOLLOW);
     } finally {
       await parent.close();
     }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import { namesOf, openInside, unlessUnresolvable } from './sub-path.ts';
 
-const bytesMax = 1 << 20;
+const BYTES_MAX = 1 << 20;
 
 /**
  * Reads a file that a container wrote to a volume; undefined if it does not exist. Symlinks are followed within the
@@ -19,7 +19,7 @@ export async function readVolumeFile(volume: string, path: string): Promise<stri
   await using handle = await openInside(root, namesOf(found, root), path);
   const stats = await handle.stat();
   if (!stats.isFile()) throw readError(path, 'it is not a regular file');
-  if (stats.size > bytesMax) throw readError(path, `it is larger than ${bytesMax} bytes`);
+  if (stats.size > BYTES_MAX) throw readError(path, `it is larger than ${BYTES_MAX} bytes`);
   // An O_PATH handle cannot be read, so the file is reopened. Opening a pipe could block forever, which the check
   // above rules out.
   await using content = await open(`/proc/self/fd/${handle.fd}`, constants.O_RDONLY);

@@ -19,7 +19,10 @@ export interface ClaimedVolume {
   readonly readOnly: boolean;
 }
 
-/** Undefined for a volume without a claim. @throws VolumeError with upstream's message while the pod has to wait */
+/**
+ * Undefined for a volume without a claim.
+ * @throws VolumeError with upstream's message while the pod has to wait
+ */
 export async function claimedVolume(
   pod: BoundPod,
   volume: Volume,

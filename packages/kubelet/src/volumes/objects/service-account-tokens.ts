@@ -18,12 +18,12 @@ interface CachedToken {
   readonly expiresAtMs: number;
 }
 
-const lifeShare = 0.8;
+const LIFE_SHARE = 0.8;
 /** However long a token lives, it is renewed daily (upstream). */
-const ageMsMax = 24 * 3_600_000;
-const jitterMsMax = 10_000;
+const AGE_MS_MAX = 24 * 3_600_000;
+const JITTER_MS_MAX = 10_000;
 /** After this time the API server counts as unreachable. */
-const requestMsMax = 5_000;
+const REQUEST_MS_MAX = 5_000;
 
 export class ServiceAccountTokens {
   readonly #client: ApiClient;
@@ -86,7 +86,7 @@ export class ServiceAccountTokens {
       },
     };
     const accounts = resources.serviceaccounts as Resource<ApiObject>;
-    const answer = (await withDeadline(this.#clock, requestMsMax, undefined, (signal) =>
+    const answer = (await withDeadline(this.#clock, REQUEST_MS_MAX, undefined, (signal) =>
       this.#client.create(accounts, request, { namespace, name: account, subresource: 'token', signal }),
     )) as TokenRequest;
     const token = answer.status?.token;
@@ -94,7 +94,8 @@ export class ServiceAccountTokens {
       throw new Error(`the API server answered a token request for "${account}" without a token`);
     const expiresAtMs = Date.parse(answer.status?.expirationTimestamp ?? '');
     const lifeMs = Number.isNaN(expiresAtMs) ? spec.expirationSeconds * 1000 : expiresAtMs - nowMs;
-    const renewInMs = Math.min(lifeMs * lifeShare, ageMsMax) - this.#random.next() * Math.min(jitterMsMax, lifeMs / 10);
+    const renewInMs =
+      Math.min(lifeMs * LIFE_SHARE, AGE_MS_MAX) - this.#random.next() * Math.min(JITTER_MS_MAX, lifeMs / 10);
     return { token, renewAtMs: nowMs + renewInMs, expiresAtMs: nowMs + lifeMs };
   }
 }

@@ -23,7 +23,7 @@ export class VolumeError extends Error {
 /** An expected wait, such as for a claim that is being bound or a volume that is being attached. */
 export class VolumePending extends VolumeError {}
 
-export const defaultFileMode = 0o644;
+export const DEFAULT_FILE_MODE = 0o644;
 
 export interface KeyedSource {
   /** For error messages: `config` or `secret`. */
@@ -52,8 +52,8 @@ function keyedPayload(data: ReadonlyMap<string, string | Uint8Array>, source: Ke
   return files;
 }
 
-const pathBytesMax = 4096;
-const nameBytesMax = 255;
+const PATH_BYTES_MAX = 4096;
+const NAME_BYTES_MAX = 255;
 
 /**
  * Removes `.` and empty segments. The first segment becomes the symlink that containers see.
@@ -64,10 +64,11 @@ export function cleanPath(path: string): string {
   const names = path.split('/').filter((name) => name !== '' && name !== '.');
   if (path.startsWith('/')) throw invalid(`must be relative path: ${path}`);
   if (names.length === 0) throw invalid(`must not be empty: "${path}"`);
-  if (asBytes(path).length > pathBytesMax) throw invalid(`must be less than or equal to ${pathBytesMax} characters`);
+  if (asBytes(path).length > PATH_BYTES_MAX)
+    throw invalid(`must be less than or equal to ${PATH_BYTES_MAX} characters`);
   if (names.includes('..')) throw invalid(`must not contain '..': ${path}`);
-  if (names.some((name) => asBytes(name).length > nameBytesMax)) {
-    throw invalid(`filenames must be less than or equal to ${nameBytesMax} characters`);
+  if (names.some((name) => asBytes(name).length > NAME_BYTES_MAX)) {
+    throw invalid(`filenames must be less than or equal to ${NAME_BYTES_MAX} characters`);
   }
   // The atomic writer reserves these names.
   if (names[0]?.startsWith('..')) throw invalid(`must not start with '..': ${path}`);

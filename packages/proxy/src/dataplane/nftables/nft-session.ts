@@ -46,7 +46,10 @@ export class NftSession {
     this.#options = options;
   }
 
-  /** Runs the commands as one atomic transaction. @throws when nft rejects them or does not respond */
+  /**
+   * Runs the commands as one atomic transaction.
+   * @throws when nft rejects them or does not respond
+   */
   async transaction(commands: readonly string[]): Promise<void> {
     if (commands.length === 0) return;
     const line = commands.join('; ');

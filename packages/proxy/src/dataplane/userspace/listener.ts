@@ -4,7 +4,10 @@ import type { ReadMemory } from './read-memory.ts';
 
 /** A socket on one address and port of a Service. */
 export interface Listener {
-  /** Resolves when it listens. @throws when the address cannot be bound */
+  /**
+   * Resolves when it listens.
+   * @throws when the address cannot be bound
+   */
   open(): Promise<void>;
   /** Called when the rule's endpoints have changed. */
   refresh(): void;
@@ -37,7 +40,10 @@ export class ActiveClients {
     return this.#open.size >= this.#max;
   }
 
-  /** @param end closes the connection @returns a function that unregisters it */
+  /**
+   * @param end closes the connection
+   * @returns a function that unregisters it
+   */
   add(end: () => void): () => void {
     this.#open.add(end);
     return () => void this.#open.delete(end);

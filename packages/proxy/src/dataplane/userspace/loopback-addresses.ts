@@ -19,7 +19,10 @@ export class LoopbackAddresses {
     this.#run = run;
   }
 
-  /** Adds and removes addresses until exactly `wanted` are assigned. @returns the error, if some could not be added */
+  /**
+   * Adds and removes addresses until exactly `wanted` are assigned.
+   * @returns the error, if some could not be added
+   */
   async hold(wanted: ReadonlySet<string>): Promise<string | undefined> {
     const commands = [
       ...[...this.#held]

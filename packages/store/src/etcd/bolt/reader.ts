@@ -82,7 +82,10 @@ export class BoltFile {
     return [...this.#buckets.keys()];
   }
 
-  /** A bucket's items in key order; none if the bucket does not exist. @throws MalformedBytes */
+  /**
+   * A bucket's items in key order; none if the bucket does not exist.
+   * @throws MalformedBytes
+   */
   async *items(bucket: string): AsyncGenerator<readonly [key: Buffer, value: Buffer]> {
     const value = this.#buckets.get(bucket);
     if (value === undefined) return;

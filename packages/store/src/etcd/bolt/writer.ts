@@ -141,7 +141,10 @@ class LeafPacker {
   #usedBytes = PAGE_HEADER_BYTES;
   #count = 0;
 
-  /** Adds an item. @returns true if it starts a new page */
+  /**
+   * Adds an item.
+   * @returns true if it starts a new page
+   */
   opensPage(keyBytes: number, valueBytes: number): boolean {
     const bytes = ELEMENT_BYTES + keyBytes + valueBytes;
     const opens = this.#count > 0 && (this.#usedBytes + bytes > PAGE_BYTES || this.#count >= PAGE_ITEMS_MAX);

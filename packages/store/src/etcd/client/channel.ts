@@ -83,7 +83,10 @@ export class GrpcChannel {
     if (!this.closed) this.#session.ping((error) => error === null && onAnswer());
   }
 
-  /** Starts a call. @param path service and method, such as `KV/Range` */
+  /**
+   * Starts a call.
+   * @param path service and method, such as `KV/Range`
+   */
   open(path: string, events: CallEvents, options: { readonly requiresLeader?: boolean } = {}): OpenCall {
     const stream = this.#request(path, options.requiresLeader === true);
     if (stream === undefined) {
@@ -138,7 +141,10 @@ export class GrpcChannel {
     };
   }
 
-  /** A unary call. @throws CallFailed, or the signal's reason */
+  /**
+   * A unary call.
+   * @throws CallFailed, or the signal's reason
+   */
   unary<Q, R>(
     path: string,
     request: Codec<Q>,

@@ -29,7 +29,10 @@ export interface ConnectionState {
 
 /** A method's callbacks for one call. */
 export interface CallHandler {
-  /** A complete message. @throws MalformedBytes, which fails the call */
+  /**
+   * A complete message.
+   * @throws MalformedBytes, which fails the call
+   */
   message(bytes: Buffer): void;
   /** The client has finished sending. */
   halfClosed?(): void;

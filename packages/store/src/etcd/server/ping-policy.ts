@@ -21,7 +21,10 @@ export class PingPolicy {
     this.#dataSent = true;
   }
 
-  /** Records a ping. @returns false if the client has too many strikes */
+  /**
+   * Records a ping.
+   * @returns false if the client has too many strikes
+   */
   allows(busy: boolean): boolean {
     const now = this.#clock.monotonicMs();
     const tooSoon = now - this.#lastMs < (busy ? GRPC_PING_INTERVAL_MS_MIN : IDLE_PING_INTERVAL_MS_MIN);

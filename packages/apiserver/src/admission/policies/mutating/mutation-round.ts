@@ -39,7 +39,10 @@ export class MutationRound {
     this.#requestVariables = new RequestVariables(this.#subject, options.dependencies.authorizer);
   }
 
-  /** @returns the mutated object, or the same one if nothing changed. @throws StatusError */
+  /**
+   * @returns the mutated object, or the same one if nothing changed.
+   * @throws StatusError
+   */
   async run(matches: MatchedPolicies<MutatingPolicy>): Promise<ApiObject> {
     const { selection } = this.#options;
     const found = await selection.find(matches.matched, this.#subject);
@@ -101,7 +104,10 @@ export class MutationRound {
     this.#denials.push({ message: `policy ${subject} denied request: ${detail}`, reason });
   }
 
-  /** The first denial becomes the error message, and all become causes. @throws StatusError */
+  /**
+   * The first denial becomes the error message, and all become causes.
+   * @throws StatusError
+   */
   #throwIfDenied(): void {
     const [first] = this.#denials;
     if (first === undefined) return;

@@ -51,7 +51,10 @@ export class PolicyDecisions {
     if (!policy.ignoresFailures) this.#deny(policy, binding, problem, '');
   }
 
-  /** Writes the audit annotations and rejects the request if a policy denied it. @throws StatusError */
+  /**
+   * Writes the audit annotations and rejects the request if a policy denied it.
+   * @throws StatusError
+   */
   conclude(): void {
     for (const [key, values] of this.#annotations) this.#audit(key, [...values].join(', '));
     if (this.#failures.length > 0) {
