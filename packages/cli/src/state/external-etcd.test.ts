@@ -22,7 +22,11 @@ test.each<{ flags: EtcdFlags & { stores?: number }; recorded: ClusterConfig | un
   { flags: { etcdPrefix: '/lab' }, recorded: undefined, refused: /add --etcd-servers/ },
   { flags: { etcdServers: 'a:2379' }, recorded: undefined, refused: /^Cannot use "a:2379" of --etcd-servers/ },
   { flags: { etcdServers: 'https://a', stores: 3 }, recorded: undefined, refused: /leave out --stores/ },
-  { flags: { etcdServers: 'https://a' }, recorded: ownStore, refused: /^Cannot move cluster "lab" .*docs\/operate\/etcd.md/ },
+  {
+    flags: { etcdServers: 'https://a' },
+    recorded: ownStore,
+    refused: /^Cannot move cluster "lab" .*docs\/operate\/etcd.md/,
+  },
   { flags: { stores: 1 }, recorded: inEtcd, refused: /leave out --stores/ },
   { flags: { etcdCafile: '/no/ca' }, recorded: inEtcd, refused: /--etcd-cafile \/no\/ca: there is no such file/ },
   { flags: { etcdCertfile: here }, recorded: inEtcd, refused: /--etcd-keyfile without the other/ },
