@@ -58,7 +58,7 @@ export interface Scheduling {
 export function startScheduling(options: SchedulingOptions): Scheduling {
   const { client, informers, events, clock, random, logger, scope, attempts } = options;
   const { profiles, extenders, limits } = options.settings;
-  const metrics = createSchedulerMetrics(options.metrics);
+  const metrics = createSchedulerMetrics(options.metrics, () => cluster.pendingPods());
   // Extenders receive whole pods and nodes, so those are not projected.
   const hasExtenders = extenders.length > 0;
   const namespaced = { [BY_NAMESPACE]: ({ metadata }: Stored) => [metadata.namespace ?? ''] };
@@ -85,7 +85,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
 
   const queue = new SchedulingQueue(profiles, limits);
   const failures = new FailureReporter({ client, events, clock, logger, scope });
-  const cluster = new Cluster({
+  const cluster: Cluster = new Cluster({
     queue,
     listers: {
       namespaceLabels: (namespace) => namespaces.get(namespace)?.metadata.labels,

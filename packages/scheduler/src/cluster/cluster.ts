@@ -47,9 +47,16 @@ export class Cluster implements ClusterView {
   readonly nominations = new Nominations();
   readonly #options: ClusterOptions;
   readonly #placed = new Map<string, Placed>();
+  /** The keys of the pods that wait for their scheduling gates. They are not in the queue. */
+  readonly #gated = new Set<string>();
 
   constructor(options: ClusterOptions) {
     this.#options = options;
+  }
+
+  pendingPods(): SchedulingQueue['sizes'] {
+    const { sizes } = this.#options.queue;
+    return { ...sizes, gated: sizes.gated + this.#gated.size };
   }
 
   namespaceLabels(namespace: string): Labels | undefined {
@@ -103,6 +110,7 @@ export class Cluster implements ClusterView {
   onPod({ kind, object, previous }: Change<Stored<Pod>>): void {
     const key = objectKey(object);
     const placed = this.#placed.get(key);
+    this.#gated.delete(key);
     if (kind === 'deleted' || isPodTerminal(object)) {
       this.#options.queue.remove(key);
       this.#clearNomination(key);
@@ -116,6 +124,7 @@ export class Cluster implements ClusterView {
       this.#onPlacedPod(object, nodeName, placed);
     } else if (this.#isResponsibleFor(object)) this.#onPendingPod(object, previous, placed);
     else {
+      if (this.#isOurs(object)) this.#gated.add(key);
       this.#options.queue.remove(key);
       this.#clearNomination(key);
     }
@@ -184,13 +193,14 @@ export class Cluster implements ClusterView {
     if (pod !== undefined) this.onEvent({ kind: 'pod-left', pod });
   }
 
-  /** Whether to queue the pod: it names one of our profiles, has no scheduling gates and is not being deleted. */
+  #isOurs(pod: Stored<Pod>): boolean {
+    const name = pod.spec?.schedulerName ?? 'default-scheduler';
+    return this.#options.schedulerNames.has(name) && pod.metadata.deletionTimestamp === undefined;
+  }
+
+  /** Whether to queue the pod: it names one of our profiles, is not being deleted and has no scheduling gates. */
   #isResponsibleFor(pod: Stored<Pod>): boolean {
-    return (
-      this.#options.schedulerNames.has(pod.spec?.schedulerName ?? 'default-scheduler') &&
-      (pod.spec?.schedulingGates ?? []).length === 0 &&
-      pod.metadata.deletionTimestamp === undefined
-    );
+    return this.#isOurs(pod) && (pod.spec?.schedulingGates ?? []).length === 0;
   }
 
   #leave(placed: Placed): void {

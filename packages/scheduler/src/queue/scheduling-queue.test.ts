@@ -33,7 +33,7 @@ describe('SchedulingQueue', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
     queue.refused(popped(queue, 0), fit, 0);
-    expect(queue.sizes).toEqual({ active: 0, backoff: 0, unschedulable: 1 });
+    expect(queue.sizes).toEqual({ active: 0, backoff: 0, unschedulable: 1, gated: 0 });
     expect(queue.nextMoveMs).toBe(300_000);
     expect(queue.pop(299_999)).toBeUndefined();
     expect(queue.pop(300_000)?.attempts).toBe(2);
@@ -99,7 +99,7 @@ describe('SchedulingQueue', () => {
     const queued = popped(queue, 0);
     queue.remove('default/p');
     queue.refused(queued, fit, 0);
-    expect(queue.sizes).toEqual({ active: 0, backoff: 0, unschedulable: 0 });
+    expect(queue.sizes).toEqual({ active: 0, backoff: 0, unschedulable: 0, gated: 0 });
   });
 });
 

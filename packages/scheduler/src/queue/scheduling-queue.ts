@@ -52,6 +52,8 @@ export class SchedulingQueue {
   /** Pods in back-off after an error. They always wait it out, because an immediate retry would fail again. */
   readonly #errorBackoff = new Heap<QueuedPod>(backoffEndsFirst);
   readonly #unschedulable = new Set<QueuedPod>();
+  /** The unschedulable pods that were held back before any node was tried. */
+  readonly #gated = new Set<QueuedPod>();
   #eventCount = 0;
 
   constructor(profiles: readonly Pick<Profile, 'schedulerName' | 'filters'>[], limits: QueueLimits = QUEUE_LIMITS) {
@@ -157,6 +159,7 @@ export class SchedulingQueue {
   heldBack(queued: QueuedPod, plugins: ReadonlySet<string>, nowMs: number): void {
     Object.assign(queued, { state: 'unschedulable', refusedBy: plugins, sinceMs: nowMs });
     this.#unschedulable.add(queued);
+    this.#gated.add(queued);
   }
 
   /** Backs off after an error, for example a failed binding. */
@@ -213,9 +216,10 @@ export class SchedulingQueue {
     return times.length === 0 ? undefined : Math.min(...times);
   }
 
-  get sizes(): Readonly<Record<'active' | 'backoff' | 'unschedulable', number>> {
+  get sizes(): Readonly<Record<'active' | 'backoff' | 'unschedulable' | 'gated', number>> {
     const backoff = this.#backoff.size + this.#errorBackoff.size;
-    return { active: this.#active.size, backoff, unschedulable: this.#unschedulable.size };
+    const gated = this.#gated.size;
+    return { active: this.#active.size, backoff, unschedulable: this.#unschedulable.size - gated, gated };
   }
 
   /** @returns false if the pod was deleted or replaced meanwhile */
@@ -243,6 +247,7 @@ export class SchedulingQueue {
   #requeue(queued: QueuedPod, nowMs: number): void {
     if (queued.state !== 'unschedulable') return;
     this.#unschedulable.delete(queued);
+    this.#gated.delete(queued);
     if (queued.backoffUntilMs <= nowMs) {
       this.#activate(queued, nowMs);
       return;
@@ -262,6 +267,7 @@ export class SchedulingQueue {
     this.#backoff.delete(queued);
     this.#errorBackoff.delete(queued);
     this.#unschedulable.delete(queued);
+    this.#gated.delete(queued);
   }
 }
 

@@ -8,14 +8,17 @@ export interface SchedulerMetrics {
   attempted(profile: string, result: 'scheduled' | 'unschedulable' | 'error', durationMs: number): void;
   /** From the pod's arrival in the queue to its binding. */
   bound(waitedMs: number, attempts: number): void;
-  queued(sizes: Readonly<Record<'active' | 'backoff' | 'unschedulable', number>>): void;
   leading(isLeader: boolean): void;
 }
 
 const ATTEMPT_BUCKETS = exponentialBuckets(0.001, 2, 15);
 const SLI_BUCKETS = exponentialBuckets(0.01, 2, 20);
 
-export function createSchedulerMetrics(metrics: Metrics): SchedulerMetrics {
+/** @param pendingPods by queue; read at each scrape */
+export function createSchedulerMetrics(
+  metrics: Metrics,
+  pendingPods: () => Readonly<Record<string, number>>,
+): SchedulerMetrics {
   const attempts = metrics.counter(
     'scheduler_schedule_attempts_total',
     "Number of attempts to schedule pods, by the result. 'unschedulable' means a pod could not be scheduled, while 'error' means an internal scheduler problem.",
@@ -39,6 +42,11 @@ export function createSchedulerMetrics(metrics: Metrics): SchedulerMetrics {
     ['attempts'],
   );
   const pending = metrics.gauge('scheduler_pending_pods', 'Number of pending pods, by the queue type', ['queue']);
+  Object.assign(pending, {
+    collect() {
+      for (const [queue, size] of Object.entries(pendingPods())) pending.set({ queue }, size);
+    },
+  });
   const leader = metrics.gauge(
     'leader_election_master_status',
     'Gauge of if the reporting system is master of the relevant lease, 0 indicates backup, 1 indicates master.',
@@ -51,9 +59,6 @@ export function createSchedulerMetrics(metrics: Metrics): SchedulerMetrics {
       duration.observe({ result, profile }, durationMs / 1000);
     },
     bound: (waitedMs, tries) => sli.observe({ attempts: tries > 15 ? '15+' : `${tries}` }, waitedMs / 1000),
-    queued(sizes) {
-      for (const [queue, size] of Object.entries(sizes)) pending.set({ queue }, size);
-    },
     leading: (isLeader) => leader.set({ name: 'kube-scheduler' }, isLeader ? 1 : 0),
   };
 }

@@ -109,7 +109,7 @@ describe('Scheduler', () => {
     const events = new Map([[component, new SeriesRecorder({ client, clock, logger, scope, component })]]);
     const failures = new FailureReporter({ client, events, clock, logger, scope });
     registered = createMetrics();
-    const metrics = createSchedulerMetrics(registered);
+    const metrics = createSchedulerMetrics(registered, () => cluster.pendingPods());
     const cluster = new Cluster({
       queue,
       listers: { namespaceLabels: () => undefined, workloadSelector: () => undefined, storage: storageOf() },
@@ -338,6 +338,19 @@ describe('Scheduler', () => {
     pods.upsert(pod('gated'));
     await clock.advance(10);
     expect(told).toContain('bind gated to n');
+  });
+
+  it('counts the pending pods by queue, also after a change that causes no attempt', async () => {
+    const pending = async () =>
+      (await registered.registry.metrics()).match(/(?<=^scheduler_pending_pods\{queue=").*[1-9]$/gm);
+    nodes.upsert(node('n', { allocatable: { cpu: '1' } }));
+    pods.upsert(large('a'));
+    pods.upsert(pod('gated', { spec: { schedulingGates: [{ name: 'g' }] } }));
+    pods.upsert(pod('foreign', { spec: { schedulerName: 'other', schedulingGates: [{ name: 'g' }] } }));
+    await clock.advance(1000);
+    expect(await pending()).toEqual(['unschedulable"} 1', 'gated"} 1']);
+    pods.replace([], '9');
+    expect(await pending()).toBeNull();
   });
 
   it('does not write the same reason twice', async () => {

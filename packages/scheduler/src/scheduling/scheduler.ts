@@ -85,7 +85,7 @@ export class Scheduler {
 
   async run(scope: Scope): Promise<void> {
     const { signal } = scope;
-    const { clock, metrics, queue } = this.#options;
+    const { clock } = this.#options;
     signal.addEventListener('abort', () => this.wake(), { once: true });
     while (!signal.aborted) {
       const sliceEndMs = clock.monotonicMs() + SLICE_MS_MAX;
@@ -100,7 +100,6 @@ export class Scheduler {
         if (extenders.length === 0) this.#schedule(state, scope);
         else await this.#scheduleWithExtenders(state, extenders, scope);
       }
-      metrics.queued(queue.sizes);
       if (state !== undefined && this.#bindings < BINDINGS_MAX) await pause(clock, 0, signal);
       else if (!signal.aborted) await this.#idle();
     }
