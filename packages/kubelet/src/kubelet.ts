@@ -145,7 +145,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     runtimePod: (uid) => cache.get(uid),
   };
   const place = adapters.meters?.(volumes);
-  const stats = nodeStats({ description, directory, runtime, clock, probes: () => probes.families(), place });
+  const stats = nodeStats({ description, directory, runtime, clock, logger, probes: () => probes.families(), place });
   const health = new Health();
   health.addLive('runtime', () => cache.problem);
   return { health, directory, stats };

@@ -119,6 +119,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     directory,
     runtime,
     clock,
+    logger,
     probes: () => probes.families(),
     place: undefined,
   });

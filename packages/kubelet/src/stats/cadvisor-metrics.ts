@@ -168,6 +168,5 @@ export function cadvisorMetrics(
     gauge('container_last_seen', 'Last time a container was seen by the exporter', lastSeen),
     gauge('machine_cpu_cores', 'Number of logical CPU cores.', single(cpus)),
     gauge('machine_memory_bytes', 'Amount of memory installed on the machine.', single(node.memoryCapacityBytes)),
-    gauge('container_scrape_error', '1 if there was an error while getting container metrics, 0 otherwise', single(0)),
   ];
 }

@@ -1,6 +1,6 @@
 import type { Pod } from '@wherry/api';
 import { seededRandom, VirtualClock } from '@wherry/daemon';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import { runCommand } from '../host/commands.ts';
@@ -117,6 +117,7 @@ describe('NodeMeter', () => {
 });
 
 describe('NodeStats', () => {
+  const logger = { warn: vi.fn() };
   const statsOf = () => {
     const description = {
       name: 'n',
@@ -134,13 +135,27 @@ describe('NodeStats', () => {
       machine,
       disks: diskStats({ rootDirectory: '/proc/self', persistent, runtime, clock }, runCommand),
     };
-    return nodeStats({ description, directory, runtime, clock, probes: () => [], place });
+    return nodeStats({ description, directory, runtime, clock, logger, probes: () => [], place });
   };
   const answer = async (path: string) => (await statsOf().answer(new URL(path, 'https://kubelet')))?.body;
 
   beforeEach(async () => {
     await clock.advance(2_000);
     runtime.told.set('a', usage(2_000, 5, 100, 150)).set('b', usage(2_000, 7, 200, 250));
+  });
+
+  it.each([
+    ['/metrics/resource', 'resource_scrape_error'],
+    ['/metrics/cadvisor', 'container_scrape_error'],
+  ])('reports a failed measurement in %s', async (path, name) => {
+    const samples = async () => (await answer(path)).match(/^\w.*/gm);
+    expect(await samples()).toContain(`${name} 0`);
+    const err = new Error('EIO');
+    vi.spyOn(runtime, 'usage').mockImplementationOnce(() => {
+      throw err;
+    });
+    expect(await samples()).toEqual([`${name} 1`]);
+    expect(logger.warn).toHaveBeenLastCalledWith({ err }, expect.any(String));
   });
 
   it.runIf(process.platform === 'linux')('serves the summary in the shape of stats/v1alpha1', async () => {

@@ -1,9 +1,9 @@
 // Serves one node's statistics endpoints.
 import type { BoundPod } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
-import { EXPOSITION_CONTENT_TYPE, exposition, type Family } from '../prometheus/exposition.ts';
+import { EXPOSITION_CONTENT_TYPE, exposition, type Family, gauge, single } from '../prometheus/exposition.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { cadvisorMetrics } from './cadvisor-metrics.ts';
 import type { Machine } from './machine.ts';
@@ -16,6 +16,7 @@ export interface NodeStatsOptions {
   readonly directory: PodDirectory;
   readonly runtime: Runtime;
   readonly clock: Clock;
+  readonly logger: Logger;
   /** The counters of probe results. */
   readonly probes: () => readonly Family[];
   /** Undefined on hollow nodes, which have no machine or disk. */
@@ -40,15 +41,30 @@ export interface NodeStats {
   volumes(): Promise<string>;
 }
 
-export function nodeStats({ description, directory, runtime, clock, probes, place }: NodeStatsOptions): NodeStats {
+const ERROR_HELP = '1 if there was an error while getting container metrics, 0 otherwise';
+
+export function nodeStats(options: NodeStatsOptions): NodeStats {
+  const { description, directory, runtime, clock, logger, probes, place } = options;
   const { name: nodeName, memoryBytes: memoryCapacityBytes, cpuMillis } = description;
   const meter = new NodeMeter({ nodeName, memoryCapacityBytes, directory, runtime, machine: place?.machine, clock });
   const disks = place?.disks;
+  /** As upstream, a failed measurement is reported in a gauge, and the scrape succeeds. */
+  const scrape = (errorName: string, help: string, read: (node: MeasuredNode) => readonly Family[]) => {
+    try {
+      return asText([...read(meter.measure()), gauge(errorName, help, single(0))]);
+    } catch (error) {
+      logger.warn({ err: error }, 'cannot measure the node for a scrape');
+      return asText([gauge(errorName, help, single(1))]);
+    }
+  };
   return {
     async answer({ pathname, searchParams }) {
-      if (pathname === '/metrics/resource') return asText(resourceMetrics(meter.measure()));
+      if (pathname === '/metrics/resource')
+        return scrape('resource_scrape_error', `[STABLE] ${ERROR_HELP}`, resourceMetrics);
       if (pathname === '/metrics/cadvisor')
-        return asText(cadvisorMetrics(meter.measure(), directory, cpuMillis / 1000, place?.machine.disks() ?? []));
+        return scrape('container_scrape_error', ERROR_HELP, (node) =>
+          cadvisorMetrics(node, directory, cpuMillis / 1000, place?.machine.disks() ?? []),
+        );
       if (pathname === '/metrics/probes') return asText(probes());
       if (pathname !== '/stats/summary') return undefined;
       const node = meter.measure();

@@ -3,7 +3,7 @@
 
 import type { BoundPod } from '@wherry/api';
 import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
-import { counter, type Family, gauge, type Sample, single } from '../prometheus/exposition.ts';
+import { counter, type Family, gauge, type Sample } from '../prometheus/exposition.ts';
 import type { MeasuredNode } from './node-meter.ts';
 
 const NANOS_PER_SECOND = 1e9;
@@ -41,12 +41,10 @@ export function resourceMetrics(node: MeasuredNode): readonly Family[] {
     labels,
     value: (container.startedAtMs ?? container.createdAtMs) / 1000,
   }));
-  const errorHelp = '[STABLE] 1 if there was an error while getting container metrics, 0 otherwise';
   return [
     ...usageFamilies('container', containers),
     gauge('container_start_time_seconds', '[STABLE] Start time of the container since unix epoch in seconds', starts),
     ...usageFamilies('node', [{ ...node.total, labels: {} }]),
     ...usageFamilies('pod', pods),
-    gauge('resource_scrape_error', errorHelp, single(0)),
   ];
 }
