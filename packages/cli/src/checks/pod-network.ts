@@ -20,10 +20,30 @@ interface Peer {
 
 /**
  * @param enter a command prefix that enters the node's network namespace
- * @returns undefined where no kubelet has routes to other nodes
+ * @returns undefined where no kubelet has routes to other nodes, and none is kept from making them
  */
 export async function checkPodNetwork(context: Context, enter: readonly string[] = []): Promise<Check | undefined> {
   const run = commandRunner(enter);
+  const found = await checkPeers(context, run);
+  return found === undefined || found.verdict === 'ok' ? ((await checkTunnelSupport(run)) ?? found) : found;
+}
+
+/** Without VXLAN the routes to far nodes are missing, so no probe of a peer shows it. */
+export async function checkTunnelSupport(run: RunCommand): Promise<Check | undefined> {
+  const isNode = (await run(['ip', 'route', 'show', 'proto', ROUTE_PROTOCOL])).stdout !== '';
+  if (!isNode) return undefined;
+  // The device goes with its network namespace. Only root can make one; for others nothing is found.
+  const device = ['probe', 'type', 'vxlan', 'id', '1', 'dstport', `${TUNNEL_PORT}`];
+  const { stderr } = await run(['unshare', '--net', 'ip', 'link', 'add', ...device]);
+  if (!stderr.includes('Unknown device type')) return undefined;
+  return warn(
+    'network',
+    'the kernel has no VXLAN: pods do not reach nodes on other links, nor any with --pod-network=vxlan',
+    'install its module ("modprobe vxlan" must succeed), or keep all nodes on one link',
+  );
+}
+
+async function checkPeers(context: Context, run: RunCommand): Promise<Check | undefined> {
   const connect = async (host: string): Promise<string> =>
     (await run([context.node, ...connectArguments(context.root, host, KUBELET_PORT, CONNECT_MS_MAX)])).stdout;
   const peers = (await readPeers(run)).slice(0, PEERS_MAX);
