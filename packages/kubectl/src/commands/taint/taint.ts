@@ -24,8 +24,9 @@ async function taintOne(session: Session, target: Target, changes: TaintChanges,
     throw new CommandError(`invalid resource type ${target.resource.resource}, only node types are supported`);
   const node = await fetchTarget<Node>(session, target);
   const taints = changedTaints(target.name, node.spec?.taints ?? [], changes, flags.overwrite === true);
-  // Taints have no merge key, so the patch replaces the list, guarded by the resourceVersion.
-  const body = { metadata: { resourceVersion: node.metadata?.resourceVersion }, spec: { taints } };
+  // Taints have no merge key, so the patch replaces the list. As kubectl's it has no resourceVersion, since controllers
+  // and the kubelet write to a Node all the time.
+  const body = { spec: { taints } };
   const done =
     flags.overwrite === true || changes.set.length * changes.removed.length > 0
       ? 'modified'
