@@ -1,5 +1,5 @@
-import { type ApiObject, qualified, type Resource, resources } from '@wherry/api';
-import { type ApiClient, objectPath, readBody } from '@wherry/client';
+import { type ApiObject, qualified, type Resource } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, type FaultView, faultView, Refused } from '@wherry/console';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { followLogs, historyText, httpVisit, nodePortUrl, parseFaultFlags } from '@wherry/lab';
@@ -21,8 +21,6 @@ import { daemonSampler } from './sample-daemons.ts';
 /** How much of each log is read at the start. */
 const LOG_HISTORY_BYTES = 8 << 20;
 const LOG_LINES = 300;
-const POD_LOG_BYTES_MAX = 256 << 10;
-const POD_LOG_MS_MAX = 10_000;
 const WHY_MS_MAX = 30_000;
 
 /** Implements `ConsoleCluster` for a cluster on this machine, with the lab's faults, records and keeper. */
@@ -56,13 +54,6 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
       followLogs(async () => listLogs(layout), context.clock, signal, LOG_HISTORY_BYTES, onRead),
     reach: async (service) => httpVisit(await nodePortUrl(client, service)),
     podTraffic: podTraffic(client, context.clock),
-    async podLog(pod, container, lines) {
-      const query = `container=${encodeURIComponent(container)}&tailLines=${lines}&limitBytes=${POD_LOG_BYTES_MAX}`;
-      const path = `${objectPath(resources.pods, pod.name, pod.namespace, 'log')}?${query}`;
-      return String(
-        await readBody(await client.raw({ method: 'GET', path, signal: AbortSignal.timeout(POD_LOG_MS_MAX) })),
-      );
-    },
     async daemonLog(daemon) {
       const chunks: Buffer[] = [];
       const write = async (bytes: string | Uint8Array) => void chunks.push(Buffer.from(bytes));

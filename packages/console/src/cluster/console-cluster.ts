@@ -14,6 +14,8 @@ export interface RunOutcome {
  */
 export interface ConsoleCluster {
   readonly name: string;
+  /** @deprecated It is never called: the Monitor takes a client. */
+  connection?(): unknown;
   /** Those of the machine that the daemons share with the console. */
   readonly cpus?: Cpus;
   /** With it, the console keeps less history, and never asks the store for an older revision. */
@@ -42,11 +44,11 @@ export interface ConsoleCluster {
    * @param service `namespace/name`
    * @throws Error if there is no way
    */
-  reach(service: string): Promise<Visit>;
+  reach?(service: string): Promise<Visit>;
   /** For a page: `View.podTraffic` of the pods on this map. */
-  podTraffic(map: ObjectMap): Readonly<Record<string, number>>;
-  /** For a page: the last lines of a container's log. */
-  podLog(pod: Item, container: string, lines: number): Promise<string>;
+  podTraffic?(map: ObjectMap): Readonly<Record<string, number>>;
+  /** For a page: the last lines of a container's log. Without it the API server is asked. */
+  podLog?(pod: Item, container: string, lines: number): Promise<string>;
   /** For a page: the last lines of a daemon's log. */
   daemonLog(daemon: string): Promise<string>;
   /**

@@ -1,19 +1,20 @@
 // The details of one object or daemon.
 import { allContainers, type Pod, qualified, resources } from '@wherry/api';
-import { toYaml, withTimeout } from '@wherry/client';
+import { objectPath, readBody, toYaml, withTimeout } from '@wherry/client';
 import { isObject, messageOf } from '@wherry/formats';
 import { Refused } from '../cluster/console-cluster.ts';
 import { describeChange, hasHistory, subjectOf } from '../objects/journal.ts';
 import { byKey, dependents, some } from '../objects/map.ts';
 import { keyOf, type ObjectRecord, type Objects, presentable } from '../objects/record.ts';
 import { yamlDiff, yamlOf } from '../objects/yaml-diff.ts';
-import type { ObjectView, Section, Some } from '../view/view.ts';
+import type { Item, ObjectView, Section, Some } from '../view/view.ts';
 import type { Monitor } from './monitor.ts';
 
 const ITEMS_MAX = 200;
 const CHANGES_MAX = 15;
 const LOG_CONTAINERS_MAX = 4;
 const LOG_LINES = 200;
+const LOG_BYTES_MAX = 256 << 10;
 const REQUEST_MS_MAX = 10_000;
 
 const objectsAt = async ({ objects }: Monitor, revision: number | undefined): Promise<Objects> =>
@@ -96,9 +97,9 @@ export async function logs(monitor: Monitor, key: string): Promise<readonly Sect
     .slice(0, LOG_CONTAINERS_MAX)
     .flatMap(({ item, json }) => allContainers((JSON.parse(json) as Pod).spec).map((each) => ({ item, each })));
   const sections = containers.slice(0, LOG_CONTAINERS_MAX).map(async ({ item, each }) => {
-    const text = await monitor.cluster
-      .podLog(item, each.name ?? '', LOG_LINES)
-      .catch((error: unknown) => `Cannot read this log: ${messageOf(error)}`);
+    const text = await podLog(monitor, item, each.name ?? '').catch(
+      (error: unknown) => `Cannot read this log: ${messageOf(error)}`,
+    );
     return { title: `${item.name}, container ${each.name}`, text };
   });
   const daemons = monitor.daemons.samples.last?.daemons ?? [];
@@ -158,5 +159,14 @@ export async function deletePod(monitor: Monitor, key: string, force: boolean): 
   const options = { namespace: item.namespace, preconditions: { uid }, ...(force && { gracePeriodSeconds: 0 }) };
   await withTimeout(monitor.clock, REQUEST_MS_MAX, (signal) =>
     monitor.client.delete(resources.pods, item.name, { ...options, signal }),
+  );
+}
+
+async function podLog({ cluster, client, clock }: Monitor, pod: Item, container: string): Promise<string> {
+  if (cluster.podLog !== undefined) return cluster.podLog(pod, container, LOG_LINES);
+  const query = `container=${encodeURIComponent(container)}&tailLines=${LOG_LINES}&limitBytes=${LOG_BYTES_MAX}`;
+  const path = `${objectPath(resources.pods, pod.name, pod.namespace, 'log')}?${query}`;
+  return withTimeout(clock, REQUEST_MS_MAX, async (signal) =>
+    new TextDecoder().decode(await readBody(await client.raw({ method: 'GET', path, signal }))),
   );
 }

@@ -111,7 +111,7 @@ export class Monitor {
       daemons: daemons ?? [],
       faults: this.cluster.faults(),
       map,
-      podTraffic: this.cluster.podTraffic(map),
+      podTraffic: this.cluster.podTraffic?.(map) ?? {},
       ...(probe && { probe }),
       activity: this.daemons.activity.rows(Number.POSITIVE_INFINITY),
       stories: this.#stories.until(this.clock.now()),

@@ -1,6 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 import { Traffic, type Visit } from '@wherry/lab';
-import type { ConsoleCluster } from '../cluster/console-cluster.ts';
+import { type ConsoleCluster, Refused } from '../cluster/console-cluster.ts';
 import { makeRoom } from '../history/sorted.ts';
 import type { ObjectMap, ProbeView } from '../view/view.ts';
 import type { Watching } from './watching.ts';
@@ -47,6 +47,7 @@ export class TrafficWatcher {
 
   async #start(service: string): Promise<Probe> {
     const name = service.replace('services/', '');
+    if (this.#cluster.reach === undefined) throw new Refused(409, 'This cluster has no way to send requests.');
     const visit = await this.#cluster.reach(name);
     const total = { answered: 0, failed: 0 };
     let wasFailing = false;

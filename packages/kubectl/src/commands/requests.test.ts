@@ -31,6 +31,7 @@ const stored = {
   items: [],
   metadata: {
     name: 'web',
+    resourceVersion: '7',
     annotations: { [LAST_APPLIED]: '{}' },
     managedFields: [{ manager: 'earlier', operation: 'Update', fieldsV1 }],
   },
@@ -65,6 +66,7 @@ afterAll(() => {
 async function run(line: string): Promise<typeof requests> {
   requests = [];
   printed = '';
+  // Without `machine`, as a program for 0.1 builds it.
   const context = {
     environment: { KUBECONFIG: join(folder, 'kubeconfig') },
     terminal: {
@@ -74,7 +76,6 @@ async function run(line: string): Promise<typeof requests> {
         printed += text;
       },
     },
-    machine: kubectl.nodeMachine,
     clock: systemClock,
     signal: new AbortController().signal,
   } as unknown as kubectl.Context;
@@ -115,6 +116,11 @@ it.each([
 it('server-side apply takes over from whichever manager made the last client-side apply', async () => {
   const migration = (await run('apply --server-side -f FILE')).find(({ body }) => body.includes('/managedFields'));
   expect(JSON.parse(migration?.body ?? '[]')[0]?.value).toEqual([{ manager: 'wherry', operation: 'Apply', fieldsV1 }]);
+});
+
+it('taints a node without a precondition, which any other write to it would fail', async () => {
+  const { body } = (await run('taint node web a=b:NoSchedule')).at(-1);
+  expect(JSON.parse(body)).toEqual({ spec: { taints: [{ key: 'a', value: 'b', effect: 'NoSchedule' }] } });
 });
 
 it('sends the names of --as and --as-group as UTF-8', async () => {

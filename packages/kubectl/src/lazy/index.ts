@@ -1,4 +1,7 @@
 // `@wherry/kubectl/lazy`: loads the API client, so import it only from a command's lazily loaded implementation.
+import type { ConnectionFlags } from '../command-line/flags.ts';
+import { type NodeContext, withMachine } from '../machine/node-machine.ts';
+import { withSession as openSession, type Session } from '../session/session.ts';
 
 export { readManifests } from '../machine/manifest-files.ts';
 export { type Manifest, mapManifest, parseManifest, scopeOf } from '../objects/manifest-mapping.ts';
@@ -6,6 +9,12 @@ export { parseSelection } from '../objects/selection.ts';
 export { toYaml } from '../printers/printer.ts';
 export { Discovery } from '../session/discovery.ts';
 export { kubeconfigFile } from '../session/kubeconfig.ts';
-export { type Session, withSession } from '../session/session.ts';
+export type { Session } from '../session/session.ts';
 export { whenReady } from '../session/when-ready.ts';
 export { escapeControls } from '../terminal/escape.ts';
+
+export const withSession = <T>(
+  context: NodeContext,
+  flags: ConnectionFlags & { readonly output?: string },
+  work: (session: Session) => Promise<T>,
+): Promise<T> => openSession(withMachine(context), flags, work);

@@ -1,6 +1,8 @@
 // Loaded on every start of `wherry`, so whatever can wait is imported when it is needed.
+
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Context } from '../command-line/context.ts';
 import type { Machine } from '../command-line/machine.ts';
 import { readFlagFile } from '../command-line/read-file.ts';
 import { goTemplate } from './installed-programs.ts';
@@ -25,3 +27,8 @@ export const nodeMachine: Machine = {
   externalDiff: async (commandLine, comparisons) =>
     (await import('./external-diff.ts')).externalDiff(commandLine, comparisons),
 };
+
+/** The Context that this package exports to Node.js. Without `machine` it is this one. */
+export type NodeContext = Omit<Context, 'machine'> & Partial<Pick<Context, 'machine'>>;
+
+export const withMachine = (context: NodeContext): Context => ({ machine: nodeMachine, ...context });

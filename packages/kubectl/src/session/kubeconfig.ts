@@ -36,7 +36,11 @@ export interface MergedKubeconfig {
  * Merges the kubeconfigs in use. The first file to set a value, or to define an entry of some name, wins.
  * @param mayBeMissing a file that does not exist counts as empty
  */
-export function mergeKubeconfigs(context: Context, flags: ConnectionFlags, mayBeMissing = false): MergedKubeconfig {
+export function mergeKubeconfigs(
+  context: Omit<Context, 'machine'>,
+  flags: ConnectionFlags,
+  mayBeMissing = false,
+): MergedKubeconfig {
   const paths = kubeconfigPaths(context, flags, mayBeMissing);
   const files = paths.map((path) => (mayBeMissing && !existsSync(path) ? {} : readKubeconfigFile(path)));
   const file = files.reduce(mergeTwo);
@@ -76,7 +80,7 @@ export function readKubeconfigFile(path: string): KubeconfigFile {
  * The path of the kubeconfig that defines the cluster in use.
  * @throws CommandError if there is none
  */
-export function kubeconfigFile(context: Context, flags: ConnectionFlags): string {
+export function kubeconfigFile(context: Omit<Context, 'machine'>, flags: ConnectionFlags): string {
   const { file, pathOf } = mergeKubeconfigs(context, flags);
   return pathOf('clusters', selectedContext(file, flags)?.context?.cluster);
 }
@@ -86,7 +90,11 @@ function selectedContext(file: KubeconfigFile, flags: ConnectionFlags): ContextE
 }
 
 /** At least one path. */
-function kubeconfigPaths(context: Context, flags: ConnectionFlags, mayBeMissing: boolean): readonly string[] {
+function kubeconfigPaths(
+  context: Omit<Context, 'machine'>,
+  flags: ConnectionFlags,
+  mayBeMissing: boolean,
+): readonly string[] {
   if (flags.kubeconfig) return [flags.kubeconfig];
   const listed = context.environment['KUBECONFIG']?.split(delimiter).filter((path) => path !== '') ?? [];
   const existing = listed.filter((path) => existsSync(path));
@@ -118,7 +126,7 @@ export interface ResolvedKubeconfig extends Kubeconfig {
 }
 
 /** The selected context, with the flags that override it. A relative path in an entry starts at the file that defines the entry. */
-export function resolveKubeconfig(context: Context, flags: ConnectionFlags): ResolvedKubeconfig {
+export function resolveKubeconfig(context: Omit<Context, 'machine'>, flags: ConnectionFlags): ResolvedKubeconfig {
   const { file, pathOf } = mergeKubeconfigs(context, flags, flags.server !== undefined);
   const selected = selectedContext(file, flags);
   const clusterName = flags.cluster || selected?.context?.cluster;
