@@ -1,4 +1,4 @@
-import { exponentialBuckets, type Metrics } from '@wherry/daemon';
+import { exponentialBuckets, type Metrics, metricAtScrape } from '@wherry/daemon';
 
 /** The scheduler's metrics under upstream's names. */
 export interface SchedulerMetrics {
@@ -41,12 +41,9 @@ export function createSchedulerMetrics(
     SLI_BUCKETS,
     ['attempts'],
   );
-  const pending = metrics.gauge('scheduler_pending_pods', 'Number of pending pods, by the queue type', ['queue']);
-  Object.assign(pending, {
-    collect() {
-      for (const [queue, size] of Object.entries(pendingPods())) pending.set({ queue }, size);
-    },
-  });
+  metricAtScrape(metrics, 'gauge', 'scheduler_pending_pods', 'Number of pending pods, by the queue type', () =>
+    Object.entries(pendingPods()).map(([queue, value]) => ({ labels: { queue }, value })),
+  );
   const leader = metrics.gauge(
     'leader_election_master_status',
     'Gauge of if the reporting system is master of the relevant lease, 0 indicates backup, 1 indicates master.',
