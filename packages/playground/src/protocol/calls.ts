@@ -14,7 +14,7 @@ export interface Calls {
   /** Pauses just after the next message is sent. */
   step(skipsRoutine: boolean): Promise<void>;
   /**
-   * Runs ahead to the next thing that happens.
+   * Runs ahead to the next thing that happens, which may be the end of the terminal's command.
    * @returns what that is
    */
   skip(): Promise<string>;

@@ -106,11 +106,14 @@ export class Player implements Calls {
   }
 
   async skip(): Promise<string> {
-    const { monitor, nowUs } = this.#run;
+    const { monitor, nowUs, shell } = this.#run;
     const [skip, { count }] = [{}, monitor.news];
+    const { isRunning, ended } = shell;
     this.#skip = skip;
     try {
       while (this.#skip === skip && monitor.news.count === count) {
+        // The next of several pasted lines may have begun already.
+        if (isRunning && (!shell.isRunning || shell.ended !== ended)) return 'The command has ended.';
         if (this.#run.nowUs - nowUs >= SKIP_US_MAX) return 'Nothing has happened in 15 minutes.';
         await this.#inTurn((run) => run.advanceTo(run.nowUs + SKIP_PORTION_US));
       }
