@@ -9,8 +9,11 @@ function start() {
     const leader = () => members.find((id) => store.member(id).role === 'leader');
     for (let round = 0; round < 200 && leader() === undefined; round++) {
       for (const id of members) store.tick(id);
-      store.settle();
+      // Under a wrong rule the members can refuse each other without end.
+      for (let hop = 0; hop < 16; hop++) store.deliver();
+      if (store.wires.length > 0) break;
     }
+    expect(leader(), `a leader, after\n${store.trace.slice(-12).join('\n')}\n`).toBeDefined();
     return leader();
   }
   return { store, elect };

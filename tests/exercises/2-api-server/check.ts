@@ -20,8 +20,10 @@ test.each([
 
 test.each([
   'nginx:1.27',
+  'nginx:latest-alpine',
   'registry.example:5000/nginx:1.27',
   `nginx@sha256:${'a'.repeat(64)}`,
+  `nginx:latest@sha256:${'a'.repeat(64)}`,
 ])('a pod with the image %s is accepted', async (image) => {
   expect(await cluster.run(`kubectl run web --image ${image} --dry-run=server`)).toContain('created');
 });
@@ -29,6 +31,13 @@ test.each([
 test('init containers are checked too', async () => {
   const manifest = pod('init', { initContainers: [{ name: 'prepare', image: 'busybox' }] });
   expect(await cluster.attempt('kubectl apply -f manifest.json', manifest)).toEqual(refused('busybox'));
+});
+
+test('so is a second container', async () => {
+  const containers = ['nginx:1.27', 'busybox'].map((image, index) => ({ name: `c${index}`, image }));
+  expect(await cluster.attempt('kubectl apply -f manifest.json', pod('two', { containers }))).toEqual(
+    refused('busybox'),
+  );
 });
 
 test('a pod runs, cannot be changed to such an image, and can be evicted', async () => {

@@ -28,3 +28,11 @@ test('a watch tells the same story as two lists', async () => {
     cache[type === 'DELETED' ? 'delete' : 'add'](object.metadata.name);
   expect([...cache]).toEqual((await list()).items.map(({ metadata }) => metadata.name));
 });
+
+test('a watch says nothing of an object that it never selected', async () => {
+  const { run } = await simulatedCluster({ nodes: 0 });
+  const version = await run('kubectl create configmap a -o jsonpath={.metadata.resourceVersion}');
+  await run('kubectl label configmap a other=yes && kubectl delete configmap a');
+  const path = '/api/v1/namespaces/default/configmaps?labelSelector=tier&watch=1&timeoutSeconds=1';
+  expect(await run(`kubectl get --raw '${path}&resourceVersion=${version}'`)).toBe('');
+});

@@ -47,6 +47,26 @@ test("another's account of the same name is left alone", async () => {
   expect(await account('c')).toEqual(before);
 });
 
+test('so is an account that has no owner', async () => {
+  await run('kubectl create serviceaccount f');
+  const before = await account('f');
+  await deploy('f');
+  expect(await account('f')).toEqual(before);
+});
+
+test('only the value "true" asks for an account', async () => {
+  await deploy('g');
+  await run('kubectl annotate deployment g example.com/own-account=false');
+  expect(await account('g')).toBeUndefined();
+});
+
+test("the account is in its Deployment's namespace", async () => {
+  await run('kubectl create namespace shop');
+  await deploy('h --namespace shop');
+  await ask('h --namespace shop');
+  expect(await account('h --namespace shop')).toBeDefined();
+});
+
 test('what happened while the controller-manager was down is made up for', async () => {
   await deploy('d');
   await deploy('e');

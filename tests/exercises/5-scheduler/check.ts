@@ -29,3 +29,19 @@ test('a waiting pod is scheduled soon after a node loses its label', async () =>
   await run('kubectl label node node-2 example.com/team-');
   expect(await nodeOf('green-1')).toBe('node-2');
 });
+
+test('or soon after a node is given to its team', async () => {
+  await run('kubectl label node node-2 example.com/team=blue --overwrite');
+  await start('white-1', 'white');
+  expect(await nodeOf('white-1')).toBe('');
+  await run('kubectl label node node-2 example.com/team=white --overwrite');
+  expect(await nodeOf('white-1')).toBe('node-2');
+});
+
+test('or soon after a new node joins', async () => {
+  await run('wherry daemon kill kubelet-node-2 && kubectl delete node node-2');
+  await start('black-1', 'black');
+  expect(await nodeOf('black-1')).toBe('');
+  await run('wherry daemon start kubelet-node-2');
+  expect(await nodeOf('black-1')).toBe('node-2');
+});

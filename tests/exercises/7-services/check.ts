@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { pod, simulatedCluster } from '../cluster.ts';
 
-/** Starts pods behind the Service `web`. Each goes on answering for 20 s after it is deleted. */
+/** A pod with these goes on answering for 20 s after it is deleted. */
+const containers = [{ name: 'main', image: 'wherry/echo:1', lifecycle: { preStop: { sleep: { seconds: 20 } } } }];
+
+/** Starts pods behind the Service `web`. */
 async function start(...names) {
   const { run, apply } = await simulatedCluster({ nodes: 1 });
-  const containers = [{ name: 'main', image: 'wherry/echo:1', lifecycle: { preStop: { sleep: { seconds: 20 } } } }];
   for (const name of names) await apply(pod(name, { containers }, { labels: { app: 'web' } }));
   await run('kubectl create service clusterip web --tcp 80:8080');
   await run('kubectl wait pod --all --for condition=Ready && sleep 2');
@@ -30,9 +32,12 @@ test('unless it is the last one', async () => {
   expect(await answering()).toEqual(['web-a']);
 });
 
-test('a pod that is not ready gets none, even if it is the last one', async () => {
+test('a pod that is not ready gets none, even if it is the last one or is being deleted', async () => {
   const { run, apply, attempt } = await simulatedCluster({ nodes: 1 });
-  await apply(pod('web', { readinessGates: [{ conditionType: 'example.com/never' }] }, { labels: { app: 'web' } }));
+  const readinessGates = [{ conditionType: 'example.com/never' }];
+  await apply(pod('web', { containers, readinessGates }, { labels: { app: 'web' } }));
   await run('kubectl create service clusterip web --tcp 80:8080 && sleep 10');
+  expect((await attempt('curl web')).output).toContain('Connection refused');
+  await run('kubectl delete pod web --wait=false && sleep 3');
   expect((await attempt('curl web')).output).toContain('Connection refused');
 });

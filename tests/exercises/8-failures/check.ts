@@ -36,3 +36,12 @@ test('a standby waits for the whole duration, also if its clock is set forward m
   await run(`wherry fault add clock ${standby} --skew 1h --for 5m && sleep 6`);
   expect((await lease()).holderIdentity).toContain(leader);
 });
+
+test('the duration is the one that the Lease names', async () => {
+  const { run, lease, leader, standby } = await start();
+  await run(`wherry daemon kill ${leader}`);
+  await run(`kubectl patch lease kube-scheduler -n kube-system -p '{"spec":{"leaseDurationSeconds":60}}' && sleep 50`);
+  expect((await lease()).holderIdentity).toContain(leader);
+  await run('sleep 20');
+  expect((await lease()).holderIdentity).toContain(standby);
+});
