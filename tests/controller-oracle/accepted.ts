@@ -40,7 +40,7 @@ const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference:
-      /^PersistentVolumeClaim data-web-1 \.metadata\.ownerReferences: official nothing \| wherry .*"StatefulSet"/,
+      /^PersistentVolumeClaim data-web-1 \.metadata\.ownerReferences: official (?:(?!StatefulSet).)* \| wherry .*"StatefulSet"/,
     scenarios: /^changes-statefulset-/,
     reason: 'Upstream does not get to the claims of a pod while one with a lower ordinal is missing or not ready',
   },
@@ -75,6 +75,10 @@ const accepted: readonly AcceptedDifference[] = [
   {
     difference: /^(extra )?EndpointSlice .* after EndpointSlice\/web-\* (Held|.*(service-name|managed-by))/,
     reason: 'Upstream waits for its cache to show the slice again, and writes no slice until then; Wherry replaces it',
+  },
+  {
+    difference: /^EndpointSlice .*ownerReferences: official .* \| wherry .*"Service".* after EndpointSlice\/.*ownerRef/,
+    reason: "Upstream's placeholderSliceCompare ignores owners, so it keeps an empty slice that has lost its Service",
   },
   {
     difference: /^(extra )?ResourceClaim .* after ResourceClaim\/a-\* /,
