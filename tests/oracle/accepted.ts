@@ -39,11 +39,12 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^\.items\[\]\.(kind|apiVersion): official nothing/,
-    reason: 'Items are the bytes that everybody gets, with the name of their kind: packages/apiserver/DESIGN.md',
+    reason:
+      'The items of a list are the cached encodings, which have kind and apiVersion: packages/apiserver/DESIGN.md',
   },
   {
     difference: /^\.(minor|\w+Minor|git\w+|goVersion|compiler|buildDate): official /,
-    reason: 'Each server says what it is',
+    reason: 'Each server reports its own version and build',
   },
   {
     difference: /official "(https:\/\/)?[\d.]+:17584/,
@@ -52,39 +53,39 @@ export const accepted: readonly AcceptedDifference[] = [
   {
     difference:
       /^status: official 500 (unknown patch type|resourceVersion: Invalid value|strconv|duplicate nodePort).* \| wherry 4/,
-    reason: 'The client made the mistake',
+    reason: 'Wherry answers a bad request with 4xx, where upstream answers 500',
   },
   {
     difference: /^\.metadata\.selfLink: official "x"/,
-    reason: 'Nothing has been kept in this field since v1.20: only a dry run gives it back',
+    reason: 'selfLink has not been stored since v1.20; upstream returns it only in a dry run',
   },
   {
     difference: /"manager":"api-priority-and-fairness-config-consumer-v1"/,
-    reason: 'The official server writes the state of flow schemas itself; Wherry leaves that to its controllers',
+    reason: 'The official server writes the status of FlowSchemas itself; Wherry leaves that to its controllers',
   },
   {
     difference: /^(status: official 500 target\.\w+: .* \| wherry 422|extra \w+ target\.\w+: )/,
-    reason: 'Upstream takes the blame for a bad binding; 422 is what it answers to all other bad objects',
+    reason: 'Upstream answers an invalid Binding with 500; Wherry with 422, as for other invalid objects',
   },
   {
     difference: /^\.metadata\.resourceVersion: official "x"/,
-    reason: 'A revision that is none says nothing: upstream gives it back',
+    reason: 'Upstream returns an invalid resourceVersion as it was sent',
   },
   {
     difference: /^\.metadata\.managedFields: official .*"apiVersion":"auth(entication|orization)\.k8s\.io/,
-    reason: 'Reviews are answered, not kept: whose their fields are helps nobody',
+    reason: 'Reviews are not stored, so Wherry gives them no managedFields',
   },
   {
     difference: /^\.message: official .* of type (\[\]|map\[[\w.]+\])?(v\d\w*|types)\.\w+" \| wherry .* of type/,
-    reason: 'The names of string types in Go are in none of the documents that Wherry is made from',
+    reason: 'The names of Go types for strings are not in the OpenAPI documents',
   },
   {
     difference: /vac-protection/,
-    reason: 'Wherry has no controller that would take this finalizer away again',
+    reason: 'Wherry has no controller that would remove this finalizer',
   },
   {
     difference: /(events\.events|\.details\.group: official "events)\.k8s\.io/,
-    reason: 'The two event APIs share their objects, which are called by the older name in refusals',
+    reason: 'The two event APIs share their objects, and errors name the core group',
   },
   {
     difference: /^extra FieldValueInvalid (ports\[\]\.nodePort|spec\.healthCheckNodePort): .*not in the valid range/,
@@ -92,26 +93,26 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^(missing|extra) \w+ (cel|selectors\[\])\.expression: /,
-    reason: 'Where an expression ends unfinished, another parser expects other things',
+    reason: 'For an incomplete expression, the two CEL parsers list different expected tokens',
   },
   {
     difference:
       /^\.metadata\.(generation: official 2 \| wherry 1|managedFields\[\]\.fieldsV1\.\S+: official (\{"f:\w+":)*\{\}+ \| wherry nothing)$/,
-    reason: 'To Wherry an empty list or map is one that nobody gave: it is no change, and nobody owns it',
+    reason: 'Wherry treats an empty list or map as absent: it is no change, and has no field manager',
   },
   {
     difference:
       /^missing \w+ (metadata\.(ownerReferences|finalizers|managedFields)|ephemeralContainers\[\]\.resources|\w+\.policies|\w+\.supplementalGroups|resources\.claims): /,
-    reason: 'To Wherry an empty list or map is one that nobody gave: it is no change, and nobody owns it',
+    reason: 'Wherry treats an empty list or map as absent: it is no change, and has no field manager',
   },
   {
     difference:
       /^\.metadata\.managedFields: official \[\{"manager":"unknown".*"f:\w+":\{\}\}{1,3}\] \| wherry nothing$/,
-    reason: 'To Wherry an empty list or map is one that nobody gave: it is no change, and nobody owns it',
+    reason: 'Wherry treats an empty list or map as absent: it is no change, and has no field manager',
   },
   {
     difference: /Pod Overhead set without corresponding RuntimeClass defined Overhead \| wherry 20/,
-    reason: 'To Wherry an empty list or map is one that nobody gave: it is no change, and nobody owns it',
+    reason: 'Wherry treats an empty list or map as absent: it is no change, and has no field manager',
   },
   {
     difference: /^\.metadata\.managedFields: official nothing \| wherry .*"f:secrets"/,
@@ -119,7 +120,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /not able to generate a unique name|retry-?after(Seconds)?: official "?1"? \| wherry nothing/i,
-    reason: 'Who gives a name is not told that none could be generated',
+    reason: 'With a name given, Wherry does not report a conflict as a failure of generateName',
   },
   {
     difference: /^\.status\.reason: official "RBAC: allowed by .* \| wherry "RBAC: allowed by /,
@@ -127,7 +128,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /\.f:image: official nothing \| wherry \{\}$/,
-    reason: 'A resize that names another image does not change it, and so takes it from nobody',
+    reason: 'A resize that names another image does not change it, so its manager does not own that field',
   },
   {
     difference: /^\.columnDefinitions: .*"ParentRef"/,
@@ -135,7 +136,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^(\.groups|\.paths): /,
-    reason: 'The official server at hand does not serve the same versions of what is not stable yet',
+    reason: 'The official server is 1.34, and serves other alpha and beta versions',
   },
   {
     difference: /text\/plain; charset=utf-8" \| wherry "application\/json"|without impersonating a user$/,
@@ -143,16 +144,15 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^status: official 406 N: Not Acceptable\s+Available representations: application\/json \| wherry 200/,
-    reason: 'What version this is may be asked by anybody',
+    reason: 'Wherry serves its version whatever the Accept header is',
   },
   {
     difference: /looking for beginning of value|yaml: (line \d+: )?[a-z ]+ |"too old resource version/,
-    reason:
-      'Bytes that are no text, and errors of a parser, are told by another parser; revisions are of another server',
+    reason: 'The parsers word errors and invalid UTF-8 differently, and each server has its own revisions',
   },
   {
     difference: /wherry \{"deprecated\.daemonset\.template\.generation"/,
-    reason: 'Upstream makes up this annotation for v1, and forgets it where only metadata is asked for',
+    reason: 'Upstream adds this annotation when it converts to v1, but not for PartialObjectMetadata',
   },
   {
     difference: /^\[\]\.object\.[\w.]+: official (""|0|"0"|null|\{.*\}) \| wherry nothing$/,
@@ -160,11 +160,11 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^status: official 409 .* (jobs\.batch|persistentvolumeclaims) "…": the object has been modified.* 200/,
-    reason: 'Upstream stores a few objects anew even though an update changed nothing',
+    reason: 'Upstream writes a few objects again although an update changed nothing',
   },
   {
     difference: /^header\.warning: official nothing \| wherry "299 - \\"v1 Endpoints is deprecated/,
-    reason: 'A refused request is as deprecated as others',
+    reason: 'Wherry sends the deprecation warning with a refusal too',
   },
   {
     difference: /official (nothing|"(?<same>.*)") \| wherry "(\k<same>, )?299 - .*PreferClose.*is deprecated; use/,
@@ -172,7 +172,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^[.[][^:]*: official null \| wherry (nothing|\[\])$/,
-    reason: 'Go writes null for lists and times that nobody gave; types and clients are better off with [] and nothing',
+    reason: 'Go writes null for absent lists and times; Wherry writes [] or leaves the field out',
   },
   {
     difference: /must reference a counter(Set)? defined in the ResourceSlice sharedCounters/,
@@ -181,17 +181,17 @@ export const accepted: readonly AcceptedDifference[] = [
   {
     difference: /^extra FieldValueInvalid metadata\.labels: /,
     cases: /^Job .*: metadata\.name = /,
-    reason: 'A Job without labels has those of its pods; upstream gives them once it is stored',
+    reason: 'A Job without labels gets those of its template; upstream adds them only once it is stored',
   },
   {
     difference: /^\.status\.qosClass: official "BestEffort"/,
     cases: /^Pod .*: status = /,
-    reason: 'Upstream believes what a client says of a pod that is still to be made',
+    reason: 'Upstream keeps the status that a client sends for a new pod',
   },
   {
     difference: /^\.status\.(user\.\w+|audiences): official .* \| wherry nothing$/,
     cases: /^TokenReview .*: status = /,
-    reason: 'What a client says of the answer is no part of it',
+    reason: 'Wherry drops the status that a client sends with a review',
   },
   {
     difference: /autoscaling\.alpha\.kubernetes\.io\/current-metrics/,
@@ -205,7 +205,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^(missing|extra) FieldValueInvalid patch: .* Go struct field .* of type (string|v\d\w*\.\w+)$/,
-    reason: 'The names of string types in Go are in none of the documents that Wherry is made from',
+    reason: 'The names of Go types for strings are not in the OpenAPI documents',
   },
   {
     difference: /pkg\/apiserver\/customresource_handler\.go/,
@@ -222,27 +222,27 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^\.metadata\.managedFields: official \[\{"manager":"kube-apiserver"/,
-    reason: 'What the server itself changes is ascribed to nobody: packages/apiserver/DESIGN.md',
+    reason: 'Fields that the server itself sets have no manager: packages/apiserver/DESIGN.md',
   },
   {
     difference: /^\.metadata\.managedFields: official .* \| wherry nothing$/,
     cases: /^Box .*: metadata\.managedFields = \[\]$/,
-    reason: 'To ask that owners be forgotten works for custom resources too',
+    reason: 'In Wherry, managedFields can be reset for custom resources too',
   },
   {
     difference: /^(missing|extra) \w+ |^causes in another order$/,
     cases: /^CustomResourceDefinition .*Schema\.\w+ = .*\{"\$ref":"x"/,
-    reason: 'Of a schema in which everything is wrong each tells something else',
+    reason: 'For a schema with many errors, the two report different ones',
   },
   {
     difference: /^status: official 422|^missing \w+ /,
     cases: /^CustomResourceDefinition .* = (\[\]|\{\})$/,
-    reason: 'To Wherry an empty list or map is one that nobody gave',
+    reason: 'Wherry treats an empty list or map as absent',
   },
   {
     difference: /^(missing|extra) \w+ service\.path: |^(missing|extra) .*items(\.type)?: /,
     cases: /^(CustomResourceDefinition|\w+WebhookConfiguration) .* = "(é|text)"/,
-    reason: 'Bytes that are no text, and schemas that are one, are told otherwise by another parser',
+    reason: 'The parsers word their errors differently for invalid UTF-8, and for a string in place of a schema',
   },
   {
     difference:
@@ -288,7 +288,7 @@ export const accepted: readonly AcceptedDifference[] = [
   {
     difference: /^\.metadata\.deletion\w+: official .* \| wherry nothing$/,
     cases: /^VolumeAttributesClass /,
-    reason: 'The official server has them wait for a controller that Wherry has not',
+    reason: 'The official server adds a finalizer whose controller Wherry lacks',
   },
   {
     difference: /^\.rows\[\]\.cells\[\]: official "&LabelSelector\{/,
@@ -296,7 +296,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /spec\.request: Invalid value: .*: PEM block type must be CERTIFICATE REQUEST$/,
-    reason: 'Go tells bytes that nobody gave (null) from none',
+    reason: 'Go tells absent bytes (null) from empty ones',
   },
   {
     difference: /^missing FieldValueForbidden .*: admin access to devices requires/,
