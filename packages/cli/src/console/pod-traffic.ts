@@ -15,7 +15,7 @@ interface Summary {
 }
 
 /** What the kubelets count for each pod. They are asked only while a page is open, and it gets their previous answer. */
-export function podTraffic(client: ApiClient, clock: Clock): ConsoleCluster['podTraffic'] {
+export function podTraffic(client: ApiClient, clock: Clock): NonNullable<ConsoleCluster['podTraffic']> {
   let counts = new Map<string, Count>();
   let askedMs = Number.NEGATIVE_INFINITY;
   const summary = async (node: string): Promise<Summary> => {
