@@ -29,6 +29,19 @@ describe('SchedulingQueue', () => {
     expect(queue.pop(5)).toBeUndefined();
   });
 
+  it('counts a pod that was held back as gated, until it is tried again or removed', () => {
+    const queue = newQueue();
+    const none = { active: 0, backoff: 0, unschedulable: 0, gated: 0 };
+    queue.add(info('p'), 0);
+    queue.heldBack(popped(queue, 0), fit, 0);
+    expect(queue.sizes).toEqual({ ...none, gated: 1 });
+    const again = popped(queue, 300_000);
+    expect(queue.sizes).toEqual(none);
+    queue.heldBack(again, fit, 300_000);
+    queue.remove(again.info.key);
+    expect(queue.sizes).toEqual(none);
+  });
+
   it('keeps an unschedulable pod until a relevant event, and flushes it after five minutes', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
