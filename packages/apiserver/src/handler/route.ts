@@ -18,6 +18,7 @@ import type { Call, HandlerOptions } from './call.ts';
 import { withDeadline } from './deadline.ts';
 import { errorRepresentation } from './error-responses.ts';
 import { forMetrics } from './request-labels.ts';
+import { isPathOf } from './resource-paths.ts';
 
 const allForms: readonly ObjectForm[] = ['object', 'table', 'partial'];
 const objectOnly: readonly ObjectForm[] = ['object'];
@@ -44,6 +45,11 @@ async function serveResource(server: HandlerOptions, call: Call): Promise<ApiRes
   if (kind === undefined) {
     // As upstream, only built-in groups answer with a Status.
     return kinds.hasGroup(group) && !kinds.isCustomGroup(group)
+      ? statusResponse(pageNotFound(), errorRepresentation(request, query))
+      : textResponse(404, '404 page not found\n');
+  }
+  if (!isPathOf(kind, info)) {
+    return kind.custom === undefined
       ? statusResponse(pageNotFound(), errorRepresentation(request, query))
       : textResponse(404, '404 page not found\n');
   }

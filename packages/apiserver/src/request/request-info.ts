@@ -20,7 +20,7 @@ export interface RequestInfo {
   readonly resource: string;
   readonly subresource: string;
   readonly name: string;
-  /** The field selector; empty when absent or invalid. */
+  /** The field selector that authorizers see; empty when absent or invalid, and for a path below `/watch`. */
   readonly fields: readonly FieldRequirement[];
   /** What follows the subresource, for proxies: `a/b`. */
   readonly rest: string;
@@ -80,7 +80,7 @@ export function parseRequestInfo(method: string, path: string, query: URLSearchP
   if (name === '' && !legacyWatch) {
     verb = collectionVerb(verb, query);
   }
-  const fields = selectedFields(query.get('fieldSelector') ?? '');
+  const fields = legacyWatch ? [] : selectedFields(query.get('fieldSelector') ?? '');
   return {
     path,
     isResourceRequest: true,
