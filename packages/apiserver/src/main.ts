@@ -6,7 +6,7 @@ import { startApiserver } from './boot/start.ts';
 runDaemon({
   name: 'kube-apiserver',
   flags,
-  featureGates: ['APIResponseCompression', 'WatchList'],
+  featureGates: ['APIResponseCompression', 'AuthorizePodWebsocketUpgradeCreatePermission', 'WatchList'],
   faultKinds: ['cache', 'watch', 'field'],
   cachesPods: 'serving',
   start: async (values, host) => void (await startApiserver(values, host, nodePlatform(host))),

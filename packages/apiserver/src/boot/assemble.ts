@@ -173,6 +173,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     bookmarks,
     nodes: new ConnectHandler(kubelets, outbound, clock, logger),
     probes: componentProbes(options.healthUrls, storage, outbound, clock),
+    disabledGates: options.disabledGates,
   });
   const aggregation: Aggregation = {
     servers: new ExtensionServers(reader),

@@ -17,6 +17,7 @@
 
 import { methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
+import { authorizeCreate } from '../registry/authorize-create.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
 import { type RequestContext, requestAttributes, type StoredContext } from '../registry/context.ts';
 import { bind } from '../registry/subresources/binding.ts';
@@ -47,6 +48,7 @@ export interface DispatchOptions {
   readonly bookmarks: Bookmarks;
   readonly nodes: ConnectHandler;
   readonly probes: ComponentProbes;
+  readonly disabledGates: ReadonlySet<string> | undefined;
 }
 
 /** Routes a resource request to its verb or subresource handler. */
@@ -85,9 +87,16 @@ export class Dispatcher {
   }
 
   async #connect(context: RequestContext): Promise<ApiResponse> {
+    const { info, request } = context;
+    const isStream = info.subresource !== 'proxy';
+    if (isStream && request.method !== 'GET' && request.method !== 'POST') throw notAllowed();
     const object = connectOptions(context);
     const attributes = { ...requestAttributes(context, false), operation: 'CONNECT', object } as const;
     await context.registry.admission.admitUnstored(attributes, object);
+    // A WebSocket is opened by a GET, which a role that may only read allows.
+    if (isStream && !this.#options.disabledGates?.has('AuthorizePodWebsocketUpgradeCreatePermission')) {
+      await authorizeCreate(context);
+    }
     return this.#options.nodes.connect(context);
   }
 

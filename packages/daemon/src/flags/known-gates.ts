@@ -1,5 +1,6 @@
 // The feature gates of Kubernetes 1.34.3. Names, stages and defaults are the metric kubernetes_feature_enabled of its
 // kube-scheduler; a gate is locked if that program refuses its other value.
+// AuthorizePodWebsocketUpgradeCreatePermission is new in 1.35, and taken from its pkg/features/kube_features.go.
 
 interface Gate {
   readonly stage: string;
@@ -34,7 +35,8 @@ const table: readonly (readonly [Gate, names: string])[] = [
   ],
   [
     { stage: 'BETA', default: true, isLocked: false },
-    `APIResponseCompression APIServerIdentity AllowParsingUserUIDFromCertAuth CPUManagerPolicyBetaOptions
+    `APIResponseCompression APIServerIdentity AllowParsingUserUIDFromCertAuth
+    AuthorizePodWebsocketUpgradeCreatePermission CPUManagerPolicyBetaOptions
     ContainerCheckpoint ContextualLogging DRAAdminAccess DRAPrioritizedList DRAResourceClaimDeviceStatus
     DRASchedulerFilterTimeout DeclarativeValidation DetectCacheInconsistency DisableCPUQuotaWithExclusiveCPUs
     ExternalServiceAccountTokenSigner GracefulNodeShutdown GracefulNodeShutdownBasedOnPodPriority ImageMaximumGCAge

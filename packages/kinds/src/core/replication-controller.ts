@@ -11,7 +11,6 @@ import { templateWarnings, workloadWarnings } from './pod/warnings.ts';
 
 export const replicationControllerStrategy = defineStrategy<ReplicationController>({
   generation: true,
-  allowCreateOnUpdate: true,
   defaultDeletion: 'orphan',
   validateObject: (errors, controller) => validateController(errors, controller.spec ?? {}),
   validateStatus: (errors, next) => validateReplicaCounts(errors, next.status ?? { replicas: 0 }, 'ReplicaSet'),
@@ -32,7 +31,6 @@ export const replicationControllerStrategy = defineStrategy<ReplicationControlle
 
 export const podTemplateStrategy = defineStrategy<PodTemplate>({
   generation: true,
-  allowCreateOnUpdate: true,
   validateObject: (errors, template) => validatePodTemplate(errors, template.template, 'template'),
   warnings: (next, old) => templateWarnings(next, old, next.template, 'template'),
   columns: [

@@ -10,6 +10,7 @@ import { validateImmutable, validateLabels, validateWith } from '../validation/f
 import { dns1123Label } from '../validation/names.ts';
 
 export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
+  allowCreateOnUpdate: true,
   allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, runtimeClass) => {

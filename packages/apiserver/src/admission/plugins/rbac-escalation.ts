@@ -38,9 +38,9 @@ export function escalationCheck(rbac: RbacAuthorizer, authorizer: Authorizer, re
 }
 
 function checkRole(attributes: AdmissionAttributes, rbac: RbacAuthorizer, authorizer: Authorizer): void {
-  const { storedKind, operation } = attributes;
-  // Upstream takes the name from the URL, so `escalate` on named roles does not cover creating them.
-  const name = operation === 'CREATE' ? '' : attributes.name;
+  const { storedKind } = attributes;
+  // Upstream takes the name from the URL, so `escalate` on named roles does not cover creating them by a POST.
+  const name = attributes.context?.info.name ?? '';
   if (isAuthorized(attributes, 'escalate', storedKind.resource, name, authorizer)) {
     return;
   }

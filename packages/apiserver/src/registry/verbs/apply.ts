@@ -1,7 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go, applyPatcher.
-import { type ApiObject, applyConflict, badRequest, conflict, forbidden } from '@wherry/api';
+import { type ApiObject, applyConflict, badRequest, conflict } from '@wherry/api';
 import { type Json, privateCopy } from '@wherry/formats';
-import { attributesOf, forbiddenText, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaType } from '../../codecs/body.ts';
 import { type Applied, type ApplyRequest, applyConfiguration } from '../../managedfields/apply.ts';
@@ -37,9 +36,7 @@ export async function apply(context: StoredContext): Promise<ApiResponse> {
     context,
     options.dryRun,
     (current) => applyToExisting(current, context, applyRequest, expected),
-    info.subresource === ''
-      ? () => retryUntilWebhooksAnswer(registry.authorizer, () => applyToMissing(context, applyRequest, expected))
-      : undefined,
+    info.subresource === '' ? () => applyToMissing(context, applyRequest, expected) : undefined,
   );
   return entryResponse(context, result.kind === 'created' ? 201 : 200, result.entry);
 }
@@ -57,20 +54,15 @@ function applyToExisting(
 }
 
 /**
- * Apply creates a missing object, which needs the `create` permission.
- * @throws StatusError Forbidden, Conflict
+ * Apply creates a missing object.
+ * @throws StatusError Conflict
  */
 function applyToMissing(
   context: StoredContext,
   applyRequest: Omit<ApplyRequest, 'live' | 'managed'>,
   expected: ExpectedKind,
 ): DesiredObject {
-  const { info, user, storedKind, registry } = context;
-  const attributes = attributesOf(user, { ...info, verb: 'create', fields: [] });
-  const decision = registry.authorizer.authorize(attributes);
-  if (decision.kind !== 'allow') {
-    throw forbidden(storedKind, info.name, forbiddenText(attributes, decision.reason));
-  }
+  const { info, storedKind } = context;
   const { uid = '' } = (applyRequest.config as ApiObject).metadata ?? {};
   if (uid !== '') {
     throw conflict(

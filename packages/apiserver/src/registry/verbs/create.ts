@@ -37,6 +37,7 @@ import { expectedOf, readObject } from '../../resources/decode.ts';
 import { genericError } from '../../resources/generic-error.ts';
 import { isTooLarge, mayHaveHappened, withoutManagedFields } from '../../resources/object-store.ts';
 import type { ServedKind, StoredKind } from '../../resources/served-kind.ts';
+import { authorizeCreate } from '../authorize-create.ts';
 import { allocatorOf, type Registry, type RequestContext, type StoredContext, strategyContext } from '../context.ts';
 import { entriesOfNew, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
 import { clientMetadata, generatedName, metadataErrors } from '../metadata.ts';
@@ -176,7 +177,10 @@ async function mutate(registry: Registry, creation: Creation): Promise<ApiObject
   return withoutStatus(repairAdmittedMetadata(admitted, object, creation.warnings), creation);
 }
 
-/** Fills in the system metadata, then runs the strategy, validation and validating admission. */
+/**
+ * Fills in the system metadata, then runs the strategy, validation and validating admission. A PUT or an apply arrives
+ * here when its object does not exist, and has not been authorized to create it yet.
+ */
 async function prepareAndValidate(
   registry: Registry,
   creation: Creation,
@@ -208,6 +212,7 @@ async function prepareAndValidate(
   if (kind.custom?.isTerminating === true) {
     throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');
   }
+  if (creation.context !== undefined) await authorizeCreate(creation.context);
   await registry.admission.validate({ ...admissionAttributes(creation), name, object: candidate });
   return candidate;
 }

@@ -56,7 +56,7 @@ export async function writeUpdate(
   context: StoredContext,
   dryRun: boolean,
   next: (current: Entry) => DesiredObject,
-  missing?: () => DesiredObject | Promise<DesiredObject>,
+  missing?: () => DesiredObject,
 ): Promise<Updated> {
   const { registry, storedKind, info } = context;
   const namespace = storedKind.namespaced ? info.namespace : '';
@@ -77,8 +77,7 @@ export async function writeUpdate(
     allocated = await allocator.allocate(plan.object, current.object(), dryRun);
     return { kind: 'write', object: allocated.object };
   };
-  const createMissing =
-    missing === undefined ? undefined : async () => createOnUpdate(context, await missing(), namespace, dryRun);
+  const createMissing = missing === undefined ? undefined : () => createOnUpdate(context, missing(), namespace, dryRun);
   const write = () => registry.objects.update(storedKind, namespace, info.name, { dryRun, createMissing }, change);
   try {
     const updated = await write().catch((error: unknown) => {
@@ -99,11 +98,14 @@ export async function writeUpdate(
 
 async function createOnUpdate(
   context: StoredContext,
-  { object, managed }: DesiredObject,
+  { object: given, managed }: DesiredObject,
   namespace: string,
   dryRun: boolean,
 ): Promise<Entry> {
-  if ((object.metadata?.uid ?? '') !== '' || (object.metadata?.resourceVersion ?? '') !== '') {
+  // As upstream, a uid is a precondition here, and a resourceVersion is not.
+  const { resourceVersion: _revision, ...metadata } = given.metadata ?? {};
+  const object = { ...given, metadata };
+  if ((metadata.uid ?? '') !== '') {
     // The client meant to update an object that no longer exists.
     const text = storageErrorText(context, namespace, dryRun, 'Precondition failed');
     throw conflict(context.storedKind, context.info.name, text);
