@@ -8,14 +8,17 @@ import {
   pathSegmentProblems,
   resources,
   type ServiceAccount,
+  type StatusError,
   type Volume,
   type VolumeMount,
 } from '@wherry/api';
 import { type Clock, type Random, randomSuffix } from '@wherry/daemon';
 import { MIRROR_ANNOTATION } from '../../auth/node-authorizer.ts';
+import { secretsOf } from '../../auth/pod-references.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { type AdmissionPlugin, displayName, isCreate } from '../chain.ts';
-import { mountProblem } from './mountable-secrets.ts';
+import { genericError } from '../../resources/generic-error.ts';
+import { type AdmissionAttributes, type AdmissionPlugin, displayName, isCreate, objectName } from '../chain.ts';
+import { ephemeralMountProblem, mountProblem } from './mountable-secrets.ts';
 
 const MOUNT_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** Upstream's lifetime of projected tokens. The token endpoint recognizes this value and may extend the token. */
@@ -27,6 +30,19 @@ const ATTEMPT_MS = 100;
 
 /** Defaults a pod's ServiceAccount and mounts its token, CA and namespace. */
 export function serviceAccount(reader: ObjectReader, random: Random, clock: Clock): AdmissionPlugin {
+  /** @throws StatusError Forbidden */
+  async function accountOf(attributes: AdmissionAttributes, name: string): Promise<ServiceAccount> {
+    const { namespace } = attributes;
+    if (name === '') {
+      throw deny(attributes, `no service account specified for pod ${namespace}/${objectName(attributes)}`);
+    }
+    const account = await findAccount(namespace, name, reader, clock, random);
+    if (account === undefined) {
+      throw deny(attributes, `error looking up service account ${namespace}/${name}: ${notFoundReason(name)}`);
+    }
+    return account;
+  }
+
   return {
     name: 'ServiceAccount',
     resources: ['/pods'],
@@ -35,27 +51,53 @@ export function serviceAccount(reader: ObjectReader, random: Random, clock: Cloc
         return object;
       }
       const pod = object as Pod;
-      if (pod.metadata?.annotations?.[MIRROR_ANNOTATION] !== undefined) {
-        checkMirrorPod(pod, attributes.name);
+      if (isMirrorPod(pod)) {
+        reject(attributes, mirrorPodProblem(pod));
         return pod;
       }
-      const accountName = pod.spec?.serviceAccountName || 'default';
-      const account = await findAccount(attributes.namespace, accountName, reader, clock, random);
-      if (account === undefined) {
-        const reason = notFoundReason(accountName);
-        const text = `error looking up service account ${attributes.namespace}/${accountName}: ${reason}`;
-        throw forbidden(resources.pods, displayName(attributes), text);
+      const spec = specOf(pod);
+      const accountName = spec.serviceAccountName || 'default';
+      const account = await accountOf(attributes, accountName);
+      reject(attributes, mountProblem(spec, account));
+      return { ...pod, spec: withAccount(spec, account, accountName, random) };
+    },
+    // A webhook may have changed the pod since `admit` saw it.
+    async validate(attributes) {
+      const addsContainers = attributes.subresource === 'ephemeralcontainers';
+      if (!addsContainers && !isCreate(attributes)) return;
+      const pod = attributes.object as Pod;
+      if (!addsContainers && isMirrorPod(pod)) {
+        reject(attributes, mirrorPodProblem(pod));
+        return;
       }
-      if (pod.spec === undefined) {
-        throw internalError('pod without spec passed the schema');
+      const spec = specOf(pod);
+      const account = await accountOf(attributes, spec.serviceAccountName ?? '');
+      if (!addsContainers) {
+        reject(attributes, mountProblem(spec, account));
+        return;
       }
-      const problem = mountProblem(pod.spec, account);
-      if (problem !== undefined) {
-        throw forbidden(resources.pods, displayName(attributes), problem);
-      }
-      return { ...pod, spec: withAccount(pod.spec, account, accountName, random) };
+      const problem = ephemeralMountProblem(spec, account);
+      // Upstream answers this one refusal with 500.
+      if (problem !== undefined) throw genericError(problem);
     },
   };
+}
+
+function deny(attributes: AdmissionAttributes, text: string): StatusError {
+  return forbidden(resources.pods, displayName(attributes), text);
+}
+
+function reject(attributes: AdmissionAttributes, problem: string | undefined): void {
+  if (problem !== undefined) throw deny(attributes, problem);
+}
+
+function specOf({ spec }: Pod): PodSpec {
+  if (spec === undefined) throw internalError('pod without spec passed the schema');
+  return spec;
+}
+
+function isMirrorPod(pod: Pod): boolean {
+  return pod.metadata?.annotations?.[MIRROR_ANNOTATION] !== undefined;
 }
 
 function notFoundReason(name: string): string {
@@ -85,14 +127,18 @@ async function findAccount(
   }
 }
 
-function checkMirrorPod(pod: Pod, name: string): void {
+function mirrorPodProblem(pod: Pod): string | undefined {
   if ((pod.spec?.serviceAccountName ?? '') !== '') {
-    throw forbidden(resources.pods, name, 'a mirror pod may not reference service accounts');
+    return 'a mirror pod may not reference service accounts';
+  }
+  if (secretsOf(pod).size > 0) {
+    return 'a mirror pod may not reference secrets';
   }
   const sources = (pod.spec?.volumes ?? []).flatMap(({ projected }) => projected?.sources ?? []);
   if (sources.some((source) => source.serviceAccountToken !== undefined)) {
-    throw forbidden(resources.pods, name, 'a mirror pod may not use ServiceAccountToken volume projections');
+    return 'a mirror pod may not use ServiceAccountToken volume projections';
   }
+  return undefined;
 }
 
 function withAccount(spec: PodSpec, account: ServiceAccount, name: string, random: Random): PodSpec {
