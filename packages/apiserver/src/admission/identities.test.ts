@@ -267,7 +267,7 @@ describe('NodeRestriction', () => {
     [
       'no token for another audience',
       { of: '/serviceaccounts', subresource: 'token', object: token(bound('p', 'u1'), ['other']) },
-      'system:node:n1 is not authorized to request tokens for audience "other"',
+      'audience "other" not found in pod spec volume, system:node:n1 is not authorized to request tokens for this audience',
     ],
     [
       'no token for several audiences',

@@ -128,6 +128,14 @@ export class KindTable {
     return this.#served.get(`${group}/${version}/${resource}`);
   }
 
+  /** Finds a kind as an object names it. */
+  ofKind(apiVersion: string, kind: string): ServedKind | undefined {
+    for (const served of this.#served.values()) {
+      if (served.apiVersion === apiVersion && served.resource.kind === kind) return served;
+    }
+    return undefined;
+  }
+
   all(): Iterable<ServedKind> {
     return this.#served.values();
   }

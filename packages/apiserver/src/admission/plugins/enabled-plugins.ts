@@ -32,6 +32,8 @@ import { deviceAdminAccess } from './device-admin-access.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
+import { ownerReferencesPermissionEnforcement } from './owner-permissions.ts';
+import { parameterAccess } from './parameter-access.ts';
 import { podTopologyLabels } from './pod-topology-labels.ts';
 import { priority } from './priority.ts';
 import { escalationCheck } from './rbac-escalation.ts';
@@ -74,9 +76,9 @@ export interface AdmissionDependencies {
   readonly logger: Logger;
 }
 
-const offByDefault = new Set(['ExtendedResourceToleration']);
+const offByDefault = new Set(['ExtendedResourceToleration', 'OwnerReferencesPermissionEnforcement']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
-const alwaysOn = new Set(['DeviceAdminAccess', 'RBACEscalation']);
+const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'RBACEscalation']);
 
 /**
  * The enabled plugins, in upstream's order.
@@ -126,6 +128,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     extendedResourceToleration,
     defaultStorageClass(reader),
     storageObjectInUseProtection,
+    ownerReferencesPermissionEnforcement(dependencies.kinds, authorizer),
     persistentVolumeClaimResize(reader),
     runtimeClass(reader),
     certificateApproval(authorizer),
@@ -135,6 +138,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     defaultIngressClass(reader),
     podTopologyLabels(reader),
     deviceAdminAccess(reader),
+    parameterAccess(dependencies),
     escalationCheck(rbac, authorizer, reader),
     mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating')),
     mutatingAdmissionWebhook(reader, selection, caller),

@@ -56,10 +56,10 @@ function audienceProblem(
     return undefined;
   }
   // Audiences that no volume needs, such as those of image credential providers, must be allowed by RBAC.
-  const target = { resource: audience, namespace, name };
+  const target = { version: 'v1', resource: audience, namespace, name };
   return authorizer.authorize(forResource(user, 'request-serviceaccounts-token-audience', target)).kind === 'allow'
     ? undefined
-    : `${user.name} is not authorized to request tokens for audience ${JSON.stringify(audience)}`;
+    : `audience ${JSON.stringify(audience)} not found in pod spec volume, ${user.name} is not authorized to request tokens for this audience`;
 }
 
 function wantsToken(volume: Volume, pod: Pod, audience: string, reader: ObjectReader): boolean {

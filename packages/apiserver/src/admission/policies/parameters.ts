@@ -12,10 +12,10 @@ export class ConfigurationError extends Error {
 
 /** Resolves a binding's paramRef. The policy is evaluated once per parameter object. */
 export class Parameters {
-  readonly #kinds: Pick<KindTable, 'all'>;
+  readonly #kinds: Pick<KindTable, 'ofKind'>;
   readonly #reader: ObjectReader;
 
-  constructor(kinds: Pick<KindTable, 'all'>, reader: ObjectReader) {
+  constructor(kinds: Pick<KindTable, 'ofKind'>, reader: ObjectReader) {
     this.#kinds = kinds;
     this.#reader = reader;
   }
@@ -46,10 +46,8 @@ export class Parameters {
   kindOf(paramKind: ParamKind | undefined): ServedKind | undefined {
     if (paramKind === undefined) return undefined;
     const { apiVersion = '', kind = '' } = paramKind;
-    for (const served of this.#kinds.all()) {
-      if (served.apiVersion === apiVersion && served.resource.kind === kind && served.storedKind !== undefined)
-        return served;
-    }
+    const served = this.#kinds.ofKind(apiVersion, kind);
+    if (served?.storedKind !== undefined) return served;
     throw new ConfigurationError(`failed to find resource referenced by paramKind: '${apiVersion}, Kind=${kind}'`);
   }
 
