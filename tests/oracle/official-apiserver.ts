@@ -116,7 +116,7 @@ function flags(home: string, port: number, configuration: string): readonly stri
     '--service-cluster-ip-range=10.96.0.0/12',
     '--authorization-mode=Node,RBAC',
     '--enable-bootstrap-token-auth=true',
-    '--enable-admission-plugins=NodeRestriction',
+    '--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement',
     '--allow-privileged',
     `--runtime-config=${olderVersions.map((version) => `${version}=true`).join(',')}`,
     `--authentication-config=${configuration}`,

@@ -4,6 +4,7 @@ import { testComparisons } from './comparison-tests.ts';
 testComparisons([
   ['requests', {}],
   ['stories', {}],
+  ['permissions', {}],
   ['subresources', {}],
   ['lifecycle', { kinds: ['Deployment'] }],
   ['invalid-objects', { share: 120 }],

@@ -20,7 +20,10 @@ export interface Servers {
 /** Starts the servers that are not running, from the current code. Only the two API servers act on the objects. */
 export async function startServers(program: string): Promise<Servers> {
   mkdirSync(cluster.home, { recursive: true });
-  await cluster.wherryOk(['up', '--nodes', '0', '--port', String(port), ...longTimers], { timeoutMs: 300_000 });
+  const plugins = '--kube-apiserver-arg=enable-admission-plugins=OwnerReferencesPermissionEnforcement';
+  await cluster.wherryOk(['up', '--nodes', '0', '--port', String(port), plugins, ...longTimers], {
+    timeoutMs: 300_000,
+  });
   for (const daemon of ['scheduler-1', 'controller-manager-1']) await cluster.wherryOk(['daemon', 'kill', daemon]);
   await startOfficialApiserver({ program, port: officialPort, home });
   const credentials = cluster.credentials();

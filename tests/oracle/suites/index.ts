@@ -8,6 +8,7 @@ import { invalidObjects } from './invalid-objects.ts';
 import { invalidUpdates } from './invalid-updates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { namespaceLimits } from './limits.ts';
+import { permissions } from './permissions.ts';
 import { requests } from './requests.ts';
 import { stories } from './stories.ts';
 import { subresources } from './subresources.ts';
@@ -19,6 +20,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   extremes,
   collections,
   admission,
+  permissions,
   limits: namespaceLimits,
   subresources,
   addresses,
