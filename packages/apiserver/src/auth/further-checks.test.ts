@@ -2,6 +2,7 @@
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
+import { encodeContinue } from '../registry/continue-token.ts';
 import { startTestServer } from '../testing/test-server.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -63,6 +64,25 @@ it('a RoleBinding reaches no resource of the cluster through a path in its names
   }
   expect(served).toEqual([]);
   expect((await api.request('GET', core, { user })).status).toBe(200);
+});
+
+it('a continue token that names another namespace reads none of its objects', async () => {
+  await using api = await serverWith([rule(['list'], '', ['secrets'])]);
+  await create(api, '/api/v1/namespaces', { metadata: { name: 'a' } });
+  await create(api, '/api/v1/namespaces/a/secrets', { metadata: { name: 'other' } });
+  await create(api, '/api/v1/namespaces/kube-system/secrets', { metadata: { name: 'other' } });
+  const own = await api.request('POST', `${core}/secrets`, { body: { metadata: { name: 'own' } } });
+  const past = Number(own.json.metadata.resourceVersion);
+  // After this write, the cache no longer has that revision, and the list is read from the store.
+  await create(api, `${core}/secrets`, { metadata: { name: 'later' } });
+  const namesFrom = async (revision, start) => {
+    const token = encodeContinue({ revision, start });
+    const { json } = await api.request('GET', `${core}/secrets?continue=${token}`, { user });
+    return json.items.map(({ metadata }) => metadata.name);
+  };
+  expect(await namesFrom(-1, 'a/a')).toEqual(['later', 'own']);
+  expect(await namesFrom(past, 'a/a')).toEqual(['own']);
+  expect(await namesFrom(past, 'kube-system/a')).toEqual([]);
 });
 
 describe('a WebSocket to a pod', () => {

@@ -54,4 +54,4 @@ export class PagedLists {
   }
 }
 
-const keyOf = (revision: number, namespace = '*'): string => `${revision} ${namespace}`;
+const keyOf = (revision: number, namespace = ''): string => `${revision} ${namespace}`;

@@ -64,10 +64,13 @@ export class ClientStorage implements Storage {
   }
 
   async list(prefix: string, options: ListOptions): Promise<StoredList> {
+    // `from` comes from a client's continue token. An earlier key would read the objects of other namespaces.
+    const { from = prefix } = options;
+    const start = from < prefix ? prefix : from;
     const response = await withStorageErrors(
       this.#client.range(
         {
-          key: this.#keys.inStore(options.from ?? prefix),
+          key: this.#keys.inStore(start),
           rangeEnd: prefixEnd(this.#keys.inStore(prefix)),
           revision: options.revision,
           limit: options.limit,

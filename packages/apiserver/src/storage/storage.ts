@@ -36,7 +36,7 @@ export interface ReadOptions {
 export interface ListOptions extends ReadOptions {
   /** Read as of this revision; 0: the newest. */
   readonly revision: number;
-  /** Start at this key (inclusive) instead of the prefix. */
+  /** Start at this key (inclusive), if it is not before the prefix. */
   readonly from?: string;
   /** 0: all. */
   readonly limit: number;
