@@ -166,8 +166,8 @@ function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
   };
 }
 
-export const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
-export const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
+const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
+const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 
 /** For policy versions before 1.19, when seccomp profiles were annotations. */
 export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {

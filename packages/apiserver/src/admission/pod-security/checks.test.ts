@@ -177,6 +177,11 @@ describe('restricted forbids', () => {
       spec(but({ runAsNonRoot: false })),
       'runAsNonRoot != true (container "c" must not set securityContext.runAsNonRoot=false)',
     ],
+    [
+      'proc mounts, also in a user namespace',
+      spec({ ...but({ procMount: 'Unmasked' }), hostUsers: false }),
+      'procMount (container "c" must not set securityContext.procMount to "Unmasked")',
+    ],
     ['user 0', spec({ securityContext: { runAsUser: 0 } }), 'runAsUser=0 (pod must not set runAsUser=0)'],
     [
       'seccomp',
@@ -209,6 +214,7 @@ describe('restricted allows', () => {
         securityContext: { runAsNonRoot: true, seccompProfile: profile('Localhost') },
       },
     ],
+    ['image volumes', volume({ image: { reference: 'i' } })],
     ['ordinary volumes', volume({ configMap: { name: 'm' } })],
     [
       'Windows pods their own ways',

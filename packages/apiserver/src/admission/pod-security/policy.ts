@@ -41,8 +41,21 @@ export function policyOf(labels: Labels, defaults: Policy): { policy: Policy; er
       version: version === undefined ? defaults[name].version : versionOf(version, name, errors),
     };
   };
-  const policy = { enforce: mode('enforce'), audit: mode('audit'), warn: mode('warn') };
-  return { policy, errors };
+  const enforce = mode('enforce');
+  const audit = mode('audit');
+  const warn = warningLevel(mode('warn'), enforce, labels);
+  return { policy: { enforce, audit, warn }, errors };
+}
+
+/**
+ * A namespace that names only an enforced level also warns at it. Otherwise a Deployment whose pods are all refused
+ * would be accepted in silence.
+ */
+function warningLevel(warn: LevelVersion, enforce: LevelVersion, labels: Labels): LevelVersion {
+  const namesOnlyEnforce = isLevel(labels[`${PREFIX}enforce`] ?? '') && labels[`${PREFIX}warn`] === undefined;
+  if (!namesOnlyEnforce || !isStricter(enforce.level, warn.level)) return warn;
+  const version = labels[`${PREFIX}warn-version`] === undefined ? enforce.version : warn.version;
+  return { level: enforce.level, version };
 }
 
 function levelOf(text: string, mode: string, errors: FieldError[]): Level {

@@ -47,6 +47,7 @@ const allowedVolumes = [
   'downwardAPI',
   'emptyDir',
   'ephemeral',
+  'image',
   'persistentVolumeClaim',
   'projected',
   'secret',
@@ -63,9 +64,8 @@ export const volumes: PodCheck = (spec) => {
   };
 };
 
-/** Upstream reports an image volume as `unknown`. */
 function typeOf(volume: Volume): string {
-  return Object.keys(volume).find((key) => key !== 'name' && key !== 'image') ?? 'unknown';
+  return Object.keys(volume).find((key) => key !== 'name') ?? 'unknown';
 }
 
 export const runAsNonRoot: PodCheck = (spec) => {
