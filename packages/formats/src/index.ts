@@ -42,8 +42,15 @@ export { DerReader } from './x509/der-reader.ts';
 export * as der from './x509/der-writer.ts';
 export { extendedUsageIds, extensionIds } from './x509/extensions.ts';
 export { type KeyPair, parseKeyPair } from './x509/key-pair.ts';
-export { type CheckSignature, type SignatureAlgorithm, type Signer, signatureProblem } from './x509/keys.ts';
+export {
+  type CheckSignature,
+  parsePublicKey,
+  rsaKeyProblem,
+  type SignatureAlgorithm,
+  type Signer,
+  signatureProblem,
+} from './x509/keys.ts';
 export { decodePem, encodePem, type PemBlock } from './x509/pem.ts';
 export { type CertificateRequest, parseRequest } from './x509/request.ts';
 export type { Subject } from './x509/subject.ts';
-export { CertificatePool, verifyCertificate } from './x509/verify.ts';
+export { CertificatePool, screenIntermediates, verifyCertificate } from './x509/verify.ts';

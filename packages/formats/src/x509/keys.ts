@@ -1,5 +1,5 @@
 // Public keys and signature algorithms. The arithmetic is the platform's, and is passed in.
-// Upstream: Go's crypto/x509, parsePublicKey, getSignatureAlgorithmFromAI and checkSignature.
+// Upstream: Go's crypto/x509, parsePublicKey, getSignatureAlgorithmFromAI and checkSignature; crypto/rsa, checkPublicKey.
 import { DerReader, hex, x509Error } from './der-reader.ts';
 import { encode, objectIdentifier, sequence, Tag } from './der-writer.ts';
 
@@ -13,6 +13,15 @@ export interface PublicKey {
   readonly raw: Uint8Array;
   /** What tells it from other keys of its type: the modulus or the point, in hexadecimal. */
   readonly value: string;
+  /** Only for RSA. */
+  readonly rsa?: RsaNumbers;
+}
+
+interface RsaNumbers {
+  readonly modulus: bigint;
+  readonly exponent: bigint;
+  /** Of the modulus. */
+  readonly bits: number;
 }
 
 export interface SignatureAlgorithm {
@@ -43,6 +52,7 @@ export interface Signer {
 
 const NULL = '0500';
 const RSA_BITS_MIN = 1024;
+const RSA_EXPONENT_MAX = 2n ** 31n - 1n;
 const algorithms: Readonly<Record<string, SignatureAlgorithm>> = {
   '1.2.840.113549.1.1.4': { keyType: 'RSA', hash: 'MD5' },
   '1.2.840.113549.1.1.5': { keyType: 'RSA', hash: 'SHA1' },
@@ -94,9 +104,10 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
       numbers.integer('invalid RSA modulus'),
       numbers.integer('invalid RSA public exponent'),
     ];
+    if (BigInt.asIntN(64, exponent) !== exponent) throw x509Error('invalid RSA public exponent');
     if (modulus <= 0n) throw x509Error('RSA modulus is not a positive number');
     if (exponent <= 0n) throw x509Error('RSA public exponent is not a positive number');
-    return { type, raw, value: modulus.toString(16) };
+    return { type, raw, value: modulus.toString(16), rsa: { modulus, exponent, bits: modulus.toString(2).length } };
   }
   if (type === 'ECDSA') {
     const size = curves[new DerReader(parameters, 'invalid ECDSA parameters').objectIdentifier()];
@@ -159,10 +170,21 @@ export function signatureProblem(
     const goType = `${key.type === 'Ed25519' ? '' : '*'}${key.type.toLowerCase()}.PublicKey`;
     return `x509: signature algorithm specifies an ${keyType} public key, but have public key of type ${goType}`;
   }
-  const bits = keyType === 'RSA' ? BigInt(`0x${key.value}`).toString(2).length : RSA_BITS_MIN;
+  const problem = rsaKeyProblem(key);
+  if (problem !== undefined) return problem;
+  if (check({ ...signed, algorithm }, key)) return undefined;
+  return keyType === 'RSA' ? 'crypto/rsa: verification error' : `x509: ${keyType} verification failure`;
+}
+
+/** Why Go verifies no signature with this key. OpenSSL takes any exponent, and a long one makes each check slow. */
+export function rsaKeyProblem({ rsa }: PublicKey): string | undefined {
+  if (rsa === undefined) return undefined;
+  const { modulus, exponent, bits } = rsa;
   if (bits < RSA_BITS_MIN) {
     return `crypto/rsa: ${bits}-bit keys are insecure (see https://go.dev/pkg/crypto/rsa#hdr-Minimum_key_size)`;
   }
-  if (check({ ...signed, algorithm }, key)) return undefined;
-  return keyType === 'RSA' ? 'crypto/rsa: verification error' : `x509: ${keyType} verification failure`;
+  if (modulus % 2n === 0n) return 'crypto/rsa: public modulus is even';
+  if (exponent < 2n) return 'crypto/rsa: public exponent too small or negative';
+  if (exponent % 2n === 0n) return 'crypto/rsa: public exponent is even';
+  return exponent > RSA_EXPONENT_MAX ? 'crypto/rsa: public exponent too large' : undefined;
 }

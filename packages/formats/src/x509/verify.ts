@@ -12,6 +12,7 @@ import { arePoliciesValid } from './policies.ts';
 
 /** Go's limit. It ends the search among certificates that sign each other. */
 const SIGNATURE_CHECKS_MAX = 100;
+const TOO_MANY_CHECKS = 'signature check attempts limit reached while verifying certificate chain';
 
 export class CertificatePool {
   readonly #bySubject: ReadonlyMap<string, readonly Certificate[]>;
@@ -68,6 +69,35 @@ export function verifyCertificate(leaf: Certificate, options: VerifyOptions): Ch
   return chain;
 }
 
+/**
+ * The intermediates to give to `verifyCertificate` when anybody may have sent them. Go searches upwards from the leaf,
+ * with keys of the sender's choice, which can be slow ones. This follows signatures downwards from the roots, so it
+ * uses only keys that a trusted CA has certified.
+ * @returns all of them if signatures lead to the leaf, and otherwise those to which they lead
+ * @throws Error after as many checks as Go allows
+ */
+export function screenIntermediates(
+  leaf: Certificate,
+  { roots, intermediates, checkSignature }: Pick<VerifyOptions, 'roots' | 'intermediates' | 'checkSignature'>,
+): readonly Certificate[] {
+  let checks = 0;
+  const isSigned = (certificate: Certificate, issuers: CertificatePool): boolean =>
+    issuers.issuersOf(certificate).some((issuer) => {
+      checks++;
+      if (checks > SIGNATURE_CHECKS_MAX) throw x509Error(TOO_MANY_CHECKS);
+      return maySign(issuer) && signatureProblem(certificate, issuer.publicKey, checkSignature, false) === undefined;
+    });
+  const reached = new Set<Certificate>();
+  let issuers = roots;
+  while (!isSigned(leaf, issuers)) {
+    const level = intermediates.filter((certificate) => !reached.has(certificate) && isSigned(certificate, issuers));
+    if (level.length === 0) return [...reached];
+    for (const certificate of level) reached.add(certificate);
+    issuers = new CertificatePool(level);
+  }
+  return intermediates;
+}
+
 class ChainSearch {
   readonly #options: VerifyOptions;
   readonly #intermediates: CertificatePool;
@@ -92,7 +122,7 @@ class ChainSearch {
     for (const { issuer, isRoot } of candidates) {
       if (chain.some((certificate) => isSameAuthority(certificate, issuer))) continue;
       if (++this.#signatureChecks > SIGNATURE_CHECKS_MAX) {
-        problem = 'signature check attempts limit reached while verifying certificate chain';
+        problem = TOO_MANY_CHECKS;
         break;
       }
       const unsigned = maySign(issuer)
