@@ -63,4 +63,4 @@ export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './ran
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
-export { contextOptions, serverOptions } from './tls/options.ts';
+export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import { withoutRenegotiation } from '@wherry/daemon';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import { listeningOn } from './listening.ts';
 import type { ObservedDaemon } from './records.ts';
@@ -90,6 +91,7 @@ export function requestProbe(
     path,
     agent: false as const,
     rejectUnauthorized: false,
+    ...withoutRenegotiation(),
     signal: typeof limit === 'number' ? AbortSignal.timeout(limit) : limit,
   };
   return new Promise((resolve) => {

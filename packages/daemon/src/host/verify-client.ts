@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import type { Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { getOrInsert, messageOf, type Subject } from '@wherry/formats';
-import { verifyPeer } from '../tls/verify-peer.ts';
+import { expiryOf, verifyPeer } from '../tls/verify-peer.ts';
 import { systemClock } from './system-clock.ts';
 
 export type ClientCertificate =
@@ -51,7 +51,7 @@ function verified(socket: TLSSocket, authority: string, nowMs: number): ClientCe
       kind: 'trusted',
       ...leaf.subject,
       fingerprint,
-      expiresAtMs: Math.min(...chain.map(({ notAfterMs }) => notAfterMs)),
+      expiresAtMs: expiryOf(chain),
     };
   } catch (error) {
     return { kind: 'untrusted', reason: messageOf(error) };

@@ -3,7 +3,8 @@ import { isIP, Socket } from 'node:net';
 import { type ConnectionOptions, connect, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import { messageOf } from '@wherry/formats';
 import { contextOptions, type OwnCertificate } from '../tls/options.ts';
-import { poolOf, verifyPeer } from '../tls/verify-peer.ts';
+import { PeerKeyError } from '../tls/peer-keys.ts';
+import { expiryOf, poolOf, verifyPeer } from '../tls/verify-peer.ts';
 import { systemClock } from './system-clock.ts';
 
 /** As in a kubeconfig; `ca`, `cert` and `key` are PEM. */
@@ -13,6 +14,19 @@ export interface TlsSettings extends OwnCertificate {
   /** The name that the server's certificate must have, in place of the host's. */
   readonly tlsServerName?: string | undefined;
   readonly insecureSkipTlsVerify?: boolean | undefined;
+}
+
+/** A TLS session with a server that was trusted. */
+export interface TrustedSession {
+  readonly bytes: Buffer;
+  /** The earliest end in the server's chain. */
+  readonly expiresAtMs: number;
+}
+
+interface Resumption {
+  /** The session that the socket was opened with. */
+  readonly offered: TrustedSession | undefined;
+  keep(session: TrustedSession): void;
 }
 
 /** The `code` of the error of a connection whose server is not trusted. */
@@ -61,34 +75,40 @@ export class TlsClient {
   /**
    * Lets a new socket emit `secureConnect` only if its server is trusted, and destroys it otherwise. Node does its own
    * check at the same point, before anything that was written is sent.
+   * @param resumption without it no session is kept, as in client-go
    */
-  verify(socket: TLSSocket, host: string): TLSSocket {
+  verify(socket: TLSSocket, host: string, resumption?: Resumption): TLSSocket {
     if (this.#settings.insecureSkipTlsVerify) return socket;
+    // Node and undici would resume a session also after its certificate has expired.
+    socket.removeAllListeners('session');
     const emit = socket.emit.bind(socket) as (...event: unknown[]) => boolean;
     // A listener could not keep the event from the other listeners.
     socket.emit = (event: string | symbol, ...values: unknown[]): boolean => {
-      // A session is resumed without a check, so that of a server that is not trusted must not be kept.
-      if (event === 'session') return false;
       if (event !== 'secureConnect') return emit(event, ...values);
-      const problem = socket.isSessionReused() ? undefined : this.#problem(socket, host);
-      if (problem !== undefined) {
-        socket.destroy(Object.assign(new Error(`tls: ${problem}`), { code: UNTRUSTED_SERVER }));
+      // A resumed session has no certificates to verify.
+      const resumed = socket.isSessionReused() ? resumption?.offered : undefined;
+      const verdict = resumed ?? this.#verdict(socket, host);
+      if ('problem' in verdict) {
+        socket.destroy(Object.assign(new Error(verdict.problem), { code: UNTRUSTED_SERVER }));
         return false;
       }
       Reflect.deleteProperty(socket, 'emit');
+      const { expiresAtMs } = verdict;
+      if (resumption !== undefined) socket.on('session', (bytes) => resumption.keep({ bytes, expiresAtMs }));
       return emit(event, ...values);
     };
     return socket;
   }
 
-  #problem(socket: TLSSocket, host: string): string | undefined {
+  #verdict(socket: TLSSocket, host: string): { readonly expiresAtMs: number } | { readonly problem: string } {
     const { ca = '', tlsServerName } = this.#settings;
     try {
-      return verifyPeer(socket, ca, tlsServerName || host, systemClock.now())
-        ? undefined
-        : 'received empty certificates message';
+      const chain = verifyPeer(socket, ca, tlsServerName || host, systemClock.now());
+      if (chain === undefined) return { problem: 'tls: received empty certificates message' };
+      return { expiresAtMs: expiryOf(chain) };
     } catch (error) {
-      return `failed to verify certificate: ${messageOf(error)}`;
+      if (error instanceof PeerKeyError) return { problem: error.message };
+      return { problem: `tls: failed to verify certificate: ${messageOf(error)}` };
     }
   }
 }

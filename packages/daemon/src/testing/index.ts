@@ -1,2 +1,3 @@
 export { type TestAuthority, type TestPair, testAuthority } from './certificates.ts';
+export { renegotiation } from './renegotiation.ts';
 export { stallFreeClock } from './stall-free-clock.ts';

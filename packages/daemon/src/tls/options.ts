@@ -1,5 +1,6 @@
 // Options for Node's TLS from PEM texts, which are read as Go reads them. OpenSSL does the handshake, in which the peer
 // proves that it holds its key, but it never decides whom to trust: `TlsClient` and `clientCertificate` do.
+import { constants } from 'node:crypto';
 import { DEFAULT_CIPHERS, type SecureContextOptions, type TlsOptions } from 'node:tls';
 import { parseBundle, parseKeyPair } from '@wherry/formats';
 
@@ -12,14 +13,23 @@ export interface OwnCertificate {
 const AS_GO = '!DHE:@SECLEVEL=1';
 
 /**
+ * For every TLS client and server, also one that verifies nothing. Go's do not renegotiate, and a peer is verified only
+ * after the first handshake.
+ */
+export function withoutRenegotiation(): Pick<SecureContextOptions, 'secureOptions'> {
+  return { secureOptions: constants.SSL_OP_NO_RENEGOTIATION };
+}
+
+/**
  * For `createSecureContext`.
  * @throws Error with Go's message for a pair that cannot be used
  */
 export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureContextOptions {
   // An empty list, or Node would load its own CAs.
-  if (cert === '' && key === '') return { ca: [] };
+  const common = { ...withoutRenegotiation(), ca: [] };
+  if (cert === '' && key === '') return common;
   const pair = parseKeyPair(cert, key);
-  return { cert: pair.cert, key: pair.key, ca: [], ciphers: `${DEFAULT_CIPHERS}:${AS_GO}` };
+  return { ...common, cert: pair.cert, key: pair.key, ciphers: `${DEFAULT_CIPHERS}:${AS_GO}` };
 }
 
 /**

@@ -7,16 +7,20 @@ import {
   getOrInsert,
   parseBundle,
   parseCertificate,
+  screenIntermediates,
   setNewest,
   verifyCertificate,
 } from '@wherry/formats';
 import { checkSignature } from './keys.ts';
+import { checkPeerKeys } from './peer-keys.ts';
 
 /** In both caches the oldest entry is dropped first. */
 const POOLS_MAX = 256;
 const LEAVES_MAX = 4_096;
 /** How many bytes of certificates a process reads through `getPeerX509Certificate`, which never frees them. */
 const UNFREED_BYTES_MAX = 2 << 20;
+/** A client's intermediates are screened if there are more. So few cost little, and keep Go's reason for a refusal. */
+const UNSCREENED_MAX = 2;
 
 interface Connection {
   readonly own: Buffer | undefined;
@@ -64,9 +68,14 @@ export function verifyPeer(
   if (connection.own === undefined) return undefined;
   const [leaf, key] = [parseCertificate(connection.own), connection.own.toString('latin1')];
   const purpose = host === undefined ? ({ usage: 'client auth' } as const) : ({ usage: 'server auth', host } as const);
+  const role = host === undefined ? 'client' : 'server';
   const verify = (): readonly Certificate[] => {
-    const intermediates = connection.intermediates.map((raw) => parseCertificate(raw));
-    const chain = verifyCertificate(leaf, { ...purpose, roots: poolOf(bundle), intermediates, nowMs, checkSignature });
+    const sent = connection.intermediates.map((raw) => parseCertificate(raw));
+    checkPeerKeys(role, leaf, sent);
+    const options = { ...purpose, roots: poolOf(bundle), intermediates: sent, nowMs, checkSignature };
+    const isScreened = role === 'client' && sent.length > UNSCREENED_MAX;
+    const intermediates = isScreened ? screenIntermediates(leaf, options) : sent;
+    const chain = verifyCertificate(leaf, { ...options, intermediates });
     if (chain.length > 2)
       setNewest(
         verifiedIntermediates,
@@ -88,6 +97,11 @@ export function verifyPeer(
   } finally {
     connection.isComplete = true;
   }
+}
+
+/** The earliest end in a chain. */
+export function expiryOf(chain: readonly Certificate[]): number {
+  return Math.min(...chain.map(({ notAfterMs }) => notAfterMs));
 }
 
 /** The peer's certificate and, for each, the issuer that OpenSSL picks among those that were sent. It is nearly always Go's. */

@@ -1,6 +1,7 @@
 import { request as httpRequest, type IncomingMessage } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { type Duplex, pipeline } from 'node:stream';
+import { withoutRenegotiation } from '@wherry/daemon';
 import { responseHead } from '@wherry/formats';
 import type { Message } from './forward.ts';
 import { HEAD_BYTES_MAX, responseHeaders } from './headers.ts';
@@ -34,6 +35,7 @@ export function forwardUpgrade(
       headers: [...headers, ...upgradeHeaders],
       agent: false,
       rejectUnauthorized: false,
+      ...withoutRenegotiation(),
       timeout: ANSWER_MS_MAX,
     });
     outgoing.maxHeadersCount = 0;

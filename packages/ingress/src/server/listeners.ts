@@ -2,7 +2,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import type { SecureContext } from 'node:tls';
-import { type Clock, listenOn } from '@wherry/daemon';
+import { type Clock, listenOn, withoutRenegotiation } from '@wherry/daemon';
 import { HEAD_BYTES_MAX } from '../forward/headers.ts';
 import type { CertificatePair } from '../tls/certificates.ts';
 import type { RequestRouter } from './request-router.ts';
@@ -82,6 +82,7 @@ export class Listeners {
     const server = createTlsServer({
       ALPNProtocols: ['http/1.1'],
       ...HTTP_OPTIONS,
+      ...withoutRenegotiation(),
       SNICallback: (name, done) => {
         const context = this.#options.certificateFor(name.toLowerCase());
         if (context === undefined) done(new Error(`no certificate for ${name}`));
@@ -92,7 +93,7 @@ export class Listeners {
     let shown: CertificatePair | undefined;
     server.prependListener('connection', () => {
       const current = this.#options.unnamedCertificate();
-      if (current !== shown) server.setSecureContext({ ...current });
+      if (current !== shown) server.setSecureContext({ ...withoutRenegotiation(), ...current });
       shown = current;
     });
     return server;

@@ -5,6 +5,7 @@ import type { TLSSocket } from 'node:tls';
 import * as x509 from '@peculiar/x509';
 import type { Secret } from '@wherry/api';
 import { silentLogger, systemClock } from '@wherry/daemon';
+import { renegotiation } from '@wherry/daemon/testing';
 import { afterEach, expect, it } from 'vitest';
 import { Listeners } from '../server/listeners.ts';
 import type { RequestRouter } from '../server/request-router.ts';
@@ -72,4 +73,13 @@ it('without a default certificate only known hosts are served', async () => {
   await serve(undefined);
   expect(await shown('a.test')).toBe('first');
   for (const name of ['b.test', '']) await expect(shown(name)).rejects.toThrow();
+});
+
+it.each([
+  ['a.test', undefined],
+  ['a.test', 'ns/default'],
+  ['', 'ns/default'],
+])('a client of "%s" cannot renegotiate, with the default certificate %s', async (servername, defaultSecret) => {
+  await serve(defaultSecret);
+  expect(await renegotiation(listeners.ports[1], servername)).toBe('ERR_SSL_NO_RENEGOTIATION');
 });

@@ -7,6 +7,7 @@ import { connect, isIP, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
+import { withoutRenegotiation } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
 import { connectionMessage, HEADERS_TIMEOUT } from './plan/connection-message.ts';
@@ -23,7 +24,8 @@ function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: S
 
 function open({ scheme, host, port }: HttpRequest): Socket {
   if (scheme !== 'https') return connect({ host, port });
-  return connectTls({ host, port, rejectUnauthorized: false, ...(isIP(host) === 0 && { servername: host }) });
+  const name = isIP(host) === 0 && { servername: host };
+  return connectTls({ host, port, rejectUnauthorized: false, ...withoutRenegotiation(), ...name });
 }
 
 async function readBody(reader: ResponseReader, head: ResponseHead, signal: AbortSignal): Promise<HttpResponse> {
