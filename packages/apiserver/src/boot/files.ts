@@ -1,4 +1,5 @@
 import { type FrontProxy, readYaml } from '@wherry/client';
+import { decodePem, encodePem } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
@@ -24,6 +25,14 @@ export interface Files {
     | { readonly certificate: string; readonly key: string; readonly authority: string | undefined }
     | undefined;
 }
+
+const listFlags = [
+  'requestheader-username-headers',
+  'requestheader-group-headers',
+  'requestheader-extra-headers-prefix',
+  'requestheader-allowed-names',
+  'requestheader-uid-headers',
+] as const;
 
 type ReadFile = (path: string) => Promise<Buffer>;
 
@@ -54,7 +63,7 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
     tokenFile,
     admission,
     proxy: await readPair(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
-    frontProxy: frontProxyOf(flags, await readOptional(flags['requestheader-client-ca-file'])),
+    frontProxy: frontProxyOf(flags, clientAuthority, await readOptional(flags['requestheader-client-ca-file'])),
     kubelet: kubelet && { ...kubelet, authority: await readOptional(flags['kubelet-certificate-authority']) },
   };
 }
@@ -73,14 +82,51 @@ async function admissionConfiguration(path: string | undefined, readFile: ReadFi
   );
 }
 
-function frontProxyOf(flags: ApiserverFlags, authority: string | undefined): FrontProxy | undefined {
+/**
+ * Upstream: Validate in pkg/kubeapiserver/options/authentication.go, and that of RequestHeaderAuthenticationOptions.
+ * @param clientAuthority the text of --client-ca-file
+ * @param authority the text of --requestheader-client-ca-file
+ * @throws Error with upstream's message for --requestheader-* flags that it refuses
+ */
+function frontProxyOf(
+  flags: ApiserverFlags,
+  clientAuthority: string,
+  authority: string | undefined,
+): FrontProxy | undefined {
+  checkLists(flags);
   if (authority === undefined) return undefined;
+  const allowedNames = flags['requestheader-allowed-names'];
+  const ofClients = certificatesOf(clientAuthority);
+  const overlaps = certificatesOf(authority).some((certificate) => ofClients.includes(certificate));
+  // The default name is no protection here: whoever may get a client certificate can ask for that name.
+  if (overlaps && (allowedNames ?? []).length === 0) {
+    throw new Error(
+      '--requestheader-client-ca-file and --client-ca-file contain overlapping certificates; --requestheader-allowed-names must be specified to ensure regular client certificates cannot set authenticating proxy headers for arbitrary users',
+    );
+  }
   return {
     authority,
-    allowedNames: flags['requestheader-allowed-names'],
+    allowedNames: allowedNames ?? ['front-proxy-client'],
     userHeaders: flags['requestheader-username-headers'],
     uidHeaders: flags['requestheader-uid-headers'],
     groupHeaders: flags['requestheader-group-headers'],
     extraPrefixes: flags['requestheader-extra-headers-prefix'],
   };
+}
+
+function checkLists(flags: ApiserverFlags): void {
+  const blank = listFlags.find((name) => flags[name]?.some((value) => value.trim() === ''));
+  if (blank !== undefined) throw new Error(`empty value in "${blank}"`);
+  const uidHeaders = flags['requestheader-uid-headers'];
+  if (uidHeaders.length > 0 && !uidHeaders.some((header) => header.toLowerCase() === 'x-remote-uid')) {
+    throw new Error(
+      '--requestheader-uid-headers is set without specifying the standard X-Remote-Uid header - API aggregation will not work',
+    );
+  }
+}
+
+/** Each in one spelling, whatever the line ends of its file. */
+function certificatesOf(pem: string): readonly string[] {
+  const blocks = decodePem(pem).filter(({ type }) => type === 'CERTIFICATE');
+  return blocks.map(({ type, bytes }) => encodePem(type, bytes));
 }

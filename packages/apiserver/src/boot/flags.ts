@@ -119,8 +119,8 @@ export const flags = {
   },
   'requestheader-allowed-names': {
     kind: 'list',
-    default: ['front-proxy-client'],
-    help: 'common names that a front-proxy client certificate may have',
+    optional: true,
+    help: 'common names that a front-proxy client certificate may have; front-proxy-client by default, any if empty; required if its CA is also in --client-ca-file',
   },
   'requestheader-username-headers': {
     kind: 'list',
