@@ -84,6 +84,21 @@ describe('the token of a Secret', () => {
     expect(await ask(api, token)).toBe(401);
   });
 
+  it.each([
+    [{ aud: 'vault' }, 'token audiences ["vault"] is invalid for the target audiences'],
+    [{ jti: 7 }, 'cannot unmarshal the claim "jti"'],
+    [{ sub: '' }, 'sub claim is missing'],
+    [{ 'kubernetes.io/serviceaccount/namespace': undefined }, 'namespace claim is missing'],
+    [{ 'kubernetes.io/serviceaccount/secret.name': ['robot'] }, 'secretName claim is missing'],
+    [{ 'kubernetes.io/serviceaccount/service-account.name': '' }, 'serviceAccountName claim is missing'],
+    [{ 'kubernetes.io/serviceaccount/service-account.uid': '' }, 'serviceAccountUID claim is missing'],
+  ])('is invalid with %j', async (claims, reason) => {
+    await using api = await startTestServer();
+    const body = { spec: { token: await secretToken(api, 'robot', claims) } };
+    const { json } = await api.request('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body });
+    expect(json.status.error).toContain(reason);
+  });
+
   it('is valid only for its own subject', async () => {
     await using api = await startTestServer();
     expect(await ask(api, await secretToken(api, 'robot', { sub: 'system:serviceaccount:kube-system:admin' }))).toBe(

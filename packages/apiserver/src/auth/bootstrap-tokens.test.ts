@@ -71,6 +71,7 @@ describe('a bootstrap token', () => {
     ['with another secret', { ...good, 'token-secret': 'fedcba9876543210' }, 401],
     ['with a longer secret', { ...good, 'token-secret': `${SECRET}0` }, 401],
     ['of another id', { ...good, 'token-id': 'abcdeg' }, 401],
+    ['with an empty group', { ...good, 'auth-extra-groups': 'system:bootstrappers:a,' }, 401],
     ['that would be an administrator', { ...good, 'auth-extra-groups': 'system:masters' }, 401],
   ];
   it.each(cases)('%s', async (_name, data, status) => {

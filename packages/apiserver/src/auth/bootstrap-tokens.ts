@@ -61,9 +61,8 @@ function checkToken(tokenSecret: Secret, id: string, secret: string, nowMs: numb
   if (field(tokenSecret, 'usage-bootstrap-authentication') !== 'true') {
     return `bootstrap token ${id} is not marked usage-bootstrap-authentication=true`;
   }
-  const extra = field(tokenSecret, 'auth-extra-groups')
-    .split(',')
-    .filter((group) => group !== '');
+  const list = field(tokenSecret, 'auth-extra-groups');
+  const extra = list === '' ? [] : list.split(',');
   const invalidGroup = extra.find((group) => !extraGroupPattern.test(group));
   if (invalidGroup !== undefined) {
     return `bootstrap token ${id} has invalid auth-extra-groups: ${JSON.stringify(invalidGroup)}`;

@@ -2,6 +2,7 @@ import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
 import { jwtVerify } from 'jose';
 import type { TokenKeys } from './service-account-tokens.ts';
+import { checkTokenKey } from './token-key.ts';
 
 /**
  * @param signingKey PEM of the private key that signs
@@ -16,7 +17,10 @@ export function pemTokenKeys(signingKey: string, verifyingKeys: readonly string[
       const alg = tokenAlgorithm(key);
       return {
         jwk: { ...key.export({ format: 'jwk' }), kid, use: 'sig', alg },
-        verify: async (token) => void (await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Infinity })),
+        async verify(token) {
+          checkTokenKey(key);
+          await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Infinity });
+        },
       };
     }),
   };

@@ -4,6 +4,7 @@ import { notFound, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import {
   audienceProblem,
+  claimedAudiences,
   invalidToken,
   isTokenResult,
   type ServiceAccountTokens,
@@ -29,18 +30,34 @@ export class SecretTokens {
     this.#reader = reader;
   }
 
-  /** @param audiences must include one of the API server's, the only audiences for which these tokens are valid */
+  /** @param audiences must include one of the token's, which are the API server's unless it names any */
   async authenticate(token: string, audiences: readonly string[]): Promise<TokenResult> {
     const claims = await this.#tokens.signedClaims(token, [ISSUER]);
     if (isTokenResult(claims)) {
       return claims;
     }
-    const matching = this.#tokens.audiences.filter((audience) => audiences.includes(audience));
+    const claimed = claimedAudiences(claims);
+    const valid = claimed.length > 0 ? claimed : this.#tokens.audiences;
+    const matching = valid.filter((audience) => audiences.includes(audience));
     if (matching.length === 0) {
-      return invalidToken(audienceProblem(this.#tokens.audiences, audiences));
+      return invalidToken(audienceProblem(valid, audiences));
     }
-    const claim = (name: string): string => String(claims[`${CLAIM}${name}`] ?? '');
+    const claim = (name: string): string => {
+      const value = claims[`${CLAIM}${name}`];
+      return typeof value === 'string' ? value : '';
+    };
     const [namespace, name, uid] = [claim('namespace'), claim('service-account.name'), claim('service-account.uid')];
+    const required = {
+      sub: claims.sub,
+      namespace,
+      secretName: claim('secret.name'),
+      serviceAccountName: name,
+      serviceAccountUID: uid,
+    };
+    const [missing] = Object.entries(required).find(([, value]) => !value) ?? [];
+    if (missing !== undefined) {
+      return invalidToken(`${missing} claim is missing`);
+    }
     if (claims.sub !== serviceAccountUser(namespace, name)) {
       return invalidToken('sub claim is invalid');
     }

@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { createPrivateKey, createPublicKey, generateKeyPairSync } from 'node:crypto';
 import { newPrivateKey, seededRandom, VirtualClock } from '@wherry/daemon';
 import { signToken } from '@wherry/pki';
 import { SignJWT } from 'jose';
@@ -28,4 +28,10 @@ it('refuses the tokens of another key', async () => {
   for (const token of [signToken(claims, createPrivateKey(foreign)), await withoutKeyId(foreign)]) {
     expect(await tokens.signedClaims(token, ['me'])).toMatchObject({ kind: 'invalid' });
   }
+});
+
+it('verifies nothing with an RSA key that Go refuses', async () => {
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048, publicExponent: 2 ** 31 + 1 });
+  const [key] = pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }), []).verifying;
+  await expect(key.verify(signToken(claims, privateKey))).rejects.toThrow('crypto/rsa: public exponent too large');
 });

@@ -3,9 +3,10 @@
 import { type ApiObject, notFound, type Resource, resources } from '@wherry/api';
 import { CREDENTIAL_ID } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
-import { setNewest } from '@wherry/formats';
+import { omit, setNewest } from '@wherry/formats';
 import { decodeJwt, decodeProtectedHeader, type JWK, type JWTPayload } from 'jose';
 import type { ObjectReader } from '../cache/object-reader.ts';
+import { claimTypeProblem, serviceAccountClaimTypes } from './claim-types.ts';
 import { quotedList } from './rbac-rules.ts';
 import { groups, serviceAccountGroups, serviceAccountUser, type UserInfo } from './user.ts';
 
@@ -110,22 +111,15 @@ export class ServiceAccountTokens {
       return claims;
     }
     const bound = claims['kubernetes.io'] as BoundClaims | undefined;
-    if (bound?.serviceaccount === undefined || claims.exp === undefined) {
+    if (!bound?.serviceaccount || claims.exp === undefined) {
       return invalidToken('the token lacks the kubernetes.io claims');
     }
-    const claimed = typeof claims.aud === 'string' ? [claims.aud] : (claims.aud ?? []);
+    const claimed = claimedAudiences(claims);
     const matching = claimed.filter((audience) => audiences.includes(audience));
     if (matching.length === 0) {
       return invalidToken(audienceProblem(claimed, audiences));
     }
-    const now = this.#clock.now() / 1000;
-    if (now - LEEWAY_SECONDS > claims.exp) {
-      return invalidToken('service account token has expired');
-    }
-    if (now + LEEWAY_SECONDS < (claims.nbf ?? 0)) {
-      return invalidToken('service account token is not valid yet');
-    }
-    const problem = await this.#checkBinding(bound);
+    const problem = timeProblem(claims, this.#clock.now() / 1000) ?? (await this.#checkBinding(bound));
     return problem === undefined
       ? { kind: 'user', user: userOf(claims, bound), audiences: matching }
       : invalidToken(problem);
@@ -140,7 +134,8 @@ export class ServiceAccountTokens {
     let keyId: string | undefined;
     let claims: JWTPayload;
     try {
-      claims = decodeJwt(token);
+      // With a `kind`, the claims would pass for a result.
+      claims = omit(decodeJwt(token), 'kind');
       if (!issuers.includes(claims.iss ?? '')) {
         return { kind: 'foreign' };
       }
@@ -155,6 +150,8 @@ export class ServiceAccountTokens {
       if (keyId && keyId !== jwk.kid) continue;
       try {
         await verify(token);
+        const mistyped = claimTypeProblem(claims, serviceAccountClaimTypes);
+        if (mistyped !== undefined) return invalidToken(mistyped);
         setNewest(this.#verified, token, claims, VERIFIED_MAX);
         return claims;
       } catch (error) {
@@ -177,9 +174,11 @@ export class ServiceAccountTokens {
     if (this.#isDeleted(account)) {
       return `service account ${namespace}/${serviceaccount.name} has been deleted`;
     }
-    if (secret !== undefined) return this.#checkBoundObject(resources.secrets, namespace, secret);
-    if (pod !== undefined) return this.#checkBoundObject(resources.pods, namespace, pod);
-    return node === undefined ? undefined : this.#checkBoundObject(resources.nodes, '', node);
+    const ofSecret = secret ? await this.#checkBoundObject(resources.secrets, namespace, secret) : undefined;
+    if (ofSecret !== undefined) return ofSecret;
+    // Beside a pod, the node is only information.
+    if (pod) return this.#checkBoundObject(resources.pods, namespace, pod);
+    return node ? this.#checkBoundObject(resources.nodes, '', node) : undefined;
   }
 
   async #checkBoundObject(resource: Resource, namespace: string, bound: BoundReference): Promise<string | undefined> {
@@ -205,6 +204,18 @@ export class ServiceAccountTokens {
   }
 }
 
+/** Upstream: go-jose's Claims.Validate, which drops the fractions of seconds. */
+function timeProblem({ nbf = 0, exp = 0, iat = 0 }: JWTPayload, nowSeconds: number): string | undefined {
+  if (nowSeconds + LEEWAY_SECONDS < Math.trunc(nbf)) return 'service account token is not valid yet';
+  if (nowSeconds - LEEWAY_SECONDS > Math.trunc(exp)) return 'service account token has expired';
+  if (nowSeconds + LEEWAY_SECONDS < Math.trunc(iat)) return 'service account token is issued in the future';
+  return undefined;
+}
+
+export function claimedAudiences({ aud = [] }: JWTPayload): readonly string[] {
+  return typeof aud === 'string' ? [aud] : aud;
+}
+
 export function audienceProblem(actual: readonly string[], wanted: readonly string[]): string {
   return `token audiences ${quotedList(actual)} is invalid for the target audiences ${quotedList(wanted)}`;
 }
@@ -218,14 +229,14 @@ export function invalidToken(reason: string): TokenResult {
   return { kind: 'invalid', reason };
 }
 
-function userOf({ sub, jti }: JWTPayload, bound: BoundClaims): UserInfo {
+function userOf({ jti }: JWTPayload, bound: BoundClaims): UserInfo {
   const extra: Record<string, readonly string[]> = {};
   if ((jti ?? '') !== '') {
     extra[CREDENTIAL_ID] = [`JTI=${jti}`];
   }
   for (const kind of ['node', 'pod'] as const) {
     const reference = bound[kind];
-    if (reference !== undefined) {
+    if (reference) {
       extra[`authentication.kubernetes.io/${kind}-name`] = [reference.name];
       if (reference.uid !== undefined) {
         extra[`authentication.kubernetes.io/${kind}-uid`] = [reference.uid];
@@ -233,7 +244,7 @@ function userOf({ sub, jti }: JWTPayload, bound: BoundClaims): UserInfo {
     }
   }
   return {
-    name: sub ?? '',
+    name: serviceAccountUser(bound.namespace, bound.serviceaccount.name),
     uid: bound.serviceaccount.uid ?? '',
     groups: [...serviceAccountGroups(bound.namespace), groups.authenticated],
     extra,

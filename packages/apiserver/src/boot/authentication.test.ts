@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { json } from 'node:stream/consumers';
 import { VirtualClock } from '@wherry/daemon';
-import { decodeJwt, SignJWT, UnsecuredJWT } from 'jose';
+import { CompactSign, decodeJwt, SignJWT, UnsecuredJWT } from 'jose';
 import Provider from 'oidc-provider';
 import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { startLoginSite } from '../testing/login-server.ts';
@@ -79,12 +79,34 @@ describe('--oidc-*', () => {
       [await first.issue(), 'required claim hd not present in ID token'],
       [await first.issue({ hd: 'b' }), 'Got = b, want = a.example'],
       [await first.issue({ hd, teams: [1] }), 'parse groups claim "teams"'],
+      [await first.issue({ hd, nonce: 1 }), 'failed to unmarshal claims: cannot unmarshal the claim "nonce"'],
+      [await first.issue({ hd, _claim_names: { a: '' } }), 'oidc: failed to obtain source from claim name'],
+      [await first.issue({ hd, _claim_names: { a: 'b' } }), 'oidc: source does not exist'],
     ];
     for (const [token, reason] of bad) {
       expect((await review(api, token)).error).toContain(reason);
       expect((await whoami(api, token)).status).toBe(401);
       expect(api.logs.join()).not.toContain(token.split('.')[1]);
     }
+  });
+
+  test('accepts any time as `iat`, as go-oidc does, but no key that Go refuses', async () => {
+    const [usual, wide] = [65537, 2 ** 31 + 1].map((publicExponent) =>
+      generateKeyPairSync('rsa', { modulusLength: 2048, publicExponent }),
+    );
+    const keys = [usual, wide].map(({ publicKey }) => publicKey.export({ format: 'jwk' }));
+    serve = (_request, response) => response.end(JSON.stringify({ issuer: site.url, jwks_uri: site.url, keys }));
+    await using api = await site.apiserver(oidc);
+    const reviewed = async (change, { privateKey } = usual) => {
+      const claims = { iss: site.url, sub: 'jane', aud: 'kubernetes', exp: 5e9, ...change };
+      const token = new CompactSign(Buffer.from(JSON.stringify(claims))).setProtectedHeader({ alg: 'RS256' });
+      return review(api, await token.sign(privateKey));
+    };
+    expect((await reviewed({ iat: 4e9 })).authenticated).toBe(true);
+    expect((await reviewed({ iat: '4000000000' })).authenticated).toBe(true);
+    expect((await reviewed({}, wide)).error).toContain('failed to verify id token signature');
+    for (const change of [{ iat: 'now' }, { iat: null }, { aud: ['kubernetes', 1] }, { at_hash: 1 }])
+      expect((await reviewed(change)).error).toContain(`cannot unmarshal the claim "${Object.keys(change)[0]}"`);
   });
 
   test('starts while the issuer is down, follows its keys, and shares one fetch among unknown key IDs', async () => {

@@ -1,8 +1,10 @@
 // Upstream: github.com/coreos/go-oidc, oidc.go (discovery) and jwks.go.
+import { createPublicKey } from 'node:crypto';
 import { quote } from '@wherry/api';
 import type { Host } from '@wherry/daemon';
 import { isObject, messageOf } from '@wherry/formats';
 import { compactVerify, type JWK } from 'jose';
+import { checkTokenKey } from '../auth/token-key.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import type { JwtIssuer } from './authentication-configuration.ts';
 
@@ -81,7 +83,10 @@ export class IssuerKeys {
   async #isSigned(token: string, keyId: string | undefined, algorithm: string): Promise<boolean> {
     const candidates = this.#keys.filter(({ kid }) => !keyId || kid === keyId);
     const results = await Promise.allSettled(
-      candidates.map((key) => compactVerify(token, key, { algorithms: [algorithm] })),
+      candidates.map(async (key) => {
+        await compactVerify(token, key, { algorithms: [algorithm] });
+        if (key.kty === 'RSA') checkTokenKey(createPublicKey({ key: { ...key }, format: 'jwk' }));
+      }),
     );
     return results.some(({ status }) => status === 'fulfilled');
   }

@@ -3,8 +3,9 @@
 import { quote } from '@wherry/api';
 import { authenticated } from '@wherry/client';
 import type { Host } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { isObject, messageOf } from '@wherry/formats';
 import { decodeJwt, decodeProtectedHeader } from 'jose';
+import { claimTypeProblem, idTokenClaimTypes } from '../auth/claim-types.ts';
 import { invalidToken, type TokenResult } from '../auth/service-account-tokens.ts';
 import type { JwtIssuer } from './authentication-configuration.ts';
 import { type Claims, userOfClaims } from './claims.ts';
@@ -51,7 +52,7 @@ export class JwtTokens {
     if (found === undefined || audiences.length === 0) return { kind: 'foreign' };
     try {
       const { alg = '', kid } = decodeProtectedHeader(token);
-      const problem = this.#problem(found.issuer, claims, String(alg));
+      const problem = formProblem(claims) ?? this.#problem(found.issuer, claims, String(alg));
       if (problem !== undefined) return invalidToken(`oidc: verify token: oidc: ${problem}`);
       await found.keys.verify(token, kid, alg);
       return { kind: 'user', user: authenticated(userOfClaims(found.issuer, claims)), audiences };
@@ -65,7 +66,7 @@ export class JwtTokens {
     const nowMs = this.#host.clock.now();
     if (typeof exp !== 'number' || typeof nbf !== 'number')
       return 'failed to unmarshal claims: exp or nbf is no number';
-    if (exp * 1000 < nowMs) return `token is expired (Token Expiry: ${goTime(exp * 1000)})`;
+    if (Math.trunc(exp) * 1000 < nowMs) return `token is expired (Token Expiry: ${goTime(exp * 1000)})`;
     if (nbf * 1000 > nowMs + NOT_BEFORE_LEEWAY_MS)
       return `current time ${goTime(nowMs)} before the nbf (not before) time: ${goTime(nbf * 1000)}`;
     if (!this.#algorithms.includes(algorithm))
@@ -75,6 +76,18 @@ export class JwtTokens {
     const expected = audiences.length === 1 ? quote(audiences[0] ?? '') : `in ${goList(audiences.toSorted())}`;
     return `expected audience ${expected} got ${goList(claimed)}`;
   }
+}
+
+/** Unlike the time of a service account token, that of `iat` is not compared with the present. */
+function formProblem(claims: Claims): string | undefined {
+  const mistyped = claimTypeProblem(claims, idTokenClaimTypes);
+  if (mistyped !== undefined) return `failed to unmarshal claims: ${mistyped}`;
+  const { _claim_names: names, _claim_sources: sources } = claims;
+  for (const source of isObject(names) ? Object.values(names) : []) {
+    if (!source) return 'failed to obtain source from claim name';
+    if (!isObject(sources) || !Object.hasOwn(sources, String(source))) return 'source does not exist';
+  }
+  return undefined;
 }
 
 function unverifiedClaims(token: string): Claims {

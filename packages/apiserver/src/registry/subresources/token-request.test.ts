@@ -109,6 +109,17 @@ describe('a requested token', () => {
     expect([answer.status, answer.json.message]).toEqual([status, message]);
   });
 
+  it('needs the uid of the account, if it states one, and is answered with that uid', async () => {
+    const uid = uids.get('robot');
+    const stale = await ask({}, { uid: 'old' });
+    expect([stale.status, stale.json.message]).toEqual([
+      409,
+      `Operation cannot be fulfilled on TokenRequest.authentication.k8s.io "robot": the UID in the token request (old) does not match the UID of the service account (${uid})`,
+    ]);
+    expect((await ask({}, { uid })).json.metadata.uid).toBe(uid);
+    expect((await ask({})).json.metadata.uid).toBe(uid);
+  });
+
   const review = async (token: string, audiences?: readonly string[]) => {
     const spec = { token, ...(audiences === undefined ? {} : { audiences }) };
     return (await api.request('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body: { spec } })).json.status;
@@ -134,6 +145,39 @@ describe('a requested token', () => {
     expect(await signed({ exp: now - 100 })).toEqual({ user: {}, error });
   });
 
+  const reviewWith = async (change) => {
+    const claims = decodeJwt(tokenOf(await ask({})));
+    return review(signToken({ ...claims, ...change(claims) }, privateKey));
+  };
+  const boundTo = (claims, objects) => ({ 'kubernetes.io': { ...claims['kubernetes.io'], ...objects } });
+  it.each([
+    ['issued in the future', ({ iat }) => ({ iat: iat + 3600 }), 'service account token is issued in the future'],
+    ['early and expired', ({ iat }) => ({ nbf: iat + 3600, exp: 1 }), 'service account token is not valid yet'],
+    ['with a number as an audience', () => ({ aud: [issuer, 1] }), 'cannot unmarshal the claim "aud"'],
+    ['with a number as its subject', () => ({ sub: 1 }), 'cannot unmarshal the claim "sub"'],
+    ['with a text as a time', (claims) => boundTo(claims, { warnafter: 'soon' }), 'the claim "kubernetes.io"'],
+    [
+      'bound to a Secret and to a pod that is gone',
+      (claims) => boundTo(claims, { secret: named('secret'), pod: { name: 'gone', uid: 'x' } }),
+      'service account token has been invalidated',
+    ],
+    [
+      'bound to a Secret and to a former node',
+      (claims) => boundTo(claims, { secret: named('secret'), node: { name: 'n1', uid: 'old' } }),
+      'does not match service account node ref claim (old)',
+    ],
+  ])('is invalid when %s', async (_name, change, reason) => {
+    expect(await reviewWith(change)).toEqual({ user: {}, error: expect.stringContaining(reason) });
+  });
+
+  it.each([
+    ['issued within the leeway', ({ iat }) => ({ iat: iat + 30 })],
+    ['its subject is another', () => ({ sub: 'system:kube-controller-manager' })],
+    ['it has a claim "kind"', () => ({ kind: 'user', user: { name: 'admin', groups: [], extra: {} }, audiences: [] })],
+  ])('names its account when %s', async (_name, change) => {
+    expect((await reviewWith(change)).user.username).toBe('system:serviceaccount:default:robot');
+  });
+
   it('is invalid once its bound object is deleted', async () => {
     const token = tokenOf(await ask({ boundObjectRef: { ...toPod, kind: 'Secret', name: 'secret' } }));
     await api.request('DELETE', `${core}/secrets/secret`);
@@ -148,6 +192,22 @@ it('a server can cap the lifetime, with a warning', async () => {
   const answer = await short.request('POST', target, { body: { spec: { expirationSeconds: 7200 } } });
   expect(answer.json.spec).toMatchObject({ expirationSeconds: 3600 });
   expect(String(answer.headers['warning'])).toContain('requested expiration of 7200 seconds shortened to 3600 seconds');
+});
+
+it('a validating policy sees the default audiences', async () => {
+  await using guarded = await startTestServer();
+  const create = (path, name, spec) => guarded.request('POST', path, { body: { metadata: { name }, spec } });
+  const admission = '/apis/admissionregistration.k8s.io/v1';
+  const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['serviceaccounts/token'] };
+  await create(`${core}/serviceaccounts`, 'robot');
+  await create(`${admission}/validatingadmissionpolicies`, 'audience', {
+    matchConstraints: { resourceRules: [rule] },
+    validations: [{ expression: `!('${issuer}' in object.spec.?audiences.orValue([]))`, message: 'not for this API' }],
+  });
+  const binding = { policyName: 'audience', validationActions: ['Deny'] };
+  await create(`${admission}/validatingadmissionpolicybindings`, 'audience', binding);
+  expect((await create(target, 'robot', {})).json.message).toContain('not for this API');
+  expect((await create(target, 'robot', { audiences: ['vault'] })).status).toBe(201);
 });
 
 describe('OIDC discovery', () => {

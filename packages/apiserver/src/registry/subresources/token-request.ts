@@ -5,6 +5,7 @@ import {
   badRequest,
   conflict,
   type FieldError,
+  type FieldValidation,
   invalid,
   invalidValue,
   resources,
@@ -35,14 +36,32 @@ const EXTENDED_EXPIRATION_SECONDS = 365 * 24 * 3600;
 /** POST of `serviceaccounts/<name>/token`. */
 export async function requestToken(context: StoredContext, tokens: ServiceAccountTokens): Promise<ApiResponse> {
   const { info, registry } = context;
-  const admitted = await admittedRequest(context);
+  const options = parseWriteOptions(context.query, 'CreateOptions');
+  const request = await readRequest(context, options.fieldValidation);
+  const attributes = {
+    ...requestAttributes(context, options.dryRun),
+    storedKind: context.storedKind,
+    operation: 'CREATE',
+  } as const;
+  const admitted = (await registry.admission.admit({ ...attributes, object: request }, request)) as TokenRequest;
   checkMetadata(admitted, info.namespace, info.name);
   const account = await registry.reader.readExisting(resources.serviceaccounts, info.namespace, info.name);
+  checkUid(admitted, info.name, account.metadata.uid);
   const requestedSeconds = admitted.spec.expirationSeconds ?? EXPIRATION_SECONDS_DEFAULT;
   checkExpiration(requestedSeconds);
   // kubectl omits the field although the schema requires it.
   const requested: readonly string[] | undefined = admitted.spec.audiences;
   const audiences = requested === undefined || requested.length === 0 ? tokens.audiences : requested;
+  const metadata = {
+    ...admitted.metadata,
+    name: info.name,
+    namespace: info.namespace,
+    uid: account.metadata.uid,
+    creationTimestamp: rfc3339(registry.clock.now()),
+  };
+  // A policy about audiences must see those that the token gets.
+  const completed: TokenRequest = { ...admitted, metadata, spec: { ...admitted.spec, audiences } };
+  await registry.admission.validate({ ...attributes, object: completed });
   const bound = await boundObject(context, admitted);
   const expirationSeconds = shortened(requestedSeconds, tokens.options, context.warnings);
   const isExtended =
@@ -62,27 +81,17 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
     isExtended ? EXTENDED_EXPIRATION_SECONDS : expirationSeconds,
   );
   const result: TokenRequest = {
-    ...admitted,
-    metadata: {
-      ...admitted.metadata,
-      name: info.name,
-      namespace: info.namespace,
-      uid: registry.random.uuid(),
-      creationTimestamp: rfc3339(now),
-    },
-    spec: { ...admitted.spec, audiences, expirationSeconds },
+    ...completed,
+    spec: { ...completed.spec, expirationSeconds },
     status: { token, expirationTimestamp: rfc3339(now + expirationSeconds * 1000) },
   };
   return valueResponse(201, result, context.representation);
 }
 
-async function admittedRequest(context: StoredContext): Promise<TokenRequest> {
-  const options = parseWriteOptions(context.query, 'CreateOptions');
+async function readRequest(context: StoredContext, validation: FieldValidation): Promise<TokenRequest> {
   const expected = builtInKind(GROUP, 'v1', 'TokenRequest');
-  const body = await readObject(context.request, expected, options.fieldValidation);
-  const request = applyDefaults(expected.group, expected.version, expected.kind, body.object as TokenRequest);
-  const attributes = { ...requestAttributes(context, options.dryRun), storedKind: context.storedKind };
-  return context.registry.admission.admitPosted(attributes, request);
+  const body = await readObject(context.request, expected, validation);
+  return applyDefaults(expected.group, expected.version, expected.kind, body.object as TokenRequest);
 }
 
 function throwInvalid(name: string, errors: readonly FieldError[]): never {
@@ -98,6 +107,13 @@ function checkMetadata({ metadata }: TokenRequest, namespace: string, name: stri
     const text = 'must match the service account namespace if specified';
     throwInvalid(name, [invalidValue('metadata.namespace', givenNamespace, text)]);
   }
+}
+
+function checkUid({ metadata }: TokenRequest, name: string, accountUid: string): void {
+  const uid = metadata?.uid ?? '';
+  if (uid === '' || uid === accountUid) return;
+  const detail = `the UID in the token request (${uid}) does not match the UID of the service account (${accountUid})`;
+  throw conflict({ group: GROUP, resource: 'TokenRequest' }, name, detail);
 }
 
 function checkExpiration(seconds: number): void {
