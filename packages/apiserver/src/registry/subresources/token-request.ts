@@ -45,6 +45,8 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
   } as const;
   const admitted = (await registry.admission.admit({ ...attributes, object: request }, request)) as TokenRequest;
   checkMetadata(admitted, info.namespace, info.name);
+  // A uid is a precondition, and another API server may just have replaced the account.
+  if (admitted.metadata?.uid) await registry.objects.fresh();
   const account = await registry.reader.readExisting(resources.serviceaccounts, info.namespace, info.name);
   checkUid(admitted, info.name, account.metadata.uid);
   const requestedSeconds = admitted.spec.expirationSeconds ?? EXPIRATION_SECONDS_DEFAULT;
