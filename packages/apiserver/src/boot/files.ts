@@ -98,7 +98,7 @@ function frontProxyOf(
   const allowedNames = flags['requestheader-allowed-names'];
   const ofClients = certificatesOf(clientAuthority);
   const overlaps = certificatesOf(authority).some((certificate) => ofClients.includes(certificate));
-  // The default name is no protection here: whoever may get a client certificate can ask for that name.
+  // The default name is no protection here: any user who may get a client certificate can ask for that name.
   if (overlaps && (allowedNames ?? []).length === 0) {
     throw new Error(
       '--requestheader-client-ca-file and --client-ca-file contain overlapping certificates; --requestheader-allowed-names must be specified to ensure regular client certificates cannot set authenticating proxy headers for arbitrary users',
