@@ -1,6 +1,8 @@
+import { rejectCopy } from './daemons/origin.ts';
+import { layoutAt } from './state/layout.ts';
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { systemClock, systemRandom } from '@wherry/daemon';
 import { nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
@@ -30,6 +32,9 @@ const context: Context = {
   random: systemRandom,
   signal: interruption.signal,
   checkClusterFormat: checkFormat,
+  checkKubeconfig(path) {
+    if (basename(path) === 'kubeconfig') rejectCopy(layoutAt(dirname(resolve(path))));
+  },
   machine: nodeMachine,
   userId: process.getuid?.(),
   platform: process.platform,

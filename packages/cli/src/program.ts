@@ -1,6 +1,8 @@
+import { hasOtherTarget } from './container/forwarded-commands.ts';
+import { rejectDisplaced } from './daemons/origin.ts';
 import { Command } from 'commander';
 import { commands } from './commands/registry.ts';
-import { namedCluster, runInsideIfNeeded } from './container/forward-hook.ts';
+import { commandPath, namedCluster, runInsideIfNeeded } from './container/forward-hook.ts';
 import type { Context } from './context/context.ts';
 import { hollowWarning } from './state/config.ts';
 import { checkFormat, unknownFormat, unlessDamaged } from './state/format-version.ts';
@@ -23,6 +25,7 @@ export function createProgram(context: Context, words: readonly string[] = []): 
     if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;
   }
   program.hook('preAction', (_, action) => rejectUnknownFormat(context, action));
+  program.hook('preAction', (_, action) => rejectDisplacedFolder(context, action));
   program.hook('preAction', (_, action) => warnAboutHollowNodes(context, action));
   program.hook('preAction', (_, action) => runInsideIfNeeded(context, action, words));
   return program;
@@ -32,6 +35,15 @@ export function createProgram(context: Context, words: readonly string[] = []): 
 function rejectUnknownFormat(context: Context, action: Command): void {
   const layout = namedCluster(context, action);
   if (layout !== undefined) checkFormat(layout.folder);
+}
+
+/** These handle a copied or moved folder themselves, or reach no cluster through it. */
+const anyFolderCommands = ['up', 'down', 'reset', 'daemon exec', 'daemon logs', 'pki expiration', 'store snapshot status', 'fault kinds'];
+
+function rejectDisplacedFolder(context: Context, action: Command): void {
+  if (anyFolderCommands.includes(commandPath(action)) || hasOtherTarget(action.opts())) return;
+  const layout = namedCluster(context, action);
+  if (layout !== undefined) rejectDisplaced(layout);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { rejectCopy } from '../daemons/origin.ts';
 import { Exit } from '@wherry/kubectl/failure';
 import type { Command } from 'commander';
 import type { Context } from '../context/context.ts';
@@ -17,6 +18,7 @@ export async function runInsideIfNeeded(context: Context, action: Command, words
   if (layout === undefined || record === undefined) return;
   const command = forwarded({ path: commandPath(action), words, args: action.args, flags: action.opts() });
   if (command === undefined) return;
+  rejectCopy(layout);
   const { forward } = await import('./forward.ts');
   throw new Exit(await forward(context, layout, record, command));
 }
@@ -35,5 +37,5 @@ export function namedCluster({ home }: Context, action: Command): ClusterLayout 
   return hasOption ? clusterLayout(home, action.opts<{ name: string }>().name) : undefined;
 }
 
-const commandPath = (command: Command): string =>
+export const commandPath = (command: Command): string =>
   command.parent?.parent ? `${commandPath(command.parent)} ${command.name()}` : command.name();

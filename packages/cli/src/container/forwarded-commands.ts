@@ -31,12 +31,15 @@ export interface Forwarded {
 /** Flags that point a command at something other than the cluster of --name. */
 const otherTargetFlags = ['compose', 'host', 'dataDir', 'out', 'endpoints'];
 
+export const hasOtherTarget = (flags: ParsedCommand['flags']): boolean =>
+  otherTargetFlags.some((flag) => flags[flag] !== undefined);
+
 /**
  * @returns undefined for a command that runs on the host: one that needs only the API, or handles containers itself
  * @throws Failure for a command that cannot work with such a cluster
  */
 export function forwarded({ path, words, args, flags }: ParsedCommand): Forwarded | undefined {
-  if (otherTargetFlags.some((flag) => flags[flag] !== undefined)) return undefined;
+  if (hasOtherTarget(flags)) return undefined;
   const [file = ''] = args;
   const keysFile = String(flags['keysFile'] ?? keysFileOf(file));
   switch (path) {

@@ -2,7 +2,6 @@
 // engine.
 
 import { createReadStream } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { withoutUndefined } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
@@ -119,13 +118,12 @@ async function officialProgramsOnHost(
   return Object.values(found ?? {}).map(({ path }) => path);
 }
 
-/** Stops the container, or removes it with all data. */
+/** Stops the container, or removes it with its volumes. */
 export async function downContainer(context: Context, container: ClusterContainer, remove: boolean): Promise<void> {
-  const { layout, record } = container;
+  const { record } = container;
   if (record.tunnel !== undefined) await killProcess(context, record.tunnel);
   if (!remove) return container.stop();
   await container.remove();
-  await rm(layout.folder, { recursive: true, force: true });
 }
 
 /** The container of a cluster whose folder was deleted by hand, or whose record is damaged. */

@@ -1,7 +1,13 @@
+import { readlinkSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
+import { isSameFolder, UNREACHABLE } from '../host/same-folder.ts';
+import { unlessCode } from '../host/unless-code.ts';
+import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { daemonKindAt } from '../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
-import type { ClusterLayout } from '../state/layout.ts';
+import { type ClusterLayout, commandFor } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
 
 /**
@@ -15,6 +21,20 @@ export function findOrphans(layout: ClusterLayout): readonly ProcessIdentity[] {
     .filter(({ pid, command }) => !known.has(pid) && isDaemonOf(layout, command))
     .map(({ pid }) => identify(pid))
     .filter((identity) => identity !== undefined);
+}
+
+/**
+ * The daemons of a folder that was moved away from this path still name it. On Linux their working directory tells.
+ * @throws Failure if this process is one of those, and so no orphan
+ */
+export function rejectMovedDaemon(layout: ClusterLayout, { pid }: ProcessIdentity): void {
+  const folder = unlessCode([...UNREACHABLE, 'ESRCH'], () => readlinkSync(`/proc/${pid}/cwd`));
+  if (folder === undefined || isSameFolder(folder, layout.folder)) return;
+  const moved = layoutOfKubeconfig(join(folder, 'kubeconfig'));
+  if (moved === undefined || !observeDaemons(moved).some(({ record }) => record.process.pid === pid)) return;
+  throw new Failure(
+    `The cluster of ${layout.folder} was moved to ${folder}, and its daemons still use the old path: stop them with "WHERRY_HOME=${dirname(moved.folder)} ${commandFor(moved, 'down')}"`,
+  );
 }
 
 export function isDaemonOf(layout: Pick<ClusterLayout, 'folder'>, command: readonly string[]): boolean {

@@ -1,3 +1,4 @@
+import { folderId, isSameFolder } from '../host/same-folder.ts';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
@@ -16,6 +17,8 @@ export interface DaemonRecord {
   readonly digest: string;
   readonly process: ProcessIdentity;
   readonly startedAt: string;
+  /** The `folderId` of the cluster's folder. Release 0.1 did not write it. */
+  readonly folderId?: string;
 }
 
 /** A daemon's record and the current state of its process. */
@@ -27,7 +30,8 @@ export interface ObservedDaemon {
 const recordPath = (layout: ClusterLayout, daemon: string): string => join(layout.run, `${daemon}.json`);
 
 export async function writeRecord(layout: ClusterLayout, record: DaemonRecord): Promise<void> {
-  await writeAtomically(recordPath(layout, record.spec.name), `${JSON.stringify(record, undefined, 2)}\n`, 0o600);
+  const text = JSON.stringify({ ...record, folderId: folderId(layout.folder) }, undefined, 2);
+  await writeAtomically(recordPath(layout, record.spec.name), `${text}\n`, 0o600);
 }
 
 export async function removeRecord(layout: ClusterLayout, daemon: string): Promise<void> {
@@ -46,8 +50,40 @@ function readRecords(layout: ClusterLayout) {
     .map((name) => ({ name, record: readJsonFile<DaemonRecord>(recordPath(layout, name), recordShape) }));
 }
 
-/** All recorded daemons, in listing order. One whose record is damaged is an orphan, which `up` and `down` kill. */
+/**
+ * The recorded daemons, in listing order, without those of the folder that this one is a copy of. One whose record is
+ * damaged is an orphan, which `up` and `down` kill.
+ */
 export function observeDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
+  const all = observeAll(layout);
+  return all.filter((daemon) => !isForeign(layout, daemon, all));
+}
+
+/** The running daemons whose records were copied here from another folder. */
+export function foreignDaemons(layout: ClusterLayout): readonly ObservedDaemon[] {
+  const all = observeAll(layout);
+  return all.filter((daemon) => isForeign(layout, daemon, all));
+}
+
+/** The path of the folder in which the recorded daemons were started. */
+export const recordedFolder = (layout: ClusterLayout): string | undefined => folderInFlags(observeAll(layout));
+
+function isForeign(layout: ClusterLayout, { record, state }: ObservedDaemon, all: readonly ObservedDaemon[]): boolean {
+  if (state === 'gone') return false;
+  if (record.folderId !== undefined) return record.folderId !== folderId(layout.folder);
+  const started = folderInFlags(all);
+  // If nothing is at that path any more, the folder was moved here.
+  return started !== undefined && folderId(started) !== undefined && !isSameFolder(started, layout.folder);
+}
+
+function folderInFlags(daemons: readonly ObservedDaemon[]): string | undefined {
+  const flags = daemons.flatMap(({ record }) => record.spec.flags);
+  const pattern = /^--(?:data-dir=(.+)\/data\/store-\d+|kubeconfig=(.+)\/kubeconfigs\/[^/]+)$/;
+  const match = flags.map((flag) => pattern.exec(flag)).find((each) => each !== null);
+  return match?.[1] ?? match?.[2];
+}
+
+function observeAll(layout: ClusterLayout): readonly ObservedDaemon[] {
   return readRecords(layout)
     .flatMap(({ record }) => (typeof record === 'string' ? [] : [{ record, state: stateOf(record.process) }]))
     .sort((a, b) => a.record.spec.order - b.record.spec.order);

@@ -2,7 +2,7 @@ import type { Context } from '../context/context.ts';
 import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
 import type { DaemonKind } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { findOrphans } from './orphans.ts';
+import { findOrphans, rejectMovedDaemon } from './orphans.ts';
 import { damagedRecords, type ObservedDaemon, removeRecord } from './records.ts';
 
 /** Slightly longer than the daemons' own shutdown deadline. After it they are killed. */
@@ -84,7 +84,9 @@ export async function killProcess(context: Context, identity: ProcessIdentity): 
 
 /** Kills the daemons that `findOrphans` finds. Their state is unknown, so there is no graceful shutdown. */
 export async function killOrphans(context: Context, layout: ClusterLayout): Promise<void> {
-  await Promise.all(findOrphans(layout).map((identity) => killProcess(context, identity)));
+  const orphans = findOrphans(layout);
+  for (const orphan of orphans) rejectMovedDaemon(layout, orphan);
+  await Promise.all(orphans.map((identity) => killProcess(context, identity)));
   for (const name of damagedRecords(layout)) await removeRecord(layout, name);
 }
 

@@ -1,4 +1,5 @@
 // Upstream: cmd/kubeadm/app/cmd/join.go.
+import { writeLocation } from '../state/location.ts';
 import { rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
@@ -112,6 +113,7 @@ async function joinHere(context: Context, attempt: Attempt, layout: ClusterLayou
   };
   await writeJoined(layout, node);
   await killOrphans(context, layout);
+  await writeLocation(layout.folder);
   await runJoinedNode(context, layout, node, progress);
   // The token is no longer needed: the kubelet renews its own certificate.
   await rm(files.bootstrap, { force: true });

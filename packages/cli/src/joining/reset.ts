@@ -1,3 +1,6 @@
+import { join } from 'node:path';
+import { findOrigin } from '../daemons/origin.ts';
+import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { existsSync } from 'node:fs';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -6,7 +9,7 @@ import { observeDaemons } from '../daemons/records.ts';
 import { daemonProgram } from '../daemons/start.ts';
 import { killOrphans, stopDaemons } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
-import { removeFolder } from '../lifecycle/remove-folder.ts';
+import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
 import { removeContainers } from '../nodes/containers.ts';
 import { type JoinedNode, readJoined } from '../specs/joined-node.ts';
 import { holdsCluster } from '../state/folder-contents.ts';
@@ -25,7 +28,12 @@ export async function reset(context: Context, name: string, force: boolean): Pro
     terminal.err(`This host has not joined a cluster as "${name}"`);
     return;
   }
-  const node = unlessDamaged(() => readJoined(layout));
+  if (isForeignFolder(layout)) throw new Failure(`${layout.folder} is not the folder of a joined node, and stays`);
+  rejectSecondLink(join(context.home, name), layout, 'reset --force');
+  const origin = findOrigin(layout);
+  const isCopy = origin?.kind === 'copied';
+  // The node that a copy names, with its pods and routes, is the original's.
+  const node = isCopy ? undefined : unlessDamaged(() => readJoined(layout));
   if (!force)
     throw new Failure(`This ends the pods of node "${node?.name ?? name}" and removes its files: add --force`);
   const progress = new Progress(terminal, clock);
@@ -41,8 +49,8 @@ export async function reset(context: Context, name: string, force: boolean): Pro
         },
         () => 'daemons stopped',
       );
-      if (node?.runtime === 'docker') await removePods(context, node, layout.name, progress);
-      await removeFolder(context, layout.folder);
+      if (node?.runtime === 'docker') await removePods(context, node, (origin?.layout ?? layout).name, progress);
+      await removeClusterFolder(context, layout, isCopy);
     },
     { freesSpace: true },
   );

@@ -1,3 +1,4 @@
+import { rejectDisplaced } from '../daemons/origin.ts';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -77,6 +78,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const own = flags.cluster === undefined;
   const keepCluster = !own || flags.keep !== undefined;
   const layout = clusterLayout(context.home, flags.cluster ?? `lab-${experiment.name}`.slice(0, 30).replace(/-$/, ''));
+  if (!own) rejectDisplaced(layout);
   const components = chosenComponents(flags.official, own ? {} : readConfig(layout)?.official);
   checkOfficialExperiment(context, experiment, components);
   if (own) await start(progress(context, flags), layout, experiment, flags);

@@ -1,3 +1,5 @@
+import { endContainers } from '../nodes/containerd.ts';
+import { findOrigin } from '../daemons/origin.ts';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
@@ -16,13 +18,14 @@ import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { containerdNodes, powerOff } from './containerd.ts';
-import { removeFolder } from './remove-folder.ts';
+import { removeClusterFolder } from './remove-folder.ts';
 import { removeServerAddresses } from './server-addresses.ts';
 
 const STOP_GRACE_MS = 5_000;
 
 /**
- * Stops all processes and containers of a cluster. With `remove` it also deletes all of the cluster's data.
+ * Stops all processes and containers of a cluster. With `remove` it also deletes all of the cluster's data. In a copy it
+ * leaves alone what the files name outside the folder, since that is the original's.
  * @returns the daemons that did not exit on SIGTERM
  * @throws Failure when containers must be removed and their engine does not respond
  */
@@ -32,7 +35,10 @@ export async function down(
   remove: boolean,
   progress: Progress,
 ): Promise<readonly string[]> {
-  const daemons = observeDaemons(layout);
+  const origin = findOrigin(layout);
+  const isCopy = origin?.kind === 'copied';
+  // In a copy without location.json, only the records say where it came from.
+  const daemons = observeDaemons(layout).filter(({ state }) => !isCopy || state !== 'gone');
   const killed = await progress.step(
     'stopping daemons',
     async () => {
@@ -42,14 +48,32 @@ export async function down(
     },
     () => (daemons.length === 0 ? undefined : `${daemons.length} daemons stopped`),
   );
+  if (!isCopy) await releaseHost(context, layout, origin?.layout, remove, progress);
+  if (remove) await removeClusterFolder(context, layout, isCopy);
+  return killed;
+}
+
+/**
+ * Ends the cluster's faults, addresses and containers.
+ * @param former where the folder was, if it has been moved
+ */
+async function releaseHost(
+  context: Context,
+  layout: ClusterLayout,
+  former: ClusterLayout | undefined,
+  remove: boolean,
+  progress: Progress,
+): Promise<void> {
   await undoLastingFaults(context, layout);
   await removeFaultRecords(layout);
+  if (former !== undefined)
+    await Promise.all(containerdNodes(layout).map((node) => endContainers(context, former, node, STOP_GRACE_MS)));
   await Promise.all(containerdNodes(layout).map((node) => powerOff(context, layout, node, STOP_GRACE_MS)));
   const config = unlessDamaged(() => readConfig(layout));
   if (config !== undefined) await removeServerAddresses(context, config);
-  await stopOrRemoveContainers(context, layout, config, remove, progress);
-  if (remove) await removeFolder(context, layout.folder);
-  return killed;
+  if (former === undefined) return stopOrRemoveContainers(context, layout, config, remove, progress);
+  // Their labels and mounts name the former path, so they cannot be used again.
+  await stopOrRemoveContainers(context, former, config, true, progress);
 }
 
 /** A killed engine and the host's nftables tables would outlast the cluster. */

@@ -1,9 +1,74 @@
-import { existsSync } from 'node:fs';
-import { readFile, realpath, rm } from 'node:fs/promises';
+import { existsSync, lstatSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
+import { realpath, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
+import { unlessCode } from '../host/unless-code.ts';
+import { namesIn } from '../state/folder-contents.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { LOCATION_FILE_NAME } from '../state/location.ts';
 
-/** Removes a cluster's folder, first unmounting the pod volumes that kubelets mounted in it. */
+/** These show that a folder is a cluster's, and whose. They go last, so that an interrupted removal can be repeated. */
+const REMOVED_LAST = [/^data$/, /^pki$/, /^(cluster|container|joined)\.json/, new RegExp(`^${LOCATION_FILE_NAME}$`), /^lock$/];
+
+/** Keys or data that removing the cluster's folder would leave behind. */
+export interface StorageElsewhere {
+  readonly kind: 'link' | 'mount';
+  /** In the cluster's folder. */
+  readonly path: string;
+  readonly target: string;
+}
+
+/**
+ * Removes the folder of a cluster or joined node. If the folder is a symbolic link, its target goes too.
+ * @param isCopy whether links in it lead to the files of an original, which are meant to stay
+ * @throws Failure if keys or data would remain, or do
+ */
+export async function removeClusterFolder(context: Context, layout: ClusterLayout, isCopy: boolean): Promise<void> {
+  if (!existsSync(layout.folder)) return;
+  const [kept] = findStorageElsewhere(layout).filter(({ kind }) => !(isCopy && kind === 'link'));
+  if (kept !== undefined) throw wouldRemain(layout, kept);
+  const folder = await realpath(layout.folder);
+  await unmountBelow(context, folder);
+  const rank = (name: string): number => REMOVED_LAST.findIndex((pattern) => pattern.test(name));
+  for (const name of namesIn(folder).toSorted((a, b) => rank(a) - rank(b))) {
+    await rm(join(folder, name), { recursive: true, force: true }).catch((cause: unknown) => {
+      throw new Failure(`Cannot delete ${join(layout.folder, name)}, so a part of the cluster remains`, { cause });
+    });
+  }
+  // A mount point stays, empty. Another command may have taken the lock, and then the folder is that command's.
+  unlessCode(['EBUSY', 'ENOTEMPTY', 'ENOENT'], () => rmdirSync(folder));
+  if (lstatSync(layout.folder, { throwIfNoEntry: false })?.isSymbolicLink()) await rm(layout.folder);
+}
+
+function wouldRemain({ name }: ClusterLayout, { kind, path, target }: StorageElsewhere): Failure {
+  const problem =
+    kind === 'link'
+      ? `${path} is a link to ${target}. Delete that, or only the link to keep it`
+      : `${path} is a mount point. Empty it, or unmount it to keep its files`;
+  return new Failure(`Cannot delete the keys and data of "${name}": ${problem}, and run this command again`);
+}
+
+/** The links and mount points that hold keys or data of the cluster. Pods' volumes are mounted further down. */
+export function findStorageElsewhere(layout: ClusterLayout): readonly StorageElsewhere[] {
+  const folder = realpathSync(layout.folder);
+  const mounts = mountPoints();
+  const inside = (parent: string): readonly string[] => namesIn(parent).map((name) => join(parent, name));
+  const paths = [layout.data, layout.pki, layout.kubeconfigs, ...inside(layout.data), ...inside(layout.pki)];
+  return paths.filter(hasContents).flatMap((path): StorageElsewhere[] => {
+    const target = realpathSync(path);
+    if (!target.startsWith(`${folder}/`)) return [{ kind: 'link', path, target }];
+    return mounts.includes(target) ? [{ kind: 'mount', path, target }] : [];
+  });
+}
+
+function hasContents(path: string): boolean {
+  if (!existsSync(path) || path.endsWith('/lost+found')) return false;
+  return !statSync(path).isDirectory() || namesIn(path).some((name) => name !== 'lost+found');
+}
+
+/** Removes a folder, first unmounting the pod volumes that kubelets mounted in it. */
 export async function removeFolder(context: Context, folder: string): Promise<void> {
   if (!existsSync(folder)) return;
   // The kernel lists mounts by their real paths.
@@ -12,15 +77,19 @@ export async function removeFolder(context: Context, folder: string): Promise<vo
 }
 
 async function unmountBelow(context: Context, folder: string): Promise<void> {
-  if (context.platform !== 'linux') return;
-  const mounts = (await readFile('/proc/self/mounts', 'utf8'))
+  const mounts = mountPoints().filter((path) => path.startsWith(`${folder}/`));
+  // Newest first, because a nested mount keeps its parent busy and a stacked mount hides the one below.
+  for (const path of mounts.toReversed()) await runProgram('umount', ['-l', path], context);
+}
+
+/** Oldest first; none on other systems than Linux. */
+function mountPoints(): readonly string[] {
+  if (process.platform !== 'linux') return [];
+  return readFileSync('/proc/self/mounts', 'utf8')
     .split('\n')
     .map((line) =>
       (line.split(' ')[1] ?? '').replace(/\\([0-7]{3})/g, (_, octal: string) =>
         String.fromCharCode(Number.parseInt(octal, 8)),
       ),
-    )
-    .filter((path) => path.startsWith(`${folder}/`));
-  // Newest first, because a nested mount keeps its parent busy and a stacked mount hides the one below.
-  for (const path of mounts.toReversed()) await runProgram('umount', ['-l', path], context);
+    );
 }

@@ -1,3 +1,4 @@
+import { isSameFolder } from '../host/same-folder.ts';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
@@ -72,7 +73,7 @@ export async function ensureNetwork(
   const found = await unlessMissing(docker.getNetwork(name).inspect());
   if (found !== undefined) {
     const owner = found.Labels?.[HOME_LABEL];
-    if (owner === layout.folder) return false;
+    if (isSameFolder(owner, layout.folder)) return false;
     const other = owner === undefined ? 'something else' : `the cluster in ${owner}`;
     throw new Failure(`Docker network "${name}" belongs to ${other}: choose another --name`);
   }
@@ -131,7 +132,7 @@ async function uplinkMtu(context: Context): Promise<number> {
 /** The subnets of the cluster's network, IPv4 first; none if it has no network. */
 export async function ownSubnets(docker: Docker, layout: ClusterLayout): Promise<readonly Subnet[]> {
   const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
-  const configs = found?.Labels?.[HOME_LABEL] === layout.folder ? (found.IPAM?.Config ?? []) : [];
+  const configs = isSameFolder(found?.Labels?.[HOME_LABEL], layout.folder) ? (found?.IPAM?.Config ?? []) : [];
   return configs
     .map(({ Subnet: cidr = '', Gateway: gateway = '' }) => ({ cidr, gateway }))
     .sort((a, b) => Number(a.cidr.includes(':')) - Number(b.cidr.includes(':')));
@@ -151,5 +152,5 @@ export async function claimIpv6Gateway(docker: Docker, cluster: string): Promise
 /** Whether the network exists and belongs to this cluster, not to one of the same name in another folder. */
 export async function ownsNetwork(docker: Docker, layout: ClusterLayout): Promise<boolean> {
   const found = await unlessMissing(docker.getNetwork(networkName(layout.name)).inspect());
-  return found?.Labels?.[HOME_LABEL] === layout.folder;
+  return isSameFolder(found?.Labels?.[HOME_LABEL], layout.folder);
 }

@@ -1,3 +1,7 @@
+import { join } from 'node:path';
+import { findOrigin } from '../daemons/origin.ts';
+import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
+import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { existsSync } from 'node:fs';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -20,38 +24,56 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   const layout = clusterLayout(context.home, name);
   if (hasRecord(layout, 'joined'))
     throw new Failure(`"${name}" is a node that joined a cluster elsewhere: "wherry reset --name ${name}" undoes that`);
+  const noCluster = `There is no cluster "${name}" in ${context.home}`;
+  const isForeign = isForeignFolder(layout);
+  if (isForeign && remove) throw new Failure(`${noCluster}: ${layout.folder} is not a cluster's folder, and stays`);
+  const hasFolder = existsSync(layout.folder) && !isForeign;
   // With --delete, continue: the engine may hold leftovers of a cluster whose folder was deleted by hand.
-  if (!existsSync(layout.folder) && !remove) {
-    terminal.err(`There is no cluster "${name}" in ${context.home}`);
+  if (!hasFolder && !remove) {
+    terminal.err(noCluster);
     return;
   }
+  if (remove) rejectSecondLink(join(context.home, name), layout, 'down --delete');
+  const origin = findOrigin(layout);
+  // The folder of a cluster inside a container holds no data, so no copy of it stands for the cluster.
+  const isCopy = origin?.kind === 'copied' || (origin?.kind === 'restored' && hasRecord(layout, 'container'));
   const progress = new Progress(terminal, clock);
   await withLock(
     layout,
     context.pid,
     async () => {
-      if (remove) removeSharedKubeconfig(context, layout);
-      const container = await findContainer(context, layout, remove);
+      if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
+      else if (remove) removeSharedKubeconfig(context, layout);
+      if (isCopy && hasRecord(layout, 'container')) {
+        if (remove) await removeClusterFolder(context, layout, true);
+        return;
+      }
+      const container = isCopy ? undefined : await findContainer(context, layout, origin?.layout ?? layout, remove);
       if (container !== undefined) {
         const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
-        return progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
+        await progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
+        if (remove) await removeClusterFolder(context, layout, false);
+        return;
       }
       const killed = await down(context, layout, remove, progress);
       if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
     },
     { freesSpace: true },
   );
-  terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
+  if (!hasFolder) terminal.err(noCluster);
+  else terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
 }
 
+/** @param former where the folder was when the cluster last started */
 async function findContainer(
   context: Context,
   layout: ClusterLayout,
+  former: ClusterLayout,
   remove: boolean,
 ): Promise<ClusterContainer | undefined> {
   const record = unlessDamaged(() => readContainerRecord(layout));
-  if (record !== undefined) return new ClusterContainer(context, layout, record);
+  if (record !== undefined) return new ClusterContainer(context, former, record);
   if (hasRecord(layout, 'cluster') || (!remove && hasClusterData(layout))) return undefined;
   const engine = findEndpoint(context);
-  return (await engineVersion(engine.host)) === undefined ? undefined : findLostContainer(context, layout, engine);
+  return (await engineVersion(engine.host)) === undefined ? undefined : findLostContainer(context, former, engine);
 }

@@ -22,7 +22,7 @@ export async function killNode(context: Context, cluster: string, node: string):
   const daemons = observeDaemons(layout).filter(({ record, state }) => record.spec.node === node && state !== 'gone');
   await Promise.all(daemons.map((daemon) => killDaemon(context, daemon)));
   let containers = config.runtime === 'containerd' ? await powerOff(context, layout, node, 0) : 0;
-  if (config.runtime !== 'hollow') containers += await killContainers(dockerAt(dockerHost(context)), cluster, node);
+  if (config.runtime !== 'hollow') containers += await killContainers(dockerAt(dockerHost(context)), layout.name, node);
   context.terminal.out(`node ${node} killed (${daemons.length} daemons, ${containers} containers)`);
 }
 

@@ -1,3 +1,5 @@
+import { takeOverFolder } from '../lifecycle/take-over.ts';
+import { writeLocation } from '../state/location.ts';
 import { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { readContainerRecord } from '../container/record.ts';
@@ -15,7 +17,7 @@ import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summar
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
-import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
+import { hasAnyRecord, hasClusterData, hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
@@ -34,10 +36,19 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const summary = await withLockInTurn(context, layout, async () => {
     if (hasRecord(layout, 'joined'))
       throw new Failure(`"${name}" is a node that joined a cluster elsewhere: choose another --name`);
-    const engine = await containerEngine(context, layout, flags, findEngine);
-    if (engine === undefined) return upOnHost(context, layout, flags, progress, findEngine);
-    const { upInContainer } = await import('../container/lifecycle.ts');
-    return upInContainer(context, layout, flags, engine, progress);
+    const ownFlags = await takeOverFolder(context, layout, flags, progress, findEngine);
+    try {
+      const engine = await containerEngine(context, layout, ownFlags, findEngine);
+      if (engine === undefined) return await upOnHost(context, layout, ownFlags, progress, findEngine);
+      const { upInContainer } = await import('../container/lifecycle.ts');
+      return await upInContainer(context, layout, ownFlags, engine, progress);
+    } finally {
+      // A failed start may leave a cluster too. On a full disk the cluster's own outcome matters more.
+      if (hasAnyRecord(layout))
+        await writeLocation(layout.folder).catch((error: unknown) =>
+          progress.note(`cannot record where this folder is: ${describeError(error)}`),
+        );
+    }
   });
   const kubeconfig = await shareKubeconfig(context, layout);
   const seconds = ((clock.monotonicMs() - startedMs) / 1000).toFixed(1);

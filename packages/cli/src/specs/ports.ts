@@ -24,6 +24,8 @@ export interface PortRequest extends Pick<ClusterConfig, 'stores' | 'schedulers'
   readonly apiserver: number | undefined;
   /** The cluster's previous ports. */
   readonly recorded: Ports | undefined;
+  /** Ports to avoid even if they are free. */
+  readonly taken?: readonly number[];
   /** Names of running daemons, which keep their ports. */
   readonly held: ReadonlySet<string>;
   /** Whether the running API servers are behind a balancer. */
@@ -53,6 +55,7 @@ export interface PortRequest extends Pick<ClusterConfig, 'stores' | 'schedulers'
 export async function choosePorts(request: PortRequest): Promise<Ports> {
   const { recorded, isDefault, held } = request;
   const allocator = new PortAllocator(request);
+  for (const port of request.taken ?? []) allocator.take(port);
   for (const { port } of request.published ?? []) allocator.take(port);
   const apiserver =
     request.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, request.random, request.isFree));

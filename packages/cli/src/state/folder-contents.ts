@@ -12,6 +12,9 @@ export const namesIn = (folder: string): readonly string[] =>
 export const hasRecord = ({ folder }: ClusterLayout, kind: 'cluster' | 'joined' | 'container'): boolean =>
   withCopy(join(folder, `${kind}.json`)).some(existsSync);
 
+export const hasAnyRecord = (layout: ClusterLayout): boolean =>
+  hasRecord(layout, 'cluster') || hasRecord(layout, 'joined') || hasRecord(layout, 'container');
+
 /** The store members that have a data directory. */
 export const membersWithData = ({ data }: ClusterLayout): readonly string[] =>
   namesIn(data)

@@ -1,4 +1,6 @@
-import { join } from 'node:path';
+import { isSameFolder } from '../host/same-folder.ts';
+import { readLocation } from './location.ts';
+import { basename, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 
 /** The paths of a cluster's files, all below one folder. */
@@ -30,7 +32,11 @@ export const ENGINE_FOLDER_NAME = 'engine';
 
 const NAME_CHARACTERS_MAX = 30;
 
-/** @throws Failure for an invalid name; it becomes part of a folder name and of Docker object names */
+/**
+ * A folder that is reached by a symbolic link gets the path and name that its cluster was started with, because daemons'
+ * flags and Docker labels have those.
+ * @throws Failure for an invalid name; it becomes part of a folder name and of Docker object names
+ */
 export function clusterLayout(home: string, name: string): ClusterLayout {
   if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) || name.length > NAME_CHARACTERS_MAX) {
     throw new Failure(
@@ -40,8 +46,14 @@ export function clusterLayout(home: string, name: string): ClusterLayout {
   if (name === ENGINE_FOLDER_NAME)
     throw new Failure(`Cannot name a cluster "${name}": that folder holds the Docker engine's state`);
   const folder = join(home, name);
+  const recorded = readLocation(folder)?.folder;
+  return layoutAt(recorded !== undefined && isSameFolder(recorded, folder) ? recorded : folder);
+}
+
+/** The paths below exactly this folder, which need not exist. */
+export function layoutAt(folder: string): ClusterLayout {
   return {
-    name,
+    name: basename(folder),
     folder,
     kubeconfig: join(folder, 'kubeconfig'),
     pki: join(folder, 'pki'),

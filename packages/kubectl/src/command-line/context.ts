@@ -17,6 +17,11 @@ export interface Context {
    * @throws Failure if this release cannot read the folder's format
    */
   readonly checkClusterFormat: (folder: string) => void;
+  /**
+   * Called before the server that this kubeconfig names is used.
+   * @throws Failure if the file is in a copy of a cluster's folder, and so names the original's server
+   */
+  readonly checkKubeconfig?: (path: string) => void;
   readonly machine: Machine;
 }
 

@@ -136,6 +136,7 @@ export function resolveKubeconfig(context: Omit<Context, 'machine'>, flags: Conn
   if (flags.cluster && clusterEntry === undefined) throw new CommandError(`cluster "${clusterName}" does not exist`);
   if (userName === flags.user && userName && userEntry === undefined)
     throw new CommandError(`auth info "${userName}" does not exist`);
+  if (!flags.server) context.checkKubeconfig?.(pathOf('clusters', clusterName));
   const folder = dirname(pathOf('users', userName));
   const cluster = {
     ...withPathsFrom(dirname(pathOf('clusters', clusterName)), clusterEntry ?? {}),

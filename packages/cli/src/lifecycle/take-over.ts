@@ -1,0 +1,143 @@
+// What `up` does first in a folder that was copied or moved.
+import type { FindEngine } from '../engine/provider.ts';
+import { rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { findOrigin, type Origin } from '../daemons/origin.ts';
+import { unlessCode } from '../host/unless-code.ts';
+import { networksInUse } from '../nodes/network.ts';
+import { chooseApiserverPort, choosePorts } from '../specs/ports.ts';
+import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.ts';
+import { readCheckedConfig } from '../state/config-schema.ts';
+import { finishDataSwitch } from '../state/data-switch.ts';
+import { removeFaultRecords } from '../state/fault-records.ts';
+import { hasRecord, readRemains } from '../state/folder-contents.ts';
+import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import { writeLocation } from '../state/location.ts';
+import { writeConfig } from '../state/stored-config.ts';
+import { reserveSubnet } from '../state/subnet.ts';
+import { down } from './down.ts';
+import { findStorageElsewhere } from './remove-folder.ts';
+
+/**
+ * Makes a copied or moved folder a cluster of this place. A moved one keeps its ports, and a copy gets new ones, because
+ * the original's clients trust it too. The caller holds the cluster's lock.
+ * @returns the flags to start the cluster with
+ * @throws Failure for a copy that cannot run beside its original
+ */
+export async function takeOverFolder(
+  context: Context,
+  layout: ClusterLayout,
+  flags: UpFlags,
+  progress: Progress,
+  findEngine: FindEngine,
+): Promise<UpFlags> {
+  const origin = findOrigin(layout);
+  if (origin === undefined) return flags;
+  if (hasRecord(layout, 'container')) {
+    checkContainerFolder(layout, origin);
+    return flags;
+  }
+  if (origin.kind === 'copied') checkCopy(layout, origin.layout, flags);
+  const before = readCheckedConfig(layout);
+  // `down` needs the engine to remove the containers of the former place.
+  if (before !== undefined && nodeNetwork(before) !== undefined) await findEngine();
+  await down(context, layout, false, progress);
+  await finishDataSwitch(layout);
+  const config = readCheckedConfig(layout);
+  const keepsPorts = origin.kind === 'moved' || (config !== undefined && hasFixedPorts(config));
+  const port = keepsPorts ? flags.port : await leavePorts(context, layout, origin.layout, config, flags.port);
+  await rm(layout.run, { recursive: true, force: true });
+  await removeFaultRecords(layout);
+  await writeLocation(layout.folder);
+  const what = origin.kind === 'moved' ? 'was moved here from' : 'is a copy of';
+  const ports = keepsPorts ? 'keeps its ports' : `starts as a cluster of its own, on port ${port}`;
+  progress.note(`this folder ${what} ${origin.layout.folder}, and ${ports}`);
+  return port === undefined ? flags : { ...flags, port };
+}
+
+/** etcd keeps the addresses of its members in its data. */
+const hasFixedPorts = ({ official, stores }: ClusterConfig): boolean => official?.etcd !== undefined && stores > 1;
+
+/** Such a folder only points to the container's volumes, which know the cluster by its first name. */
+function checkContainerFolder(layout: ClusterLayout, origin: Origin): void {
+  const { folder, name } = origin.layout;
+  if (origin.kind === 'copied') throw cannotStart(layout, origin.layout, "its data is in the original's container");
+  if (origin.kind === 'restored' || name !== layout.name)
+    throw new Failure(`Cannot start ${layout.folder}: its container belongs to ${folder}. Move the folder back there`);
+}
+
+function checkCopy(layout: ClusterLayout, original: ClusterLayout, flags: UpFlags): void {
+  const obstacle = findObstacle(layout, readCheckedConfig(layout));
+  if (obstacle !== undefined) throw cannotStart(layout, original, obstacle);
+  const [shared] = findStorageElsewhere(layout).filter(({ kind }) => kind === 'link');
+  if (shared !== undefined)
+    throw new Failure(
+      `Cannot start ${layout.folder}, a copy of ${original.folder}: ${shared.path} is a link to ${shared.target}, which the original may use. Replace the link with a copy of that`,
+    );
+  if (flags.port !== undefined && flags.port === apiPort(original))
+    throw new Failure(
+      `Cannot start ${layout.folder} on port ${flags.port}: it is a copy of ${original.folder}, which has that port. Leave out --port, or give another`,
+    );
+}
+
+function findObstacle(layout: ClusterLayout, config: ClusterConfig | undefined): string | undefined {
+  if (config === undefined) return readRemains(layout).isEtcdData ? 'the ports of its etcd are unknown' : undefined;
+  if (config.etcd !== undefined) return 'both would keep their objects in the same etcd';
+  if (hasFixedPorts(config)) return "its etcd members would call the original's";
+  if (nodeNetwork(config) !== undefined) return "its pods would have the addresses and volumes of the original's";
+  return undefined;
+}
+
+function cannotStart(layout: ClusterLayout, original: ClusterLayout, reason: string): Failure {
+  const save = `WHERRY_HOME=${dirname(original.folder)} ${commandFor(original, 'store snapshot save <file>')}`;
+  return new Failure(
+    `Cannot start ${layout.folder}, a copy of ${original.folder}: ${reason}. For a cluster of its own, run "${save}", start a new cluster under another --name, and restore the file there. To go back to this copy, stop the original and put the copy in its place`,
+  );
+}
+
+const apiPort = (layout: ClusterLayout): number | undefined => unlessCode(['EACCES'], () => readRemains(layout).port);
+
+/**
+ * Replaces the ports and addresses that a copy has from its original.
+ * @param config undefined if cluster.json is lost
+ * @param wanted the value of `--port`, if given
+ * @returns the API's port
+ */
+async function leavePorts(
+  { random }: Context,
+  layout: ClusterLayout,
+  original: ClusterLayout,
+  config: ClusterConfig | undefined,
+  wanted: number | undefined,
+): Promise<number> {
+  const inherited = JSON.stringify([config?.ports, apiPort(layout), apiPort(original)]).match(/\d+/g) ?? [];
+  const taken = inherited.map(Number);
+  let port = wanted ?? (await chooseApiserverPort(false, random));
+  while (wanted === undefined && taken.includes(port)) port = await chooseApiserverPort(false, random);
+  // First, so that no client is led to the original if `up` fails before it has written them anew.
+  await rm(layout.kubeconfig, { force: true });
+  await rm(layout.kubeconfigs, { recursive: true, force: true });
+  if (config === undefined) return port;
+  const ports = await choosePorts({
+    ...config,
+    apiserver: port,
+    recorded: undefined,
+    taken,
+    held: new Set(),
+    wereBalanced: false,
+    dns: config.dns ?? 1,
+    hollowNodes: config.nodes,
+    hollowProcess: config.ports.hollowProcess !== undefined,
+    verticalPodAutoscaler: config.ports.verticalPodAutoscaler !== undefined,
+    published: config.ports.published ?? [],
+    isDefault: false,
+    random,
+  });
+  const serverSubnet = nodeNetwork(config) === undefined ? config.subnet : undefined;
+  const subnet = serverSubnet && (await reserveSubnet([serverSubnet.cidr, ...(await networksInUse(undefined))]));
+  await writeConfig(layout, { ...config, name: layout.name, ports, ...(subnet && { subnet }) });
+  return port;
+}
