@@ -1,5 +1,3 @@
-import { rejectCopy } from './daemons/origin.ts';
-import { layoutAt } from './state/layout.ts';
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -8,8 +6,10 @@ import { nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubect
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import type { Context } from './context/context.ts';
 import { failureText } from './context/failure-text.ts';
+import { rejectCopy } from './daemons/origin.ts';
 import { createProgram } from './program.ts';
 import { checkFormat } from './state/format-version.ts';
+import { layoutAt } from './state/layout.ts';
 
 /** The conventional exit code after SIGINT. */
 const INTERRUPTED = 130;

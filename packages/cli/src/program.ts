@@ -1,9 +1,9 @@
-import { hasOtherTarget } from './container/forwarded-commands.ts';
-import { rejectDisplaced } from './daemons/origin.ts';
 import { Command } from 'commander';
 import { commands } from './commands/registry.ts';
 import { commandPath, namedCluster, runInsideIfNeeded } from './container/forward-hook.ts';
+import { hasOtherTarget } from './container/forwarded-commands.ts';
 import type { Context } from './context/context.ts';
+import { rejectDisplaced } from './daemons/origin.ts';
 import { hollowWarning } from './state/config.ts';
 import { checkFormat, unknownFormat, unlessDamaged } from './state/format-version.ts';
 import { clusterLayout } from './state/layout.ts';
@@ -38,7 +38,16 @@ function rejectUnknownFormat(context: Context, action: Command): void {
 }
 
 /** These handle a copied or moved folder themselves, or reach no cluster through it. */
-const anyFolderCommands = ['up', 'down', 'reset', 'daemon exec', 'daemon logs', 'pki expiration', 'store snapshot status', 'fault kinds'];
+const anyFolderCommands = [
+  'up',
+  'down',
+  'reset',
+  'daemon exec',
+  'daemon logs',
+  'pki expiration',
+  'store snapshot status',
+  'fault kinds',
+];
 
 function rejectDisplacedFolder(context: Context, action: Command): void {
   if (anyFolderCommands.includes(commandPath(action)) || hasOtherTarget(action.opts())) return;

@@ -1,7 +1,7 @@
-import { rejectCopy } from '../daemons/origin.ts';
 import { Exit } from '@wherry/kubectl/failure';
 import type { Command } from 'commander';
 import type { Context } from '../context/context.ts';
+import { rejectCopy } from '../daemons/origin.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { forwarded } from './forwarded-commands.ts';

@@ -1,16 +1,17 @@
 // A copied or moved folder still names the processes, ports and containers of the place that it came from.
-import { nodeNetwork } from '../state/config.ts';
-import { unlessDamaged } from '../state/format-version.ts';
-import { readConfig } from '../state/stored-config.ts';
+
 import { accessSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { folderId, isSameFolder } from '../host/same-folder.ts';
 import { unlessCode } from '../host/unless-code.ts';
+import { nodeNetwork } from '../state/config.ts';
 import { hasAnyRecord, hasRecord } from '../state/folder-contents.ts';
+import { unlessDamaged } from '../state/format-version.ts';
 import { readJsonFile } from '../state/json-file.ts';
 import { type ClusterLayout, commandFor, layoutAt } from '../state/layout.ts';
 import { readLocation } from '../state/location.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { foreignDaemons, recordedFolder } from './records.ts';
 
 export interface Origin {
@@ -31,7 +32,8 @@ export function findOrigin(layout: ClusterLayout): Origin | undefined {
   const former = layoutAt(folder);
   const isRunning = (unlessCode(['EACCES'], () => foreignDaemons(layout)) ?? []).length > 0;
   if (isRunning || mayHoldCluster(former)) return { kind: 'copied', layout: former };
-  const isMoved = location === undefined || location.id === folderId(layout.folder);
+  // Without location.json a move cannot be told from a copy. A new name suggests a copy beside its original.
+  const isMoved = location === undefined ? former.name === layout.name : location.id === folderId(layout.folder);
   return { kind: isMoved ? 'moved' : 'restored', layout: former };
 }
 
@@ -42,7 +44,9 @@ export function rejectCopy(layout: ClusterLayout): void {
   const way = hasRecord(layout, 'joined')
     ? `"${commandFor(layout, 'reset --force')}" removes the copy`
     : `"${commandFor(layout, 'up')}" starts it as a cluster of its own`;
-  throw new Failure(`${layout.folder} is a copy of ${origin.layout.folder}, and this would act on the original: ${way}`);
+  throw new Failure(
+    `${layout.folder} is a copy of ${origin.layout.folder}, and this would act on the original: ${way}`,
+  );
 }
 
 /** @throws Failure for a copy, and for a moved folder whose containers still have the former path in their labels */

@@ -1,12 +1,12 @@
 import { readlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import { isSameFolder, UNREACHABLE } from '../host/same-folder.ts';
-import { unlessCode } from '../host/unless-code.ts';
-import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { daemonKindAt } from '../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
+import { isSameFolder, UNREACHABLE } from '../host/same-folder.ts';
+import { unlessCode } from '../host/unless-code.ts';
+import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, commandFor } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
 

@@ -1,8 +1,8 @@
-import { folderId, isSameFolder } from '../host/same-folder.ts';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
+import { folderId, isSameFolder } from '../host/same-folder.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { namesIn } from '../state/folder-contents.ts';
 import { processShape, readJsonFile, type Shape } from '../state/json-file.ts';

@@ -1,5 +1,5 @@
 // Upstream: cmd/kubeadm/app/cmd/join.go.
-import { writeLocation } from '../state/location.ts';
+
 import { rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join as joinPath, resolve } from 'node:path';
@@ -18,6 +18,7 @@ import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/
 import { holdsCluster } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import { writeLocation } from '../state/location.ts';
 import { withLock } from '../state/lock.ts';
 import { hasCertificate, writeBootstrapFiles } from './bootstrap-files.ts';
 import { parseToken, type TokenText, tokenText } from './bootstrap-token.ts';

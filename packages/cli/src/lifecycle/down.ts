@@ -1,14 +1,14 @@
-import { endContainers } from '../nodes/containerd.ts';
-import { findOrigin } from '../daemons/origin.ts';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { findOrigin, type Origin } from '../daemons/origin.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans, stopDaemons } from '../daemons/stop.ts';
 import { restartEngine } from '../engine/crash.ts';
 import { dockerAt, engineVersion } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { removeControlGroups } from '../nodes/cgroups.ts';
+import { endContainers } from '../nodes/containerd.ts';
 import { removeContainersAndNetwork, stopContainers } from '../nodes/containers.ts';
 import { ownsNetwork } from '../nodes/network.ts';
 import { runNft } from '../nodes/nft.ts';
@@ -48,29 +48,28 @@ export async function down(
     },
     () => (daemons.length === 0 ? undefined : `${daemons.length} daemons stopped`),
   );
-  if (!isCopy) await releaseHost(context, layout, origin?.layout, remove, progress);
+  if (!isCopy) await releaseHost(context, layout, origin, remove, progress);
   if (remove) await removeClusterFolder(context, layout, isCopy);
   return killed;
 }
 
-/**
- * Ends the cluster's faults, addresses and containers.
- * @param former where the folder was, if it has been moved
- */
+/** Ends the cluster's faults, addresses and containers. */
 async function releaseHost(
   context: Context,
   layout: ClusterLayout,
-  former: ClusterLayout | undefined,
+  origin: Origin | undefined,
   remove: boolean,
   progress: Progress,
 ): Promise<void> {
+  const former = origin?.layout;
   await undoLastingFaults(context, layout);
   await removeFaultRecords(layout);
   if (former !== undefined)
     await Promise.all(containerdNodes(layout).map((node) => endContainers(context, former, node, STOP_GRACE_MS)));
   await Promise.all(containerdNodes(layout).map((node) => powerOff(context, layout, node, STOP_GRACE_MS)));
   const config = unlessDamaged(() => readConfig(layout));
-  if (config !== undefined) await removeServerAddresses(context, config);
+  // The original of a restored copy may run elsewhere, with these addresses.
+  if (config !== undefined && origin?.kind !== 'restored') await removeServerAddresses(context, config);
   if (former === undefined) return stopOrRemoveContainers(context, layout, config, remove, progress);
   // Their labels and mounts name the former path, so they cannot be used again.
   await stopOrRemoveContainers(context, former, config, true, progress);

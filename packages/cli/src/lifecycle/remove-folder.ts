@@ -10,7 +10,13 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { LOCATION_FILE_NAME } from '../state/location.ts';
 
 /** These show that a folder is a cluster's, and whose. They go last, so that an interrupted removal can be repeated. */
-const REMOVED_LAST = [/^data$/, /^pki$/, /^(cluster|container|joined)\.json/, new RegExp(`^${LOCATION_FILE_NAME}$`), /^lock$/];
+const REMOVED_LAST = [
+  /^data$/,
+  /^pki$/,
+  /^(cluster|container|joined)\.json/,
+  new RegExp(`^${LOCATION_FILE_NAME}$`),
+  /^lock$/,
+];
 
 /** Keys or data that removing the cluster's folder would leave behind. */
 export interface StorageElsewhere {

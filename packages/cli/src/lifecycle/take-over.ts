@@ -1,11 +1,12 @@
 // What `up` does first in a folder that was copied or moved.
-import type { FindEngine } from '../engine/provider.ts';
+import { globSync, lstatSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { findOrigin, type Origin } from '../daemons/origin.ts';
+import type { FindEngine } from '../engine/provider.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { networksInUse } from '../nodes/network.ts';
 import { chooseApiserverPort, choosePorts } from '../specs/ports.ts';
@@ -13,9 +14,10 @@ import { type ClusterConfig, nodeNetwork, type UpFlags } from '../state/config.t
 import { readCheckedConfig } from '../state/config-schema.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { removeFaultRecords } from '../state/fault-records.ts';
-import { hasRecord, readRemains } from '../state/folder-contents.ts';
+import { hasRecord, membersWithData, readRemains } from '../state/folder-contents.ts';
 import { type ClusterLayout, commandFor } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
+import { keepStoreToken } from '../state/store-token.ts';
 import { writeConfig } from '../state/stored-config.ts';
 import { reserveSubnet } from '../state/subnet.ts';
 import { down } from './down.ts';
@@ -40,15 +42,18 @@ export async function takeOverFolder(
     checkContainerFolder(layout, origin);
     return flags;
   }
+  if (origin.kind !== 'moved') rejectSharedFiles(layout, origin.layout);
   if (origin.kind === 'copied') checkCopy(layout, origin.layout, flags);
   const before = readCheckedConfig(layout);
   // `down` needs the engine to remove the containers of the former place.
   if (before !== undefined && nodeNetwork(before) !== undefined) await findEngine();
   await down(context, layout, false, progress);
   await finishDataSwitch(layout);
+  await keepStoreToken(layout, origin.layout.name);
   const config = readCheckedConfig(layout);
   const keepsPorts = origin.kind === 'moved' || (config !== undefined && hasFixedPorts(config));
   const port = keepsPorts ? flags.port : await leavePorts(context, layout, origin.layout, config, flags.port);
+  if (origin.kind !== 'moved' && config?.etcd === undefined) await separateStore(layout);
   await rm(layout.run, { recursive: true, force: true });
   await removeFaultRecords(layout);
   await writeLocation(layout.folder);
@@ -56,6 +61,17 @@ export async function takeOverFolder(
   const ports = keepsPorts ? 'keeps its ports' : `starts as a cluster of its own, on port ${port}`;
   progress.note(`this folder ${what} ${origin.layout.folder}, and ${ports}`);
   return port === undefined ? flags : { ...flags, port };
+}
+
+/**
+ * Members also dial the peer addresses in their data, where the original's members listen under the same IDs. So the
+ * copy loses the store's CA, and `up` makes a new one that the original does not trust.
+ */
+async function separateStore(layout: ClusterLayout): Promise<void> {
+  for (const name of ['etcd', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'])
+    await rm(join(layout.pki, name), { recursive: true, force: true });
+  // These name the original's processes.
+  for (const member of membersWithData(layout)) await rm(join(layout.data, member, 'LOCK'), { force: true });
 }
 
 /** etcd keeps the addresses of its members in its data. */
@@ -72,15 +88,24 @@ function checkContainerFolder(layout: ClusterLayout, origin: Origin): void {
 function checkCopy(layout: ClusterLayout, original: ClusterLayout, flags: UpFlags): void {
   const obstacle = findObstacle(layout, readCheckedConfig(layout));
   if (obstacle !== undefined) throw cannotStart(layout, original, obstacle);
-  const [shared] = findStorageElsewhere(layout).filter(({ kind }) => kind === 'link');
-  if (shared !== undefined)
-    throw new Failure(
-      `Cannot start ${layout.folder}, a copy of ${original.folder}: ${shared.path} is a link to ${shared.target}, which the original may use. Replace the link with a copy of that`,
-    );
   if (flags.port !== undefined && flags.port === apiPort(original))
     throw new Failure(
       `Cannot start ${layout.folder} on port ${flags.port}: it is a copy of ${original.folder}, which has that port. Leave out --port, or give another`,
     );
+}
+
+/** `cp -a` keeps symbolic links, and `cp -l` makes hard links. Through either, the copy would write to the original. */
+function rejectSharedFiles(layout: ClusterLayout, original: ClusterLayout): void {
+  const subject = `Cannot start ${layout.folder}, a copy of ${original.folder}`;
+  const link = findStorageElsewhere(layout).find(({ kind }) => kind === 'link');
+  if (link !== undefined)
+    throw new Failure(
+      `${subject}: ${link.path} is a link to ${link.target}, which the original may use. Replace the link with a copy of that`,
+    );
+  const logs = globSync('store-*/**/*.wal', { cwd: layout.data }).map((file) => join(layout.data, file));
+  const shared = logs.find((file) => lstatSync(file).nlink > 1);
+  if (shared !== undefined)
+    throw new Failure(`${subject}: ${shared} is a hard link, which the original may use. Copy the folder with "cp -a"`);
 }
 
 function findObstacle(layout: ClusterLayout, config: ClusterConfig | undefined): string | undefined {

@@ -1,4 +1,3 @@
-import { isSameFolder } from '../host/same-folder.ts';
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
@@ -8,6 +7,7 @@ import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { unlessMissing } from '../engine/docker.ts';
 import { runProgram } from '../host/run-program.ts';
+import { isSameFolder } from '../host/same-folder.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { Subnet } from '../state/subnet.ts';
 

@@ -1,19 +1,21 @@
-import { join } from 'node:path';
-import { findOrigin } from '../daemons/origin.ts';
-import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
-import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { ClusterContainer } from '../container/cluster-container.ts';
 import { downContainer, findLostContainer } from '../container/lifecycle.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
+import { findOrigin } from '../daemons/origin.ts';
+import { observeDaemons } from '../daemons/records.ts';
 import { engineVersion } from '../engine/docker.ts';
 import { findEndpoint } from '../engine/endpoint.ts';
 import { down } from '../lifecycle/down.ts';
+import { recordLocation } from '../lifecycle/record-location.ts';
+import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
 import { removeSharedKubeconfig } from '../lifecycle/sudo-user.ts';
 import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
+import { isForeignFolder, rejectSecondLink } from '../state/foreign-folder.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
@@ -42,6 +44,8 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     layout,
     context.pid,
     async () => {
+      // A folder of release 0.1 has its path only in the daemons' records, which are about to go.
+      if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
       if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
       else if (remove) removeSharedKubeconfig(context, layout);
       if (isCopy && hasRecord(layout, 'container')) {

@@ -1,5 +1,3 @@
-import { takeOverFolder } from '../lifecycle/take-over.ts';
-import { writeLocation } from '../state/location.ts';
 import { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { readContainerRecord } from '../container/record.ts';
@@ -10,14 +8,16 @@ import { type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { engineFinder, type FindEngine } from '../engine/provider.ts';
 import { ensureSampleImages } from '../images/samples.ts';
 import { imageLoader } from '../lifecycle/containerd.ts';
+import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
+import { takeOverFolder } from '../lifecycle/take-over.ts';
 import { findUnreadableSecret, MISSING_KEY_CURE } from '../lifecycle/unreadable-secrets.ts';
 import { up } from '../lifecycle/up.ts';
 import { showSummary, summarizeUp, type UpSummary } from '../lifecycle/up-summary.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { checkFlags, hollowWarning, NODES_DEFAULT, nodeNetwork, type UpFlags } from '../state/config.ts';
 import { addEncryptionKeys, keptKeys } from '../state/encryption-config.ts';
-import { hasAnyRecord, hasClusterData, hasRecord } from '../state/folder-contents.ts';
+import { hasClusterData, hasRecord } from '../state/folder-contents.ts';
 import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
@@ -43,11 +43,8 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
       const { upInContainer } = await import('../container/lifecycle.ts');
       return await upInContainer(context, layout, ownFlags, engine, progress);
     } finally {
-      // A failed start may leave a cluster too. On a full disk the cluster's own outcome matters more.
-      if (hasAnyRecord(layout))
-        await writeLocation(layout.folder).catch((error: unknown) =>
-          progress.note(`cannot record where this folder is: ${describeError(error)}`),
-        );
+      // A failed start may leave a cluster too.
+      await recordLocation(layout, progress);
     }
   });
   const kubeconfig = await shareKubeconfig(context, layout);

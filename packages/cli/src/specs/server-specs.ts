@@ -4,6 +4,7 @@ import { CLUSTER_DOMAIN, type ClusterConfig, nodeNetwork, type StorePorts, servi
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import type { ExternalEtcd } from '../state/external-etcd.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { storeToken } from '../state/store-token.ts';
 import { apiAddresses, LOOPBACK, publicAddress, serverAddresses } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
 
@@ -46,7 +47,7 @@ function store(config: ClusterConfig, ports: StorePorts, layout: ClusterLayout, 
       `--listen-peer-urls=${url(ports.peer)}`,
       `--initial-advertise-peer-urls=${url(ports.peer)}`,
       `--initial-cluster=${all.map(({ peer }, member) => `${storeName(member)}=${url(peer)}`).join(',')}`,
-      `--initial-cluster-token=wherry-${layout.name}`,
+      `--initial-cluster-token=${storeToken(layout)}`,
       // After a membership change, a member with an empty data directory must join instead of bootstrapping.
       ...(config.storeMembers === undefined ? [] : ['--initial-cluster-state=existing']),
       ...(config.storeQuotaBytes === undefined ? [] : [`--quota-backend-bytes=${config.storeQuotaBytes}`]),

@@ -1,7 +1,7 @@
-import { isSameFolder } from '../host/same-folder.ts';
-import { readLocation } from './location.ts';
 import { basename, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
+import { isSameFolder } from '../host/same-folder.ts';
+import { readLocation } from './location.ts';
 
 /** The paths of a cluster's files, all below one folder. */
 export interface ClusterLayout {

@@ -5,6 +5,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Challenge } from '@wherry/lab';
 import { typedCommand } from '../../bundles/invocation.ts';
 import type { Context } from '../../context/context.ts';
+import { rejectCopy } from '../../daemons/origin.ts';
 import { readVersionedIfExists, writeVersioned } from '../../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../../state/layout.ts';
 import { findChallenge } from './catalog.ts';
@@ -75,6 +76,7 @@ export function requireStarted(context: Context, name: string | undefined): Star
     const problem = name === undefined ? 'No challenge is started' : `The challenge "${name}" is not started`;
     throw new Failure(`${problem}: ${advice(name ?? '<challenge>')}`);
   }
+  rejectCopy(layout);
   if (name !== undefined && name !== progress.name)
     throw new Failure(`The challenge "${name}" is not started, "${progress.name}" is. To change, ${advice(name)}`);
   if (progress.state === 'starting')

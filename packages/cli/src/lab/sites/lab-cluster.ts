@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { readConnection } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';
 import type { LabCluster, Member } from '@wherry/lab';
@@ -74,7 +74,12 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
       return injectFault(context, target, { fault, owner, forMs });
     },
     withdraw: (member, id) => withdrawFault(faultSocket(layout, member), id),
-    command: (words) => runWherry(context, words, { WHERRY_CLUSTER: name, KUBECONFIG: layout.kubeconfig }),
+    command: (words) =>
+      runWherry(context, words, {
+        WHERRY_HOME: dirname(layout.folder),
+        WHERRY_CLUSTER: name,
+        KUBECONFIG: layout.kubeconfig,
+      }),
     connection: async () => readConnection(layout.kubeconfig),
     async metrics(member) {
       const probe = findDaemon(layout, member)?.record.spec.probe;
