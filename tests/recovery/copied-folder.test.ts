@@ -88,3 +88,21 @@ test('a folder that is renamed while it runs keeps its data and its port', async
   expect(copy.credentials().server).toContain(':17841');
   expect(await copy.secretNames()).toEqual(['before', 'in-original']);
 });
+
+test.skipIf(process.platform !== 'linux' || process.getuid() !== 0)(
+  'data on a mount point is not reported as removed',
+  async () => {
+    await copy.wherryOk(['down']);
+    for (const name of ['node-1', 'store-1']) {
+      mkdirSync(copy.path('data', name), { recursive: true });
+      await succeed('mount', ['--bind', copy.path('data', name), copy.path('data', name)]);
+    }
+    mkdirSync(copy.path('data/node-1/pods'));
+    const refused = await copy.wherry(['down', '--delete']);
+    await succeed('umount', [copy.path('data/store-1')]);
+    expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('store-1 is a mount point') });
+    // The mount of a kubelet's folder is the cluster's own.
+    await copy.wherryOk(['down', '--delete']);
+    expect(existsSync(copy.path())).toBe(false);
+  },
+);

@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readFileSync, realpathSync, rmdirSync, statSync } from 'node:fs';
 import { realpath, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
@@ -65,9 +65,13 @@ export function findStorageElsewhere(layout: ClusterLayout): readonly StorageEls
   return paths.filter(hasContents).flatMap((path): StorageElsewhere[] => {
     const target = realpathSync(path);
     if (!target.startsWith(`${folder}/`)) return [{ kind: 'link', path, target }];
-    return mounts.includes(target) ? [{ kind: 'mount', path, target }] : [];
+    return mounts.includes(target) && !isNodeFolder(layout, path) ? [{ kind: 'mount', path, target }] : [];
   });
 }
+
+/** A kubelet mounts its own folder onto itself, and that mount goes with the cluster. */
+const isNodeFolder = ({ data }: ClusterLayout, path: string): boolean =>
+  dirname(path) === data && !/^(store-\d+.*|local-path)$/.test(basename(path));
 
 function hasContents(path: string): boolean {
   if (!existsSync(path) || path.endsWith('/lost+found')) return false;
