@@ -11,7 +11,7 @@ import { unlessDamaged } from '../state/format-version.ts';
 import { readJsonFile } from '../state/json-file.ts';
 import { type ClusterLayout, commandFor, layoutAt } from '../state/layout.ts';
 import { readLocation } from '../state/location.ts';
-import { readConfig } from '../state/stored-config.ts';
+import { configShape, readConfig } from '../state/stored-config.ts';
 import { foreignDaemons, recordedFolder } from './records.ts';
 
 export interface Origin {
@@ -68,7 +68,7 @@ function inferFolder(layout: ClusterLayout): string | undefined {
     const name = /^wherry-(.+)-[0-9a-f]{8}$/.exec(container.prefix)?.[1];
     return name === undefined ? undefined : join(container.home, name);
   }
-  const config = readJsonFile<{ name: string }>(layout.config, { name: 'string' });
+  const config = readJsonFile<{ name: string }>(layout.config, configShape);
   const namesake = typeof config === 'string' ? undefined : join(dirname(layout.folder), config.name);
   return recordedFolder(layout) ?? namesake;
 }

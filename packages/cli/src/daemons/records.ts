@@ -17,7 +17,7 @@ export interface DaemonRecord {
   readonly digest: string;
   readonly process: ProcessIdentity;
   readonly startedAt: string;
-  /** The `folderId` of the cluster's folder. Release 0.1 did not write it. */
+  /** The `folderId` of the cluster's folder. Releases up to 0.2.0 did not write it. */
   readonly folderId?: string;
 }
 

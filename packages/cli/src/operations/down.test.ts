@@ -71,14 +71,14 @@ async function startDaemon(layout, release = 'this') {
   const spec = { name: 'store-1', kind: 'store', order: 0, flags, addresses: [], probe: {} };
   const record = { spec, process: identify(child.pid) };
   await writeRecord(layout, record);
-  if (release === '0.1') {
+  if (release === '0.2.0') {
     writeFileSync(join(layout.run, 'store-1.json'), JSON.stringify(record));
     rmSync(join(layout.folder, 'location.json'));
   }
   return () => stateOf(record.process);
 }
 
-describe.each(['this', '0.1'])('a running cluster of release %s', (release) => {
+describe.each(['this', '0.2.0'])('a running cluster of release %s', (release) => {
   test('outlives the removal of its copy', async () => {
     const state = await startDaemon(await makeCluster('one'), release);
     cpSync(at('one'), at('copy'), { recursive: true });
@@ -145,6 +145,12 @@ test.each([
   await down('one');
   expect(readdirSync(home)).toEqual([]);
   expect(said).toContain('Cluster "one" is removed');
+});
+
+test("another program's cluster.json beside a kubeconfig does not make its folder a copy", () => {
+  write('project/kubeconfig');
+  writeFileSync(at('project/cluster.json'), JSON.stringify({ name: 'production' }));
+  expect(findOrigin(clusterLayout(home, 'project'))).toBeUndefined();
 });
 
 test('a cluster that does not exist is not reported as removed', async () => {

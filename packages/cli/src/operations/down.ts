@@ -44,7 +44,7 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     layout,
     context.pid,
     async () => {
-      // A folder of release 0.1 has its path only in the daemons' records, which are about to go.
+      // A folder of a release up to 0.2.0 has its path only in the daemons' records, which are about to go.
       if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
       if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
       else if (remove) removeSharedKubeconfig(context, layout);
