@@ -1,6 +1,5 @@
 // The kubelet, apart from its machine and sockets.
 
-import { DelegatedAccess } from '@wherry/client';
 import { configurationOf, FlagError, type FlagValues } from '@wherry/daemon';
 import { pick } from '@wherry/formats';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -13,7 +12,7 @@ import { kubeletConfigFormat } from './config-format.ts';
 import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { startKubelet } from './kubelet.ts';
-import { accessAges } from './server/authorize.ts';
+import { kubeletAccess } from './server/authorize.ts';
 import type { Serving } from './server/routes.ts';
 
 export type Flags = FlagValues<typeof kubeletFlags>;
@@ -34,7 +33,7 @@ export async function runKubelet(
   const isHollow = flags.runtime === 'hollow';
   const logFolder = isHollow ? undefined : LOG_FOLDER;
   const servedAt = () => ({ nodeName, directory, runtime, stats, configuration, logFolder, isHollow });
-  await serve({ servedAt, access: new DelegatedAccess(client, clock, accessAges), health, metrics, clock, logger });
+  await serve({ servedAt, access: kubeletAccess(client, clock), health, metrics, clock, logger });
   logger.info({ node: nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
 }
 

@@ -43,8 +43,8 @@ export interface CacheTtls {
  */
 const defaultTtls: CacheTtls = { tokenMs: 10_000, allowedMs: 10_000, deniedMs: 0 };
 
-/** Members are allowed without a review, so their requests succeed while the API server is down. */
-const SUPERUSERS = 'system:masters';
+/** Upstream's default for components with their own endpoints. The API server allows this group everything. */
+const defaultAlwaysAllowedGroups: readonly string[] = ['system:masters'];
 /** Upstream's cache size. The oldest entry is evicted first. */
 const CACHE_ENTRIES_MAX = 8_192;
 
@@ -69,12 +69,15 @@ class TtlCache<T> {
 export class DelegatedAccess implements Access {
   readonly #client: ApiClient;
   readonly #ttls: CacheTtls;
+  readonly #alwaysAllowedGroups: readonly string[];
   readonly #callers: TtlCache<Caller | undefined>;
   readonly #permissions: TtlCache<Permission>;
 
-  constructor(client: ApiClient, clock: Clock, ttls = defaultTtls) {
+  /** @param alwaysAllowedGroups their members need no review, so their requests succeed while the API server is down */
+  constructor(client: ApiClient, clock: Clock, ttls = defaultTtls, alwaysAllowedGroups = defaultAlwaysAllowedGroups) {
     this.#client = client;
     this.#ttls = ttls;
+    this.#alwaysAllowedGroups = alwaysAllowedGroups;
     this.#callers = new TtlCache(clock);
     this.#permissions = new TtlCache(clock);
   }
@@ -116,7 +119,7 @@ export class DelegatedAccess implements Access {
   }
 
   async permit(caller: Caller, attributes: AccessAttributes): Promise<Permission> {
-    if (caller.groups.includes(SUPERUSERS)) return { allowed: true };
+    if (caller.groups.some((group) => this.#alwaysAllowedGroups.includes(group))) return { allowed: true };
     const { allowedMs, deniedMs } = this.#ttls;
     const { name: user, groups, uid, extra } = caller;
     const spec = { ...withoutUndefined({ user, groups, uid, extra }), ...attributes };

@@ -1,8 +1,8 @@
 // The hollow-nodes daemon, apart from its files and sockets.
-import { ApiClient, DelegatedAccess } from '@wherry/client';
+import { ApiClient } from '@wherry/client';
 import type { FlagValues, Host } from '@wherry/daemon';
 import { parseLabels, parseTaint } from '../config/plan/node-flags.ts';
-import { accessAges } from '../server/authorize.ts';
+import { kubeletAccess } from '../server/authorize.ts';
 import type { Serving } from '../server/routes.ts';
 import type { hollowFlags } from './flags.ts';
 import { type HollowNodesAdapters, type HollowNodesConfig, startHollowNodes } from './hollow-nodes.ts';
@@ -22,7 +22,7 @@ export async function runHollowNodes(flags: Flags, host: Host, platform: HollowN
   const { clock, logger, metrics } = host;
   const config = configOf(flags);
   const { servedAt, health } = startHollowNodes(config, { ...host, ...platform });
-  const access = new DelegatedAccess(new ApiClient(platform.transport), clock, accessAges);
+  const access = kubeletAccess(new ApiClient(platform.transport), clock);
   const count = flags['listen-on-node-addresses'] ? config.count : 0;
   const addresses = Array.from({ length: count }, (_, index) => hollowAddress(config.network, index));
   await platform.serve({ servedAt, access, health, metrics, clock, logger }, addresses);

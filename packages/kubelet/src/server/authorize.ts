@@ -1,32 +1,58 @@
-// Authenticates and authorizes requests to the kubelet's port. The API server and administrators pass by their
-// certificates. Other callers, with a client certificate or a token, need a SubjectAccessReview for this node.
-// Upstream: pkg/kubelet/server/auth.go.
+// Authorizes requests to the kubelet's port, each by a SubjectAccessReview for this node.
+// Upstream: pkg/kubelet/server/auth.go, and cmd/kubelet/app/auth.go.
 
-import type { Access, Caller } from '@wherry/client';
+import { type Access, type ApiClient, type Caller, DelegatedAccess } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
 import { HttpError } from './http-error.ts';
 
-const adminGroups: readonly string[] = ['system:masters', 'kubeadm:cluster-admins'];
-const API_SERVER_USER = 'kube-apiserver-kubelet-client';
-
 /** Cache lifetimes of review results: upstream's defaults. */
-export const accessAges = { tokenMs: 120_000, allowedMs: 300_000, deniedMs: 30_000 };
+const accessAges = { tokenMs: 120_000, allowedMs: 300_000, deniedMs: 30_000 };
+
+/** Unlike the other components, a kubelet exempts no group from reviews. */
+export function kubeletAccess(client: ApiClient, clock: Clock): Access {
+  return new DelegatedAccess(client, clock, accessAges, []);
+}
 
 /**
- * The node subresources for the first segment of a path; permission for any one is enough. All other paths need
- * `proxy`, which also covers the fine-grained subresources of KEP-2862.
+ * The node subresources for the first segment of a path, in the order of their reviews; permission for any one is
+ * enough. All other paths need `proxy`, which also covers the fine-grained subresources of KEP-2862.
  */
 const subresources = new Map<string, readonly string[]>([
   ['stats', ['stats']],
   ['metrics', ['metrics']],
   ['logs', ['log']],
-  ['spec', ['spec']],
   ['checkpoint', ['checkpoint']],
+  ['statusz', ['statusz']],
+  ['flagz', ['configz']],
   ['pods', ['pods', 'proxy']],
   ['runningpods', ['pods', 'proxy']],
   ['healthz', ['healthz', 'proxy']],
   ['configz', ['configz', 'proxy']],
 ]);
-const verbs: Readonly<Record<string, string>> = { POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' };
+
+/** Any other method has the empty verb, which only a rule for all verbs allows. */
+const verbs = new Map<string, string>([
+  ['GET', 'get'],
+  ['POST', 'create'],
+  ['PUT', 'update'],
+  ['PATCH', 'patch'],
+  ['DELETE', 'delete'],
+]);
+
+/**
+ * The methods for the first segment of a path, so that a right to delete is no right to read. Health, metrics and
+ * configz take any method, as upstream.
+ */
+const methods = new Map<string, readonly string[]>([
+  ['pods', ['GET']],
+  ['runningpods', ['GET']],
+  ['logs', ['GET']],
+  ['containerLogs', ['GET']],
+  ['stats', ['GET', 'POST']],
+  ['exec', ['GET', 'POST']],
+  ['attach', ['GET', 'POST']],
+  ['portForward', ['GET', 'POST']],
+]);
 
 /**
  * The normalized URL. Authorization and routing must both use it, or `/metrics/../exec` would pass as a metrics
@@ -36,7 +62,20 @@ export function urlOf({ url = '/' }: { readonly url?: string | undefined }): URL
   return new URL(url, 'https://kubelet');
 }
 
-/** @throws HttpError 401 or 403 */
+/** Decoded, as routing reads it. Otherwise `/%6Cogs/` would need `proxy` instead of `log`. */
+function firstSegment({ pathname }: URL): string {
+  return decodeURIComponent(pathname.split('/')[1] ?? '');
+}
+
+/** Whether an API server with --pods-by-kubelet asks for the connection that the pod network would give it. */
+export function isPodTunnel(url: URL): boolean {
+  return firstSegment(url) === 'portForward' && url.searchParams.get('podAddressOnly') === 'true';
+}
+
+/**
+ * @throws HttpError 401, 403 or 405
+ * @throws Error when the review fails
+ */
 export async function authorize(
   request: { readonly method?: string | undefined; readonly url?: string | undefined },
   caller: Caller | undefined,
@@ -44,14 +83,23 @@ export async function authorize(
   access: Access,
 ): Promise<void> {
   if (caller === undefined) throw new HttpError(401, 'Unauthorized');
-  const { name: user, groups } = caller;
-  if (user === API_SERVER_USER || groups.some((group) => adminGroups.includes(group))) return;
-  const verb = verbs[request.method ?? ''] ?? 'get';
-  const wanted = subresources.get(urlOf(request).pathname.split('/')[1] ?? '') ?? ['proxy'];
+  const { method = 'GET' } = request;
+  const url = urlOf(request);
+  const segment = firstSegment(url);
+  // A review passes admission, which may call a webhook through such a tunnel, which would need another review.
+  // Skipping it grants nothing, because an API server allows this group everything.
+  const isExempt = isPodTunnel(url) && caller.groups.includes('system:masters');
+  if (!isExempt) await review(caller, verbs.get(method) ?? '', segment, nodeName, access);
+  if (methods.get(segment)?.includes(method) === false) throw new HttpError(405, '405: Method Not Allowed');
+}
+
+async function review(caller: Caller, verb: string, segment: string, nodeName: string, access: Access): Promise<void> {
+  const wanted = subresources.get(segment) ?? ['proxy'];
   for (const subresource of wanted) {
     const resourceAttributes = { verb, resource: 'nodes', subresource, name: nodeName, version: 'v1' };
-    if ((await access.permit(caller, { resourceAttributes })).allowed) return;
+    const { allowed } = await access.permit(caller, { resourceAttributes });
+    if (allowed) return;
   }
-  const message = `Forbidden (user=${user}, verb=${verb}, resource=nodes, subresource(s)=[${wanted.join(' ')}])`;
-  throw new HttpError(403, message);
+  const attributes = `user=${caller.name}, verb=${verb}, resource=nodes, subresource(s)=[${wanted.join(' ')}]`;
+  throw new HttpError(403, `Forbidden (${attributes})`);
 }

@@ -118,16 +118,18 @@ const nowhere = {
 };
 const description = { name: 'n1', cpuMillis: 1000, memoryBytes: 1000, ...nowhere };
 
-/** Knows one token, which may read metrics and health. */
+/** Knows one token, which may read metrics and health. The API server and superusers may do everything. */
 const access: Access = {
   async authenticate(token) {
     if (token === 'outage') throw new Error('connect ECONNREFUSED');
     if (token === 'bug') throw new TypeError('undefined is not a function');
     return token === 'scrape' ? { name: 'scraper', groups: [] } : undefined;
   },
-  permit: ({ name }, { resourceAttributes }) => {
+  permit: ({ name, groups }, { resourceAttributes }) => {
     const isAllowed =
-      name === 'scraper' && ['metrics', 'healthz', 'configz'].includes(resourceAttributes?.subresource ?? '');
+      name === 'kube-apiserver-kubelet-client' ||
+      groups.includes('system:masters') ||
+      (name === 'scraper' && ['metrics', 'healthz', 'configz'].includes(resourceAttributes?.subresource ?? ''));
     return Promise.resolve(isAllowed ? { allowed: true } : { allowed: false, reason: '' });
   },
 };
@@ -362,6 +364,7 @@ describe('KubeletServer', () => {
     for (const path of ['/logs/gone', '/logs/gone/', '/logs/%2e%2e/%2e%2e/%2e%2e/etc/passwd'])
       expect((await get(path)).status).toBeGreaterThanOrEqual(400);
     expect((await get('/logs/..%2f..%2f/')).body).toBe(listed);
+    expect((await get('/%6Cogs/..%2f..%2f/')).body).toBe(listed);
   });
 
   it.each([
@@ -516,6 +519,22 @@ describe('KubeletServer', () => {
 
   it('answers a path with a broken escape with 400', async () => {
     expect((await get('/containerLogs/%zz/web/app')).status).toBe(400);
+  });
+
+  it.each([
+    ['of the pod network', false],
+    ['of the host network', true],
+  ])('keeps the API server’s tunnel from the loopback of a pod %s', async (_network, hostNetwork) => {
+    const echo = createServer((socket) => socket.end('from loopback'));
+    const echoPort = await listen(echo);
+    const ip = '127.0.0.2';
+    const sandboxes = [{ ...runtimePod.sandboxes[0], ips: [ip], pid: process.pid }];
+    vi.spyOn(directory, 'find').mockReturnValueOnce({ ...pod, spec: { hostNetwork }, status: { podIPs: [{ ip }] } });
+    vi.spyOn(directory, 'runtimePod').mockReturnValueOnce({ ...runtimePod, sandboxes });
+    const path = `/portForward/default/web?port=${echoPort}&podAddressOnly=true`;
+    const { channels } = await exchange(path, ['v4.channel.k8s.io'], []);
+    await new Promise((resolve) => echo.close(resolve));
+    expect(channels.get(1)).toContain(`${ip}:${echoPort}`);
   });
 
   it('forwards a port, and reports a closed one', async () => {

@@ -14,7 +14,7 @@ import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { hasCode } from '../host/errors.ts';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
 import type { Session } from '../runtime/runtime.ts';
-import { authorize, urlOf } from './authorize.ts';
+import { authorize, isPodTunnel, urlOf } from './authorize.ts';
 import { ChannelSocket } from './channel-socket.ts';
 import { channelClient } from './command-channels.ts';
 import { serveCommandSpdy } from './command-spdy.ts';
@@ -146,7 +146,7 @@ export class KubeletServer {
     );
   }
 
-  /** @throws HttpError 401 or 403 */
+  /** @throws HttpError 401, 403 or 405 */
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
     const { tls, access } = this.#options;
     const served = servedNode(this.#options, dialledAddress(request.socket));
@@ -159,7 +159,9 @@ export class KubeletServer {
     const url = urlOf(request);
     const [kind, ...names] = segmentsOf(url);
     if (kind === 'logs' && names.length > 0 && served.logFolder !== undefined) {
-      await serveHostLogs(request, url.pathname.slice('/logs'.length), served.logFolder, response);
+      // The first segment may be percent-encoded, so its length is unknown.
+      const path = url.pathname.slice(url.pathname.indexOf('/', 1));
+      await serveHostLogs(request, path, served.logFolder, response);
       return;
     }
     const left = new AbortController();
@@ -179,7 +181,7 @@ export class KubeletServer {
     if (kind !== 'exec' && kind !== 'attach' && kind !== 'portForward') throw new HttpError(404, '404 page not found');
     const { upgrade, protocol } = negotiate(request, kind);
     if (kind === 'portForward') {
-      const options = this.#forwardOptions(served, namespace, podName);
+      const options = this.#forwardOptions(served, namespace, podName, isPodTunnel(url));
       const serve = (transport: Duplex) => servePortForwardSpdy(transport, options);
       if (upgrade === 'spdy') {
         this.#acceptSpdy(socket, head, protocol, serve);
@@ -214,10 +216,10 @@ export class KubeletServer {
     }
   }
 
-  #forwardOptions(served: ServedNode, namespace: string, podName: string): ForwardOptions {
+  #forwardOptions(served: ServedNode, namespace: string, podName: string, isTunnel: boolean): ForwardOptions {
     const pod = findPod(served.directory, namespace, podName);
     return {
-      target: forwardTarget(served, pod),
+      target: forwardTarget(served, pod, isTunnel),
       pod: { name: podName, uid: pod.metadata?.uid ?? '' },
       clock: this.#options.clock,
       onProblem: (error) => this.#options.logger.debug({ err: error }, 'a forwarded connection had a problem'),
@@ -286,7 +288,8 @@ async function openSession(
   return runtime.openExec(id, { command, tty, stdin });
 }
 
-function forwardTarget({ directory, isHollow }: ServedNode, pod: Pod): ForwardTarget {
+/** @param isTunnel leaves out loopback, which pods/proxy, webhooks and APIServices must not reach */
+function forwardTarget({ directory, isHollow }: ServedNode, pod: Pod, isTunnel: boolean): ForwardTarget {
   const found = directory.runtimePod(pod.metadata?.uid ?? '');
   const sandbox = found === undefined ? undefined : readySandbox(found);
   if (sandbox === undefined)
@@ -299,6 +302,7 @@ function forwardTarget({ directory, isHollow }: ServedNode, pod: Pod): ForwardTa
       400,
       `unable to forward port because pod "${pod.metadata?.name}" is simulated (its node is hollow)`,
     );
-  if (pod.spec?.hostNetwork === true) return { addresses: ['127.0.0.1', '::1'], pid: undefined };
-  return { addresses: sandbox.ips ?? [], pid: sandbox.pid };
+  if (pod.spec?.hostNetwork !== true) return { addresses: sandbox.ips ?? [], pid: isTunnel ? undefined : sandbox.pid };
+  const nodeAddresses = (pod.status?.podIPs ?? []).map(({ ip }) => ip);
+  return { addresses: isTunnel ? nodeAddresses : ['127.0.0.1', '::1'], pid: undefined };
 }

@@ -18,7 +18,7 @@ export const portForwardChannelProtocols: readonly string[] = [
 export interface ForwardTarget {
   /** Addresses to try, in order. */
   readonly addresses: readonly string[];
-  /** A process in the pod's network namespace; undefined for the host network. */
+  /** A process in the pod's network namespace, to reach its loopback. Undefined: only `addresses` are tried. */
   readonly pid: number | undefined;
 }
 
@@ -93,7 +93,7 @@ export async function dialPod({ addresses, pid }: ForwardTarget, port: number): 
       errors.push(error);
     }
   }
-  if (pid === undefined) throw errors[0];
+  if (pid === undefined) throw errors[0] ?? new Error('the pod has no address');
   return dialInside(pid, port);
 }
 

@@ -27,7 +27,6 @@ export interface ServedNode {
 export interface Serving {
   /** The node that has this address; undefined if none does. */
   readonly servedAt: (localAddress: string) => ServedNode | undefined;
-  /** Reviews callers other than the API server and administrators. */
   readonly access: Access;
   readonly health: Health;
   readonly metrics: Metrics;
