@@ -101,6 +101,11 @@ export const flags = {
     default: ['InternalIP', 'ExternalIP', 'Hostname', 'InternalDNS', 'ExternalDNS'],
     help: 'node addresses to try, in order',
   },
+  'loopback-kubelet-ports': {
+    kind: 'list',
+    default: [],
+    help: 'ports of kubelets on 127.0.0.1 that nodes/proxy may reach; needs --kubelet-certificate-authority',
+  },
   'pods-by-kubelet': {
     kind: 'boolean',
     default: false,

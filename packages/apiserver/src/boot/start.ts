@@ -137,7 +137,11 @@ function assembleFromFlags(
     jwksUri: flags['service-account-jwks-uri'],
     tokenFile: files.tokenFile,
     bootstrapTokenAuth: flags['enable-bootstrap-token-auth'],
-    kubelets: files.kubelet && { ...files.kubelet, addressTypes: flags['kubelet-preferred-address-types'] },
+    kubelets: files.kubelet && {
+      ...files.kubelet,
+      addressTypes: flags['kubelet-preferred-address-types'],
+      loopbackPorts: flags['loopback-kubelet-ports'],
+    },
     podsByKubelet: flags['pods-by-kubelet'],
     ...(auditor === undefined ? {} : { auditor }),
     proxyCredentials: files.proxy,

@@ -10,6 +10,8 @@ export interface KubeletOptions {
   readonly authority: string | undefined;
   /** In order of preference. */
   readonly addressTypes: readonly string[];
+  /** The ports of kubelets on 127.0.0.1 that nodes/proxy may reach. */
+  readonly loopbackPorts?: readonly string[];
 }
 
 export function kubeletTls({ certificate: cert, key, authority: ca }: KubeletOptions): TlsSettings {

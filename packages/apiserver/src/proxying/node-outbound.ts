@@ -1,3 +1,4 @@
+import dns from 'node:dns';
 import { type Clock, TlsClient } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { connectInTime, Dialer } from './dialer.ts';
@@ -40,6 +41,17 @@ export function nodeOutbound(clock: Clock, tunnels?: TunnelOptions): Outbound {
         close: () => undefined,
       };
     },
+    lookUp,
     rewritePage,
   };
+}
+
+/** Uses `dns.lookup`, as sockets do. The daemon replaces that with one that shares slow queries. */
+function lookUp(hostname: string): Promise<readonly string[]> {
+  return new Promise((resolve, reject) => {
+    dns.lookup(hostname, { all: true }, (error, found) => {
+      if (error) reject(error);
+      else resolve(found.map(({ address }) => address));
+    });
+  });
 }

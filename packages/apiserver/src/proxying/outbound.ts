@@ -18,6 +18,8 @@ export interface Outbound {
   pooled(tls: TlsSettings, limits?: { readonly maxSockets: number; readonly timeout: number }): Connections;
   /** A connection for each request, to pods and Services. As upstream, certificates are not verified. */
   unpooled(isSecure: boolean): Connections;
+  /** All addresses of a host name. Rejects if it has none. */
+  lookUp(hostname: string): Promise<readonly string[]>;
   /** The body of a proxied HTML page, decompressed, with links that lead through the proxy. */
   rewritePage(page: ChunksResponse['chunks'], encoding: string, proxied: Proxied): Promise<ChunksResponse['chunks']>;
 }

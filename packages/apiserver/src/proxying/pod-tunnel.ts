@@ -43,7 +43,8 @@ export class PodTunnels {
       throw serviceUnavailable(`pod ${namespace}/${name} is on no node`);
     }
     const kubelet = kubeletAddress(node, this.#kubelets);
-    const path = portForwardPath(pod, new URLSearchParams({ ports: String(port) }));
+    // Port forwarding also reaches servers on the pod's loopback, which a connection to its address must not.
+    const path = `${portForwardPath(pod, new URLSearchParams({ ports: String(port) }))}&podAddressOnly=true`;
     const options = { agent: new TlsAgent(this.#tls), perMessageDeflate: false };
     return new PodTunnel(
       new WebSocket(`wss://${formatHostPort(kubelet.host, kubelet.port)}${path}`, [PROTOCOL], options),

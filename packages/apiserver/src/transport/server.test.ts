@@ -79,6 +79,7 @@ beforeAll(async () => {
     key: own.key,
     authority: ca,
     addressTypes: ['InternalIP'],
+    loopbackPorts: [String(kubelet.address().port)],
   };
   api = await startTestServer({ kubelets });
   const serving = await pair('apiserver');
@@ -133,7 +134,7 @@ async function fakeKubelet(pair: { cert: string; key: string }): Promise<Server>
   made.on('upgrade', (message, socket, head) => {
     seen.push(message.url ?? '');
     if (message.url?.startsWith('/portForward/')) {
-      forwarding.handleUpgrade(message, socket, head, (client) => forward(client, message.url?.endsWith('=443')));
+      forwarding.handleUpgrade(message, socket, head, (client) => forward(client, message.url?.includes('port=443')));
       return;
     }
     socket.write('HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\r\n');
@@ -415,7 +416,7 @@ describe('connections to nodes', () => {
     const body = 'x'.repeat(300_000);
     const answer = await http1(`${pods}:80/proxy/there?x=1`, admin, 'POST', body);
     expect(answer).toEqual({ status: 200, text: `POST /there?x=1 ${body}` });
-    expect(seen.at(-1)).toBe('/portForward/default/p?port=80');
+    expect(seen.at(-1)).toBe('/portForward/default/p?port=80&podAddressOnly=true');
     const secure = await http1('/api/v1/namespaces/default/pods/https:p:443/proxy/there', admin, 'POST', body);
     expect(secure.text).toBe(`POST /there ${body}`);
     expect(await upgrade(`${pods}:80/proxy/`, admin, 'ping')).toMatch(/^HTTP\/1\.1 101 .*ping$/s);
@@ -447,6 +448,27 @@ describe('connections to nodes', () => {
     onTestFinished(() => hasAddress('p', '192.0.2.77'));
     const { status, text } = await http1('/api/v1/namespaces/default/pods/p:80/proxy/x', admin);
     expect([status, text]).toEqual([400, expect.stringContaining('address not allowed')]);
+  });
+
+  it.each([
+    ['by-number', '127.0.0.1'],
+    ['by-name', 'localhost'],
+    ['in-hollow-range', '127.128.0.1'],
+  ])('does not proxy to another port of the node %s on loopback', async (name, address) => {
+    const status = { addresses: [{ type: 'InternalIP', address }] };
+    await api.request('POST', '/api/v1/nodes', { body: { metadata: { name }, status } });
+    const answer = await http1(`/api/v1/nodes/http:${name}:${pod.address().port}/proxy/x`, admin);
+    expect(answer).toEqual({ status: 400, text: expect.stringContaining('address not allowed') });
+  });
+
+  it('does not proxy to a server on loopback that a node calls its kubelet', async () => {
+    const status = {
+      addresses: [{ type: 'InternalIP', address: '127.0.0.1' }],
+      daemonEndpoints: { kubeletEndpoint: { Port: securePod.address().port } },
+    };
+    await api.request('POST', '/api/v1/nodes', { body: { metadata: { name: 'liar' }, status } });
+    const answer = await http1('/api/v1/nodes/liar/proxy/x', admin);
+    expect(answer).toEqual({ status: 400, text: expect.stringContaining('address not allowed') });
   });
 
   it('frames a proxied body, so that it cannot smuggle requests', async () => {

@@ -12,6 +12,7 @@ export function simulatedOutbound(host: SimulatedHost): Outbound {
     // A simulated client certificate is its subject as JSON.
     pooled: ({ cert }) => connections(host, cert === undefined ? undefined : JSON.parse(cert)),
     unpooled: () => connections(host, undefined),
+    lookUp: (hostname) => Promise.reject(new Error(`lookup ${hostname}: no such host`)),
     rewritePage: async (page) => page,
   };
 }

@@ -29,6 +29,7 @@ export function apiserverSpecs(settings: ClusterSettings): readonly DaemonSpec[]
       `--service-cluster-ip-range=${SERVICE_CIDR}`,
       '--authorization-mode=Node,RBAC',
       '--enable-bootstrap-token-auth=true',
+      '--kubelet-certificate-authority=ca.crt',
       '--kubelet-client-certificate=apiserver-kubelet-client.crt',
       '--kubelet-client-key=apiserver-kubelet-client.key',
       '--proxy-client-cert-file=front-proxy-client.crt',

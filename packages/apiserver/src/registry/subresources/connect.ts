@@ -22,6 +22,7 @@ import {
   sendInTime,
   unreachable,
 } from '../../proxying/outbound.ts';
+import { isHollowKubelet, proxyableHost } from '../../proxying/proxyable.ts';
 import { withProxiedLinks } from '../../proxying/rewrite-links.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { notAllowed } from '../../request/router-errors.ts';
@@ -125,13 +126,16 @@ export class ConnectHandler {
   async #nodeTarget(context: RequestContext): Promise<ProxyTarget> {
     const { name, port, scheme } = splitName(context.info);
     const kubelet = await this.#addressOf(context, name);
-    if (port === '' || port === String(kubelet.port)) {
-      return { ...kubelet, secure: true, kubelet: true };
+    const isKubeletPort = port === '' || port === String(kubelet.port);
+    const isExempt = isKubeletPort && isHollowKubelet(kubelet, this.#client());
+    const host = isExempt ? kubelet.host : await proxyableHost(kubelet.host, this.#outbound);
+    if (isKubeletPort) {
+      return { host, port: kubelet.port, secure: true, kubelet: true };
     }
     if (!/^\d+$/.test(port)) {
       throw badRequest(`invalid node request ${JSON.stringify(context.info.name)}`);
     }
-    return { host: kubelet.host, port: Number(port), secure: scheme === 'https' };
+    return { host, port: Number(port), secure: scheme === 'https' };
   }
 
   #client(): Kubelets {

@@ -1,6 +1,6 @@
 import { badRequest, type Pod, resources, type Service, type Stored, serviceUnavailable } from '@wherry/api';
-import { canonicalIp, isInCidr, parseIp } from '@wherry/formats';
 import type { Destination } from '../../proxying/outbound.ts';
+import { proxyableIp } from '../../proxying/proxyable.ts';
 import { readyAddresses, serviceEndpoints } from '../../proxying/service-endpoints.ts';
 import type { RequestInfo } from '../../request/request-info.ts';
 import type { RequestContext } from '../context.ts';
@@ -34,7 +34,7 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
   if (chosen === undefined) {
     throw serviceUnavailable(`no endpoints available for service ${JSON.stringify(name)}`);
   }
-  return { ...chosen, secure };
+  return { ...chosen, host: proxyableIp(chosen.host), secure };
 }
 
 /**
@@ -47,24 +47,8 @@ export function splitName({ resource, name: text }: RequestInfo): { scheme: stri
   return { scheme, name, port };
 }
 
-/** Not global unicast. Write access to pods/status must not give access to the API server's own host or a metadata service. */
-const localRanges = [
-  '0.0.0.0/32',
-  '127.0.0.0/8',
-  '169.254.0.0/16',
-  '224.0.0.0/4',
-  '255.255.255.255/32',
-  '::/127',
-  'fe80::/10',
-  'ff00::/8',
-];
-
 function podAddress(pod: Stored<Pod>, port: string): Destination {
-  // Dialled as it was checked: the resolver would read `0177.0.0.1` as 127.0.0.1.
-  const host = canonicalIp(pod.status?.podIP ?? '');
-  if (parseIp(host) === undefined || localRanges.some((range) => isInCidr(host, range))) {
-    throw badRequest('address not allowed');
-  }
+  const host = proxyableIp(pod.status?.podIP ?? '');
   const ports = (pod.spec?.containers ?? []).flatMap((container) => container.ports ?? []);
   const named = ports.find(({ name }) => name === port && port !== '');
   const number = named?.containerPort ?? (port === '' ? (ports[0]?.containerPort ?? 80) : Number(port));
