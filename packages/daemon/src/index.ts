@@ -54,7 +54,7 @@ export { Health, type HealthCheck } from './ops/health.ts';
 export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';
 export { metricAtScrape } from './ops/metric-at-scrape.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
-export { type OpsServer, type OpsServerOptions, startOpsServer } from './ops/ops-server.ts';
+export { type OpsServer, type OpsServerOptions, startHealthSocket, startOpsServer } from './ops/ops-server.ts';
 export { type Count, QuickCounter } from './ops/quick-counter.ts';
 export { exponentialBuckets, type Observer, QuickHistogram } from './ops/quick-histogram.ts';
 export { shortSocketPath } from './ops/socket-path.ts';

@@ -1,8 +1,7 @@
-import { chmod, rm } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { messageOf } from '@wherry/formats';
 import type { Logger } from '../logging/logger.ts';
-import { closerOf, listenOn } from '../ops/listen.ts';
+import { listenOnPrivateSocket } from '../ops/private-socket.ts';
 import { readAtMost } from '../streams/read-at-most.ts';
 import { FAULT_MS_MAX, type FaultKind, parseFault } from './fault.ts';
 import type { FaultRegistry } from './fault-registry.ts';
@@ -31,12 +30,7 @@ export async function startFaultServer(options: FaultServerOptions): Promise<() 
       (error: unknown) => reply(response, 400, { message: messageOf(error) }),
     );
   });
-  const close = closerOf(server);
-  // Remove a socket left by a killed process.
-  await rm(options.socket, { force: true });
-  await listenOn(server, { path: options.socket });
-  await chmod(options.socket, 0o600);
-  return close;
+  return await listenOnPrivateSocket(server, options.socket);
 }
 
 interface Reply {

@@ -6,13 +6,15 @@ import { serverOptions } from '../tls/options.ts';
 import type { Health } from './health.ts';
 import { closerOf, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
+import { listenOnPrivateSocket } from './private-socket.ts';
 
 export interface OpsServerOptions {
   readonly host: string;
   /** 0 lets the system choose; see `OpsServer.address`. */
   readonly port: number;
   readonly health: Health;
-  readonly metrics: Metrics;
+  /** Undefined: only health is served. */
+  readonly metrics: Metrics | undefined;
   /** PEM texts. Without them the server uses plain HTTP. */
   readonly tls?: {
     readonly cert: string;
@@ -44,17 +46,31 @@ const TLS_HANDSHAKE = 22;
 
 /** Serves `/healthz`, `/livez`, `/readyz` and `/metrics` of a daemon. */
 export async function startOpsServer(options: OpsServerOptions): Promise<OpsServer> {
-  const listener: RequestListener = (request, response) => {
-    handle(options, request, response).catch((error: unknown) => {
-      if (!response.headersSent) response.writeHead(500);
-      response.end(messageOf(error));
-    });
-  };
+  const listener = listenerOf(options);
   const { host, port, tls } = options;
   const server: Server = tls ? createTlsServer(serverOptions(tls, [tls.clientCa]), listener) : createServer(listener);
   if (tls?.alsoPlain) acceptPlain(server, options.refuse === undefined ? () => true : isLoopback);
   const close = closerOf(server);
   return { address: await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port)), close };
+}
+
+/**
+ * Serves a daemon's health checks on a Unix socket that only its owner can open.
+ * @returns a function that closes the server
+ */
+export function startHealthSocket(path: string, health: Health): Promise<() => Promise<void>> {
+  return listenOnPrivateSocket(createServer(listenerOf({ health, metrics: undefined })), path);
+}
+
+type Handling = Omit<OpsServerOptions, 'host' | 'port' | 'tls'>;
+
+function listenerOf(options: Handling): RequestListener {
+  return (request, response) => {
+    handle(options, request, response).catch((error: unknown) => {
+      if (!response.headersSent) response.writeHead(500);
+      response.end(messageOf(error));
+    });
+  };
 }
 
 const isLoopback = ({ remoteAddress = '' }: Socket): boolean => /^(::ffff:)?127\.|^::1$/.test(remoteAddress);
@@ -76,14 +92,14 @@ function acceptPlain(server: Server, isAllowed: (socket: Socket) => boolean): vo
   });
 }
 
-async function handle(options: OpsServerOptions, request: IncomingMessage, response: ServerResponse): Promise<void> {
+async function handle(options: Handling, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://daemon');
   const refusal = isLoopback(request.socket) ? undefined : await options.refuse?.(request, url.pathname);
   if (refusal !== undefined) {
     response.writeHead(refusal.code, { 'content-type': 'text/plain; charset=utf-8' }).end(`${refusal.message}\n`);
     return;
   }
-  if (url.pathname === '/metrics' || url.pathname === '/metrics/slis') {
+  if (options.metrics !== undefined && (url.pathname === '/metrics' || url.pathname === '/metrics/slis')) {
     const { registry } = options.metrics;
     response.setHeader('content-type', registry.contentType);
     response.end(url.pathname === '/metrics' ? await registry.metrics() : options.health.slis());
