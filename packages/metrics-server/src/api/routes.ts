@@ -1,6 +1,6 @@
 // Authorizes and answers each request.
 
-import { forbidden, internalError, statusErrorOf, unauthorized } from '@wherry/api';
+import { forbidden, internalError, methodNotSupported, statusErrorOf, unauthorized } from '@wherry/api';
 import type { Access, AccessAttributes, Caller } from '@wherry/client';
 import { type Health, type Logger, levelOfFailure, type Metrics } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
@@ -29,6 +29,9 @@ export interface Response {
   readonly body: string;
 }
 
+/** Upstream's default. A single check, such as `/healthz/ping`, is not among them. */
+const alwaysAllowedPaths: readonly string[] = ['/healthz', '/readyz', '/livez'];
+
 /** Never rejects: a failure becomes a Status. */
 export function respond(request: Request, serving: Serving): Promise<Response> {
   return route(request, serving).catch((error: unknown) => {
@@ -41,10 +44,14 @@ export function respond(request: Request, serving: Serving): Promise<Response> {
 
 async function route(request: Request, { access, health, metrics, sources }: Serving): Promise<Response> {
   const { pathname, searchParams } = new URL(request.url, 'https://metrics-server');
+  const target = targetOf(pathname);
+  if (!alwaysAllowedPaths.includes(pathname)) await authorize(request, pathname, target, access);
   const healthy = await health.answer(pathname, searchParams.has('verbose'));
   if (healthy !== undefined) return { ...healthy, contentType: 'text/plain; charset=utf-8' };
-  const target = targetOf(pathname);
-  await authorize(request, pathname, target, access);
+  // Otherwise a right to delete would be a right to read.
+  if (target !== undefined && request.method !== 'GET') {
+    throw methodNotSupported({ group: GROUP, resource: target.resource }, request.method.toLowerCase());
+  }
   if (pathname === '/metrics' || pathname === '/metrics/slis') {
     const body = pathname === '/metrics' ? await metrics.registry.metrics() : health.slis();
     return { status: 200, contentType: metrics.registry.contentType, body };

@@ -81,9 +81,18 @@ interface Answer {
   readonly json: object;
 }
 
-function get(path: string, headers: Record<string, string>, pair?: TestPair): Promise<Answer> {
+function get(path: string, headers: Record<string, string>, pair?: TestPair, method = 'GET'): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const options = { host: '127.0.0.1', port: server.port, path, headers, ca: clients.cert, agent: false, ...pair };
+    const options = {
+      host: '127.0.0.1',
+      port: server.port,
+      method,
+      path,
+      headers,
+      ca: clients.cert,
+      agent: false,
+      ...pair,
+    };
     request(options, (response) => {
       let body = '';
       response.on('data', (chunk) => (body += chunk));
@@ -99,6 +108,15 @@ const asAdmin = (path: string, headers = {}) =>
   get(path, { 'x-remote-user': 'admin', 'x-remote-group': 'system:masters', ...headers }, aggregator);
 
 describe('MetricsServer', () => {
+  it('asks for credentials at a single health check', async () => {
+    expect(await get('/healthz/ping', {})).toMatchObject({ status: 401 });
+  });
+
+  it('gives no metrics in answer to another method', async () => {
+    const answer = await get(`${root}/namespaces/shop/pods`, { authorization: 'Bearer clerk' }, undefined, 'DELETE');
+    expect(answer).toMatchObject({ status: 405 });
+  });
+
   it('serves the usage of the nodes that have metrics', async () => {
     const expected = {
       kind: 'NodeMetrics',
