@@ -13,6 +13,7 @@ interface Record {
       readonly scheme: 'http' | 'https';
       readonly host: string;
       readonly port: number;
+      readonly socket?: string;
       readonly leaderMetric?: string;
     };
   };
@@ -121,14 +122,17 @@ function ask(
     const none = (): void => resolve({ status: 0, body: '' });
     const send = probe.scheme === 'https' ? httpsRequest : httpRequest;
     const options = { rejectUnauthorized: false, agent: false as const, signal: AbortSignal.timeout(ANSWER_MS_MAX) };
-    const request = send({ host: probe.host, port: probe.port, path, ...options }, (response) => {
-      let body = '';
-      response.setEncoding('utf8').on('data', (text: string) => {
-        body += text;
-      });
-      response.on('end', () => resolve({ status: response.statusCode ?? 0, body }));
-      response.on('error', none);
-    });
+    const request = send(
+      { host: probe.host, port: probe.port, socketPath: probe.socket, path, ...options },
+      (response) => {
+        let body = '';
+        response.setEncoding('utf8').on('data', (text: string) => {
+          body += text;
+        });
+        response.on('end', () => resolve({ status: response.statusCode ?? 0, body }));
+        response.on('error', none);
+      },
+    );
     request.on('error', none);
     request.end();
   });

@@ -1,7 +1,8 @@
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { withoutRenegotiation } from '@wherry/daemon';
+import { shortSocketPath, withoutRenegotiation } from '@wherry/daemon';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import { listeningOn } from './listening.ts';
 import type { ObservedDaemon } from './records.ts';
@@ -43,9 +44,12 @@ export function daemonStatuses(
   );
 }
 
+export function requestHealth(probe: Probe, limit?: number | AbortSignal): Promise<ProbeResponse | undefined> {
+  return requestAsClient(probe, probe.path ?? '/healthz', limit);
+}
+
 /** @returns undefined on a connection error or timeout, or if the probe's certificate cannot be read */
-export async function requestHealth(probe: Probe, limit?: number | AbortSignal): Promise<ProbeResponse | undefined> {
-  const path = probe.path ?? '/healthz';
+function requestAsClient(probe: Probe, path: string, limit?: number | AbortSignal): Promise<ProbeResponse | undefined> {
   if (probe.client === undefined) return requestProbe(probe, path, limit);
   return Promise.all([readFile(probe.client.cert, 'utf8'), readFile(probe.client.key, 'utf8')]).then(
     ([cert, key]) => requestProbe(probe, path, limit, { cert, key }),
@@ -60,7 +64,7 @@ export const isStandby = (probe: Probe): Promise<boolean> => hasLeaderMetric(pro
 
 async function hasLeaderMetric(probe: Probe, value: 0 | 1, timeoutMs?: number): Promise<boolean> {
   if (probe.leaderMetric === undefined) return false;
-  const response = await requestProbe(probe, '/metrics', timeoutMs);
+  const response = await requestAsClient(probe, '/metrics', timeoutMs);
   return response !== undefined && reportsLeader(probe, response.body, value);
 }
 
@@ -77,24 +81,27 @@ interface ProbeResponse {
  * @param limit a timeout in milliseconds, or the signal of a wait that has its own limits
  * @returns undefined on a connection error or timeout
  */
-export function requestProbe(
+export async function requestProbe(
   probe: Probe,
   path: string,
   limit: number | AbortSignal = PROBE_TIMEOUT_MS,
   client: { cert?: string; key?: string } = {},
 ): Promise<ProbeResponse | undefined> {
+  if (probe.socket !== undefined && !existsSync(probe.socket)) return undefined;
+  using socket = probe.socket === undefined ? undefined : shortSocketPath(probe.socket);
   // The certificate is not verified, because a health check sends nothing secret.
   const options = {
     ...client,
     host: probe.host,
     port: probe.port,
+    socketPath: socket?.path,
     path,
     agent: false as const,
     rejectUnauthorized: false,
     ...withoutRenegotiation(),
     signal: typeof limit === 'number' ? AbortSignal.timeout(limit) : limit,
   };
-  return new Promise((resolve) => {
+  return await new Promise((resolve) => {
     const send = probe.scheme === 'https' ? httpsRequest : httpRequest;
     const request = send(options, (response) => {
       let body = '';

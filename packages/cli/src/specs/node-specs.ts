@@ -61,11 +61,19 @@ function nodeEndpoint(config: ClusterConfig, name: string, index: number): NodeE
   return { ...node, isVirtual: false, address: LOOPBACK, addresses: [LOOPBACK], ...listener };
 }
 
+/** The ports of the kubelets that listen on 127.0.0.1, which are those of the hollow runtime. */
+export function loopbackKubeletPorts(config: ClusterConfig): readonly number[] {
+  const nodes = nodeNames(config).map((name, index) => nodeEndpoint(config, name, index));
+  return nodes.filter(({ isVirtual }) => !isVirtual).map(({ port }) => port);
+}
+
 function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, node: NodeEndpoint): DaemonSpec {
   const kubeconfig = kubeconfigFile(layout, node.name);
   const file = (name: string): string => join(layout.pki, name);
   const isCri = config.runtime === 'containerd';
   const serving = file(nodeServingName(node.name));
+  // A virtual node has a loopback of its own, which this host cannot reach.
+  const socket = join(layout.run, `kubelet-${node.name}.healthz.sock`);
   return {
     name: `kubelet-${node.name}`,
     kind: 'kubelet',
@@ -97,8 +105,9 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
       `--tls-private-key-file=${serving}.key`,
       `--address=${node.bind}`,
       `--port=${node.port}`,
-      `--healthz-bind-address=${node.bind}`,
+      `--healthz-bind-address=${LOOPBACK}`,
       `--healthz-port=${node.healthPort}`,
+      ...(node.isVirtual ? [`--healthz-socket=${socket}`] : []),
       `--capacity-divisor=${config.nodes}`,
       `--pod-manifest-path=${join(layout.data, node.name, 'manifests')}`,
       // A developer's disk is usually mostly full, so evict only when it is nearly out of space.
@@ -108,7 +117,7 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
     ],
     files: [kubeconfig, `${serving}.crt`, file('ca.crt')],
     addresses: [`${node.address}:${node.port}`],
-    probe: { scheme: 'http', host: node.address, port: node.healthPort },
+    probe: { scheme: 'http', host: LOOPBACK, port: node.healthPort, ...(node.isVirtual && { socket }) },
   };
 }
 

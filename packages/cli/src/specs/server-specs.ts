@@ -7,6 +7,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { storeToken } from '../state/store-token.ts';
 import { apiAddresses, LOOPBACK, publicAddress, serverAddresses } from './addresses.ts';
 import type { HostInfo } from './host-info.ts';
+import { loopbackKubeletPorts } from './node-specs.ts';
 
 const url = (port: number): string => `https://${LOOPBACK}:${port}`;
 
@@ -107,6 +108,7 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
   const health = (port: number | undefined): string => `https://${LOOPBACK}:${port}/healthz`;
   const name = `apiserver-${index + 1}`;
   const client = healthClient(config, layout);
+  const loopbackPorts = loopbackKubeletPorts(config);
   const keys = config.secretsEncryption ? [layout.encryptionConfig] : [];
   return {
     name,
@@ -137,6 +139,7 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
       `--kubelet-certificate-authority=${file('ca.crt')}`,
       `--kubelet-client-certificate=${file('apiserver-kubelet-client.crt')}`,
       `--kubelet-client-key=${file('apiserver-kubelet-client.key')}`,
+      ...(loopbackPorts.length === 0 ? [] : [`--loopback-kubelet-ports=${loopbackPorts.join()}`]),
       // The API server runs outside the pod network, so it reaches pods through their kubelets.
       '--pods-by-kubelet',
       `--proxy-client-cert-file=${file('front-proxy-client.crt')}`,

@@ -55,11 +55,13 @@ export interface Probe {
   readonly scheme: 'http' | 'https';
   readonly host: string;
   readonly port: number;
+  /** A Unix socket to dial instead of `host` and `port`, which are in another network namespace. */
+  readonly socket?: string;
   /** The path of the health check, if not `/healthz`. */
   readonly path?: string;
   /** A metric that is 1 on the leader; absent for kinds without a leader. */
   readonly leaderMetric?: string;
-  /** The files of a client certificate, if anonymous health checks may be refused. */
+  /** The files of a client certificate, if anonymous requests for health or metrics may be refused. */
   readonly client?: { readonly cert: string; readonly key: string };
 }
 
