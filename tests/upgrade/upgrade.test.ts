@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { daemonStatuses } from '../../packages/cli/src/daemons/health.ts';
 import { observeDaemons } from '../../packages/cli/src/daemons/records.ts';
@@ -143,6 +144,8 @@ describe.each([
   { fixture: commit, formatVersion: undefined, isEncrypted: false },
   { fixture: '52e32b72', formatVersion: 1, isEncrypted: false },
   { fixture: '52e32b72-encrypted', formatVersion: 2, isEncrypted: true },
+  { fixture: 'a9a5644c', formatVersion: 1, isEncrypted: false },
+  { fixture: 'a9a5644c-encrypted', formatVersion: 2, isEncrypted: true },
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
@@ -167,4 +170,11 @@ describe.each([
     await startServers();
     await expectReleasedObjects();
   });
+});
+
+it('a playground link of a9a5644c is played with its commands and files', async () => {
+  const fragment = readFileSync(join(import.meta.dirname, 'release', 'a9a5644c.link'), 'utf8').trim();
+  const terminal = await cluster.wherry('playground', '--replay', `#${fragment}`);
+  expect(terminal).toContain('$ wherry daemon kill store-1\nstore-1 killed\n');
+  expect(terminal).toContain('$ kubectl get configmap greeting -o yaml\napiVersion: v1\ndata:\n  text: grüß dich\n');
 });
