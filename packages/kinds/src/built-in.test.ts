@@ -3,11 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { strategyFor } from './built-in.ts';
 import { defaultStrategy } from './strategy/define.ts';
 
-/** Kinds that have no rules of their own upstream either, or whose feature is not implemented. */
+/** Kinds that have no rules of their own upstream either. */
 const plain = new Set([
   'bindings',
   'localsubjectaccessreviews',
-  'podcertificaterequests',
   'selfsubjectaccessreviews',
   'selfsubjectreviews',
   'selfsubjectrulesreviews',

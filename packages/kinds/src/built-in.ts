@@ -8,6 +8,7 @@ import { statefulSetStrategy } from './apps/stateful-set.ts';
 import { autoscalerStrategy } from './autoscaling/strategy.ts';
 import { cronJobStrategy } from './batch/cron-job.ts';
 import { jobStrategy } from './batch/job.ts';
+import { podCertificateRequestStrategy } from './certificates/pod-request.ts';
 import { signingRequestStrategy } from './certificates/signing-request.ts';
 import { clusterTrustBundleStrategy } from './certificates/trust-bundle.ts';
 import { leaseCandidateStrategy, leaseStrategy } from './coordination/lease.ts';
@@ -91,6 +92,7 @@ const strategies = new Map<string, Strategy>([
   entry('batch', 'jobs', jobStrategy),
   entry('certificates.k8s.io', 'certificatesigningrequests', signingRequestStrategy),
   entry('certificates.k8s.io', 'clustertrustbundles', clusterTrustBundleStrategy),
+  entry('certificates.k8s.io', 'podcertificaterequests', podCertificateRequestStrategy),
   entry('coordination.k8s.io', 'leasecandidates', leaseCandidateStrategy),
   entry('coordination.k8s.io', 'leases', leaseStrategy),
   entry('discovery.k8s.io', 'endpointslices', endpointSliceStrategy),

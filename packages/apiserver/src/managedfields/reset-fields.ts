@@ -3,8 +3,8 @@
 
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { noneSkipped } from './compare.ts';
-import { type FieldSet, isEmpty, leaf, nodeOf, recursiveDifference, setOf } from './field-set.ts';
-import { fieldElement, SELF } from './path-element.ts';
+import { type FieldSet, recursiveDifference, setOf } from './field-set.ts';
+import { fieldElement } from './path-element.ts';
 
 /** Restricts a field set to what a writer may own. */
 export interface WriteFilter {
@@ -16,8 +16,13 @@ export interface WriteFilter {
   apply(set: FieldSet): FieldSet;
 }
 
-/** Exceptions to the rule that a write to the object resets `status` and a write to `status` resets `spec`. */
+/**
+ * Exceptions to the rule that a write to the object resets `status` and a write to `status` resets `spec`. The list is
+ * empty where upstream's storage does not use the strategy's, or looks for it under another API version.
+ */
 const excluded: Readonly<Record<string, readonly string[]>> = {
+  '/pods/ephemeralcontainers': [],
+  '/pods/resize': [],
   '/pods/status': ['spec', 'metadata.deletionTimestamp', 'metadata.ownerReferences'],
   '/namespaces/finalize': ['status'],
   'apps/deployments/status': ['spec', 'metadata.labels'],
@@ -27,22 +32,15 @@ const excluded: Readonly<Record<string, readonly string[]>> = {
   'certificates.k8s.io/certificatesigningrequests': ['spec', 'status'],
   'certificates.k8s.io/certificatesigningrequests/approval': ['spec', 'status.certificate'],
   'certificates.k8s.io/certificatesigningrequests/status': ['spec', 'status.conditions'],
+  'certificates.k8s.io/podcertificaterequests': [],
   'flowcontrol.apiserver.k8s.io/flowschemas/status': ['metadata', 'spec'],
   'flowcontrol.apiserver.k8s.io/prioritylevelconfigurations/status': ['metadata', 'spec'],
   'internal.apiserver.k8s.io/storageversions/status': ['metadata', 'spec'],
   'networking.k8s.io/servicecidrs': [],
-  'resource.k8s.io/resourceclaims/status': ['spec'],
+  'networking.k8s.io/servicecidrs/status': [],
+  'resource.k8s.io/resourceclaims/status': ['metadata', 'spec'],
   'storage.k8s.io/volumeattachments/status': ['metadata', 'spec'],
-};
-
-/** Subresources that can change only these fields; `*` matches any list item. */
-const included: Readonly<Record<string, readonly string[]>> = {
-  '/pods/resize': [
-    'spec.containers.*.resources',
-    'spec.containers.*.resizePolicy',
-    'spec.initContainers.*.resources',
-    'spec.initContainers.*.resizePolicy',
-  ],
+  'storagemigration.k8s.io/storageversionmigrations/status': ['metadata', 'spec'],
 };
 
 export const everything: WriteFilter = { skipped: noneSkipped, skipsOnly: true, apply: (set) => set };
@@ -69,8 +67,6 @@ export function writeFilter({ group, resource, subresource, hasStatus }: WriteTa
 }
 
 function makeFilter(id: string, subresource: string, hasStatus: boolean): WriteFilter {
-  const only = included[id];
-  if (only !== undefined) return including(only);
   const byRule = subresource === 'status' ? ['spec'] : hasStatus ? ['status'] : [];
   return excluding(excluded[id] ?? byRule);
 }
@@ -83,32 +79,6 @@ function excluding(paths: readonly string[]): WriteFilter {
     skipsOnly: paths.every((path) => !path.includes('.')),
     apply: (fields) => recursiveDifference(fields, set),
   };
-}
-
-function including(paths: readonly string[]): WriteFilter {
-  const patterns = paths.map((path) => path.split('.'));
-  return { skipped: noneSkipped, skipsOnly: false, apply: (fields) => matching(fields, patterns) };
-}
-
-/** The members under any of the patterns. */
-function matching(set: FieldSet, patterns: readonly (readonly string[])[]): FieldSet {
-  const children: [string, FieldSet][] = [];
-  for (const element in set) {
-    if (element === SELF) continue;
-    const inner = patterns.filter(([first]) => first === '*' || fieldElement(first ?? '') === element);
-    if (inner.length === 0) continue;
-    const child = set[element] as FieldSet;
-    if (inner.some((pattern) => pattern.length === 1)) {
-      children.push([element, child]);
-      continue;
-    }
-    const below = matching(
-      child,
-      inner.map((pattern) => pattern.slice(1)),
-    );
-    if (!isEmpty(below)) children.push([element, below]);
-  }
-  return children.length === 0 ? leaf : nodeOf(children, false);
 }
 
 /** Whether a client asks to reset managedFields, with an empty list or a list of one empty entry. */

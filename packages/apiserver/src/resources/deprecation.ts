@@ -12,6 +12,8 @@ const builtIn: Readonly<Record<string, string>> = {
     'networking.k8s.io/v1beta1 ServiceCIDR is deprecated in v1.34+, unavailable in v1.37+',
   'storage.k8s.io/v1beta1/volumeattributesclasses':
     'storage.k8s.io/v1beta1 VolumeAttributesClass is deprecated in v1.34+, unavailable in v1.37+; use storage.k8s.io/v1 VolumeAttributesClass',
+  'storagemigration.k8s.io/v1alpha1/storageversionmigrations':
+    'storagemigration.k8s.io/v1alpha1 StorageVersionMigration is deprecated in v1.33+, unavailable in v1.36+',
 };
 
 /** The release that removes the API, such as `1.37`; '' if none is planned. */

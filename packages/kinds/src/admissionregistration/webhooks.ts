@@ -15,6 +15,7 @@ import type {
 import { ageColumn, count, nameColumn, selectorText, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
+import { validateConditions } from '../validation/conditions.ts';
 import { duplicate, type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateLabelSelector, validateOneOf, validateRequired, validateSupported } from '../validation/fields.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
@@ -52,6 +53,7 @@ export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmiss
       validateRequired(errors, warning.warning, `${at}.warning`);
       validateRequired(errors, warning.fieldRef.trim(), `${at}.fieldRef`);
     }
+    validateConditions(errors, status?.conditions, 'status.conditions');
   },
   columns: [
     nameColumn,

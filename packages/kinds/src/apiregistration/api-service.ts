@@ -2,6 +2,7 @@
 import type { APIService } from '@wherry/api';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { withOldMetadataFields } from '../strategy/old-metadata.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateDnsSubdomain, validateRequired, validateSupported, validateWith } from '../validation/fields.ts';
 import { asPrefix, dns1035Label, pathSegment } from '../validation/names.ts';
@@ -12,7 +13,8 @@ export const apiServiceStrategy = defineStrategy<APIService>({
   allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   validateObject: validateApiService,
-  statusKeepsMetadata: true,
+  prepareForStatus: (next, old) =>
+    withOldMetadataFields(next, old, 'annotations', 'finalizers', 'labels', 'ownerReferences'),
   validateStatus: (errors, { status }) => {
     for (const [index, condition] of (status?.conditions ?? []).entries()) {
       validateSupported(errors, condition.status, ['True', 'False', 'Unknown'], `status.conditions[${index}].status`);

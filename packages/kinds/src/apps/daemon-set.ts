@@ -46,6 +46,8 @@ export const daemonSetStrategy = defineStrategy<DaemonSet>({
     else validateDaemonSetSpec(errors, set.spec);
   },
   validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
+  // Upstream keeps the number in the spec, which a status update cannot change.
+  prepareForStatus: (next, old) => withTemplateGeneration(next, templateGeneration(old.metadata)),
   validateStatus: (errors, next, old) => {
     for (const counter of counters) validateNonNegative(errors, next.status?.[counter], `status.${counter}`);
     validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');

@@ -16,6 +16,7 @@ import type { Deployment, DeploymentSpec, DeploymentStrategy, ReplicaSet } from 
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { withOldMetadataFields } from '../strategy/old-metadata.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
@@ -40,12 +41,7 @@ export const deploymentStrategy = defineStrategy<Deployment>({
     if (semanticEqual(next.metadata?.annotations, old.metadata?.annotations, 'annotations')) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
-  // A status update cannot change labels.
-  prepareForStatus: (next, old) => {
-    const { labels: _labels, ...metadata } = next.metadata ?? {};
-    const labels = old.metadata?.labels;
-    return { ...next, metadata: labels === undefined ? metadata : { ...metadata, labels } };
-  },
+  prepareForStatus: (next, old) => withOldMetadataFields(next, old, 'labels'),
   validateStatus: (errors, next, old) => {
     validateReplicaCounts(errors, next.status ?? {}, 'Deployment');
     validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');

@@ -5,6 +5,7 @@ import { readSelector, validateTemplateLabels } from '../apps/workload.ts';
 import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { withDefaultLabels } from '../strategy/old-metadata.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateLabelSelector } from '../validation/fields.ts';
 import { dns1123Label } from '../validation/names.ts';
@@ -24,6 +25,7 @@ export const jobStrategy = defineStrategy<Job>({
     else validateJob(errors, job, job.spec);
   },
   validateChange: validateJobUpdate,
+  prepareForStatus: (next) => withDefaultLabels(next, next.spec?.template.metadata?.labels),
   validateStatus: validateJobStatus,
   warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
   fieldSelectors: { 'status.successful': (job) => String(job.status?.succeeded ?? 0) },

@@ -55,10 +55,9 @@ export function autoscalerToV1(next: HorizontalPodAutoscaler): HorizontalPodAuto
   const others = metrics.filter((_, index) => index !== cpuIndex);
   const { conditions, currentMetrics, ...status } = next.status ?? { desiredReplicas: 0 };
   const cpuStatus = (currentMetrics ?? []).find(isCpuStatus);
-  const otherStatuses = (currentMetrics ?? []).filter((metric) => metric !== cpuStatus);
   const annotations = {
     ...annotation(METRICS_ANNOTATION, others.map(writeMetric)),
-    ...annotation(CURRENT_METRICS_ANNOTATION, otherStatuses.map(writeMetricStatus)),
+    ...annotation(CURRENT_METRICS_ANNOTATION, (currentMetrics ?? []).map(writeMetricStatus)),
     ...annotation(CONDITIONS_ANNOTATION, conditions ?? []),
     ...(next.spec?.behavior === undefined ? {} : { [BEHAVIOR_ANNOTATION]: JSON.stringify(next.spec.behavior) }),
   };
@@ -88,13 +87,13 @@ function statusToV2(
   annotations: Readonly<Record<string, string>>,
 ): NonNullable<HorizontalPodAutoscaler['status']> {
   const { currentCPUUtilizationPercentage: percent, currentReplicas, ...rest } = status;
-  const others = readList(annotations[CURRENT_METRICS_ANNOTATION])?.map(readMetricStatus) ?? [];
   const cpu: MetricStatus[] =
     percent === undefined
       ? []
       : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: percent } } }];
   const conditions = readList(annotations[CONDITIONS_ANNOTATION]) as HorizontalPodAutoscalerCondition[] | undefined;
-  const currentMetrics = [...others, ...cpu];
+  // The annotation lists every metric, so it takes the place of the field.
+  const currentMetrics = readList(annotations[CURRENT_METRICS_ANNOTATION])?.map(readMetricStatus) ?? cpu;
   return {
     ...rest,
     // v1 always has `currentReplicas`; v2 omits a zero.

@@ -48,7 +48,13 @@ describe('autoscalers', () => {
     const v2 = convert<HorizontalPodAutoscaler>(v1, old, stored);
     expect(v2).toMatchObject({ apiVersion: 'autoscaling/v2', spec: { metrics: [cpu], maxReplicas: 5 } });
     expect(v2.status?.currentMetrics?.[0]?.resource?.current).toEqual({ averageUtilization: 90 });
-    expect(convert(v2, stored, old)).toEqual(v1);
+    const current = [
+      { type: 'Resource', resource: { name: 'cpu', currentAverageUtilization: 90, currentAverageValue: '0' } },
+    ];
+    const annotations = { mine: 'yes', 'autoscaling.alpha.kubernetes.io/current-metrics': JSON.stringify(current) };
+    const back = convert(v2, stored, old);
+    expect(back).toEqual({ ...v1, metadata: { ...v1.metadata, annotations } });
+    expect(convert(back, old, stored).status.currentMetrics).toHaveLength(1);
   });
 
   it('default to 80 % CPU when v1 has no target', () => {

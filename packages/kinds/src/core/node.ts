@@ -24,6 +24,7 @@ export const nodeStrategy = defineStrategy<Node>({
     validatePodCidrs(errors, node.spec?.podCIDRs ?? []);
   },
   validateChange: validateNodeUpdate,
+  prepareForStatus: withoutDynamicConfiguration,
   validateStatus: validateNodeUpdate,
   warnings: ({ spec }) => [
     ...(spec?.configSource === undefined ? [] : ['spec.configSource: the feature is no longer available']),

@@ -3,6 +3,7 @@ import type { PodTemplate, ReplicationController, ReplicationControllerSpec } fr
 import { labelSelectorMatches } from '@wherry/api';
 import { ageColumn, count, labelsText, nameColumn, podColumns, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { withDefaultLabels } from '../strategy/old-metadata.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { validateNonNegative } from '../validation/fields.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
@@ -13,6 +14,7 @@ export const replicationControllerStrategy = defineStrategy<ReplicationControlle
   generation: true,
   defaultDeletion: 'orphan',
   validateObject: (errors, controller) => validateController(errors, controller.spec ?? {}),
+  prepareForStatus: (next) => withDefaultLabels(next, next.spec?.template?.metadata?.labels),
   validateStatus: (errors, next) => validateReplicaCounts(errors, next.status ?? { replicas: 0 }, 'ReplicaSet'),
   warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
   fieldSelectors: { 'status.replicas': (controller) => String(controller.status?.replicas ?? 0) },

@@ -3,12 +3,13 @@
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
 import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { withAllOldMetadata } from '../strategy/old-metadata.ts';
 import { validateConditionTypes, validateFlowSchema, validatePriorityLevel } from './validation.ts';
 
 export const flowSchemaStrategy = defineStrategy<FlowSchema>({
   generation: true,
   validateObject: (errors, { metadata, spec }) => validateFlowSchema(errors, spec, metadata?.name ?? ''),
-  statusKeepsMetadata: true,
+  prepareForStatus: withAllOldMetadata,
   validateStatus: (errors, { status }) => validateConditionTypes(errors, status?.conditions),
   columns: [
     nameColumn,
@@ -25,7 +26,7 @@ export const flowSchemaStrategy = defineStrategy<FlowSchema>({
 export const priorityLevelStrategy = defineStrategy<PriorityLevelConfiguration>({
   generation: true,
   validateObject: (errors, { metadata, spec }) => validatePriorityLevel(errors, spec, metadata?.name ?? ''),
-  statusKeepsMetadata: true,
+  prepareForStatus: withAllOldMetadata,
   validateStatus: (errors, { status }) => validateConditionTypes(errors, status?.conditions),
   columns: [
     nameColumn,

@@ -97,7 +97,7 @@ export function validateConditionTypes(
     const at = `status.conditions[${index}].type`;
     if (types.has(type)) errors.push(duplicate(at, type));
     types.add(type);
-    validateRequired(errors, type, at, 'must not be empty');
+    validateRequired(errors, type, at);
   }
 }
 

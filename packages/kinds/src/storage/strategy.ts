@@ -18,6 +18,7 @@ import {
   validateDnsSubdomain,
   validateImmutable,
   validateQualifiedName,
+  validateRange,
   validateRequired,
   validateSupported,
 } from '../validation/fields.ts';
@@ -25,6 +26,7 @@ import { qualifiedName } from '../validation/names.ts';
 
 const PARAMETERS_MAX = 512;
 const PARAMETERS_SIZE_BYTES_MAX = 256 * 1024;
+const ERROR_CODE_MAX = 2_147_483_647;
 const ERROR_LENGTH_MAX = 1024;
 const defaultClassAnnotations = [
   'storageclass.kubernetes.io/is-default-class',
@@ -110,6 +112,7 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
       if (utf8Length(status?.[field]?.message ?? '') > ERROR_LENGTH_MAX) {
         errors.push(tooLong(`status.${field}.message`, PARAMETERS_SIZE_BYTES_MAX));
       }
+      validateRange(errors, status?.[field]?.errorCode ?? 0, 0, ERROR_CODE_MAX, `status.${field}.errorCode`);
     }
   },
   validateChange: (errors, next, old) => {

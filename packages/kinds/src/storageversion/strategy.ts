@@ -1,8 +1,9 @@
 // StorageVersion (internal.apiserver.k8s.io) and StorageVersionMigration (storagemigration.k8s.io).
 // Upstream: pkg/apis/apiserverinternal/validation/validation.go; pkg/apis/storagemigration/validation/validation.go.
-import type { StorageVersion, StorageVersionMigration } from '@wherry/api';
+import { isConditionTrue, type StorageVersion, type StorageVersionMigration } from '@wherry/api';
 import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable, validateRequired } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 
@@ -28,6 +29,8 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
     validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required');
     validateRequired(errors, spec?.resource?.version, 'spec.resource.version', 'version is required');
   },
+  statusKeepsMetadata: true,
+  validateStatus: validateMigrationStatus,
   validateChange: (errors, next, old) => {
     validateImmutable(errors, next.spec?.resource, old.spec?.resource, 'spec.resource');
   },
@@ -39,3 +42,24 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
     }),
   ],
 });
+
+/** A migration keeps the revision at which it began, and its outcome. */
+function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigration, old: StorageVersionMigration): void {
+  if (old.status?.resourceVersion) {
+    validateImmutable(errors, next.status?.resourceVersion ?? '', old.status.resourceVersion, 'status.resourceVersion');
+  }
+  const conditions = next.status?.conditions;
+  const refuse = (detail: string) => errors.push(invalid('status.conditions', conditions, detail));
+  const hasSucceeded = isConditionTrue(conditions, 'Succeeded');
+  const hasFailed = isConditionTrue(conditions, 'Failed');
+  const isRunning = isConditionTrue(conditions, 'Running');
+  if (hasSucceeded && hasFailed) refuse('Both success and failed conditions cannot be true at the same time');
+  if (hasSucceeded && isRunning) refuse('Running condition cannot be true when success condition is true');
+  if (hasFailed && isRunning) refuse('Running condition cannot be true when failed condition is true');
+  if (!hasSucceeded && isConditionTrue(old.status?.conditions, 'Succeeded')) {
+    refuse('Success condition cannot be set to false once it is true');
+  }
+  if (!hasFailed && isConditionTrue(old.status?.conditions, 'Failed')) {
+    refuse('Failed condition cannot be set to false once it is true');
+  }
+}

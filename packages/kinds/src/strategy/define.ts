@@ -2,8 +2,8 @@
 // RESTCreateStrategy and RESTUpdateStrategy, and a second strategy for their status, by hand.
 
 import type { ApiObject } from '@wherry/api';
-import { pick } from '@wherry/formats';
 import type { ErrorList } from '../validation/errors.ts';
+import { withOldMetadata } from './old-metadata.ts';
 import type { Strategy, StrategyContext, UpdateStrategy } from './strategy.ts';
 
 type Validator<T> = (errors: ErrorList, object: T, context: StrategyContext) => void;
@@ -34,7 +34,7 @@ export interface StrategyOptions<T extends ApiObject>
   readonly validateStatus?: ChangeValidator<T>;
   readonly statusWarnings?: (next: T) => readonly string[];
   /**
-   * A status update cannot change labels, annotations, owner references or finalizers.
+   * A status update cannot change labels, annotations, owner references, finalizers or the deletion time.
    * @default false
    */
   readonly statusKeepsMetadata?: boolean;
@@ -102,12 +102,6 @@ function defineSubresource<T extends ApiObject>({ validateChange, ...rest }: Sub
       return errors;
     },
   };
-}
-
-function withOldMetadata<T extends ApiObject>(next: T, old: T): T {
-  const { annotations: _a, finalizers: _f, labels: _l, ownerReferences: _o, ...rest } = next.metadata ?? {};
-  const kept = pick(old.metadata ?? {}, 'annotations', 'finalizers', 'labels', 'ownerReferences');
-  return { ...next, metadata: { ...rest, ...kept } };
 }
 
 function identity<T>(object: T): T {

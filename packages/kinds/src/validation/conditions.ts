@@ -34,8 +34,8 @@ function validateCondition(errors: ErrorList, condition: Condition, path: string
   if (generation < 0) {
     errors.push(invalid(`${path}.observedGeneration`, generation, 'must be greater than or equal to zero'));
   }
-  if (!condition.lastTransitionTime) errors.push(required(`${path}.lastTransitionTime`, 'must be set'));
-  if (validateRequired(errors, condition.reason, `${path}.reason`, 'must be set')) {
+  if (!condition.lastTransitionTime) errors.push(required(`${path}.lastTransitionTime`));
+  if (validateRequired(errors, condition.reason, `${path}.reason`)) {
     if (!reason.test(condition.reason)) errors.push(invalid(`${path}.reason`, condition.reason, invalidReasonMessage));
     if (condition.reason.length > REASON_LENGTH_MAX) errors.push(tooLong(`${path}.reason`, REASON_LENGTH_MAX));
   }

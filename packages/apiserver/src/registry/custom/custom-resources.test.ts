@@ -167,6 +167,19 @@ describe('a custom resource', () => {
     expect((await api.request('GET', `${path('boxes')}?fieldSelector=spec.size%3D5`)).status).toBe(400);
   });
 
+  it('without a replica count gets one through its Scale', async () => {
+    const merge = { contentType: 'application/merge-patch+json' };
+    const scale = { specReplicasPath: '.spec.count', statusReplicasPath: '.status.count' };
+    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    await define(definition('racks', { schema, subresources: { scale } }));
+    await api.request('POST', path('racks'), { body: object('Rack', 'a') });
+    const target = `${path('racks')}/a/scale`;
+    expect((await api.request('GET', target)).status).toBe(500);
+    expect((await api.request('PATCH', target, { body: {}, ...merge })).status).toBe(400);
+    expect((await api.request('PATCH', target, { body: { spec: { replicas: 2 } }, ...merge })).status).toBe(200);
+    expect((await api.request('GET', `${path('racks')}/a`)).json.spec.count).toBe(2);
+  });
+
   it('is applied by the topology of its schema', async () => {
     const apply = (manager: string, name: string) =>
       api.request('PATCH', `${path('boxes')}/applied?fieldManager=${manager}`, {

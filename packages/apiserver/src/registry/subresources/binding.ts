@@ -11,12 +11,11 @@ import {
   pathSegmentProblems,
   quote,
   required,
-  resources,
   type Stored,
   setCondition,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
-import { withTopologyLabels } from '../../admission/plugins/pod-topology-labels.ts';
+import type { Entry } from '../../cache/entry.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
@@ -24,6 +23,7 @@ import type { StoredKind } from '../../resources/served-kind.ts';
 import { type Registry, type RequestContext, requestAttributes } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
+import { checkStoredUid, preconditionFailed } from '../preconditions.ts';
 import { writtenBy } from '../responses/object-response.ts';
 
 /** POST of `pods/<name>/binding` and of the older `bindings`: a scheduler assigns a pod to a node. */
@@ -45,10 +45,10 @@ export async function bind(context: RequestContext, pods: StoredKind): Promise<A
     name: podName,
   };
   const admitted = await registry.admission.admitPosted(attributes, binding);
-  const { entry } = await registry.objects.update(pods, info.namespace, podName, options, (current) => ({
-    kind: 'write',
-    object: assigned(current.object() as Stored<Pod>, admitted, registry),
-  }));
+  const { entry } = await registry.objects.update(pods, info.namespace, podName, options, (current) => {
+    checkPreconditions(pods, current, admitted, options.dryRun);
+    return { kind: 'write', object: assigned(current.object() as Stored<Pod>, admitted, registry) };
+  });
   return { ...valueResponse(201, { ...success(), code: 201 }, context.representation), written: writtenBy(entry) };
 }
 
@@ -72,13 +72,22 @@ function checkTarget(binding: Binding, name: string): void {
 }
 
 /** @throws StatusError Conflict */
+function checkPreconditions(pods: StoredKind, current: Entry, { metadata }: Binding, dryRun: boolean): void {
+  checkStoredUid(pods, current, metadata?.uid, dryRun);
+  const revision = metadata?.resourceVersion ?? '';
+  if (revision !== '' && revision !== String(current.revision)) {
+    throw preconditionFailed(
+      pods,
+      current,
+      { field: 'ResourceVersion', wanted: revision, found: String(current.revision) },
+      dryRun,
+    );
+  }
+}
+
+/** @throws StatusError Conflict */
 function assigned(pod: Stored<Pod>, binding: Binding, { clock, consistency }: Registry): Pod {
   const { name } = pod.metadata;
-  const uid = binding.metadata?.uid ?? '';
-  if (uid !== '' && uid !== pod.metadata.uid) {
-    const detail = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${pod.metadata.uid}`;
-    throw conflict(resources.pods, name, detail);
-  }
   const bindConflict = (reason: string) => conflict({ group: '', resource: 'pods/binding' }, name, reason);
   if (isBeingDeleted(pod)) {
     throw bindConflict(`pod ${name} is being deleted, cannot be assigned to a host`);
@@ -97,11 +106,15 @@ function assigned(pod: Stored<Pod>, binding: Binding, { clock, consistency }: Re
   // Binding clears the nomination.
   const { nominatedNodeName: _, ...status } = pod.status ?? {};
   const annotations = { ...pod.metadata.annotations, ...binding.metadata?.annotations };
-  const next: Pod = {
+  const labels = { ...pod.metadata.labels, ...binding.metadata?.labels };
+  return {
     ...pod,
-    metadata: { ...pod.metadata, ...(Object.keys(annotations).length === 0 ? {} : { annotations }) },
+    metadata: {
+      ...pod.metadata,
+      ...(Object.keys(annotations).length === 0 ? {} : { annotations }),
+      ...(Object.keys(labels).length === 0 ? {} : { labels }),
+    },
     spec: { containers: [], ...pod.spec, nodeName: binding.target.name ?? '' },
     status: { ...status, conditions },
   };
-  return withTopologyLabels(next, binding.metadata?.labels);
 }

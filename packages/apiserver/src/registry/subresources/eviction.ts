@@ -29,7 +29,7 @@ import type { StoredKind } from '../../resources/served-kind.ts';
 import { requestAttributes, type StoredContext } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
-import { type Deletion, removeObject } from '../verbs/delete.ts';
+import { type Deletion, deletionOf, removeObject } from '../verbs/delete.ts';
 
 /** Limit on evictions that the disruption controller has not yet observed, per budget. */
 const DISRUPTED_PODS_MAX = 2_000;
@@ -60,12 +60,7 @@ export async function evict(context: StoredContext, budgets: StoredKind): Promis
   const posted = inNamespace(body.object, info.namespace);
   const attributes = { ...requestAttributes(context, options.dryRun), storedKind, old: entry?.object() };
   const eviction = (await registry.admission.admitPosted(attributes, posted)) as Eviction;
-  const deletion: Deletion = {
-    gracePeriodSeconds: eviction.deleteOptions?.gracePeriodSeconds,
-    uid: eviction.deleteOptions?.preconditions?.uid,
-    resourceVersion: eviction.deleteOptions?.preconditions?.resourceVersion,
-    dryRun: options.dryRun || (eviction.deleteOptions?.dryRun ?? []).length > 0,
-  };
+  const deletion = deletionOf(eviction.deleteOptions ?? {}, options.dryRun);
   const result = await deleteWithinBudget(context, budgets, entry, deletion);
   const revision = (result.kind === 'removed' ? result.revision : undefined) ?? result.entry.revision;
   return {
@@ -92,7 +87,9 @@ async function deleteWithinBudget(
     const checkedRevision = permission === 'allowed' ? undefined : entry?.revision;
     try {
       const marked = await markDisrupted(context, deletion, checkedRevision);
-      const conditional = checkedRevision === undefined ? deletion : { ...deletion, resourceVersion: String(marked) };
+      const isConditional = checkedRevision !== undefined || deletion.resourceVersion !== undefined;
+      const conditional =
+        isConditional && marked !== undefined ? { ...deletion, resourceVersion: String(marked) } : deletion;
       return await removeObject(context, info.namespace, info.name, conditional);
     } catch (error) {
       const hasChanged = checkedRevision !== undefined && deletion.resourceVersion === undefined && isConflict(error);
@@ -107,22 +104,25 @@ async function deleteWithinBudget(
 /**
  * Adds the DisruptionTarget condition, so that Jobs need not count the eviction as a failure. A pod that does not match
  * the preconditions is left alone.
- * @returns the pod's revision afterwards
+ * @returns the pod's revision afterwards; undefined if it was left alone for that reason
  * @throws StatusError Conflict if the pod is no longer at `checkedRevision`
  */
 async function markDisrupted(
   context: StoredContext,
   { uid, resourceVersion, dryRun }: Deletion,
   checkedRevision: number | undefined,
-): Promise<number> {
+): Promise<number | undefined> {
   const { registry, storedKind, info } = context;
   const now = rfc3339(registry.clock.now());
+  let matchesPreconditions = false;
   const { entry } = await registry.objects.update(storedKind, info.namespace, info.name, { dryRun }, (current) => {
     if (checkedRevision !== undefined && checkedRevision !== current.revision) {
       throw conflict(storedKind, info.name, 'the pod has changed since its eviction was allowed');
     }
     const pod = current.object() as Pod;
-    const matchesPreconditions = (uid ?? pod.metadata?.uid) === pod.metadata?.uid && resourceVersion === undefined;
+    const revision = String(current.revision);
+    matchesPreconditions =
+      (uid ?? pod.metadata?.uid) === pod.metadata?.uid && (resourceVersion ?? revision) === revision;
     const conditions = pod.status?.conditions ?? [];
     const existing = getCondition(conditions, DISRUPTED.type);
     if (!matchesPreconditions || (existing?.status === DISRUPTED.status && existing.reason === DISRUPTED.reason))
@@ -131,7 +131,7 @@ async function markDisrupted(
     const status = { ...pod.status, conditions: [...others, { ...DISRUPTED, lastTransitionTime: now }] };
     return { kind: 'write', object: { ...pod, status } };
   });
-  return entry.revision;
+  return matchesPreconditions ? entry.revision : undefined;
 }
 
 /** Finished, terminating and pending pods do not count against a budget. */

@@ -3,7 +3,6 @@ import {
   type ApiObject,
   compileLabelSelector,
   formatLabelFilter,
-  internalError,
   type LabelSelector,
   labelFilterOf,
 } from '@wherry/api';
@@ -14,13 +13,13 @@ import type { ServedKind } from '../../resources/served-kind.ts';
 export interface ScaleView {
   /** The path of the desired replica count. */
   readonly replicasPath: readonly string[];
-  /** @throws StatusError InternalError when the object has no desired replica count */
   read(object: ApiObject): ScaleValues;
   withReplicas(object: ApiObject, replicas: number): ApiObject;
 }
 
 interface ScaleValues {
-  readonly desired: number;
+  /** Undefined if a custom object lacks the field. */
+  readonly desired: number | undefined;
   readonly actual: number;
   /** '' for none. */
   readonly selector: string;
@@ -50,10 +49,13 @@ function customView({ specReplicas, statusReplicas, selector }: ScaleFields): Sc
     replicasPath: specReplicas.names,
     read: (object) => {
       const desired = readField(specReplicas, object);
-      if (desired === undefined) throw internalError(`the spec replicas field "${specReplicas.path}" does not exist`);
       const text = selector === undefined ? undefined : readField(selector, object);
       const actual = readField(statusReplicas, object);
-      return { desired: numberOf(desired), actual: numberOf(actual), selector: typeof text === 'string' ? text : '' };
+      return {
+        desired: desired === undefined ? undefined : numberOf(desired),
+        actual: numberOf(actual),
+        selector: typeof text === 'string' ? text : '',
+      };
     },
     withReplicas: (object, replicas) => withField(specReplicas, object, replicas),
   };

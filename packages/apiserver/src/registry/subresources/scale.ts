@@ -1,6 +1,15 @@
-import { type ApiObject, badRequest, conflict, decodeObject, invalid, invalidValue, type Scale } from '@wherry/api';
+import {
+  type ApiObject,
+  badRequest,
+  conflict,
+  decodeObject,
+  internalError,
+  invalid,
+  invalidValue,
+  type Scale,
+} from '@wherry/api';
 import { type Json, rfc3339, withoutUndefined } from '@wherry/formats';
-import { type Strategy, scaleStrategy } from '@wherry/kinds';
+import { defaultStrategy, type Strategy, scaleStrategy } from '@wherry/kinds';
 import type { SubresourceView } from '../../admission/chain.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { valueResponse } from '../../codecs/respond.ts';
@@ -14,12 +23,14 @@ import type { Fields } from '../../managedfields/values.ts';
 import type { ApiResponse, BytesResponse } from '../../request/exchange.ts';
 import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
 import { builtInKind, type ExpectedKind, readObject } from '../../resources/decode.ts';
-import type { ServedKind } from '../../resources/served-kind.ts';
+import type { ServedKind, StoredKind } from '../../resources/served-kind.ts';
 import { mutableObject, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
-import { checkName } from '../name-checks.ts';
+import { metadataErrors } from '../metadata.ts';
+import { checkName, inNamespace } from '../name-checks.ts';
 import { parseWriteOptions, type WriteOptions } from '../options.ts';
+import { checkStoredUid } from '../preconditions.ts';
 import { writtenBy } from '../responses/object-response.ts';
 import { partialOf } from '../responses/partial-metadata.ts';
 import { table } from '../responses/table.ts';
@@ -33,6 +44,9 @@ import { type ScaleView, scaleViewOf } from './scale-view.ts';
 function expected(): ExpectedKind {
   return builtInKind('autoscaling', 'v1', 'Scale');
 }
+
+/** In the Scale of a custom object that has no replica count yet. A patch must replace it. */
+const REPLICAS_UNSET = -(2 ** 31);
 
 const resource = { group: 'autoscaling', resource: 'scale', subresource: 'scale', hasStatus: false };
 
@@ -105,7 +119,7 @@ async function write(
   const parentContext: StoredContext = { ...context, info: { ...info, subresource: '' }, view: admissionView(view) };
   const result = await writeUpdate(parentContext, options.dryRun, (current) => {
     const { scale: next, applied } = desired(current);
-    check(context, current, next);
+    check(context, current, next, options.dryRun);
     const replicas = next.spec?.replicas ?? 0;
     const live = current.object().metadata?.managedFields;
     let entries = applied?.managed;
@@ -140,28 +154,42 @@ function admissionView(view: ScaleView): SubresourceView {
 }
 
 /** @throws StatusError BadRequest, Conflict, Invalid */
-function check({ info, storedKind, kind }: StoredContext, current: Entry, next: Scale): void {
-  if ((next.metadata?.name ?? info.name) !== info.name) {
-    throw badRequest(
-      `the name of the object (${next.metadata?.name ?? ''}) does not match the name on the URL (${info.name})`,
-    );
+function check({ info, storedKind, kind }: StoredContext, current: Entry, next: Scale, dryRun: boolean): void {
+  const { name = info.name, resourceVersion = '', uid } = next.metadata ?? {};
+  if (name !== info.name) {
+    throw badRequest(`the name of the object (${name}) does not match the name on the URL (${info.name})`);
   }
-  const revision = next.metadata?.resourceVersion ?? '';
-  if (revision !== '' && revision !== String(current.revision)) {
+  inNamespace(next, current.namespace);
+  if (info.verb === 'update') checkStoredUid(storedKind, current, uid, dryRun);
+  // For custom resources, the parent's validation checks the count.
+  if (kind.custom === undefined) checkBuiltIn(storedKind, current, next);
+  else if (next.spec?.replicas === REPLICAS_UNSET) throw badRequest(`${replicasField(kind)} cannot be empty`);
+  if (resourceVersion !== '' && resourceVersion !== String(current.revision)) {
     throw conflict(storedKind, info.name);
   }
+}
+
+/** A Scale's metadata is not stored, but must be valid. Upstream: ValidateScale and scaleUpdatedObjectInfo. */
+function checkBuiltIn({ group, resource: parent }: StoredKind, current: Entry, next: Scale): void {
+  const { name, namespace } = current;
+  const errors = [
+    ...metadataErrors({ namespaced: true, strategy: defaultStrategy }, { ...next.metadata, name, namespace }),
+  ];
   const replicas = next.spec?.replicas ?? 0;
-  // For custom resources, the parent's validation checks this.
-  if (replicas < 0 && kind.custom === undefined) {
-    throw invalid({ group: 'autoscaling', kind: 'Scale' }, info.name, [
-      invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'),
-    ]);
+  if (replicas < 0) errors.push(invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'));
+  if (errors.length > 0) throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, errors);
+  const wanted = next.metadata?.uid;
+  const found = current.object().metadata?.uid;
+  if (wanted && wanted !== found) {
+    const detail = `Precondition failed: UID in precondition: ${wanted}, UID in object meta: ${found}`;
+    throw conflict({ group, resource: `${parent}/scale` }, name, detail);
   }
 }
 
 function respond(context: StoredContext, entry: Entry): BytesResponse {
   const { representation } = context;
   const object = scaleOf(context.kind, entry);
+  if (object.spec?.replicas === REPLICAS_UNSET) throw internalError(`${replicasField(context.kind)} does not exist`);
   if (representation.form === 'object') {
     return valueResponse(200, object, representation);
   }
@@ -176,6 +204,10 @@ function respond(context: StoredContext, entry: Entry): BytesResponse {
   );
 }
 
+function replicasField({ custom }: ServedKind): string {
+  return `the spec replicas field "${custom?.scale?.specReplicas.path}"`;
+}
+
 function scaleOf(kind: ServedKind, entry: Entry): Scale {
   return scaleOfObject(scaleViewOf(kind), strategyObject(kind, entry));
 }
@@ -187,7 +219,7 @@ function scaleOfObject(view: ScaleView, object: ApiObject): Scale {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: withoutUndefined({ name, namespace, uid, resourceVersion, creationTimestamp }),
-    spec: { replicas: desired },
+    spec: { replicas: desired ?? REPLICAS_UNSET },
     status: { replicas: actual, ...(selector === '' ? {} : { selector }) },
   };
 }

@@ -190,6 +190,57 @@ it('an empty Scale changes nothing', async () => {
   expect((await api.request('GET', `${path}/kept`)).json.spec?.['replicas']).toBe(3);
 });
 
+describe('the body of a subresource', () => {
+  const merge = { contentType: 'application/merge-patch+json' };
+  const target = { kind: 'Node', name: 'n1' };
+
+  it('gives the pod the labels of its Binding, if the preconditions hold', async () => {
+    const { resourceVersion } = (await createPod('labelled')).json.metadata;
+    const bind = (metadata: object) =>
+      api.request('POST', `${core}/pods/labelled/binding`, {
+        body: { metadata: { name: 'labelled', ...metadata }, target },
+      });
+    expect((await bind({ resourceVersion: '1' })).status).toBe(409);
+    expect((await bind({ resourceVersion, labels: { rack: 'a' } })).status).toBe(201);
+    expect((await api.request('GET', `${core}/pods/labelled`)).json.metadata.labels).toEqual({ app: 'x', rack: 'a' });
+  });
+
+  it('deletes an evicted pod as its options say', async () => {
+    const { resourceVersion } = (await createPod('options')).json.metadata;
+    const evict = (deleteOptions: object) =>
+      api.request('POST', `${core}/pods/options/eviction`, { body: { metadata: { name: 'options' }, deleteOptions } });
+    expect((await evict({ propagationPolicy: 'Odd' })).status).toBe(422);
+    expect((await evict({ preconditions: { resourceVersion: '1' } })).status).toBe(409);
+    expect((await evict({ preconditions: { resourceVersion }, propagationPolicy: 'Orphan' })).status).toBe(201);
+    expect((await api.request('GET', `${core}/pods/options`)).json).toMatchObject({
+      metadata: { finalizers: ['orphan'] },
+      status: { conditions: [{ type: 'DisruptionTarget' }] },
+    });
+  });
+
+  it.each([
+    ['PUT', { uid: 'other' }, 409],
+    ['PATCH', { uid: 'other' }, 409],
+    ['PATCH', { namespace: 'other' }, 400],
+    ['PUT', { labels: { 'bad key!': 'x' } }, 422],
+  ])('refuses the %s of a Scale with %j', async (method, metadata, status) => {
+    const controllers = `${core}/replicationcontrollers`;
+    await api.request('POST', controllers, { body: { metadata: { name: 'kept' }, spec: { template: pod('p') } } });
+    const body = { metadata: { name: 'kept', ...metadata }, spec: { replicas: 5 } };
+    const answer = await api.request(method, `${controllers}/kept/scale`, { body, ...(method === 'PATCH' && merge) });
+    expect(answer.status).toBe(status);
+  });
+
+  it("takes no metadata from its owners through a claim's status", async () => {
+    const claims = '/apis/resource.k8s.io/v1/namespaces/default/resourceclaims';
+    const body = { metadata: { name: 'owned', labels: { a: 'b' } }, spec: { devices: {} } };
+    const { managedFields } = (await api.request('POST', claims, { body })).json.metadata;
+    const patch = { metadata: { labels: { a: 'c' } } };
+    const { json } = await api.request('PATCH', `${claims}/owned/status?fieldManager=other`, { body: patch, ...merge });
+    expect(json.metadata).toMatchObject({ labels: { a: 'b' }, managedFields });
+  });
+});
+
 describe('services', () => {
   const service = (name: string, spec: object) =>
     api.request('POST', `${core}/services`, { body: { metadata: { name }, spec: { ports: [{ port: 80 }], ...spec } } });

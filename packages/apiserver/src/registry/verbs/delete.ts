@@ -170,6 +170,15 @@ export async function readDeletion(context: StoredContext): Promise<Deletion> {
     bytes.length === 0
       ? fromQuery(query)
       : decodeDeleteOptions(parseBody(bytes, bodyType(request.header('content-type')), deleteOptionsKind).value);
+  const deletion = deletionOf(options, query.get('dryRun') === 'All');
+  return { ...deletion, admissionInput: { context, options } };
+}
+
+/**
+ * @param isDryRun the query asks for a dry run
+ * @throws StatusError Invalid
+ */
+export function deletionOf(options: DeleteOptions, isDryRun: boolean): Deletion {
   const errors = optionErrors(options);
   if (errors.length > 0) {
     throw invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors);
@@ -179,8 +188,7 @@ export async function readDeletion(context: StoredContext): Promise<Deletion> {
     propagation: propagationOf(options),
     uid: options.preconditions?.uid,
     resourceVersion: options.preconditions?.resourceVersion,
-    dryRun: (options.dryRun ?? []).length > 0 || query.get('dryRun') === 'All',
-    admissionInput: { context, options },
+    dryRun: (options.dryRun ?? []).length > 0 || isDryRun,
   };
 }
 

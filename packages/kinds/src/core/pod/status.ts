@@ -1,22 +1,26 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
 import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
 import { isIpv6, ownValue, parseIp } from '@wherry/formats';
-import { duplicate, type ErrorList, forbidden, internal, invalid } from '../../validation/errors.ts';
+import { duplicate, type ErrorList, forbidden, internal, invalid, required } from '../../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateImmutable,
   validateQualifiedName,
   validateRange,
+  validateRequired,
   validateSupported,
+  validateWith,
 } from '../../validation/fields.ts';
 import { validateIp } from '../../validation/ip.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
+import { dns1123Label } from '../../validation/names.ts';
 import { validateAnnotationUpdates } from './update.ts';
 import { isSidecar } from './visit-containers.ts';
 
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
 const ID_MAX = 2_147_483_647;
 const statusFields = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const;
+const mappingFields = ['containerName', 'resourceName', 'requestName'] as const;
 type StatusField = (typeof statusFields)[number];
 
 /**
@@ -28,18 +32,22 @@ export function validatePodStatusUpdate(errors: ErrorList, next: Pod, old: Pod):
   const oldStatus = old.status ?? {};
   const spec = old.spec ?? { containers: [] };
   validateAnnotationUpdates(errors, next, old);
-  // Upstream reports conditions under `metadata`.
-  validateConditions(errors, status.conditions, 'metadata.conditions');
+  validateConditions(errors, status.conditions, 'status.conditions');
   if (next.spec?.nodeName !== old.spec?.nodeName) {
     errors.push(forbidden('status.nodeName', 'may not be changed directly'));
   }
   if (status.nominatedNodeName && status.nominatedNodeName !== oldStatus.nominatedNodeName) {
     validateDnsSubdomain(errors, status.nominatedNodeName, 'status.nominatedNodeName');
+    if (spec.nodeName) {
+      errors.push(forbidden('status.nominatedNodeName', 'may not be set on pods that are already bound to a node'));
+    }
   }
+  validateObservedGeneration(errors, status.observedGeneration, 'status.observedGeneration');
   if (oldStatus.qosClass !== undefined)
     validateImmutable(errors, status.qosClass, oldStatus.qosClass, 'status.qosClass');
   for (const field of statusFields) validateTransitions(errors, status[field], oldStatus[field], spec, field);
   validateClaimStatuses(errors, status, spec);
+  validateExtendedClaimStatus(errors, status, spec);
   validateIps(errors, status.podIPs, 'status.podIPs');
   const hostIps = status.hostIPs ?? [];
   if (hostIps.length > 0 && status.hostIP !== hostIps[0]?.ip) {
@@ -63,8 +71,46 @@ function validateClaimStatuses(errors: ErrorList, status: PodStatus, spec: PodSp
   }
 }
 
+function validateExtendedClaimStatus(errors: ErrorList, status: PodStatus, spec: PodSpec): void {
+  if (status.extendedResourceClaimStatus === undefined) return;
+  const { requestMappings, resourceClaimName } = status.extendedResourceClaimStatus;
+  const path = 'status.extendedResourceClaimStatus';
+  const mappings = requestMappings ?? [];
+  if (mappings.length === 0)
+    errors.push(required(`${path}.requestMappings`, 'at least one request mapping is required'));
+  const containers = [...spec.containers, ...(spec.initContainers ?? [])];
+  const seen = new Set<string>();
+  for (const [index, mapping] of mappings.entries()) {
+    const at = `${path}.requestMappings[${index}]`;
+    const { containerName, requestName, resourceName } = mapping;
+    const container = containers.find(({ name }) => name === containerName);
+    if (container === undefined) {
+      const detail = 'must match the name of an entry in spec.initContainers.name or spec.containers.name';
+      errors.push(invalid(`${at}.containerName`, containerName, detail));
+    } else if (ownValue(container.resources?.requests, resourceName) === undefined) {
+      const lists = 'spec.initContainers.resources.requests or spec.containers.resources.requests';
+      const detail = `must match the extended resource name of an entry in ${lists}`;
+      errors.push(invalid(`${at}.resourceName`, resourceName, detail));
+    }
+    validateWith(errors, dns1123Label, requestName, `${path}.requestName`);
+    const key = JSON.stringify([containerName, resourceName, requestName]);
+    if (seen.has(key)) {
+      for (const field of mappingFields) errors.push(duplicate(`${at}.${field}`, mapping[field]));
+    }
+    seen.add(key);
+  }
+  if (validateRequired(errors, resourceClaimName, `${path}.resourceClaimName`)) {
+    validateDnsSubdomain(errors, resourceClaimName, `${path}.resourceClaimName`);
+  }
+}
+
+function validateObservedGeneration(errors: ErrorList, generation: number | undefined, path: string): void {
+  if ((generation ?? 0) < 0) errors.push(invalid(path, generation, 'must be a non-negative integer'));
+}
+
 function validateConditions(errors: ErrorList, conditions: readonly PodCondition[] | undefined, path: string): void {
   for (const [index, condition] of (conditions ?? []).entries()) {
+    validateObservedGeneration(errors, condition.observedGeneration, `${path}[${index}].observedGeneration`);
     if (systemConditions.has(condition.type)) continue;
     validateQualifiedName(errors, condition.type, `${path}[${index}].Type`);
   }
@@ -109,7 +155,7 @@ function validateUsers(
   for (const [index, status] of (statuses ?? []).entries()) {
     const user = status.user?.linux;
     if (user === undefined) continue;
-    const at = `${path}[${index}].linux`;
+    const at = `${path}[${index}].user.linux`;
     if (system === 'windows') {
       errors.push(forbidden(at, 'cannot be set for a windows pod'));
       continue;

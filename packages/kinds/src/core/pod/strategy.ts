@@ -12,6 +12,7 @@ import type {
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { defineStrategy } from '../../strategy/define.ts';
+import { withOldMetadataFields } from '../../strategy/old-metadata.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
 import { semanticEqual } from '../../validation/equality.ts';
 import type { StringMap } from '../../validation/fields.ts';
@@ -92,16 +93,13 @@ function withPositiveGrace(spec: PodSpec): PodSpec {
 }
 
 /**
- * A status update cannot change owner references, and keeps `qosClass` and `observedGeneration` if the client omits
+ * A status update cannot change owner references or the deletion time, and keeps `qosClass` and `observedGeneration` if the client omits
  * them.
  */
 function prepareStatus(next: Pod, old: Pod): Pod {
   const qosClass = next.status?.qosClass || old.status?.qosClass || podQosClass(old);
-  const { ownerReferences: _owners, ...metadata } = next.metadata ?? {};
-  const owners = old.metadata?.ownerReferences;
   return {
-    ...next,
-    metadata: owners === undefined ? metadata : { ...metadata, ownerReferences: owners },
+    ...withOldMetadataFields(next, old, 'ownerReferences', 'deletionTimestamp'),
     status: { ...withObservedGenerations(next.status ?? {}, old.status ?? {}), qosClass },
   };
 }
@@ -111,10 +109,12 @@ function withObservedGenerations(next: PodStatus, old: PodStatus): PodStatus {
     next.observedGeneration || !old.observedGeneration ? next : { ...next, ...observedGenerationField(old) };
   const hasGenerations = (old.conditions ?? []).some((condition) => condition.observedGeneration);
   if (!hasGenerations || status.conditions === undefined) return status;
+  // A type may occur several times. Its conditions are paired in order.
+  const oldByType = Map.groupBy(old.conditions ?? [], ({ type }) => type);
   const conditions = status.conditions.map((condition) => {
-    if (condition.observedGeneration) return condition;
-    const before = old.conditions?.find(({ type }) => type === condition.type);
-    return before === undefined ? condition : { ...condition, ...observedGenerationField(before) };
+    const before = oldByType.get(condition.type)?.shift();
+    if (condition.observedGeneration || before === undefined) return condition;
+    return { ...condition, ...observedGenerationField(before) };
   });
   return { ...status, conditions };
 }

@@ -3,11 +3,11 @@
 import type { Container, EphemeralContainer, Pod } from '@wherry/api';
 import { ownValue, pick } from '@wherry/formats';
 import type { SubresourceOptions } from '../../strategy/define.ts';
+import { withOldMetadata } from '../../strategy/old-metadata.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid } from '../../validation/errors.ts';
 import { MIRROR_POD_ANNOTATION } from './annotations.ts';
 import { podQosClass } from './qos.ts';
-import { validateAnnotationUpdates } from './update.ts';
 import { validatePod } from './validation.ts';
 import { isSidecar } from './visit-containers.ts';
 
@@ -22,7 +22,6 @@ export const ephemeralContainersSubresource: SubresourceOptions<Pod> = {
       return;
     }
     validatePod(errors, next);
-    validateAnnotationUpdates(errors, next, old);
     const after = new Map((next.spec?.ephemeralContainers ?? none).map((container) => [container.name, container]));
     for (const before of old.spec?.ephemeralContainers ?? none) {
       const kept = after.get(before.name);
@@ -150,9 +149,10 @@ function withResourcesOf(
   });
 }
 
-/** The old pod with the new metadata and these parts of the spec. */
+/** The old pod with these parts of the spec. Upstream: dropNonResizeUpdates, dropNonEphemeralContainerUpdates. */
 function withSpec(next: Pod, old: Pod, changes: Partial<NonNullable<Pod['spec']>>): Pod {
-  return { ...old, ...pick(next, 'metadata'), spec: { containers: [], ...old.spec, ...changes } };
+  const spec = { containers: [], ...old.spec, ...changes };
+  return withOldMetadata({ ...old, ...pick(next, 'metadata'), spec }, old);
 }
 
 function isMirror(pod: Pod): boolean {

@@ -184,7 +184,7 @@ function validateClaimResource(errors: ErrorList, name: string, path: string): b
 
 function validateAllocation(errors: ErrorList, status: PersistentVolumeClaimStatus): void {
   for (const name in status.allocatedResourceStatuses) {
-    const at = 'status.allocatedResourceStatus';
+    const at = 'status.allocatedResourceStatuses';
     validateClaimResource(errors, name, at);
     const state = status.allocatedResourceStatuses[name] ?? '';
     if (!resizeStates.includes(state)) errors.push(notSupported(at, name, resizeStates));

@@ -10,6 +10,7 @@ import {
   valuesAtPath,
 } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
+import { withAllOldMetadata } from '../../strategy/old-metadata.ts';
 import type { Strategy, UpdateStrategy } from '../../strategy/strategy.ts';
 import { isQualifiedFinalizer } from '../../validation/finalizers.ts';
 import { compileRuleTree, type RuleNode, rulesNotChecked, validateRules } from '../schema/cel-validation.ts';
@@ -103,17 +104,7 @@ function statusStrategy(
 ): UpdateStrategy {
   const status = structure.properties.get('status');
   return {
-    // A status update changes nothing else, not even labels.
-    prepareForUpdate: (next, old) => {
-      const { managedFields, resourceVersion } = next.metadata ?? {};
-      const { managedFields: _managed, resourceVersion: _revision, ...metadata } = old.metadata ?? {};
-      const kept = {
-        ...metadata,
-        ...(managedFields === undefined ? {} : { managedFields }),
-        ...(resourceVersion === undefined ? {} : { resourceVersion }),
-      };
-      return { ...next, metadata: kept };
-    },
+    prepareForUpdate: withAllOldMetadata,
     validateUpdate: (next, old) => {
       const errors: FieldError[] = [];
       const value = asJson(next)['status'];

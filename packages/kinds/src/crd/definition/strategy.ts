@@ -15,6 +15,7 @@ export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDef
   validateCreate: validateNewDefinition,
   warnings: ({ spec }) => unrecognizedFormatWarnings(spec.versions),
   validateChange: validateDefinitionUpdate,
+  prepareForStatus: (next) => ((next.status?.storedVersions ?? []).length === 0 ? withStoredVersion(next) : next),
   validateStatus: (errors, { status }) => validateNames(errors, status?.acceptedNames ?? {}, 'status.acceptedNames'),
 });
 
