@@ -13,6 +13,8 @@ interface AcceptedDifference {
    * @default all
    */
   readonly cases?: RegExp;
+  /** It can hide neither a stored value nor a status code, so it applies to exact cases too. */
+  readonly isNarrow?: boolean;
   readonly reason: string;
 }
 
@@ -127,10 +129,6 @@ export const accepted: readonly AcceptedDifference[] = [
     reason: 'Of several bindings that allow something any may be named first',
   },
   {
-    difference: /\.f:image: official nothing \| wherry \{\}$/,
-    reason: 'A resize that names another image does not change it, so its manager does not own that field',
-  },
-  {
     difference: /^\.columnDefinitions: .*"ParentRef"/,
     reason: 'Upstream does not name the last column of addresses',
   },
@@ -172,6 +170,7 @@ export const accepted: readonly AcceptedDifference[] = [
   },
   {
     difference: /^[.[][^:]*: official null \| wherry (nothing|\[\])$/,
+    isNarrow: true,
     reason: 'Go writes null for absent lists and times; Wherry writes [] or leaves the field out',
   },
   {
@@ -308,9 +307,11 @@ export const accepted: readonly AcceptedDifference[] = [
  * The differences of one response that are not accepted. Consequences of an accepted difference are dropped with it:
  * another status code, and the causes of a rejection where upstream has a bug.
  */
-export function unaccepted(name: string, differences: readonly string[]): readonly string[] {
+export function unaccepted(name: string, differences: readonly string[], isExact = false): readonly string[] {
+  const applicable = isExact ? accepted.filter(({ isNarrow }) => isNarrow) : accepted;
   const isAccepted = (text: string): boolean =>
-    accepted.some(({ difference, cases }) => difference.test(text) && cases?.test(name) !== false);
+    applicable.some(({ difference, cases }) => difference.test(text) && cases?.test(name) !== false);
+  if (isExact) return differences.filter((text) => !isAccepted(text));
   const isDefect = differences.some((text) => text.startsWith('status: official 500') && isAccepted(text));
   const left = differences.filter((text) => !isAccepted(text) && !(isDefect && text.startsWith('extra ')));
   const isFollowing = left.length === 1 && left[0]?.startsWith('status: ') === true && differences.length > 1;

@@ -10,10 +10,14 @@ import type { Schemas } from './schema.ts';
 export interface PatientRequest extends ApiRequest {
   /** Retries for a few seconds until the response has this status. The last responses are compared. */
   readonly until?: number;
+  /** The official server must answer with this status, or else the request does not test what it was written for. */
+  readonly expects?: number;
+  /** The path of an object whose resourceVersion the body gets. After a conflict the request is sent again. */
+  readonly revisionOf?: string;
 }
 
 /** A request, or a function that builds it from the same server's earlier responses. */
-export type Step = PatientRequest | ((answers: readonly ApiAnswer[]) => ApiRequest);
+export type Step = PatientRequest | ((answers: readonly ApiAnswer[]) => PatientRequest);
 
 /** A sequence of requests that is sent to both servers; each response is compared. */
 export interface Case {
@@ -22,6 +26,15 @@ export interface Case {
   /** Requests that remove the leftovers of an earlier run. Their responses are not compared. */
   readonly before?: readonly ApiRequest[];
   readonly steps: readonly Step[];
+  readonly exact?: Exactness;
+}
+
+/** For a case about stored values. Of the accepted differences, only those marked `isNarrow` apply to it. */
+interface Exactness {
+  /** Times and IDs in this text are not masked in any response, so that it shows whether a sent one was stored. */
+  readonly literals: string;
+  /** Removes what the case is not about from the body of a response. */
+  readonly view?: ((body: unknown) => unknown) | undefined;
 }
 
 /** The inputs from which suites build cases. */
@@ -29,6 +42,8 @@ export interface Material {
   readonly schemas: Schemas;
   readonly samples: readonly Sample[];
   readonly resources: ReadonlyMap<string, Resource>;
+  /** Those of Wherry's discovery. */
+  readonly ownResources: ReadonlyMap<string, Resource>;
 }
 
 /** Cases of one suite run at the same time, after those of `prepare` and before those of `cleanUp`. */

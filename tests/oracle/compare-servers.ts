@@ -26,6 +26,7 @@ export async function compareServers(servers: Servers, name: string, selection: 
     schemas: await Schemas.read(servers),
     samples: readSamples().filter(({ kind }) => kinds === undefined || kinds.includes(kind)),
     resources: await readResources(servers.official),
+    ownResources: await readResources(servers.wherry),
   };
   const first = await runCases(servers, suite.prepare?.(material) ?? [], 1);
   const rest = await runCases(servers, oneIn(share, suite.cases(material)), atOnce);

@@ -82,11 +82,12 @@ function minimal(schemas: Schemas, schema: Schema): unknown {
   return filled(schemas, schema, 0);
 }
 
-function filled(schemas: Schemas, schema: Schema, depth: number): unknown {
+/** A value with every field set, down to `depth`. It can be decoded, but is seldom valid. */
+export function filled(schemas: Schemas, schema: Schema, depth: number): unknown {
   const form = Schemas.formOf(schema);
   if (form !== undefined) return { quantity: '1', intOrString: 1, time: '2026-01-01T00:00:00Z' }[form];
   const { type = 'object', properties, items, additionalProperties, enum: allowed } = schemas.resolve(schema);
-  if (type === 'string') return allowed?.[0] ?? 'x';
+  if (type === 'string') return allowed?.[0] ?? (schema.format === 'byte' ? 'eA==' : 'x');
   if (type === 'integer' || type === 'number') return 1;
   if (type === 'boolean') return true;
   if (type === 'array') return items === undefined || depth === 0 ? [] : [filled(schemas, items, depth - 1)];

@@ -21,13 +21,16 @@ const nodePort = /\b3[0-2]\d{3}\b/g;
 /** Upstream returns these lists in varying order. */
 const unordered = new Set(['resourceRules', 'nonResourceRules', 'managedFields']);
 
-/** @param isOwn the request was built from the server's earlier responses, so the client chose none of its values */
-export function normalise(request: ApiRequest, answer: ApiAnswer, isOwn = false): PlainAnswer {
+/**
+ * @param isOwn the request was built from the server's earlier responses, so the client chose none of its values
+ * @param literals further values that the client chose
+ */
+export function normalise(request: ApiRequest, answer: ApiAnswer, isOwn = false, literals = ''): PlainAnswer {
   const headers: Record<string, unknown> = { 'audit-id': answer.headers['audit-id'] !== undefined };
   for (const name of comparedHeaders) {
     if (answer.headers[name] !== undefined) headers[name] = answer.headers[name];
   }
-  const asked = isOwn ? '' : textOf(request.body);
+  const asked = isOwn ? literals : `${textOf(request.body)}${literals}`;
   const type = String(headers['content-type']);
   if (request.isText && answer.status < 300) {
     return { status: answer.status, headers, body: plain(answer.body.toString().split('\n'), '', asked) };

@@ -53,6 +53,7 @@ function runningPid(pidFile: string): number | undefined {
  * Feature gates that Wherry implements, as v1.35 does or can, and that the older official server disables by default.
  */
 const newerGates = [
+  'ClearingNominatedNodeNameAfterBinding',
   'ClusterTrustBundle',
   'ClusterTrustBundleProjection',
   'ContainerRestartRules',
@@ -74,6 +75,7 @@ const newerGates = [
   'NominatedNodeNameForExpectation',
   'PodCertificateRequest',
   'PodTopologyLabelsAdmission',
+  'StorageVersionMigrator',
 ];
 
 /** Versions that Wherry serves beside the newest. */
@@ -83,11 +85,13 @@ const olderVersions = [
   'certificates.k8s.io/v1beta1',
   'coordination.k8s.io/v1alpha2',
   'coordination.k8s.io/v1beta1',
+  'internal.apiserver.k8s.io/v1alpha1',
   'networking.k8s.io/v1beta1',
   'resource.k8s.io/v1alpha3',
   'resource.k8s.io/v1beta1',
   'resource.k8s.io/v1beta2',
   'storage.k8s.io/v1beta1',
+  'storagemigration.k8s.io/v1alpha1',
 ];
 
 function storeUrl(home: string): string {

@@ -6,6 +6,7 @@ testComparisons([
   ['stories', {}],
   ['permissions', {}],
   ['subresources', {}],
+  ['subresource-writes', {}],
   ['lifecycle', { kinds: ['Deployment'] }],
   ['invalid-objects', { share: 120 }],
   ['invalid-updates', { kinds: ['ConfigMap', 'Deployment', 'Service'], share: 10 }],

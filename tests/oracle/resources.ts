@@ -7,7 +7,13 @@ export interface Resource {
   readonly name: string;
   readonly namespaced: boolean;
   readonly verbs: readonly string[];
-  readonly subresources: readonly string[];
+  readonly subresources: readonly Subresource[];
+}
+
+export interface Subresource {
+  readonly name: string;
+  readonly kind: string;
+  readonly verbs: readonly string[];
 }
 
 interface ResourceList {
@@ -17,7 +23,11 @@ interface ResourceList {
 
 /** Every resource that the server serves, by `apiVersion kind`. */
 export async function readResources(server: ApiClient): Promise<ReadonlyMap<string, Resource>> {
-  const get = async <T>(path: string) => JSON.parse((await server.send({ method: 'GET', path })).body.toString()) as T;
+  const get = async <T>(path: string): Promise<T> => {
+    const { status, body } = await server.send({ method: 'GET', path });
+    // The group of an APIService that no server backs is listed, but not found.
+    return status === 404 ? { resources: [] } : JSON.parse(body.toString());
+  };
   interface Groups {
     readonly groups: readonly { readonly versions: readonly { readonly groupVersion: string }[] }[];
   }
@@ -28,7 +38,11 @@ export async function readResources(server: ApiClient): Promise<ReadonlyMap<stri
   for (const { groupVersion: apiVersion, resources } of lists) {
     for (const resource of resources.filter(({ name }) => !name.includes('/'))) {
       const below = resources.filter(({ name }) => name.startsWith(`${resource.name}/`));
-      const subresources = below.map(({ name }) => name.slice(resource.name.length + 1));
+      const subresources = below.map(({ name, kind, verbs }) => ({
+        name: name.slice(resource.name.length + 1),
+        kind,
+        verbs,
+      }));
       found.set(`${apiVersion} ${resource.kind}`, { ...resource, apiVersion, subresources });
     }
   }

@@ -5,6 +5,7 @@ import type { ApiAnswer, ApiClient } from './api-client.ts';
 import type { Case, PatientRequest } from './cases.ts';
 import { differencesOf } from './differences.ts';
 import { normalise, type PlainAnswer } from './normalise.ts';
+import type { Sample } from './samples.ts';
 import type { Servers } from './servers.ts';
 
 export interface Finding {
@@ -40,27 +41,45 @@ export async function runCases(servers: Servers, cases: Iterable<Case>, atOnce: 
 async function answerOf(server: ApiClient, request: PatientRequest): Promise<ApiAnswer> {
   const endMs = Date.now() + DEADLINE_MS;
   for (;;) {
-    const answer = await server.send(request);
+    const answer = await server.send(await withRevision(server, request));
+    if (request.revisionOf !== undefined && answer.status === 409 && Date.now() < endMs) continue;
     if (request.until === undefined || answer.status === request.until || Date.now() > endMs) return answer;
     await sleep(100);
   }
 }
 
-async function* runCase(servers: Servers, { before = [], name, steps }: Case): AsyncGenerator<Finding> {
+async function withRevision(server: ApiClient, request: PatientRequest): Promise<PatientRequest> {
+  if (request.revisionOf === undefined) return request;
+  const current = await server.send({ method: 'GET', path: request.revisionOf });
+  const { resourceVersion } = JSON.parse(String(current.body)).metadata;
+  const body = request.body as Sample;
+  return { ...request, body: { ...body, metadata: { ...body.metadata, resourceVersion } } };
+}
+
+async function* runCase(servers: Servers, { before = [], exact, name, steps }: Case): AsyncGenerator<Finding> {
   const both = [servers.official, servers.wherry] as const;
   for (const request of before) await Promise.all(both.map((server) => server.send(request)));
   const answers: [ApiAnswer[], ApiAnswer[]] = [[], []];
   for (const [at, step] of steps.entries()) {
+    const requests = answers.map((earlier) => (typeof step === 'function' ? step(earlier) : step));
     const ask = async (which: 0 | 1): Promise<PlainAnswer> => {
-      const request = typeof step === 'function' ? step(answers[which]) : step;
+      const request = requests[which];
       const answer = await answerOf(both[which], request);
       answers[which].push(answer);
-      return normalise(request, which === 0 ? newlyWorded(answer) : answer, typeof step === 'function');
+      const worded = which === 0 ? newlyWorded(answer) : answer;
+      const plain = normalise(request, worded, typeof step === 'function', exact?.literals);
+      return exact?.view === undefined ? plain : { ...plain, body: exact.view(plain.body) };
     };
     const [official, wherry] = await Promise.all([ask(0), ask(1)]);
+    const { expects = official.status } = requests[0];
+    if (official.status !== expects) {
+      const difference = `the case expects ${expects} | official ${official.status} ${JSON.stringify(official.body)}`;
+      yield { case: name, step: at, differences: [difference], official, wherry };
+      return;
+    }
     // Upstream's handler panicked, which Wherry need not reproduce.
     if (official.status === 0) continue;
-    const differences = unaccepted(name, differencesOf(official, wherry));
+    const differences = unaccepted(name, differencesOf(official, wherry), exact !== undefined);
     yield { case: name, step: at, differences, official, wherry };
   }
 }

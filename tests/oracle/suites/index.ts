@@ -11,6 +11,7 @@ import { namespaceLimits } from './limits.ts';
 import { permissions } from './permissions.ts';
 import { requests } from './requests.ts';
 import { stories } from './stories.ts';
+import { subresourcePatches, subresourceWrites } from './subresource-writes.ts';
 import { subresources } from './subresources.ts';
 import { versions } from './versions.ts';
 
@@ -23,6 +24,8 @@ export const suites: Readonly<Record<string, Suite>> = {
   permissions,
   limits: namespaceLimits,
   subresources,
+  'subresource-writes': subresourceWrites,
+  'subresource-patches': subresourcePatches,
   addresses,
   families: serviceFamilies,
   lifecycle,

@@ -95,7 +95,7 @@ function updates(path: string, resource: Resource): readonly Step[] {
     put(withMetadata({ uid: 'b7f6ee6c-0000-4000-8000-000000000000', resourceVersion: undefined })),
     put(withMetadata({ resourceVersion: undefined, generation: 77, creationTimestamp: '2020-01-01T00:00:00Z' })),
     put(() => ({})),
-    ...(resource.subresources.includes('status')
+    ...(resource.subresources.some(({ name }) => name === 'status')
       ? [
           { method: 'GET', path: status },
           put(withMetadata({ resourceVersion: undefined, labels: { status: 'yes' } }), status),
