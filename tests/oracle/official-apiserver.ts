@@ -80,6 +80,7 @@ const newerGates = [
 
 /** Versions that Wherry serves beside the newest. */
 const olderVersions = [
+  'admissionregistration.k8s.io/v1alpha1',
   'admissionregistration.k8s.io/v1beta1',
   'certificates.k8s.io/v1alpha1',
   'certificates.k8s.io/v1beta1',
@@ -90,6 +91,7 @@ const olderVersions = [
   'resource.k8s.io/v1alpha3',
   'resource.k8s.io/v1beta1',
   'resource.k8s.io/v1beta2',
+  'storage.k8s.io/v1alpha1',
   'storage.k8s.io/v1beta1',
   'storagemigration.k8s.io/v1alpha1',
 ];

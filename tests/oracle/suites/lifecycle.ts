@@ -98,7 +98,14 @@ function updates(path: string, resource: Resource): readonly Step[] {
     ...(resource.subresources.some(({ name }) => name === 'status')
       ? [
           { method: 'GET', path: status },
-          put(withMetadata({ resourceVersion: undefined, labels: { status: 'yes' } }), status),
+          // Who owns the labels that are sent with a claim's status has changed in v1.35.
+          put(
+            withMetadata({
+              resourceVersion: undefined,
+              ...(resource.kind !== 'ResourceClaim' && { labels: { status: 'yes' } }),
+            }),
+            status,
+          ),
           {
             method: 'PATCH',
             path: status,

@@ -10,6 +10,8 @@ const builtIn: Readonly<Record<string, string>> = {
     'networking.k8s.io/v1beta1 IPAddress is deprecated in v1.34+, unavailable in v1.37+',
   'networking.k8s.io/v1beta1/servicecidrs':
     'networking.k8s.io/v1beta1 ServiceCIDR is deprecated in v1.34+, unavailable in v1.37+',
+  'storage.k8s.io/v1alpha1/volumeattributesclasses':
+    'storage.k8s.io/v1alpha1 VolumeAttributesClass is deprecated in v1.32+, unavailable in v1.35+; use storage.k8s.io/v1 VolumeAttributesClass',
   'storage.k8s.io/v1beta1/volumeattributesclasses':
     'storage.k8s.io/v1beta1 VolumeAttributesClass is deprecated in v1.34+, unavailable in v1.37+; use storage.k8s.io/v1 VolumeAttributesClass',
   'storagemigration.k8s.io/v1alpha1/storageversionmigrations':

@@ -6,7 +6,7 @@ import type { AdmissionPlugin } from '../chain.ts';
 const topologyLabels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region'];
 
 /** The object with the topology labels among `labels`. */
-export function withTopologyLabels<T extends ApiObject>(object: T, labels: Labels = {}): T {
+function withTopologyLabels<T extends ApiObject>(object: T, labels: Labels = {}): T {
   const present = topologyLabels.filter((label) => labels[label] !== undefined);
   if (present.length === 0) return object;
   const added = Object.fromEntries(present.map((label) => [label, labels[label]]));

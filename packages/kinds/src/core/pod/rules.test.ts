@@ -290,7 +290,7 @@ describe('changing a pod', () => {
 
   it('cannot resize with pod-level resources, or into another QoS class', () => {
     const whole = created(podStrategy, pod({ resources: { requests: { cpu: '1' } } }));
-    expect(resized(whole, {})).toEqual([': Forbidden: pods with pod-level resources cannot be resized']);
+    expect(resized(whole, {})).toEqual([expect.stringContaining('with pod-level resources is forbidden')]);
     const old = created(podStrategy, withContainer({ resources: {} }));
     expect(resized(old, { resources: { requests: { cpu: '1' } } })).toContainEqual(
       'spec: Invalid value: "BestEffort": Pod QOS Class may not change as a result of resizing',

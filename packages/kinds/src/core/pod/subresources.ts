@@ -68,9 +68,10 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
 function unresizableMessage(next: Pod, old: Pod): string | undefined {
   const hasPodLevelResources = ({ spec }: Pod): boolean =>
     Object.keys({ ...spec?.resources?.requests, ...spec?.resources?.limits }).length > 0;
-  if (hasPodLevelResources(old) || hasPodLevelResources(next)) return 'pods with pod-level resources cannot be resized';
   if (isMirror(old)) return 'static pods cannot be resized';
-  return old.spec?.os?.name === 'windows' ? 'windows pods cannot be resized' : undefined;
+  if (old.spec?.os?.name === 'windows') return 'windows pods cannot be resized';
+  if (!hasPodLevelResources(old) && !hasPodLevelResources(next)) return undefined;
+  return 'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled';
 }
 
 /** Returns false if the containers cannot be compared by index. */
