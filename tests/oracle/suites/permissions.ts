@@ -151,6 +151,37 @@ const escalator = withRules(
   ].map((request) => as('escalator', request)),
 );
 
+const podRequests = `/apis/certificates.k8s.io/v1alpha1/namespaces/${namespace}/podcertificaterequests`;
+const podRequest = (name: string) => ({
+  metadata: { name },
+  spec: {
+    signerName: `${name}.example.com/signer`,
+    podName: 'p',
+    podUID: 'pod-uid',
+    serviceAccountName: 'default',
+    serviceAccountUID: 'account-uid',
+    nodeName: 'n',
+    nodeUID: 'node-uid',
+    // An Ed25519 key, and its signature of the pod's uid.
+    pkixPublicKey: 'MCowBQYDK2VwAyEAtGDLDEfqQxDmlEBAnFN0OlVqwDcbuE9jg8WEdT/pX/Q=',
+    proofOfPossession: 'ggDnM+aLzQF1/4EPxcOEM5VP2eIC7GST31NLHckoWI7l5IxJJdHVQ6er5xiNsogrmuyDPS1XVK3Q0J2J0aFvDw==',
+  },
+});
+const denial = { type: 'Denied', status: 'True', reason: 'No', lastTransitionTime: '2020-01-02T00:00:00Z' };
+const signer = withRules(
+  'signer',
+  'cluster',
+  [
+    rule(['patch'], 'certificates.k8s.io', ['podcertificaterequests/status']),
+    rule(['sign'], 'certificates.k8s.io', ['signers'], ['own.example.com/*']),
+  ],
+  ['own', 'other'].flatMap((name) => [
+    { ...send('POST', podRequests, podRequest(name)), expects: 201 },
+    as('signer', merge(`${podRequests}/${name}/status`, { status: { conditions: [denial] } })),
+    remove(`${podRequests}/${name}`),
+  ]),
+);
+
 /** The author may get all ConfigMaps, and one Secret. */
 function policyAuthor(type: 'validating' | 'mutating'): Case {
   const user = `${type}-author`;
@@ -200,7 +231,7 @@ function policyAuthor(type: 'validating' | 'mutating'): Case {
   ];
   const steps = [
     ...kinds.map((kind) => as(user, send('POST', `${policies}?dryRun=All`, policy(kind)))),
-    send('POST', policies, policy({ apiVersion: 'v1', kind: 'Secret' })),
+    { ...send('POST', policies, policy({ apiVersion: 'v1', kind: 'Secret' })), expects: 201 },
     as(user, merge(`${policies}/${user}`, label)),
     as(user, merge(`${policies}/${user}`, { spec: { paramKind: { kind: 'Pod' } } })),
     ...references.map((reference) => as(user, send('POST', `${bindings}?dryRun=All`, binding(reference)))),
@@ -291,16 +322,20 @@ const mountableSecrets: Case = {
   ],
 };
 
+const cases: readonly Case[] = [
+  namespaceAdministrator,
+  misplacedPaths,
+  selectors,
+  updater,
+  escalator,
+  signer,
+  ownerWriter,
+  policyAuthor('validating'),
+  policyAuthor('mutating'),
+  mountableSecrets,
+];
+
+/** No accepted difference may hide a status code here. */
 export const permissions: Suite = {
-  cases: () => [
-    namespaceAdministrator,
-    misplacedPaths,
-    selectors,
-    updater,
-    escalator,
-    ownerWriter,
-    policyAuthor('validating'),
-    policyAuthor('mutating'),
-    mountableSecrets,
-  ],
+  cases: () => cases.map((each) => ({ ...each, exact: { literals: '' } })),
 };

@@ -190,3 +190,27 @@ describe('an owner reference', () => {
     expect((await api.request('PUT', `${core}/configmaps/a`, { user, body })).status).toBe(status);
   });
 });
+
+describe('a PodCertificateRequest', () => {
+  const path = '/apis/certificates.k8s.io/v1alpha1/namespaces/default/podcertificaterequests';
+  const body = { metadata: { name: 'a' }, spec: { signerName: 'example.com/a' } };
+  const mayWrite = rule(['create', 'patch'], 'certificates.k8s.io', ['*']);
+
+  it.each([
+    ['example.com/*', 200],
+    ['example.com/b', 422],
+  ])('is answered by a signer for %s with %i', async (signer, status) => {
+    const maySign = rule(['sign'], 'certificates.k8s.io', ['signers'], [signer]);
+    await using api = await serverWith([mayWrite, maySign], everywhere);
+    await create(api, path, body);
+    const conditions = [{ type: 'Denied', status: 'True', reason: 'No', lastTransitionTime: '2020-01-02T00:00:00Z' }];
+    const patch = { user, body: { status: { conditions } }, contentType: 'application/merge-patch+json' };
+    expect((await api.request('PATCH', `${path}/a/status`, patch)).status).toBe(status);
+  });
+
+  it('is not created by a node, whatever its roles', async () => {
+    await using api = await startTestServer();
+    const node = { name: 'system:node:n', groups: ['system:nodes', 'system:masters'] };
+    expect((await api.request('POST', path, { user: node, body })).status).toBe(403);
+  });
+});

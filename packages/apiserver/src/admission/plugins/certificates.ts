@@ -1,5 +1,14 @@
 // Upstream: plugin/pkg/admission/certificates.
-import { type CertificateSigningRequest, type ClusterTrustBundle, forbidden, type StatusError } from '@wherry/api';
+import {
+  type CertificateSigningRequest,
+  type ClusterTrustBundle,
+  forbidden,
+  forbiddenField,
+  invalid,
+  type PodCertificateRequest,
+  quote,
+  type StatusError,
+} from '@wherry/api';
 import { messageOf, parseRequest } from '@wherry/formats';
 import { semanticEqual } from '@wherry/kinds';
 import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
@@ -47,6 +56,30 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
         semanticEqual(next.status?.conditions ?? [], old.status?.conditions ?? []);
       if (!isUnchanged && !isAuthorizedForSigner(attributes, 'sign', signer, authorizer)) {
         throw deny(attributes, `user not permitted to sign requests with signerName ${JSON.stringify(signer)}`);
+      }
+    },
+  });
+}
+
+/**
+ * Answering a PodCertificateRequest needs the `sign` permission on its signer.
+ * Upstream: pkg/registry/certificates/podcertificaterequest/strategy.go.
+ */
+export function podCertificateSigning(authorizer: Authorizer): AdmissionPlugin {
+  return settling(authorizer, {
+    name: 'PodCertificateSigning',
+    resources: [`${GROUP}/podcertificaterequests`],
+    validate(attributes) {
+      if (attributes.subresource !== 'status') {
+        return;
+      }
+      const next = attributes.object as PodCertificateRequest;
+      const old = attributes.old as PodCertificateRequest;
+      const signer = old.spec.signerName;
+      const isUnchanged = semanticEqual(next.status ?? {}, old.status ?? {});
+      if (!isUnchanged && !isAuthorizedForSigner(attributes, 'sign', signer, authorizer)) {
+        const text = `User ${quote(attributes.user.name)} is not permitted to "sign" for signer ${quote(signer)}`;
+        throw invalid(attributes.storedKind, attributes.name, [forbiddenField('spec.signerName', text)]);
       }
     },
   });

@@ -26,6 +26,7 @@ import {
   certificateSigning,
   certificateSubjectRestriction,
   clusterTrustBundleAttest,
+  podCertificateSigning,
 } from './certificates.ts';
 import type { AdmissionConfiguration } from './configuration.ts';
 import { deviceAdminAccess } from './device-admin-access.ts';
@@ -78,7 +79,7 @@ export interface AdmissionDependencies {
 
 const offByDefault = new Set(['ExtendedResourceToleration', 'OwnerReferencesPermissionEnforcement']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
-const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'RBACEscalation']);
+const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificateSigning', 'RBACEscalation']);
 
 /**
  * The enabled plugins, in upstream's order.
@@ -139,6 +140,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     podTopologyLabels(reader),
     deviceAdminAccess(reader),
     parameterAccess(dependencies),
+    podCertificateSigning(authorizer),
     escalationCheck(rbac, authorizer, reader),
     mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating')),
     mutatingAdmissionWebhook(reader, selection, caller),

@@ -42,6 +42,7 @@ const checks: Readonly<Record<string, Check>> = {
   'storage.k8s.io/csinodes': (attributes, node) => checkOwnName(attributes, node, 'CSINode'),
   'resource.k8s.io/resourceslices': checkSlice,
   'certificates.k8s.io/certificatesigningrequests': checkCsr,
+  'certificates.k8s.io/podcertificaterequests': () => 'PodCertificateRequest feature gate is disabled',
 };
 
 /** Limits a kubelet's writes to its own node's objects. It complements the Node authorizer, which cannot see bodies. */
