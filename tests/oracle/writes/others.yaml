@@ -14,7 +14,9 @@ spec:
   group: NAME.example.org
   scope: Cluster
   names: { plural: things, kind: Thing }
-  versions: [{ name: v1, served: false, storage: true, schema: { openAPIV3Schema: { type: object } } }]
+  versions:
+    - { name: v1, served: false, storage: true, schema: { openAPIV3Schema: { type: object } } }
+    - { name: v0, served: false, storage: false, schema: { openAPIV3Schema: { type: object } } }
 changes:
   "": { names: { plural: things, kind: Thing, categories: [sent] } }
   status: { scope: Namespaced, names: { plural: things, kind: Other } }
