@@ -51,7 +51,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   const health = new Health();
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
-  await serveSecurePort({ ...flags, kubeconfig: settings.kubeconfig }, host, platform, health, (clientCa) =>
+  await serveSecurePort(flags, host, platform, health, (clientCa) =>
     platform.attemptsEndpoint?.(attempts, new DelegatedAccess(client, clock), clientCa),
   );
   const { election } = settings;

@@ -27,20 +27,12 @@ export function withOfficialProgram(
   if (component === undefined || official === undefined) return [spec];
   const flags = spec.flags.filter((flag) => !ownFlags.test(flag));
   const probe = component === 'etcd' ? { path: '/health' } : { scheme: 'https' as const };
-  const admin = join(layout.pki, 'clients/admin');
-  const client = protectsMetrics(component, config) && { client: { cert: `${admin}.crt`, key: `${admin}.key` } };
   const replaced = withFlags(
-    { ...spec, official, flags, probe: { ...spec.probe, ...probe, ...client } },
+    { ...spec, official, flags, probe: { ...spec.probe, ...probe } },
     officialFlags(component, spec, config, layout),
   );
   if (component === 'apiserver') return [replaced, ...forwarder(spec, config, layout)];
   return spec.name === 'controller-manager-1' ? [replaced, ...cloudControllers(spec, config)] : [replaced];
-}
-
-/** Upstream's programs cannot exempt loopback alone, so on an address of the user's choice everyone needs credentials. */
-function protectsMetrics(component: OfficialComponent, { extraFlags }: ClusterConfig): boolean {
-  if (component !== 'scheduler' && component !== 'controller-manager') return false;
-  return extraFlags?.[component]?.['bind-address'] !== undefined;
 }
 
 function officialFlags(
@@ -64,9 +56,7 @@ function officialFlags(
       'authentication-skip-lookup': 'true',
       'authorization-kubeconfig': flagValue(spec, 'kubeconfig'),
       // The metric that marks the leader is read without credentials, on loopback.
-      ...(!protectsMetrics(component, config) && {
-        'authorization-always-allow-paths': '/healthz,/readyz,/livez,/metrics',
-      }),
+      'authorization-always-allow-paths': '/healthz,/readyz,/livez,/metrics',
       ...(component === 'controller-manager' && {
         'use-service-account-credentials': 'true',
         'cluster-signing-cert-file': signerFile(layout),

@@ -82,7 +82,7 @@ test('daemons of a virtual node enter its namespace, those of a hollow one get p
   ]);
 });
 
-test.each(['scheduler', 'controller-manager'])('the %s authorizes its clients, also at the user’s address', (kind) => {
+test.each(['scheduler', 'controller-manager'])('the %s authorizes pods, unless the user chose its address', (kind) => {
   const portFlags = (changed = {}) =>
     specsOf(changed)
       .find((spec) => spec.kind === kind)
@@ -91,19 +91,7 @@ test.each(['scheduler', 'controller-manager'])('the %s authorizes its clients, a
     '--bind-address=127.0.0.1,172.30.4.1',
     `--authorization-kubeconfig=${layout.kubeconfigs}/${kind}.conf`,
   ]);
-  expect(portFlags({ extraFlags: { [kind]: { 'bind-address': '0.0.0.0' } } }).sort()).toEqual([
-    `--authorization-kubeconfig=${layout.kubeconfigs}/${kind}.conf`,
-    '--bind-address=0.0.0.0',
-  ]);
-});
-
-test.each(['scheduler', 'controller-manager'])('the official %s opens its metrics only on loopback', (kind) => {
-  const official = { [kind]: { path: '/bin/official', version: '1.35.0' } };
-  const find = (changed) => specsOf({ official, ...changed }).find((spec) => spec.kind === kind);
-  expect(find({}).flags.join(' ')).toContain('/livez,/metrics');
-  const exposed = find({ extraFlags: { [kind]: { 'bind-address': '0.0.0.0' } } });
-  expect(exposed.flags.join(' ')).not.toContain('always-allow-paths');
-  expect(exposed.probe.client.cert).toBe(`${layout.pki}/clients/admin.crt`);
+  expect(portFlags({ extraFlags: { [kind]: { 'bind-address': '0.0.0.0' } } })).toEqual(['--bind-address=0.0.0.0']);
 });
 
 test('a virtual node’s health port is on its own loopback, so it is probed through a socket', () => {

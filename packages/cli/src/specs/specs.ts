@@ -82,7 +82,8 @@ function securePort(
       `--tls-cert-file=${file('scheduler.crt')}`,
       `--tls-private-key-file=${file('scheduler.key')}`,
       `--client-ca-file=${file('ca.crt')}`,
-      `--authorization-kubeconfig=${kubeconfig}`,
+      // An address of the user's own has always been open to anyone, also over plain HTTP.
+      ...(config.extraFlags?.[kind]?.['bind-address'] ? [] : [`--authorization-kubeconfig=${kubeconfig}`]),
     ],
     files: [kubeconfig, file('scheduler.crt'), file('ca.crt')],
     addresses: [`${LOOPBACK}:${port}`],

@@ -14,12 +14,7 @@ function review({ body }) {
 
 async function serve(...args) {
   const served = [];
-  const flags = {
-    ...parseFlags(securePortFlags, args),
-    kubeconfig: 'up',
-    'bind-address': ['127.0.0.1', '10.0.0.1'],
-    'secure-port': 1,
-  };
+  const flags = { ...parseFlags(securePortFlags, args), 'bind-address': ['127.0.0.1', '10.0.0.1'], 'secure-port': 1 };
   const platform = {
     callerOf,
     connect: (path) =>
@@ -36,12 +31,12 @@ const request = (token, method = 'GET') => ({
   headersDistinct: token ? { authorization: [`Bearer ${token}`] } : {},
 });
 
-it('listens on each address, and reviews with its own kubeconfig without --authorization-kubeconfig', async () => {
+it('listens on each address, and refuses nobody without --authorization-kubeconfig', async () => {
   const served = await serve();
-  expect(served.map(({ host }) => host)).toEqual(['127.0.0.1', '10.0.0.1']);
-  const { refuse } = served[1];
-  expect(await refuse(request(''), '/metrics')).toMatchObject({ code: 403 });
-  expect(await refuse(request('prometheus'), '/metrics')).toBeUndefined();
+  expect(served.map(({ host, refuse }) => [host, refuse])).toEqual([
+    ['127.0.0.1', undefined],
+    ['10.0.0.1', undefined],
+  ]);
 });
 
 it.each([

@@ -9,7 +9,7 @@ export const securePortFlags = {
   'tls-cert-file': {
     kind: 'string',
     optional: true,
-    help: 'certificate for --secure-port; clients on loopback may still use plain HTTP',
+    help: 'certificate for --secure-port; clients that need no credentials may still use plain HTTP',
   },
   'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
   'client-ca-file': { kind: 'string', optional: true, help: 'CA for client certificates on --secure-port' },
@@ -21,7 +21,7 @@ export const securePortFlags = {
   'authorization-kubeconfig': {
     kind: 'string',
     optional: true,
-    help: 'kubeconfig for SubjectAccessReviews of clients that are not on loopback; by default --kubeconfig',
+    help: 'kubeconfig for SubjectAccessReviews of clients that are not on loopback; if not set, anyone may read metrics',
   },
   'authorization-always-allow-paths': {
     kind: 'list',
@@ -31,7 +31,6 @@ export const securePortFlags = {
 } as const satisfies FlagSpec;
 
 type Flags = FlagValues<typeof securePortFlags> & {
-  readonly kubeconfig: string;
   readonly 'bind-address': readonly string[];
   readonly 'secure-port': number;
 };
@@ -64,7 +63,8 @@ export async function serveSecurePort(
 }
 
 function delegated(flags: Flags, { clock }: Host, platform: Platform, clients?: string): OpsServerOptions['refuse'] {
-  const kubeconfig = flags['authorization-kubeconfig'] ?? flags.kubeconfig;
+  const kubeconfig = flags['authorization-kubeconfig'];
+  if (kubeconfig === undefined) return undefined;
   const accessBy = (path: string) =>
     new DelegatedAccess(platform.connect(path, { userAgent: 'delegated-auth' }), clock);
   const authenticator = accessBy(flags['authentication-kubeconfig'] ?? kubeconfig);
