@@ -155,6 +155,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     admission,
     authorizer,
     allocation,
+    endpoints: kinds.storedKind('', 'endpoints'),
     checkSignature: platform.checkSignature,
     clock,
     random,

@@ -15,7 +15,7 @@ import {
 import { aggregated } from '../auth/authorizer.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
 import { removeObject } from '../registry/verbs/delete.ts';
-import { isFinished } from '../registry/verbs/update.ts';
+import { isFinished } from '../registry/verbs/deletion-plan.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { ControllerContext } from './context.ts';
 import { changeIfPresent } from './loopback-writes.ts';
@@ -159,6 +159,6 @@ function updateCrd(
   return changeIfPresent(server, crds, metadata?.name ?? '', (current) => {
     // The CRD may have been deleted and recreated.
     const changed = current.metadata?.uid === metadata?.uid ? next(current) : undefined;
-    return changed !== undefined && isFinished(changed, crds.resource) ? 'remove' : changed;
+    return changed !== undefined && isFinished(changed) ? 'remove' : changed;
   });
 }

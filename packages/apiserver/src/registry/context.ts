@@ -24,6 +24,7 @@ export interface Registry {
   readonly admission: AdmissionChain;
   readonly authorizer: Authorizer;
   readonly allocation: ServiceAllocation;
+  readonly endpoints: StoredKind;
   readonly checkSignature: CheckSignature;
   readonly clock: Clock;
   readonly random: Random;

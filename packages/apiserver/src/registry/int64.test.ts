@@ -174,7 +174,8 @@ describe('an int64 of a built-in kind', () => {
     await send('POST', pods, { body });
     expect(await send('DELETE', `${pods}/a`)).toMatchObject({ metadata: { deletionGracePeriodSeconds: MAX } });
     const shortened = await send('DELETE', `${pods}/a?gracePeriodSeconds=${MAX - 1n}`);
-    expect(shortened).toMatchObject({ metadata: { deletionGracePeriodSeconds: MAX - 1n } });
+    // Go's Duration wraps around, so the shortened period has already ended, and upstream leaves one second.
+    expect(shortened).toMatchObject({ metadata: { deletionGracePeriodSeconds: 1 } });
     expect(await send('GET', `${pods}?limit=${MAX}&timeoutSeconds=${MAX}`)).toMatchObject({ items: [{}] });
     expect(await send('DELETE', `${pods}/a?gracePeriodSeconds=0`)).toMatchObject({ kind: 'Pod' });
     expect(await send('GET', `${pods}/a`)).toMatchObject({ code: 404 });

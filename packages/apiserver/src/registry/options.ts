@@ -99,7 +99,7 @@ export function parseResourceVersion(text: string, prefix = ''): number | undefi
   return value;
 }
 
-export function parseNumber(query: URLSearchParams, name: string): number | bigint | undefined {
+export function parseInt64(query: URLSearchParams, name: string): number | bigint | undefined {
   const text = query.get(name);
   if (text === null || text === '') {
     return undefined;
@@ -108,7 +108,13 @@ export function parseNumber(query: URLSearchParams, name: string): number | bigi
   if (!isInt64(value)) {
     throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);
   }
-  return value < 0 ? 0 : value;
+  return value;
+}
+
+/** A limit or a timeout. A negative one means none, like 0. */
+function parseNumber(query: URLSearchParams, name: string): number | bigint | undefined {
+  const value = parseInt64(query, name);
+  return value !== undefined && value < 0 ? 0 : value;
 }
 
 function listErrors(options: ListOptions, match: string, resourceVersion: string): readonly FieldError[] {

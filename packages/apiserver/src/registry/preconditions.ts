@@ -1,8 +1,10 @@
-// The uid or resourceVersion in the body of a subresource, which the stored object must have.
+// The uid or resourceVersion in the body of a request, which the stored object must have.
 // Upstream: k8s.io/apiserver/pkg/storage/interfaces.go, Preconditions.
 import { conflict, type StatusError } from '@wherry/api';
 import type { Entry } from '../cache/entry.ts';
 import type { StoredKind } from '../resources/served-kind.ts';
+
+type Named = Pick<Entry, 'name' | 'namespace'>;
 
 interface Mismatch {
   readonly field: 'UID' | 'ResourceVersion';
@@ -24,7 +26,7 @@ export function checkStoredUid(
 
 export function preconditionFailed(
   storedKind: StoredKind,
-  current: Entry,
+  current: Named,
   { field, found, wanted }: Mismatch,
   dryRun: boolean,
 ): StatusError {
@@ -33,7 +35,7 @@ export function preconditionFailed(
 }
 
 /** The message of upstream's StorageError. In a dry run, its key lacks the prefix. */
-function storageErrorText(storedKind: StoredKind, { name, namespace }: Entry, dryRun: boolean, detail: string): string {
+function storageErrorText(storedKind: StoredKind, { name, namespace }: Named, dryRun: boolean, detail: string): string {
   const key = storedKind.cache.key(namespace, name).replace(dryRun ? /^\/registry(?=\/)/ : '', '');
   return `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`;
 }

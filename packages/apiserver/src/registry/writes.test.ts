@@ -250,3 +250,16 @@ describe('patch', () => {
     expect(Object.keys(json.data ?? {})).toHaveLength(20);
   });
 });
+
+describe('two applies of an object that does not exist yet', () => {
+  it('both succeed: one creates it, and the other updates it', async () => {
+    const apply = (manager: string) =>
+      api.request('PATCH', `${base}/contested?fieldManager=${manager}`, {
+        body: { apiVersion: 'v1', kind: 'ConfigMap', ...configMap('contested', { [manager]: '1' }) },
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+      });
+    const responses = await Promise.all([apply('a'), apply('b')]);
+    expect(responses.map(({ status }) => status).sort()).toEqual([200, 201]);
+    expect((await api.request('GET', `${base}/contested`)).json.data).toEqual({ a: '1', b: '1' });
+  });
+});

@@ -20,6 +20,7 @@ import {
   alreadyExists,
   conflict,
   internalError,
+  isAlreadyExists,
   notFound,
   StatusError,
   serviceUnavailable,
@@ -57,6 +58,8 @@ export interface UpdateOptions {
   readonly dryRun: boolean;
   /** Creates the object if it does not exist. Without it, the update fails with 404. */
   readonly createMissing?: (() => Promise<Entry>) | undefined;
+  /** The object as the caller has just written it, which the cache may not have yet. */
+  readonly newest?: Entry;
 }
 
 /** The result of one round of `update`. */
@@ -132,13 +135,16 @@ export class ObjectStore {
     change: (current: Entry) => Change | Promise<Change>,
   ): Promise<Updated> {
     const key = storedKind.cache.key(namespace, name);
-    const cached = storedKind.cache.get(namespace, name);
+    const cached = options.newest ?? storedKind.cache.get(namespace, name);
     let entry = cached ?? (await this.#read(storedKind, key));
     let isFromStore = cached === undefined;
     for (let round = 0; round < ATTEMPTS_MAX; round += 1) {
       if (entry === undefined) {
         if (options.createMissing === undefined) throw notFound(storedKind, name);
-        return { kind: 'created', entry: await options.createMissing() };
+        const created = await unlessExists(options.createMissing());
+        if (created !== undefined) return { kind: 'created', entry: created };
+        entry = await this.#read(storedKind, key);
+        continue;
       }
       const attempt = await this.#attempt(storedKind, entry, change, options.dryRun);
       switch (attempt.kind) {
@@ -231,6 +237,16 @@ export class ObjectStore {
       storedKind.cache.forgetWrite(pending);
       throw toStatusError(error, `write of ${storedKind.resource} ${key}`);
     }
+  }
+}
+
+/** Undefined if another client has created the object first. The request then updates that one. */
+async function unlessExists(creation: Promise<Entry>): Promise<Entry | undefined> {
+  try {
+    return await creation;
+  } catch (error) {
+    if (isAlreadyExists(error)) return undefined;
+    throw error;
   }
 }
 

@@ -29,6 +29,7 @@ for (const field of involvedFields) {
 
 const common: StrategyOptions<Event> = {
   allowCreateOnUpdate: true,
+  defaultDeletion: 'always background',
   validateObject: validateEvent,
   fieldSelectors,
   columns: [

@@ -20,6 +20,10 @@ export const priorityClassStrategy = defineStrategy<PriorityClass>({
     ...priorityClass,
     metadata: { ...priorityClass.metadata, generation: 1 },
   }),
+  whyUndeletable: (name) =>
+    systemPriorityClasses.some(({ metadata }) => metadata?.name === name)
+      ? 'this is a system priority class and cannot be deleted'
+      : undefined,
   validateObject: validatePriorityClass,
   validationOnUpdate: 'change only',
   validateChange: (errors, next, old) => {

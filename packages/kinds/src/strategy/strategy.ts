@@ -61,10 +61,10 @@ export interface Strategy<T extends ApiObject = ApiObject> {
    */
   readonly allowUnconditionalUpdate?: boolean;
   /**
-   * The propagation policy of a DELETE that specifies none.
+   * The propagation policy of a DELETE that specifies none. With 'always background', one that it specifies is ignored.
    * @default 'background'
    */
-  readonly defaultDeletion?: 'orphan' | 'background';
+  readonly defaultDeletion?: 'orphan' | 'background' | 'always background';
 
   prepareForCreate(object: T, context: StrategyContext): T;
   validate(object: T, context: StrategyContext): readonly FieldError[];
@@ -92,6 +92,8 @@ export interface Strategy<T extends ApiObject = ApiObject> {
   gracefulDeletion?(object: T, requested: number | bigint | undefined): number | bigint;
   /** For kinds that need cleanup before they are removed (CRDs): the object as the first DELETE leaves it. */
   markForDeletion?(object: T, now: string): T;
+  /** The reason to forbid a DELETE of this name, if there is one. */
+  whyUndeletable?(name: string): string | undefined;
 }
 
 /** The strategy of a subresource that can be updated. */

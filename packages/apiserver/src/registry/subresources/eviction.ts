@@ -29,7 +29,8 @@ import type { StoredKind } from '../../resources/served-kind.ts';
 import { requestAttributes, type StoredContext } from '../context.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
-import { type Deletion, deletionOf, removeObject } from '../verbs/delete.ts';
+import { removeObject } from '../verbs/delete.ts';
+import { type Deletion, deletionOf } from '../verbs/delete-options.ts';
 
 /** Limit on evictions that the disruption controller has not yet observed, per budget. */
 const DISRUPTED_PODS_MAX = 2_000;

@@ -4,8 +4,9 @@ import { forEachConcurrently } from '../concurrently.ts';
 import type { StoredContext } from '../context.ts';
 import { parseListOptions } from '../options.ts';
 import { listResponse } from '../responses/list-response.ts';
-import { readDeletion, removeObject, warnOfOrphans } from './delete.ts';
-import { findEntries } from './read.ts';
+import { removeObject, warnOfOrphans } from './delete.ts';
+import { readDeletion } from './delete-options.ts';
+import { findEntries, listMetadata } from './read.ts';
 
 export async function deleteCollection(context: StoredContext): Promise<ApiResponse> {
   const deletion = await readDeletion(context);
@@ -19,5 +20,5 @@ export async function deleteCollection(context: StoredContext): Promise<ApiRespo
     }
   });
   // The response lists the objects as they were before the deletion.
-  return listResponse(context, found.entries, { resourceVersion: String(found.revision) });
+  return listResponse(context, found.entries, listMetadata(found));
 }

@@ -58,8 +58,27 @@ describe('planDeletion', () => {
     expect(plan(waiting, graceful, { gracePeriodSeconds: 5 })).toMatchObject({
       object: { metadata: { deletionTimestamp: '2026-01-01T00:00:05Z', deletionGracePeriodSeconds: 5 } },
     });
-    expect(plan(waiting, graceful, { gracePeriodSeconds: 60 })).toEqual({ kind: 'keep' });
-    expect(plan(waiting, graceful, { gracePeriodSeconds: 0 })).toEqual({ kind: 'remove' });
+    expect(plan(waiting, graceful, { gracePeriodSeconds: 60 })).toEqual({ kind: 'pending' });
+  });
+
+  it.each([
+    [5, 1],
+    [0, 0],
+  ])('ends a grace period now that is shortened to %i s after 10 s', (gracePeriodSeconds, stored) => {
+    const waiting = object({ deletionTimestamp: '2026-01-01T00:00:20Z', deletionGracePeriodSeconds: 30 });
+    expect(plan(waiting, graceful, { gracePeriodSeconds })).toMatchObject({
+      object: { metadata: { deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: stored } },
+    });
+  });
+
+  it('removes a pod that is marked without a grace period', () => {
+    const marked = object({ deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: 0 });
+    expect(plan(marked, graceful)).toEqual({ kind: 'remove' });
+  });
+
+  it('keeps the order of finalizers that already ask for the propagation', () => {
+    const marked = object({ deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['orphan', 'x/a'] });
+    expect(plan(marked, plain, { propagation: 'Orphan' })).toEqual({ kind: 'keep' });
   });
 
   it('waits for a namespace to be emptied', () => {

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/registry/rest/delete.go, BeforeDelete.
 
 import type { ApiObject, ObjectMeta } from '@wherry/api';
-import { jsonEqual, nextInt64, rfc3339 } from '@wherry/formats';
+import { nextInt64, rfc3339 } from '@wherry/formats';
 import type { Strategy } from '@wherry/kinds';
 
 export type Propagation = 'Orphan' | 'Background' | 'Foreground';
@@ -16,11 +16,14 @@ export type DeletionPlan =
   | { readonly kind: 'remove' }
   /** The object is marked as terminating and waits for its finalizers or grace period. */
   | { readonly kind: 'mark'; readonly object: ApiObject }
-  /** The object is already terminating, and nothing changes. */
-  | { readonly kind: 'keep' };
+  /** The object already waits for its finalizers, and nothing changes. */
+  | { readonly kind: 'keep' }
+  /** A pod's grace period is running, or a namespace is being emptied. Nothing changes, and admission is not asked. */
+  | { readonly kind: 'pending' };
 
 const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
+const finalizerOf = { Orphan: ORPHAN, Foreground: FOREGROUND, Background: undefined } as const;
 
 /** Decides what a DELETE does, from the object's finalizers and grace period. */
 export function planDeletion(
@@ -29,56 +32,46 @@ export function planDeletion(
   request: DeletionRequest,
   nowMs: number,
 ): DeletionPlan {
-  const metadata = object.metadata ?? {};
-  if (strategy.markForDeletion !== undefined && metadata.deletionTimestamp === undefined) {
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers: present = [] } = object.metadata ?? {};
+  const isFirst = deletionTimestamp === undefined;
+  if (isFirst && strategy.markForDeletion !== undefined) {
     return { kind: 'mark', object: strategy.markForDeletion(object, rfc3339(nowMs)) };
   }
-  // A namespace's contents are always deleted first, so propagation does not apply.
-  const propagation = specFinalizers(object).length > 0 ? undefined : request.propagation;
-  const finalizers = finalizersAfter(metadata.finalizers ?? [], strategy, propagation);
-  const changed = !jsonEqual(finalizers, metadata.finalizers ?? []);
-  if (strategy.gracefulDeletion !== undefined) {
-    const seconds = nextGracePeriod(object, strategy.gracefulDeletion, request.gracePeriodSeconds);
-    return seconds === undefined ? { kind: 'keep' } : planGraceful(object, seconds, finalizers, nowMs);
+  const finalizers = finalizersAfter(present, strategy, request.propagation);
+  if (isFirst && isNamespace(object)) return mark(object, nowMs, 0, finalizers);
+  if (specFinalizers(object).length > 0) return { kind: 'pending' };
+  if (isFirst && strategy.gracefulDeletion !== undefined) {
+    const seconds = strategy.gracefulDeletion(object, request.gracePeriodSeconds);
+    return mark(object, nowMs + durationMs(seconds), seconds, finalizers);
   }
-  const blocked = finalizers.length > 0 || specFinalizers(object).length > 0;
-  if (!blocked) {
-    return { kind: 'remove' };
-  }
-  if (metadata.deletionTimestamp !== undefined && !changed) {
-    return { kind: 'keep' };
-  }
-  return mark(object, metadata.deletionTimestamp ?? rfc3339(nowMs), 0, finalizers);
+  if (!isFirst && deletionGracePeriodSeconds !== 0) return planShorter(object, request, finalizers, nowMs);
+  if (finalizers.length === 0) return { kind: 'remove' };
+  if (isFirst) return mark(object, nowMs, 0, finalizers);
+  return finalizers === present ? { kind: 'keep' } : mark(object, Date.parse(deletionTimestamp), 0, finalizers);
 }
 
-/** The grace period to apply; undefined if the current one stays. A grace period can only be shortened. */
-function nextGracePeriod(
-  object: ApiObject,
-  gracefulDeletion: NonNullable<Strategy['gracefulDeletion']>,
-  requested: number | bigint | undefined,
-): number | bigint | undefined {
-  const { deletionTimestamp, deletionGracePeriodSeconds: present } = object.metadata ?? {};
-  if (deletionTimestamp === undefined) return gracefulDeletion(object, requested);
-  if (present === undefined || present === 0) return 0;
-  if (requested === undefined) return undefined;
-  const seconds = requested < 0 ? 1 : requested;
-  return seconds < present ? seconds : undefined;
+/** Whether a terminating object can be removed: it has no finalizers and no grace period. */
+export function isFinished(object: ApiObject): boolean {
+  const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata ?? {};
+  const isHeld = finalizers.length > 0 || specFinalizers(object).length > 0 || deletionGracePeriodSeconds > 0;
+  return deletionTimestamp !== undefined && !isHeld;
 }
 
-function planGraceful(
+/** A running grace period can only be shortened. The shorter one counts from the start of the deletion. */
+function planShorter(
   object: ApiObject,
-  seconds: number | bigint,
+  { gracePeriodSeconds: requested }: DeletionRequest,
   finalizers: readonly string[],
   nowMs: number,
 ): DeletionPlan {
-  const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = object.metadata ?? {};
-  if (seconds === 0 && finalizers.length === 0) {
-    return { kind: 'remove' };
-  }
-  // A shortened grace period counts from the start of the deletion.
-  const startedMs =
-    deletionTimestamp === undefined ? nowMs : Date.parse(deletionTimestamp) - durationMs(deletionGracePeriodSeconds);
-  return mark(object, rfc3339(startedMs + durationMs(seconds)), seconds, finalizers);
+  const { deletionTimestamp = '', deletionGracePeriodSeconds: present = 0 } = object.metadata ?? {};
+  if (requested === undefined) return { kind: 'pending' };
+  const seconds = requested < 0 ? 1 : requested;
+  if (seconds >= present) return { kind: 'pending' };
+  const endsMs = Date.parse(deletionTimestamp) - durationMs(present) + durationMs(seconds);
+  if (endsMs >= nowMs) return mark(object, endsMs, seconds, finalizers);
+  // That time is over. One second remains, since 0 would remove the pod before its kubelet has ended it.
+  return mark(object, nowMs, seconds === 0 ? 0 : 1, finalizers);
 }
 
 /** Wraps around at 292 years like Go's time.Duration, so that any int64 gives a representable time. */
@@ -88,7 +81,7 @@ function durationMs(seconds: number | bigint): number {
 
 function mark(
   object: ApiObject,
-  deletionTimestamp: string,
+  endsMs: number,
   seconds: number | bigint,
   finalizers: readonly string[],
 ): DeletionPlan {
@@ -96,7 +89,7 @@ function mark(
   const { generation = 0 } = rest;
   const metadata: ObjectMeta = {
     ...rest,
-    deletionTimestamp,
+    deletionTimestamp: rfc3339(endsMs),
     // Namespaces have no grace period; their controller finishes the deletion.
     ...(isNamespace(object) ? {} : { deletionGracePeriodSeconds: seconds }),
     ...(finalizers.length === 0 ? {} : { finalizers }),
@@ -114,24 +107,20 @@ function withPhase(object: ApiObject): ApiObject {
   return { ...object, status: { ...status, phase: 'Terminating' } } as ApiObject;
 }
 
+/** The finalizers with the one that asks the garbage collector for the propagation; `present` itself if it fits. */
 function finalizersAfter(
   present: readonly string[],
-  strategy: Strategy,
+  { defaultDeletion }: Strategy,
   propagation: Propagation | undefined,
 ): readonly string[] {
-  const others = present.filter((finalizer) => finalizer !== ORPHAN && finalizer !== FOREGROUND);
-  switch (propagation) {
-    case undefined: {
-      const decided = others.length < present.length;
-      return !decided && strategy.defaultDeletion === 'orphan' ? [...present, ORPHAN] : present;
-    }
-    case 'Orphan':
-      return [...others, ORPHAN];
-    case 'Foreground':
-      return [...others, FOREGROUND];
-    case 'Background':
-      return others;
-  }
+  const isCollectors = (finalizer: string): boolean => finalizer === ORPHAN || finalizer === FOREGROUND;
+  const earlier = present.find(isCollectors);
+  const byDefault = earlier ?? (defaultDeletion === 'orphan' ? ORPHAN : undefined);
+  const requested = propagation === undefined ? byDefault : finalizerOf[propagation];
+  const wanted = defaultDeletion === 'always background' ? undefined : requested;
+  if (wanted === earlier) return present;
+  const others = present.filter((finalizer) => !isCollectors(finalizer));
+  return wanted === undefined ? others : [...others, wanted];
 }
 
 function isNamespace(object: ApiObject): boolean {

@@ -1,6 +1,6 @@
 // The get and list verbs.
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go.
-import { badRequest, expired, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
+import { badRequest, expired, type ListMeta, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { Snapshot } from '../../cache/paged-lists.ts';
 import { lowerBound } from '../../cache/sorted-entries.ts';
@@ -68,11 +68,15 @@ export interface Page {
 export async function list(context: StoredContext): Promise<ApiResponse> {
   const options = parseListOptions(context.query, false);
   const found = await findEntries(context, options);
-  return listResponse(context, found.entries, {
+  return listResponse(context, found.entries, listMetadata(found));
+}
+
+export function listMetadata(found: Page): ListMeta {
+  return {
     resourceVersion: String(found.revision),
     ...(found.next === undefined ? {} : { continue: encodeContinue({ revision: found.revision, start: found.next }) }),
     ...(found.remaining === undefined ? {} : { remainingItemCount: found.remaining }),
-  });
+  };
 }
 
 export async function findEntries(context: StoredContext, options: ListOptions): Promise<Page> {

@@ -14,6 +14,7 @@ import {
   type Updated,
   withoutManagedFields,
 } from '../../resources/object-store.ts';
+import { afterRemoval } from '../after-removal.ts';
 import type { Allocated } from '../allocation/service-allocation.ts';
 import { allocatorOf, type StoredContext, strategyContext } from '../context.ts';
 import { entriesAfter, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
@@ -21,8 +22,10 @@ import { carryOver, metadataUpdateErrors } from '../metadata.ts';
 import { checkName } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
+import { checkStoredUid, preconditionFailed } from '../preconditions.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { createObject, type KnownManagers } from './create.ts';
+import { isFinished } from './deletion-plan.ts';
 
 /** PUT of an object, or of a subresource that has the object's schema. */
 export async function update(context: StoredContext): Promise<ApiResponse> {
@@ -86,7 +89,7 @@ export async function writeUpdate(
       return write();
     });
     await allocated?.releaseOld();
-    if (updated.kind === 'removed' && !dryRun) await allocator?.release(updated.entry.object());
+    if (updated.kind === 'removed' && !dryRun) await afterRemoval(registry, storedKind, updated.entry);
     return updated;
   } catch (error) {
     if (!mayHaveHappened(error)) {
@@ -105,24 +108,13 @@ async function createOnUpdate(
   // As upstream, a uid is a precondition here, and a resourceVersion is not.
   const { resourceVersion: _revision, ...metadata } = given.metadata ?? {};
   const object = { ...given, metadata };
-  if ((metadata.uid ?? '') !== '') {
+  const { registry, kind, storedKind, info, user, warnings } = context;
+  if (metadata.uid) {
     // The client meant to update an object that no longer exists.
-    const text = storageErrorText(context, namespace, dryRun, 'Precondition failed');
-    throw conflict(context.storedKind, context.info.name, text);
+    const mismatch = { field: 'UID', wanted: metadata.uid, found: '' } as const;
+    throw preconditionFailed(storedKind, { namespace, name: info.name }, mismatch, dryRun);
   }
-  const { registry, kind, storedKind, user, warnings } = context;
   return createObject(registry, { kind, storedKind, namespace, object, user, dryRun, warnings, managed, context });
-}
-
-/** The message of upstream's StorageError. In a dry run, its key lacks the prefix. */
-function storageErrorText(
-  { storedKind, info }: StoredContext,
-  namespace: string,
-  dryRun: boolean,
-  detail: string,
-): string {
-  const key = storedKind.cache.key(namespace, info.name).replace(dryRun ? /^\/registry(?=\/)/ : '', '');
-  return `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`;
 }
 
 /**
@@ -182,7 +174,7 @@ async function planUpdate(
     for (const warning of rules.warnings(candidate, old)) warnings.push(warning);
   }
   await registry.admission.validate({ ...attributes, object: candidate });
-  if (isFinished(candidate, storedKind.resource)) {
+  if (isFinished(candidate)) {
     return { kind: 'remove', last: candidate };
   }
   return { kind: 'write', object: (await kind.custom?.converter?.toStored(candidate)) ?? candidate };
@@ -202,12 +194,8 @@ const unconditionalUpdate: FieldError = {
 
 function checkPreconditions(context: StoredContext, current: Entry, desired: ObjectMeta, dryRun: boolean): void {
   const { storedKind, info } = context;
-  const uid = current.object().metadata?.uid ?? '';
   // In a patch, a changed uid is not a precondition; validation rejects it as an immutable field.
-  if (info.verb !== 'patch' && (desired.uid ?? '') !== '' && desired.uid !== uid) {
-    const detail = `Precondition failed: UID in precondition: ${desired.uid}, UID in object meta: ${uid}`;
-    throw conflict(storedKind, info.name, storageErrorText(context, current.namespace, dryRun, detail));
-  }
+  if (info.verb !== 'patch') checkStoredUid(storedKind, current, desired.uid, dryRun);
   const revision = desired.resourceVersion ?? '';
   if (revision === '' || revision === '0') {
     if (storedKind.strategy.allowUnconditionalUpdate === false && info.verb === 'update') {
@@ -251,14 +239,4 @@ function sameSpecification(next: ApiObject, old: ApiObject, hasStatus: boolean):
     return hasStatus ? rest : { ...rest, status };
   };
   return jsonEqual(withoutMetadata(next), withoutMetadata(old));
-}
-
-/** A terminating object is removed once it has no finalizers and no grace period. */
-export function isFinished(object: ApiObject, resource: string): boolean {
-  const { deletionTimestamp, deletionGracePeriodSeconds = 0, finalizers = [] } = object.metadata ?? {};
-  if (deletionTimestamp === undefined || finalizers.length > 0 || deletionGracePeriodSeconds > 0) {
-    return false;
-  }
-  const specFinalizers = (object as { spec?: { finalizers?: readonly string[] } }).spec?.finalizers ?? [];
-  return resource !== 'namespaces' || specFinalizers.length === 0;
 }
