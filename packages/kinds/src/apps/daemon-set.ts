@@ -52,7 +52,10 @@ export const daemonSetStrategy = defineStrategy<DaemonSet>({
     for (const counter of counters) validateNonNegative(errors, next.status?.[counter], `status.${counter}`);
     validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
   },
-  warnings: (next, old) => templateWarnings(next, old, next.spec?.template, 'spec.template'),
+  warnings: (next, old) => {
+    const keepsTemplate = old !== undefined && templateGeneration(next.metadata) === templateGeneration(old.metadata);
+    return keepsTemplate ? [] : templateWarnings(next, old, next.spec?.template, 'spec.template');
+  },
   columns: [
     nameColumn,
     count('Desired', (set) => set.status?.desiredNumberScheduled),

@@ -58,9 +58,12 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
 
 function statefulSetWarnings(next: StatefulSet, old: StatefulSet | undefined): readonly string[] {
   const forTemplate = templateWarnings(next, old, next.spec?.template, 'spec.template');
-  if (old !== undefined && next.metadata?.generation === old.metadata?.generation) return forTemplate;
+  // Upstream's path has a further step on update, with a capital letter.
+  const step = old === undefined ? '' : '.Spec';
   const claims = next.spec?.volumeClaimTemplates ?? [];
-  const forClaims = claims.flatMap(({ spec }, index) => claimWarnings(spec, `spec.volumeClaimTemplates[${index}]`));
+  const forClaims = claims.flatMap(({ spec }, index) =>
+    claimWarnings(spec, `spec.volumeClaimTemplates[${index}]${step}`),
+  );
   if ((next.spec?.revisionHistoryLimit ?? 0) >= 0) return [...forTemplate, ...forClaims];
   const detail = 'a negative value retains all historical revisions; a value >= 0 is recommended';
   return [...forTemplate, ...forClaims, `spec.revisionHistoryLimit: ${detail}`];

@@ -1,12 +1,12 @@
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateCronJobCreate.
 import type { CronJob, CronJobSpec } from '@wherry/api';
 import { parseSchedule, ScheduleError, since, zoneOffset } from '@wherry/formats';
-import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, NONE, nameColumn, podColumns, selectorText, text, trueFalse } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import { validateNonNegative, validateOneOf, validateRequired } from '../validation/fields.ts';
 import { validateJobSpec } from './job-spec.ts';
+import { jobWarnings } from './warnings.ts';
 
 /** A Job's name is the CronJob's, a dash and the scheduled minute, and must fit into 63 characters. */
 const NAME_LENGTH_MAX = 52;
@@ -22,8 +22,7 @@ export const cronJobStrategy = defineStrategy<CronJob>({
     }
   },
   validateChange: (errors, next, old) => validateCronJobSpec(errors, next.spec, old.spec ?? emptySpec),
-  warnings: (next, old) =>
-    workloadWarnings(next, old, next.spec?.jobTemplate.spec?.template, 'spec.jobTemplate.spec.template'),
+  warnings: (next, old) => jobWarnings(next, old, next.spec?.jobTemplate.spec, 'spec.jobTemplate.spec'),
   columns: [
     nameColumn,
     text('Schedule', (job) => job.spec?.schedule ?? ''),

@@ -2,7 +2,6 @@
 import { isConditionTrue, type Job, type JobSpec, labelsMatch } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
 import { readSelector, validateTemplateLabels } from '../apps/workload.ts';
-import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { withDefaultLabels } from '../strategy/old-metadata.ts';
@@ -12,6 +11,7 @@ import { dns1123Label } from '../validation/names.ts';
 import { validateJobSpec } from './job-spec.ts';
 import { validateJobStatus } from './job-status.ts';
 import { validateJobUpdate } from './job-update.ts';
+import { jobWarnings } from './warnings.ts';
 
 const uidLabels = ['controller-uid', 'batch.kubernetes.io/controller-uid'] as const;
 const nameLabels = ['job-name', 'batch.kubernetes.io/job-name'] as const;
@@ -27,7 +27,7 @@ export const jobStrategy = defineStrategy<Job>({
   validateChange: validateJobUpdate,
   prepareForStatus: (next) => withDefaultLabels(next, next.spec?.template.metadata?.labels),
   validateStatus: validateJobStatus,
-  warnings: (next, old) => workloadWarnings(next, old, next.spec?.template),
+  warnings: (next, old) => jobWarnings(next, old, next.spec, 'spec'),
   fieldSelectors: { 'status.successful': (job) => String(job.status?.succeeded ?? 0) },
   columns: [
     nameColumn,

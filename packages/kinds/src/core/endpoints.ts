@@ -24,7 +24,8 @@ export const endpointsStrategy = defineStrategy<Endpoints>({
   columns: [nameColumn, text('Endpoints', endpointsText), ageColumn],
 });
 
-function endpointsWarnings({ subsets }: Endpoints): readonly string[] {
+function endpointsWarnings({ metadata, subsets }: Endpoints): readonly string[] {
+  if (metadata?.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller') return [];
   return (subsets ?? []).flatMap((subset, index) =>
     (['addresses', 'notReadyAddresses'] as const).flatMap((field) =>
       (subset[field] ?? []).flatMap(({ ip }, at) => ipWarnings(ip, `subsets[${index}].${field}[${at}].ip`)),

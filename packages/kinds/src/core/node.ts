@@ -27,9 +27,8 @@ export const nodeStrategy = defineStrategy<Node>({
   prepareForStatus: withoutDynamicConfiguration,
   validateStatus: validateNodeUpdate,
   warnings: ({ spec }) => [
-    ...(spec?.configSource === undefined ? [] : ['spec.configSource: the feature is no longer available']),
-    ...(spec?.podCIDRs ?? []).flatMap((cidr, index) => cidrWarnings(cidr, `spec.podCIDRs[${index}]`)),
     ...(spec?.externalID ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes'] : []),
+    ...(spec?.podCIDRs ?? []).flatMap((cidr, index) => cidrWarnings(cidr, `spec.podCIDRs[${index}]`)),
   ],
   fieldSelectors: { 'spec.unschedulable': (node) => String(node.spec?.unschedulable ?? false) },
   columns: [

@@ -1,5 +1,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateResourceQuota.
+
 import type { ResourceQuota, ResourceQuotaSpec } from '@wherry/api';
+import { compareQuantities } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
@@ -45,6 +47,7 @@ export const resourceQuotaStrategy = defineStrategy<ResourceQuota>({
     validateAmounts(errors, next.status?.hard, 'status.hard');
     validateAmounts(errors, next.status?.used, 'status.used');
   },
+  warnings: (quota, old) => (old === undefined ? requestWarnings(quota.spec?.hard ?? {}) : []),
   columns: [
     nameColumn,
     text('Request', (quota) => usage(quota, (name) => !name.startsWith('limits.'))),
@@ -52,6 +55,18 @@ export const resourceQuotaStrategy = defineStrategy<ResourceQuota>({
     ageColumn,
   ],
 });
+
+/** `cpu` and `memory` are other names of their requests. */
+function requestWarnings(hard: StringMap): readonly string[] {
+  return ['cpu', 'memory', 'storage', 'ephemeral-storage'].flatMap((resource) => {
+    const usesShortName = hard[`requests.${resource}`] === undefined && (resource === 'cpu' || resource === 'memory');
+    const requestName = usesShortName ? resource : `requests.${resource}`;
+    const request = hard[requestName];
+    const limit = hard[`limits.${resource}`];
+    if (request === undefined || limit === undefined || compareQuantities(request, limit) <= 0) return [];
+    return [`ResourceQuota ${requestName} (${request}) should be less than limits.${resource} (${limit})`];
+  });
+}
 
 function validateQuotaSpec(errors: ErrorList, spec: ResourceQuotaSpec): void {
   validateAmounts(errors, spec.hard, 'spec.hard');

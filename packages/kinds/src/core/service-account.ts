@@ -1,6 +1,6 @@
 // Upstream: pkg/registry/core/serviceaccount/strategy.go.
 import type { ServiceAccount } from '@wherry/api';
-import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
+import { ageColumn, nameColumn } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 
 const MOUNTABLE_ANNOTATION = 'kubernetes.io/enforce-mountable-secrets';
@@ -14,7 +14,7 @@ export const serviceAccountStrategy = defineStrategy<ServiceAccount>({
     const advice = 'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
     return [`metadata.annotations[${MOUNTABLE_ANNOTATION}]: ${advice}`];
   },
-  columns: [nameColumn, text('Secrets', ({ secrets = [] }) => secrets.length), ageColumn],
+  columns: [nameColumn, ageColumn],
 });
 
 /** Only the name of a Secret reference is kept. */

@@ -19,7 +19,7 @@ it('of a ServiceAccount’s secrets only the names are kept', () => {
   };
   const result = created(serviceAccountStrategy, account);
   expect(result.secrets).toEqual([{ name: 's' }]);
-  expect(Object.keys(row(serviceAccountStrategy, result))).toEqual(['Name', 'Secrets', 'Age']);
+  expect(Object.keys(row(serviceAccountStrategy, result))).toEqual(['Name', 'Age']);
 });
 
 it('a ServiceAccount gets a warning when enforce-mountable-secrets is added', () => {

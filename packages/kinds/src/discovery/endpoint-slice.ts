@@ -23,6 +23,7 @@ type SliceEndpoint = EndpointSlice['endpoints'][number];
 type SlicePort = NonNullable<EndpointSlice['ports']>[number];
 
 const addressTypes = ['FQDN', 'IPv4', 'IPv6'];
+const controllers = ['endpointslice-controller.k8s.io', 'endpointslicemirroring-controller.k8s.io'];
 const protocols = ['SCTP', 'TCP', 'UDP'];
 const ENDPOINTS_MAX = 1000;
 const ADDRESSES_MAX = 100;
@@ -60,10 +61,13 @@ function withoutTopology(slice: EndpointSlice): EndpointSlice {
   return { ...slice, endpoints: slice.endpoints.map(({ deprecatedTopology: _topology, ...endpoint }) => endpoint) };
 }
 
-function sliceWarnings({ addressType, endpoints, metadata }: EndpointSlice): readonly string[] {
-  if (addressType === 'FQDN') return ['spec.addressType: FQDN endpoints are deprecated'];
+function sliceWarnings(
+  { addressType, endpoints, metadata }: EndpointSlice,
+  old: EndpointSlice | undefined,
+): readonly string[] {
+  if (addressType === 'FQDN') return old === undefined ? ['spec.addressType: FQDN endpoints are deprecated'] : [];
   // The controller's slices are large and hold pod IPs, which the pods' own warnings cover.
-  if (metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] === 'endpointslice-controller.k8s.io') return [];
+  if (controllers.includes(metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] ?? '')) return [];
   return (endpoints ?? []).flatMap(({ addresses }, index) =>
     (addresses ?? []).flatMap((address, at) => ipWarnings(address, `endpoints[${index}].addresses[${at}]`)),
   );

@@ -2,6 +2,7 @@
 
 import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
+import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, count, flag, NONE, nameColumn, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
@@ -71,6 +72,14 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
       'spec.volumeLifecycleModes',
     );
   },
+  warnings: ({ spec }, old) => {
+    const isNewlyRequested =
+      (spec.tokenRequests ?? []).length > 0 && !semanticEqual(spec.tokenRequests, old?.spec.tokenRequests);
+    if (!isNewlyRequested || spec.serviceAccountTokenInSecrets !== undefined) return [];
+    const advice =
+      'if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes';
+    return [`spec.serviceAccountTokenInSecrets is unset; ${advice}`];
+  },
   columns: [
     nameColumn,
     flag('AttachRequired', ({ spec }) => spec.attachRequired ?? true),
@@ -131,4 +140,14 @@ export const csiStorageCapacityStrategy = defineStrategy<CSIStorageCapacity>({
     validateImmutable(errors, next.nodeTopology, old.nodeTopology, 'nodeTopology');
     validateImmutable(errors, next.storageClassName, old.storageClassName, 'storageClassName');
   },
+  warnings: ({ nodeTopology }) => [
+    ...(nodeTopology?.matchExpressions ?? []).flatMap(({ key }, index) => {
+      const advice = nodeLabelWarning(key);
+      return advice === undefined ? [] : [`nodeTopology.matchExpressions[${index}].key: ${key} is ${advice}`];
+    }),
+    ...Object.keys(nodeTopology?.matchLabels ?? {}).flatMap((key) => {
+      const advice = nodeLabelWarning(key);
+      return advice === undefined ? [] : [`nodeTopology.matchLabels.${key}: ${advice}`];
+    }),
+  ],
 });

@@ -21,7 +21,12 @@ export function prepareNewService(service: Service, clusterFamilies: readonly Ip
 export function prepareServiceUpdate(next: Service, old: Service, clusterFamilies: readonly IpFamily[]): Service {
   const oldSpec = specOf(old);
   const spec = withoutTypeDependentFields(withAllocated(specOf(next), oldSpec), oldSpec);
-  return { ...next, spec: withFamilies(withSharedNodePorts(spec), oldSpec, clusterFamilies) };
+  const losesIngress = spec.type !== 'LoadBalancer' && next.status?.loadBalancer?.ingress !== undefined;
+  return {
+    ...next,
+    spec: withFamilies(withSharedNodePorts(spec), oldSpec, clusterFamilies),
+    ...(losesIngress ? { status: { ...next.status, loadBalancer: {} } } : {}),
+  };
 }
 
 /** Old clients set only `clusterIP`. */

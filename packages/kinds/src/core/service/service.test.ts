@@ -297,3 +297,11 @@ test('columns', () => {
     'External-IP': '<none>',
   });
 });
+
+test('a Service that is no LoadBalancer any more loses its ingress points', () => {
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } };
+  const old = { ...created(serviceStrategy, service({ type: 'LoadBalancer' })), status };
+  const statusAs = (type) => serviceStrategy.prepareForUpdate(service({ type }, status), old, testContext).status;
+  expect(statusAs('LoadBalancer')).toEqual(status);
+  expect(statusAs('ClusterIP')).toEqual({ loadBalancer: {} });
+});

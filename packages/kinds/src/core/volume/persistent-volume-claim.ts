@@ -32,7 +32,10 @@ export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClai
     ...withBothDataSources(withSupportedDataSources(claim)),
     status: { phase: 'Pending' },
   }),
-  prepareForUpdate: withBothDataSources,
+  prepareForUpdate: (next, old) => {
+    const hadSource = old.spec?.dataSource !== undefined || old.spec?.dataSourceRef !== undefined;
+    return withBothDataSources(hadSource ? next : withSupportedDataSources(next));
+  },
   validateCreate: (errors, claim) => validateClaimSpec(errors, claim.spec ?? emptySpec, 'spec'),
   validateChange: (errors, next, old) => {
     const hadGroup = Boolean(old.spec?.dataSource?.apiGroup || old.spec?.dataSourceRef?.apiGroup);
@@ -67,8 +70,8 @@ export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClai
 });
 
 /**
- * As upstream, drops a `dataSource` that is neither a claim nor a VolumeSnapshot, and a `dataSourceRef` with a
- * namespace.
+ * As upstream, drops a `dataSourceRef` with a namespace, and then a `dataSource` that stands alone and is neither a
+ * claim nor a VolumeSnapshot.
  */
 function withSupportedDataSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef, ...rest } = claim.spec ?? emptySpec;
@@ -79,7 +82,11 @@ function withSupportedDataSources(claim: PersistentVolumeClaim): PersistentVolum
   const isSameNamespace = dataSourceRef !== undefined && !dataSourceRef.namespace;
   return {
     ...claim,
-    spec: { ...rest, ...(isKnown && dataSource ? { dataSource } : {}), ...(isSameNamespace ? { dataSourceRef } : {}) },
+    spec: {
+      ...rest,
+      ...((isKnown || isSameNamespace) && dataSource ? { dataSource } : {}),
+      ...(isSameNamespace ? { dataSourceRef } : {}),
+    },
   };
 }
 
@@ -89,7 +96,7 @@ function withBothDataSources(claim: PersistentVolumeClaim): PersistentVolumeClai
   if (dataSource !== undefined && dataSourceRef === undefined) {
     return { ...claim, spec: { ...claim.spec, dataSourceRef: dataSource } };
   }
-  if (dataSource === undefined && dataSourceRef !== undefined && dataSourceRef.namespace === undefined) {
+  if (dataSource === undefined && dataSourceRef !== undefined && !dataSourceRef.namespace) {
     return { ...claim, spec: { ...claim.spec, dataSource: dataSourceRef } };
   }
   return claim;

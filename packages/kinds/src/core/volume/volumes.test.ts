@@ -230,3 +230,26 @@ it('warns of deprecated fields', () => {
   ]);
   expect(persistentVolumeStrategy.warnings?.(volume(), undefined)).toEqual([]);
 });
+
+describe("a claim's data source that is dropped", () => {
+  const source = { apiGroup: 'example.com', kind: 'Seed', name: 's' };
+  const claimWith = (sources) => ({
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'c' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...sources },
+  });
+
+  it.each([
+    { dataSource: source },
+    { dataSourceRef: { ...source, namespace: 'other' } },
+  ])('is dropped again when %j is applied a second time', (sources) => {
+    const stored = created(persistentVolumeClaimStrategy, claimWith(sources));
+    expect(updateErrors(persistentVolumeClaimStrategy, stored, claimWith(sources))).toEqual([]);
+  });
+
+  it('is not one beside a dataSourceRef, which it must match', () => {
+    const claim = claimWith({ dataSource: source, dataSourceRef: { ...source, name: 'other' } });
+    expect(createErrors(persistentVolumeClaimStrategy, claim)).toEqual([expect.stringContaining('must match')]);
+  });
+});
