@@ -54,6 +54,27 @@ describe('OpenAPI v3', () => {
     expect(ids).toContain('readCoreV1NamespacedPodLog');
   });
 
+  it('describes every operation and parameter', () => {
+    const items = Object.values(core.paths);
+    const operations = items.flatMap(({ parameters: _shared, ...methods }) => Object.values(methods));
+    const parameters = [...items, ...operations].flatMap(({ parameters = [] }) => parameters);
+    expect([...operations, ...parameters].filter(({ description }) => !description)).toEqual([]);
+    expect(Object.fromEntries(operations.map((each) => [each.operationId, each.description]))).toMatchObject({
+      getCoreV1APIResources: 'get available resources',
+      listCoreV1NamespacedConfigMap: 'list or watch objects of kind ConfigMap',
+      listCoreV1ComponentStatus: 'list objects of kind ComponentStatus',
+      createCoreV1NamespacedEvent: 'create an Event',
+      createCoreV1NamespacedEndpoints: 'create Endpoints',
+      createCoreV1NamespacedPodEviction: 'create eviction of a Pod',
+      deleteCoreV1NamespacedPod: 'delete a Pod',
+      deleteCoreV1CollectionNamespacedPod: 'delete collection of Pod',
+      readCoreV1NamespacedPodLog: 'read log of the specified Pod',
+      replaceCoreV1Node: 'replace the specified Node',
+      patchCoreV1NodeStatus: 'partially update status of the specified Node',
+      connectCoreV1PostNamespacedPodExec: 'connect POST requests to exec of Pod',
+    });
+  });
+
   it('advertises fieldValidation and dryRun to kubectl', () => {
     const patch = at(apps, 'paths', '/apis/apps/v1/namespaces/{namespace}/deployments/{name}', 'patch');
     const names = (at(patch, 'parameters') as { name: string }[]).map(({ name }) => name);

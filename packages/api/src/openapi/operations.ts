@@ -16,6 +16,7 @@ export interface GroupVersionKind {
 export interface Operation {
   readonly method: Method;
   readonly operationId: string;
+  readonly description: string;
   readonly tag: string;
   /** Value of `x-kubernetes-action`; undefined for discovery. */
   readonly action?: string;
@@ -79,6 +80,7 @@ function discoveryPath(path: string, group: string, version: string): PathItem {
   const operation: Operation = {
     method: 'get',
     operationId: `get${idPrefix(group, version)}APIResources`,
+    description: 'get available resources',
     tag: tagOf(group, version),
     query: [],
     response: { definition: `${META}APIResourceList`, codes: [200] },
@@ -125,6 +127,7 @@ function collectionOperations(entry: ServedResource): Operation[] {
   if (verbs.includes('create')) {
     operations.push({
       ...common(entry, 'post', 'post', `create${prefix}${scoped}`),
+      description: `create ${withArticle(kind)}`,
       query: write,
       body: { definition, required: true },
       response: { definition, codes: [200, 201, 202] },
@@ -133,6 +136,7 @@ function collectionOperations(entry: ServedResource): Operation[] {
   if (verbs.includes('deletecollection')) {
     operations.push({
       ...common(entry, 'delete', 'deletecollection', `delete${prefix}Collection${scoped}`),
+      description: `delete collection of ${kind}`,
       query: deleteCollectionQuery,
       body: { definition: `${META}DeleteOptions`, required: false },
       response: { definition: `${META}Status`, codes: [200] },
@@ -145,6 +149,7 @@ function listOperation(entry: ServedResource, operationId: string): Operation {
   const definition = definitionName({ ...entry, kind: entry.listKind ?? `${entry.kind}List` });
   return {
     ...common(entry, 'get', 'list', operationId),
+    description: `${entry.verbs.includes('watch') ? 'list or watch' : 'list'} objects of kind ${entry.kind}`,
     query: list,
     response: { definition, codes: [200], stream: entry.verbs.includes('watch') },
   };
@@ -152,11 +157,12 @@ function listOperation(entry: ServedResource, operationId: string): Operation {
 
 function itemOperations(entry: ServedResource): Operation[] {
   const scoped = `${entry.namespaced ? 'Namespaced' : ''}${entry.kind}`;
-  const operations = objectOperations(entry, entry.verbs, entry, scoped);
+  const operations = objectOperations(entry, entry.verbs, entry, scoped, `the specified ${entry.kind}`);
   if (entry.verbs.includes('delete')) {
     const id = `delete${idPrefix(entry.group, entry.version)}${scoped}`;
     operations.push({
       ...common(entry, 'delete', 'delete', id),
+      description: `delete ${withArticle(entry.kind)}`,
       query: deleteQuery,
       body: { definition: `${META}DeleteOptions`, required: false },
       response: { definition: entry.returnsDeleted ? definitionName(entry) : `${META}Status`, codes: [200, 202] },
@@ -168,13 +174,15 @@ function itemOperations(entry: ServedResource): Operation[] {
 function subresourceOperations(entry: ServedResource, sub: ServedSubresource): Operation[] {
   const scoped = `${entry.namespaced ? 'Namespaced' : ''}${entry.kind}${capitalized(sub.name)}`;
   const prefix = idPrefix(entry.group, entry.version);
+  const subject = `${sub.name} of the specified ${entry.kind}`;
   const query = connectQueries[sub.name];
   if (query === undefined) {
-    const operations = objectOperations(entry, sub.verbs, sub, scoped);
+    const operations = objectOperations(entry, sub.verbs, sub, scoped, subject);
     if (!sub.verbs.includes('create')) return operations;
     const definition = definitionName(sub);
     const create: Operation = {
       ...common({ ...entry, ...gvkOf(sub) }, 'post', 'post', `create${prefix}${scoped}`),
+      description: `create ${sub.name} of ${withArticle(entry.kind)}`,
       tag: tagOf(entry.group, entry.version),
       query: write,
       body: { definition, required: true },
@@ -183,13 +191,19 @@ function subresourceOperations(entry: ServedResource, sub: ServedSubresource): O
     return [...operations, create];
   }
   if (sub.name === 'log') {
-    return [{ ...common(entry, 'get', 'get', `read${prefix}${scoped}`), query, response: { codes: [200] } }];
+    const description = `read ${subject}`;
+    return [
+      { ...common(entry, 'get', 'get', `read${prefix}${scoped}`), description, query, response: { codes: [200] } },
+    ];
   }
   return sub.verbs.flatMap((verb) => {
     const method = connectMethods[verb];
     if (method === undefined) return [];
     const id = `connect${prefix}${capitalized(method)}${scoped}`;
-    return [{ ...common({ ...entry, ...gvkOf(sub) }, method, 'connect', id), query, response: { codes: [200] } }];
+    const description = `connect ${method.toUpperCase()} requests to ${sub.name} of ${entry.kind}`;
+    return [
+      { ...common({ ...entry, ...gvkOf(sub) }, method, 'connect', id), description, query, response: { codes: [200] } },
+    ];
   });
 }
 
@@ -207,11 +221,13 @@ function objectOperations(
   verbs: readonly string[],
   shape: GroupVersionKind,
   scoped: string,
+  subject: string,
 ): Operation[] {
   const definition = definitionName(shape);
   const prefix = idPrefix(entry.group, entry.version);
   const operation = (method: Method, action: string, id: string) => ({
     ...common(entry, method, action, `${id}${prefix}${scoped}`),
+    description: `${id === 'patch' ? 'partially update' : id} ${subject}`,
     kind: gvkOf(shape),
   });
   const operations: Operation[] = [];
@@ -267,6 +283,12 @@ export function tagOf(group: string, version: string): string {
 
 function groupWords(group: string): string[] {
   return group === '' ? ['core'] : group.replace(/\.k8s\.io$/, '').split('.');
+}
+
+/** `a Pod`, `an Event`, `Endpoints`. */
+function withArticle(kind: string): string {
+  if (/[^s]s$/.test(kind)) return kind;
+  return `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}`;
 }
 
 function capitalized(text: string): string {

@@ -4,6 +4,7 @@ import { resourceTable } from '../resources/generated/table.ts';
 import { facts } from '../schema/table.ts';
 import { type CustomKind, customSchemas } from './custom-kinds.ts';
 import { type Operation, type PathItem, pathsOf, resourcePaths } from './operations.ts';
+import { parameterDescriptions } from './parameter-descriptions.ts';
 import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions } from './parameters.ts';
 import { type Json, referencePath, schemasOf } from './schemas.ts';
 
@@ -42,6 +43,7 @@ function parameter(name: string, where: 'path' | 'query'): Json {
   return {
     name,
     in: where,
+    description: parameterDescriptions[name],
     type: parameterType(name),
     uniqueItems: true,
     ...(where === 'path' ? { required: true } : {}),
@@ -49,7 +51,7 @@ function parameter(name: string, where: 'path' | 'query'): Json {
 }
 
 function operationDocument(operation: Operation, mediaTypes: MediaTypes): Json {
-  const { tag, operationId, query, body, response, action, kind } = operation;
+  const { tag, description, operationId, query, body, response, action, kind } = operation;
   const schema =
     response.definition === undefined ? { type: 'string' } : { $ref: referencePath(response.definition, 'v2') };
   const parameters = query.map((name) => parameter(name, 'query'));
@@ -61,6 +63,7 @@ function operationDocument(operation: Operation, mediaTypes: MediaTypes): Json {
   const responses = response.codes.map((code) => [code, { description: responseDescriptions[code], schema }]);
   return {
     tags: [tag],
+    description,
     operationId,
     schemes: ['https'],
     consumes: body?.patch === true ? mediaTypes.patches : ['*/*'],

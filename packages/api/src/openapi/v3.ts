@@ -1,10 +1,12 @@
 // OpenAPI v3: an index, and one document per group and version.
+
 import { fnv1a64 } from '@wherry/formats';
 import { everyGroupVersion, factsText } from '../generated/facts.ts';
 import { resourceTable } from '../resources/generated/table.ts';
 import { facts } from '../schema/table.ts';
 import { type CustomKind, customSchemas, listMeta, objectMeta } from './custom-kinds.ts';
 import { type Operation, type PathItem, pathsOf, resourcePaths } from './operations.ts';
+import { parameterDescriptions } from './parameter-descriptions.ts';
 import { customMediaTypes, type MediaTypes, parameterType, responseDescriptions } from './parameters.ts';
 import { type Json, referencePath, schemasOf } from './schemas.ts';
 
@@ -83,17 +85,24 @@ function pathDocument({ pathParameters, operations, mediaTypes }: PathItem): Jso
 
 function parameter(name: string, where: 'path' | 'query'): Json {
   const schema = { type: parameterType(name), uniqueItems: true };
-  return { name, in: where, ...(where === 'path' ? { required: true } : {}), schema };
+  return {
+    name,
+    in: where,
+    description: parameterDescriptions[name],
+    ...(where === 'path' ? { required: true } : {}),
+    schema,
+  };
 }
 
 function operationDocument(operation: Operation, mediaTypes: MediaTypes): Json {
-  const { tag, operationId, query, body, response, action, kind } = operation;
+  const { tag, description, operationId, query, body, response, action, kind } = operation;
   const responses = response.codes.map((code) => [
     code,
     { description: responseDescriptions[code], content: responseContent(operation, mediaTypes) },
   ]);
   return {
     tags: [tag],
+    description,
     operationId,
     ...(query.length === 0 ? {} : { parameters: query.map((name) => parameter(name, 'query')) }),
     ...(body === undefined ? {} : { requestBody: requestBody(body, mediaTypes) }),
