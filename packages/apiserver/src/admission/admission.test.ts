@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { startTestServer, type TestResponse, type TestServer } from '../testing/test-server.ts';
+import { runtimeClass } from './plugins/runtime-class.ts';
 
 let api: TestServer;
 let namespace = '';
@@ -256,6 +257,32 @@ describe('pods', () => {
     expect((await post('pods/p/binding', body)).status).toBe(201);
     const bound = await api.request('GET', `${path('pods')}/p`);
     expect(bound.json.metadata?.labels).toEqual({ own: 'y', 'topology.kubernetes.io/zone': 'z1' });
+    const placed = await post('pods', pod({ nodeName: 'zoned' }));
+    expect(placed.json.metadata?.labels).toEqual({ 'topology.kubernetes.io/zone': 'z1' });
+  });
+
+  it('are refused if a later mutation chooses a RuntimeClass with an overhead', async () => {
+    const plugin = runtimeClass({ readFresh: async () => ({ overhead: { podFixed: { memory: '64Mi' } } }) });
+    const storedKind = { group: '', resource: 'pods' };
+    const attributes = { operation: 'CREATE', subresource: '', storedKind, name: 'p' };
+    await expect(plugin.validate({ ...attributes, object: pod({ runtimeClassName: 'heavy' }) })).rejects.toThrow(
+      "Pod's Overhead doesn't match RuntimeClass's defined Overhead",
+    );
+  });
+
+  it('get the defaults of a newer LimitRange when they are resized', async () => {
+    const resources = { requests: { cpu: '100m' } };
+    await post('pods', pod({ containers: [{ ...container, resources }] }, { name: 'p' }));
+    await post('limitranges', {
+      metadata: { name: 'l' },
+      spec: { limits: [{ type: 'Container', default: { cpu: '1' } }] },
+    });
+    await settled();
+    const { json } = await api.request('PATCH', `${path('pods')}/p/resize`, {
+      body: { spec: { containers: [{ name: 'c', resources: { requests: { cpu: '200m' } } }] } },
+      headers: { 'content-type': 'application/strategic-merge-patch+json' },
+    });
+    expect(json.spec.containers[0].resources).toEqual({ requests: { cpu: '200m' }, limits: { cpu: '1' } });
   });
 
   it('use only the Secrets that their ServiceAccount lists, if it enforces that', async () => {

@@ -84,6 +84,24 @@ describe('limits', () => {
       pod({ limits: { cpu: '600m' } }, { limits: { cpu: '600m' } }),
       ['maximum cpu usage per Pod is 1, but limit is 1200m'],
     ],
+    [
+      'pod sum in the unit of its containers',
+      range({ type: 'Pod', max: { memory: '1Gi' } }),
+      pod({ limits: { memory: '1Gi' } }, { limits: { memory: '512Mi' } }),
+      ['maximum memory usage per Pod is 1Gi, but limit is 1536Mi'],
+    ],
+    [
+      'pod sum without the overhead',
+      range({ type: 'Pod', max: { cpu: '1' } }),
+      { spec: { ...pod({ requests: { cpu: '1' }, limits: { cpu: '1' } }).spec, overhead: { cpu: '250m' } } },
+      [],
+    ],
+    [
+      "the pod's own limit in place of the sum",
+      range({ type: 'Pod', max: { cpu: '1' } }),
+      { spec: { ...pod({ limits: { cpu: '1' } }).spec, resources: { limits: { cpu: '2' } } } },
+      ['maximum cpu usage per Pod is 1, but limit is 2'],
+    ],
   ])('%s', (_, limits, given, expected) => {
     expect(limitProblems(given, limits, 'pods')).toEqual(expected);
   });

@@ -4,16 +4,13 @@ import {
   type ApiObject,
   type Container,
   compareQuantities,
+  containerTotals,
   forbidden,
   type LimitRange,
   type LimitRangeItem,
   type PersistentVolumeClaim,
   type Pod,
   type PodSpec,
-  podLimits,
-  podRequests,
-  quantityOf,
-  quantityOfMilli,
   quantityToNumber,
   type ResourceRequirements,
   resources,
@@ -35,7 +32,8 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
     resources: ['/pods', '/persistentvolumeclaims'],
     admit(attributes, object) {
       // Defaults apply only on create, since a pod's resources are immutable afterwards.
-      if (attributes.storedKind.resource !== 'pods' || !isCreate(attributes)) {
+      const isResize = attributes.subresource === 'resize' && attributes.old?.metadata?.deletionTimestamp === undefined;
+      if (attributes.storedKind.resource !== 'pods' || !(isCreate(attributes) || isResize)) {
         return object;
       }
       let pod = object as Pod;
@@ -128,16 +126,17 @@ function podProblems(pod: Pod, item: LimitRangeItem): readonly string[] {
         problemsOf(container.resources ?? {}, item),
       );
     case 'Pod':
-      return problemsOf({ requests: sums(podRequests(pod)), limits: sums(podLimits(pod)) }, item);
+      return problemsOf({ requests: podAmounts(pod, 'requests'), limits: podAmounts(pod, 'limits') }, item);
     default:
       return [];
   }
 }
 
-function sums(amounts: Readonly<Record<string, number>>): Amounts {
-  const text = (name: string, amount: number): string =>
-    name === 'cpu' ? quantityOfMilli(Math.ceil(amount)) : quantityOf(Math.ceil(amount));
-  return Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, text(name, amount)]));
+/** The containers' total, or the pod's own cpu and memory. The overhead of a RuntimeClass does not count. */
+function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
+  if (spec === undefined) return {};
+  const own = Object.entries(spec.resources?.[field] ?? {}).filter(([name]) => name === 'cpu' || name === 'memory');
+  return { ...containerTotals(spec, field), ...Object.fromEntries(own) };
 }
 
 function problemsOf(

@@ -1,4 +1,4 @@
-import { type ApiObject, type Binding, type Labels, resources } from '@wherry/api';
+import { type ApiObject, type Binding, type Labels, type Pod, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionPlugin } from '../chain.ts';
 
@@ -13,17 +13,22 @@ function withTopologyLabels<T extends ApiObject>(object: T, labels: Labels = {})
   return { ...object, metadata: { ...object.metadata, labels: { ...object.metadata?.labels, ...added } } };
 }
 
-/** Copies the node's zone and region labels into a Binding, from which they reach the pod (KEP-4742). */
+/** Copies the node's zone and region labels into a new pod that names its node, or into its Binding (KEP-4742). */
 export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'PodTopologyLabels',
     resources: ['/pods'],
     admit({ operation, subresource }, object) {
-      if (operation !== 'CREATE' || subresource !== 'binding') {
-        return object;
-      }
-      const node = reader.cacheOf(resources.nodes).get('', (object as Binding).target.name ?? '');
-      return withTopologyLabels(object, node?.attributes.labels);
+      const nodeName = operation === 'CREATE' ? chosenNode(subresource, object) : undefined;
+      if (!nodeName) return object;
+      return withTopologyLabels(object, reader.cacheOf(resources.nodes).get('', nodeName)?.attributes.labels);
     },
   };
+}
+
+function chosenNode(subresource: string, object: ApiObject): string | undefined {
+  if (subresource === '') return (object as Pod).spec?.nodeName;
+  if (subresource !== 'binding') return undefined;
+  const { kind, name } = (object as Binding).target;
+  return kind === 'Node' ? name : undefined;
 }

@@ -5,6 +5,8 @@ import { sameQuantity, semanticEqual } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, displayName, isCreate } from '../chain.ts';
 
+const OVERHEAD_MISMATCH = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
+
 /** Applies a RuntimeClass's overhead, node selector and tolerations to new pods. */
 export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
   return {
@@ -20,13 +22,8 @@ export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
     },
     validate(attributes) {
       const { spec } = (attributes.object ?? {}) as Pod;
-      if (!isCreate(attributes) || spec?.overhead === undefined) {
-        return;
-      }
-      const found = reader.read(resources.runtimeclasses, '', spec.runtimeClassName ?? '');
-      if (found?.overhead === undefined) {
-        throw deny(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
-      }
+      const hasNeither = spec?.overhead === undefined && spec?.runtimeClassName === undefined;
+      return !isCreate(attributes) || hasNeither ? undefined : checkOverhead(attributes, spec, reader);
     },
   };
 }
@@ -41,11 +38,24 @@ async function withRuntimeClass(
   name: string,
   reader: ObjectReader,
 ): Promise<Pod> {
-  const found = await reader.readFresh(resources.runtimeclasses, '', name);
-  if (found === undefined) {
-    throw deny(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
-  }
+  const found = await readClass(attributes, name, reader);
   return withScheduling(attributes, withOverhead(attributes, pod, found), found);
+}
+
+async function readClass(attributes: AdmissionAttributes, name: string, reader: ObjectReader): Promise<RuntimeClass> {
+  const found = await reader.readFresh(resources.runtimeclasses, '', name);
+  if (found === undefined) throw deny(attributes, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+  return found;
+}
+
+/** A webhook that ran after this plugin may have changed the class or the overhead. */
+async function checkOverhead(attributes: AdmissionAttributes, spec: Pod['spec'], reader: ObjectReader): Promise<void> {
+  const name = spec?.runtimeClassName;
+  const { overhead } = name === undefined ? {} : await readClass(attributes, name, reader);
+  if (overhead === undefined && spec?.overhead !== undefined) {
+    throw deny(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
+  }
+  if (!sameAmounts(spec?.overhead ?? {}, overhead?.podFixed ?? {})) throw deny(attributes, OVERHEAD_MISMATCH);
 }
 
 /** @throws StatusError Forbidden when the pod states another overhead */
@@ -56,7 +66,7 @@ function withOverhead(attributes: AdmissionAttributes, pod: Pod, { overhead }: R
   const fixed = overhead.podFixed ?? {};
   const podOverhead = pod.spec.overhead;
   if (podOverhead !== undefined && !sameAmounts(podOverhead, fixed)) {
-    throw deny(attributes, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+    throw deny(attributes, OVERHEAD_MISMATCH);
   }
   return { ...pod, spec: { ...pod.spec, overhead: fixed } };
 }
