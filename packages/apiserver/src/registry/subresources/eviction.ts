@@ -4,9 +4,6 @@ import {
   badRequest,
   conflict,
   type Eviction,
-  forbidden,
-  getCondition,
-  internalError,
   isBeingDeleted,
   isConflict,
   isPodReady,
@@ -14,9 +11,9 @@ import {
   labelSelectorMatches,
   type Pod,
   type PodDisruptionBudget,
-  removeCondition,
   resources,
-  type StatusError,
+  StatusError,
+  setCondition,
   tooManyRequests,
 } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
@@ -31,9 +28,7 @@ import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { removeObject } from '../verbs/delete.ts';
 import { type Deletion, deletionOf } from '../verbs/delete-options.ts';
-
-/** Limit on evictions that the disruption controller has not yet observed, per budget. */
-const DISRUPTED_PODS_MAX = 2_000;
+import { decremented, mayEvictUnready, violation } from './disruption-budget.ts';
 
 /** Limit on retries for a pod that keeps changing. */
 const ATTEMPTS_MAX = 20;
@@ -124,13 +119,9 @@ async function markDisrupted(
     const revision = String(current.revision);
     matchesPreconditions =
       (uid ?? pod.metadata?.uid) === pod.metadata?.uid && (resourceVersion ?? revision) === revision;
-    const conditions = pod.status?.conditions ?? [];
-    const existing = getCondition(conditions, DISRUPTED.type);
-    if (!matchesPreconditions || (existing?.status === DISRUPTED.status && existing.reason === DISRUPTED.reason))
-      return { kind: 'keep' };
-    const others = removeCondition(conditions, DISRUPTED.type);
-    const status = { ...pod.status, conditions: [...others, { ...DISRUPTED, lastTransitionTime: now }] };
-    return { kind: 'write', object: { ...pod, status } };
+    if (!matchesPreconditions) return { kind: 'keep' };
+    const conditions = setCondition(pod.status?.conditions, { ...DISRUPTED, lastTransitionTime: now });
+    return { kind: 'write', object: { ...pod, status: { ...pod.status, conditions } } };
   });
   return matchesPreconditions ? entry.revision : undefined;
 }
@@ -152,9 +143,8 @@ async function checkBudget(
     return 'allowed';
   }
   if (matching.length > 1) {
-    throw internalError(
-      'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
-    );
+    const message = 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
+    throw new StatusError({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, code: 500 });
   }
   if (!isPodReady(pod) && mayEvictUnready(budget)) {
     return 'while unready';
@@ -168,48 +158,4 @@ async function checkBudget(
     throw isConflict(error) ? tooManyRequests('Too many concurrent evictions of pods of one budget', 1) : error;
   }
   return 'allowed';
-}
-
-function mayEvictUnready(budget: PodDisruptionBudget): boolean {
-  return (
-    budget.spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' ||
-    (budget.status !== undefined &&
-      budget.status.currentHealthy >= budget.status.desiredHealthy &&
-      budget.status.desiredHealthy > 0)
-  );
-}
-
-function violation(message: string, retryAfterSeconds = 0): StatusError {
-  return tooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", retryAfterSeconds, [
-    { reason: 'DisruptionBudget', message },
-  ]);
-}
-
-/**
- * The budget with one allowed disruption fewer.
- * @throws StatusError TooManyRequests when none is left
- */
-function decremented(budget: PodDisruptionBudget, podName: string, now: string): PodDisruptionBudget {
-  const name = budget.metadata?.name ?? '';
-  const { status } = budget;
-  if (status === undefined || (status.observedGeneration ?? 0) < (budget.metadata?.generation ?? 0)) {
-    throw violation(`The disruption budget ${name} is still being processed by the server.`, 10);
-  }
-  if (status.disruptionsAllowed <= 0) {
-    throw violation(
-      `The disruption budget ${name} needs ${status.desiredHealthy} healthy pods and has ${status.currentHealthy} currently`,
-    );
-  }
-  if (Object.keys(status.disruptedPods ?? {}).length >= DISRUPTED_PODS_MAX) {
-    const detail = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller';
-    throw forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, detail);
-  }
-  return {
-    ...budget,
-    status: {
-      ...status,
-      disruptionsAllowed: status.disruptionsAllowed - 1,
-      disruptedPods: { ...status.disruptedPods, [podName]: now },
-    },
-  };
 }
