@@ -1,6 +1,8 @@
 // Decodes parsed JSON into an object of a kind, with the result of a round trip through upstream's Go structs.
+
 import { hasInfinity, isInt64, isJsonNumber, isObject, parseJson } from '@wherry/formats';
 import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts';
+import { conversionErrorText } from './conversion-error.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './nodes.ts';
 import { canonicalTime, TimeFormatError } from './time.ts';
@@ -15,6 +17,8 @@ export interface Decoded {
   readonly strictProblems: readonly string[];
   /** Go's message for the first value of a wrong type. If it is set, `object` must not be used. */
   readonly error?: string;
+  /** The same error as upstream's converter words it, where that differs. It reads the result of a strategic merge patch. */
+  readonly conversionError?: string | undefined;
 }
 
 export const INFINITY_PROBLEM = 'json: cannot unmarshal number Infinity into Go value of type float64';
@@ -33,8 +37,8 @@ export function decodeObject(
 ): Decoded {
   const decoder = new Decoder(options.fieldValidation !== 'Ignore');
   const object = decoder.decode(node, value) as Readonly<Record<string, unknown>>;
-  const { strictProblems, error } = decoder;
-  return error === undefined ? { object, strictProblems } : { object, strictProblems, error };
+  const { strictProblems, error, conversionError } = decoder;
+  return error === undefined ? { object, strictProblems } : { object, strictProblems, error, conversionError };
 }
 
 /** The API server's error message for a body with unknown or duplicate fields. */
@@ -50,6 +54,7 @@ type Step = string | number | { readonly key: string };
 class Decoder {
   readonly strictProblems: string[] = [];
   error: string | undefined;
+  conversionError: string | undefined;
   readonly #reportUnknown: boolean;
   /** The path from the root to the current value. */
   readonly #path: Step[] = [];
@@ -62,20 +67,20 @@ class Decoder {
   decode(node: SchemaNode, value: unknown): unknown {
     switch (node.type) {
       case 'string':
-        return typeof value === 'string' ? value : this.#mismatch(node, value);
+        return typeof value === 'string' ? value : this.#wrongType(node, value);
       case 'object':
-        return isObject(value) ? this.#object(node, value) : this.#mismatch(node, value);
+        return isObject(value) ? this.#object(node, value) : this.#wrongType(node, value);
       case 'array':
-        return Array.isArray(value) ? this.#array(node.items, value) : this.#mismatch(node, value);
+        return Array.isArray(value) ? this.#array(node.items, value) : this.#wrongType(node, value);
       case 'map':
-        return isObject(value) ? this.#map(node.values, value) : this.#mismatch(node, value);
+        return isObject(value) ? this.#map(node.values, value) : this.#wrongType(node, value);
       case 'boolean':
-        return typeof value === 'boolean' ? value : this.#mismatch(node, value);
+        return typeof value === 'boolean' ? value : this.#wrongType(node, value);
       case 'integer':
-        return isInteger(value, node.format) ? value : this.#mismatch(node, value);
+        return isInteger(value, node.format) ? value : this.#wrongType(node, value);
       case 'number':
         if (hasInfinity(value)) return this.#fail(INFINITY_PROBLEM);
-        return isJsonNumber(value) ? asFloat64(value) : this.#mismatch(node, value);
+        return isJsonNumber(value) ? asFloat64(value) : this.#wrongType(node, value);
       case 'any':
         return hasInfinity(value) ? this.#fail(INFINITY_PROBLEM) : value;
       case 'intOrString':
@@ -186,6 +191,11 @@ class Decoder {
     this.#path.push(key);
     this.strictProblems.push(`unknown field "${pathText(this.#path)}"`);
     this.#path.pop();
+  }
+
+  #wrongType(node: SchemaNode, value: unknown): unknown {
+    if (this.error === undefined) this.conversionError = conversionErrorText(node, value);
+    return this.#mismatch(node, value);
   }
 
   #mismatch(node: SchemaNode, value: unknown): unknown {

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/filters, WithImpersonation.
 
-import { forbidden, internalError } from '@wherry/api';
+import { badRequest, forbidden } from '@wherry/api';
 import { extraOf, headerTexts } from '@wherry/client';
 import type { ApiRequest } from '../request/exchange.ts';
 import { type AuthorizationAttributes, type Authorizer, forbiddenText, forResource } from './authorizer.ts';
@@ -11,7 +11,7 @@ const GROUP = 'authentication.k8s.io';
 
 /**
  * The user named by the Impersonate-* headers, or the caller if there are none.
- * @throws StatusError Forbidden
+ * @throws StatusError BadRequest, Forbidden
  */
 export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: Authorizer): UserInfo {
   if (!hasHeader(request, 'impersonate-')) return caller;
@@ -21,11 +21,7 @@ export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: 
   const extra = extraOf(request, [EXTRA_PREFIX]);
   if (name === '') {
     if (requestedGroups.length > 0 || uid !== '' || Object.keys(extra).length > 0) {
-      // 500, as upstream.
-      const requested = references(requestedGroups, extra, uid);
-      throw internalError(
-        `Internal Server Error: ${JSON.stringify(request.path)}: requested [${requested}] without impersonating a user`,
-      );
+      throw badRequest(`requested [${references(requestedGroups, extra, uid)}] without impersonating a user`);
     }
     return caller;
   }

@@ -50,6 +50,15 @@ export function withRevision(encoding: Encoding, stored: Buffer, revision: numbe
   return result;
 }
 
+const METADATA_KEY = Buffer.from('"metadata":');
+
+/** Served bytes without `kind` and `apiVersion`, which come before `metadata`. */
+export function bytesWithoutTypeMeta(served: Buffer): Buffer {
+  const rest = Buffer.from(served.subarray(served.indexOf(METADATA_KEY) - 1));
+  rest.write('{');
+  return rest;
+}
+
 function reordered(encoding: Encoding, stored: Buffer, revision: number): Buffer {
   const object = parseJson(stored.toString()) as ApiObject;
   const { kind: _kind, apiVersion: _apiVersion, metadata, ...rest } = object;

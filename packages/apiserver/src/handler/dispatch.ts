@@ -15,7 +15,7 @@
 //
 // Upstream: k8s.io/apiserver/pkg/endpoints/installer.go, which registers a route for each resource and verb instead.
 
-import { methodNotSupported, notFound } from '@wherry/api';
+import { badRequest, methodNotSupported, notFound } from '@wherry/api';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { authorizeCreate } from '../registry/authorize-create.ts';
 import type { Bookmarks } from '../registry/bookmarks.ts';
@@ -90,6 +90,7 @@ export class Dispatcher {
     const { info, request } = context;
     const isStream = info.subresource !== 'proxy';
     if (isStream && request.method !== 'GET' && request.method !== 'POST') throw notAllowed();
+    if (context.query.has('dryRun')) throw badRequest('dryRun is not supported');
     const object = connectOptions(context);
     const attributes = { ...requestAttributes(context, false), operation: 'CONNECT', object } as const;
     await context.registry.admission.admitUnstored(attributes, object);

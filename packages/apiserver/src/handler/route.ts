@@ -11,7 +11,7 @@ import { messageOf } from '../codecs/protobuf/messages.ts';
 import { statusResponse, textResponse } from '../codecs/respond.ts';
 import { refuseWatchList } from '../registry/options.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
-import { isLongRunning, isTrue, type RequestInfo } from '../request/request-info.ts';
+import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import { pageNotFound } from '../request/router-errors.ts';
 import type { ServedKind } from '../resources/served-kind.ts';
 import type { Call, HandlerOptions } from './call.ts';
@@ -22,7 +22,6 @@ import { isPathOf } from './resource-paths.ts';
 
 const allForms: readonly ObjectForm[] = ['object', 'table', 'partial'];
 const objectOnly: readonly ObjectForm[] = ['object'];
-const withoutTable: readonly ObjectForm[] = ['object', 'partial'];
 
 export async function route(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   const { extensions, routes, metrics, kinds, clock } = server;
@@ -82,7 +81,7 @@ function negotiateRepresentation(
     return plainJson;
   }
   const supportsTable = tableSubresources.has(info.subresource);
-  const forms = !supportsTable || !hasTable(kind) ? objectOnly : isWatchList(info, query) ? withoutTable : allForms;
+  const forms = !supportsTable || !hasTable(kind) ? objectOnly : allForms;
   const accept = request.header('accept');
   const offer = {
     hasMessage: messageOf(kind.apiVersion, kind.resource.kind) !== undefined,
@@ -91,11 +90,6 @@ function negotiateRepresentation(
   return info.verb === 'watch'
     ? negotiateStream(accept, forms, offer)
     : negotiate(accept, isPretty(request, query), forms, offer);
-}
-
-/** A WatchList request (KEP-3157), for which upstream offers no Table. */
-function isWatchList({ verb }: RequestInfo, query: URLSearchParams): boolean {
-  return verb === 'watch' && isTrue(query.get('sendInitialEvents')) && isTrue(query.get('allowWatchBookmarks'));
 }
 
 /** The subresources that can be shown as a Table; '' is the object itself. */

@@ -146,7 +146,7 @@ describe('a patch', () => {
       strategic,
       '{"data":{"a":1}}',
       422,
-      ' "" is invalid: patch: Invalid value: "map[data:map[a:1]]": json: cannot unmarshal number',
+      ' "" is invalid: patch: Invalid value: "map[data:map[a:1]]": cannot convert int64 to string',
     ],
     [
       strategic,

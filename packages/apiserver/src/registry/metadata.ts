@@ -10,6 +10,7 @@ import {
   labelValueProblems,
   type ObjectMeta,
   PROBLEMS_LENGTH_MAX,
+  parseGroupVersion,
   qualifiedNameProblems,
   quote,
   required,
@@ -51,6 +52,9 @@ export function metadataErrors(
     errors.push(...namespaceErrors(metadata.namespace));
   } else if (metadata.namespace !== undefined && metadata.namespace !== '') {
     errors.push(forbiddenField('metadata.namespace', 'not allowed on this type'));
+  }
+  if ((metadata.generation ?? 0) < 0) {
+    errors.push(invalidValue('metadata.generation', metadata.generation, 'must be greater than or equal to 0'));
   }
   for (const error of contentErrors(storedKind, metadata)) errors.push(error);
   return errors;
@@ -108,7 +112,8 @@ function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
   const path = 'metadata.ownerReferences';
   for (const owner of metadata.ownerReferences ?? []) {
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
-      if ((owner[field] ?? '') === '') {
+      const value = field === 'apiVersion' ? parseGroupVersion(owner.apiVersion ?? '')?.version : owner[field];
+      if ((value ?? '') === '') {
         const detail = field === 'apiVersion' ? 'version must not be empty' : 'must not be empty';
         errors.push(invalidValue(`${path}.${field}`, owner[field] ?? '', detail));
       }

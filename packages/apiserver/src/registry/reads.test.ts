@@ -299,12 +299,18 @@ describe('watch', () => {
     watch.close();
   });
 
-  it('offers no Table for a WatchList request', async () => {
-    const target = `${base}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true`;
-    const table = 'application/json;as=Table;v=v1;g=meta.k8s.io';
-    expect((await api.request('GET', target, { headers: { accept: table } })).status).toBe(406);
-    const watch = await api.watch(target, { headers: { accept: `${table},application/json` } });
-    expect((await watch.next())?.object).toMatchObject({ kind: 'ConfigMap' });
+  it('sends the initial events of a WatchList request as Tables, and then a bookmark in one', async () => {
+    await api.request('POST', base, { body: { metadata: { name: 'listed' } } });
+    const query = 'sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true';
+    const watch = await api.watch(`${base}?watch=1&fieldSelector=metadata.name%3Dlisted&includeObject=None&${query}`, {
+      headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
+    });
+    expect(await watch.next()).toMatchObject({ type: 'ADDED', object: { kind: 'Table' } });
+    const annotations = { 'k8s.io/initial-events-end': 'true' };
+    expect(await watch.next()).toMatchObject({
+      type: 'BOOKMARK',
+      object: { kind: 'Table', rows: [{ object: { kind: 'PartialObjectMetadata', metadata: { annotations } } }] },
+    });
     watch.close();
   });
 

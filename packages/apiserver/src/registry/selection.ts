@@ -67,9 +67,12 @@ function checkFields(
   storedKind: StoredKind,
   fields: readonly FieldRequirement[],
 ): readonly FieldRequirement[] {
+  // Upstream's default rule knows the namespace whatever the scope, and applies to built-in kinds without fields.
+  const hasNamespace =
+    storedKind.namespaced || (kind.custom === undefined && kind.strategy.fieldSelectors === undefined);
   return fields.map((requirement) => {
     const { field } = requirement;
-    if (field === 'metadata.name' || (field === 'metadata.namespace' && storedKind.namespaced)) {
+    if (field === 'metadata.name' || (field === 'metadata.namespace' && hasNamespace)) {
       return requirement;
     }
     const renamed = kind.resource.group === 'events.k8s.io' ? (ownValue(eventFields, field) ?? field) : field;

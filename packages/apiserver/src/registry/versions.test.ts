@@ -27,7 +27,7 @@ describe('kinds with several versions', () => {
       spec: { metrics: [{ resource: { name: 'cpu', target: { averageUtilization: 70 } } }] },
     });
     const older = await api.request('GET', `${group}/v1/${path}`);
-    expect(older.json).toMatchObject({ apiVersion: 'autoscaling/v1', items: [{ apiVersion: 'autoscaling/v1', spec }] });
+    expect(older.json).toMatchObject({ apiVersion: 'autoscaling/v1', items: [{ spec }] });
   });
 
   it('show one event in both groups, on watches too', async () => {

@@ -88,7 +88,7 @@ export async function readObject(
 
 /**
  * Decodes a parsed value as the expected kind. It may mutate the value.
- * @param toError wraps the message of a decoding or strict decoding error
+ * @param toError wraps the message of a decoding or strict decoding error; for a wrong type it gets both of Go's
  * @param strictProblems adds the body's own strict errors, such as duplicate keys, to the unknown fields
  * @throws the result of `toError`
  */
@@ -96,7 +96,7 @@ export function decodeValue(
   value: Json,
   expected: ExpectedKind,
   fieldValidation: FieldValidation,
-  toError: (reason: string) => Error,
+  toError: (reason: string, convertersReason?: string) => Error,
   strictProblems: (unknownFields: readonly string[]) => readonly string[] = (unknownFields) => unknownFields,
 ): DecodedBody {
   if (!isObject(value)) {
@@ -117,7 +117,7 @@ export function decodeValue(
   const resetsManagers = resetsManagedFields(value);
   const decoded = decoder?.decode(value, fieldValidation) ?? decodeObject(expected.node, value, { fieldValidation });
   if (decoded.error !== undefined) {
-    throw toError(decoded.error);
+    throw toError(decoded.error, decoded.conversionError);
   }
   if (decoder !== undefined && hasInfinity(value)) throw toError(INFINITY_PROBLEM);
   const problems = fieldValidation === 'Ignore' ? [] : allProblems(decoded.strictProblems, decoder, strictProblems);

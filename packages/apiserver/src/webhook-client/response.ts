@@ -2,6 +2,7 @@
 
 import type { Status } from '@wherry/api';
 import { jsonSyntaxProblem, parseJson } from '@wherry/formats';
+import { genericStatus } from '../proxying/generic-status.ts';
 import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import { noObjectText } from './review-type.ts';
 
@@ -46,28 +47,11 @@ function syntaxText(text: string, cause: unknown): string {
   return `couldn't get version/kind; json parse error: ${jsonSyntaxProblem(text) ?? String(cause)}`;
 }
 
-const statusMessages: Readonly<Record<number, string>> = {
-  400: 'the server rejected our request for an unknown reason',
-  401: 'the server has asked for the client to provide credentials',
-  404: 'the server could not find the requested resource',
-  405: 'the server does not allow this method on the requested resource',
-  409: 'the server reported a conflict',
-  422: 'the server rejected our request due to an error in our request',
-  429: 'the server has received too many requests and has asked us to try again later',
-  503: 'the server is currently unable to handle the request',
-  504: 'the server was unable to return a response in the time allotted, but may still be processing the request',
-};
-
 function statusError(code: number, body: string, type: string): ResponseError {
   const status = parseStatus(body);
   if (status !== undefined) return new ResponseError(status.message ?? 'unknown', status.code ?? code);
   const serverText = type === '' || type.startsWith('text/') ? body.slice(0, SHOWN_CHARACTERS_MAX).trim() : 'unknown';
-  if (code === 403 || code === 406 || code === 415) return new ResponseError(serverText, code);
-  const text =
-    code >= 500
-      ? `an error on the server (${JSON.stringify(serverText)}) has prevented the request from succeeding`
-      : `the server responded with the status code ${code} but did not return more information`;
-  return new ResponseError(statusMessages[code] ?? text, code);
+  return new ResponseError(genericStatus(code, serverText).message, code);
 }
 
 function parseStatus(body: string): Status | undefined {

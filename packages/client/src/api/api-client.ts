@@ -50,8 +50,10 @@ export class ApiClient {
     return this.#json('GET', path + queryText({ resourceVersion: options.resourceVersion }), options);
   }
 
-  list<T extends ApiObject>(resource: Resource<T>, options: ListOptions = {}): Promise<ApiList<Stored<T>>> {
-    return this.#json('GET', listPath(resource, options), options);
+  /** The items have `kind` and `apiVersion`, as from a get or a watch, although the server leaves them out. */
+  async list<T extends ApiObject>(resource: Resource<T>, options: ListOptions = {}): Promise<ApiList<Stored<T>>> {
+    const list: ApiList<Stored<T>> = await this.#json('GET', listPath(resource, options), options);
+    return { ...list, items: (list.items ?? []).map((item) => listedObject(resource, item)) };
   }
 
   /** As `list`, but passes each item to `onItem` as it arrives. The list is valid only if the call succeeds. */
@@ -63,7 +65,9 @@ export class ApiClient {
     const { multiplexed, signal, skipsManagedFields } = options;
     const request = { method: 'GET', path: listPath(resource, options), whole: true, headers: ACCEPT } as const;
     const { body } = await this.raw({ ...request, ...withoutUndefined({ multiplexed, signal }) });
-    return readList(body, (bytes) => onItem(parseObject(bytes, skipsManagedFields) as Stored<T>));
+    return readList(body, (bytes) =>
+      onItem(listedObject(resource, parseObject(bytes, skipsManagedFields) as Stored<T>)),
+    );
   }
 
   /** @returns the stored object; for a subresource (binding, eviction, token), that subresource's response */
@@ -220,6 +224,10 @@ function writeQuery({ dryRun, fieldManager, fieldValidation }: WriteOptions, for
 function withTypeMeta<T extends ApiObject>(resource: Resource<T>, object: T, subresource: string | undefined): T {
   if (object.kind !== undefined || (subresource !== undefined && subresource !== 'status')) return object;
   return { apiVersion: groupVersion(resource), kind: resource.kind, ...object };
+}
+
+function listedObject<T extends ApiObject>(resource: Resource<T>, item: Stored<T>): Stored<T> {
+  return item.kind === undefined ? { kind: resource.kind, apiVersion: groupVersion(resource), ...item } : item;
 }
 
 function deleteBody(options: DeleteOptions): unknown {

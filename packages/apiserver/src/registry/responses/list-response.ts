@@ -1,4 +1,6 @@
+import type { ApiObject } from '@wherry/api';
 import { type ListMeta, notAcceptable } from '@wherry/api';
+import { bytesWithoutTypeMeta } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { indentedJson, yamlOf } from '../../codecs/indented.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
@@ -56,8 +58,10 @@ export async function listResponse(
 
 function listText({ representation, kind }: StoredContext, head: { readonly apiVersion: string }): ListText {
   const isPartial = representation.form === 'partial';
-  const objectOf = (entry: Entry) =>
-    isPartial ? partialOf(entry.object(), representation) : servedObject(kind, entry);
+  const objectOf = (entry: Entry): object => {
+    if (isPartial) return partialOf(entry.object(), representation);
+    return kind.custom === undefined ? withoutTypeMeta(servedObject(kind, entry)) : servedObject(kind, entry);
+  };
   if (representation.encoding === 'yaml') {
     const { apiVersion, ...rest } = head;
     const item = (entry: Entry) => Buffer.from(yamlItem(objectOf(entry)));
@@ -68,12 +72,16 @@ function listText({ representation, kind }: StoredContext, head: { readonly apiV
     const item = (entry: Entry) => Buffer.from(indentedJson(objectOf(entry), '    '));
     return { start, item, separator: ',\n    ', end: '\n  ]\n}' };
   }
-  const isStoredVersion = kind.conversion === undefined && kind.custom?.converter === undefined;
   const item = (entry: Entry): Buffer => {
-    if (isPartial) return Buffer.from(JSON.stringify(objectOf(entry)));
-    return isStoredVersion ? entry.bytes : servedBytes(kind, entry);
+    if (isPartial || kind.conversion !== undefined) return Buffer.from(JSON.stringify(objectOf(entry)));
+    return kind.custom === undefined ? bytesWithoutTypeMeta(entry.bytes) : servedBytes(kind, entry);
   };
   return { start: `${JSON.stringify(head).slice(0, -1)},"items":[`, item, separator: ',', end: ']}\n' };
+}
+
+/** Go's typed lists leave out the kind and apiVersion of their items. Those of custom resources have them. */
+function withoutTypeMeta({ kind: _kind, apiVersion: _apiVersion, ...rest }: ApiObject): object {
+  return rest;
 }
 
 function yamlItem(object: object): string {

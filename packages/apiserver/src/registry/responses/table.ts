@@ -1,4 +1,5 @@
 import type { ApiObject, Table, TableColumnDefinition } from '@wherry/api';
+import { badRequest, fieldErrorText, invalidValue } from '@wherry/api';
 import type { Column, Strategy } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
 import { strategyObject } from '../../resources/custom-conversion.ts';
@@ -67,7 +68,10 @@ function definitionOf({ name, type, format = '', description, priority = 0 }: Co
   return { name, type, format, description, priority };
 }
 
+/** @throws StatusError BadRequest */
 export function includeObject(query: URLSearchParams): 'None' | 'Metadata' | 'Object' {
-  const value = query.get('includeObject');
-  return value === 'None' || value === 'Object' ? value : 'Metadata';
+  const value = query.get('includeObject') || 'Metadata';
+  if (value === 'None' || value === 'Metadata' || value === 'Object') return value;
+  const problem = invalidValue('includeObject', value, "must be 'Metadata', 'Object', 'None', or empty");
+  throw badRequest(`Unable to convert to Table as requested: ${fieldErrorText(problem)}`);
 }

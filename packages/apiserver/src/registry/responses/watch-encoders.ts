@@ -102,12 +102,14 @@ function bookmarkObject(context: StoredContext, revision: number, initialEventsE
   if (representation.form !== 'table') {
     return { ...typeMeta, metadata };
   }
+  const bookmark = { ...typeMeta, metadata };
+  const object = includeObject(context.query) === 'Object' ? bookmark : partialOf(bookmark, representation);
   const table = {
     kind: 'Table',
     apiVersion: metaApiVersion(representation),
     metadata: { resourceVersion: String(revision) },
     columnDefinitions: null,
-    rows: [{ cells: [], object: { ...typeMeta, metadata } }],
+    rows: [{ cells: [], object }],
   };
   return table;
 }

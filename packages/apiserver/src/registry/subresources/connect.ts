@@ -1,20 +1,13 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
-import {
-  badRequest,
-  internalError,
-  type KubeletAddress,
-  notFound,
-  type Pod,
-  resources,
-  type Stored,
-} from '@wherry/api';
+import { badRequest, internalError, type KubeletAddress, type Pod, resources, type Stored } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { bytesResponse } from '../../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
 import { type KubeletOptions, kubeletAddress, kubeletTls } from '../../proxying/kubelets.ts';
+import { logError } from '../../proxying/log-error.ts';
 import {
   type BackendResponse,
   type Connections,
@@ -168,6 +161,5 @@ async function kubeletError(response: BackendResponse, pod: Stored<Pod>): Promis
       break;
     }
   }
-  const message = text.trim() || `the kubelet of pod ${pod.metadata.name} answered ${response.statusCode ?? 0}`;
-  return response.statusCode === 404 ? notFound(resources.pods, pod.metadata.name) : badRequest(message);
+  return logError(response.statusCode ?? 500, text.trim(), pod.metadata.name);
 }

@@ -23,6 +23,7 @@ import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
 import { requestAttributes, type StoredContext } from '../context.ts';
+import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 
 const GROUP = 'authentication.k8s.io';
@@ -93,7 +94,12 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
 async function readRequest(context: StoredContext, validation: FieldValidation): Promise<TokenRequest> {
   const expected = builtInKind(GROUP, 'v1', 'TokenRequest');
   const body = await readObject(context.request, expected, validation);
-  return applyDefaults(expected.group, expected.version, expected.kind, body.object as TokenRequest);
+  return applyDefaults(
+    expected.group,
+    expected.version,
+    expected.kind,
+    inNamespace(body.object, context.info.namespace) as TokenRequest,
+  );
 }
 
 function throwInvalid(name: string, errors: readonly FieldError[]): never {

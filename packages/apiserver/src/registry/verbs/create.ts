@@ -5,7 +5,7 @@
 //
 // The idea. The stages have a fixed order, in which all who change the object come before all who judge it:
 //   decode → defaults → managedFields → mutating admission → uid and name → strategy → validation
-//   → validating admission → a Service's addresses → write
+//   → a Service's addresses → validating admission → write
 //
 // The invariant. What is stored has passed validation in the form in which it is stored, apart from the addresses that
 // a Service is given. If a mutating webhook ran after validation, it could store a pod that no client could create.
@@ -89,8 +89,8 @@ export interface KnownManagers {
 }
 
 /**
- * Creates a decoded object: defaults, field tracking, mutating admission, strategy, validation, validating admission,
- * Service allocation, write. The API server's own writes take this path too.
+ * Creates a decoded object: defaults, field tracking, mutating admission, strategy, validation, Service allocation,
+ * validating admission, write. The API server's own writes take this path too.
  */
 export async function createObject(registry: Registry, creation: Creation): Promise<Entry> {
   const admitted = await mutate(registry, creation);
@@ -114,10 +114,12 @@ export async function createObject(registry: Registry, creation: Creation): Prom
 
 async function createNamed(registry: Registry, creation: Creation, admitted: ApiObject, name: string): Promise<Entry> {
   const { storedKind, dryRun } = creation;
-  const object = withoutResourceVersion(await prepareAndValidate(registry, creation, admitted, name), dryRun);
-  const allocated = await allocatorOf(registry, storedKind)?.allocate(object, undefined, dryRun);
-  const complete = allocated?.object ?? object;
+  const candidate = await prepareAndValidate(registry, creation, admitted, name);
+  const allocated = await allocatorOf(registry, storedKind)?.allocate(candidate, undefined, dryRun);
+  const object = allocated?.object ?? candidate;
   try {
+    await registry.admission.validate({ ...admissionAttributes(creation), name, object });
+    const complete = withoutResourceVersion(object, dryRun);
     const { converter } = creation.kind.custom ?? {};
     const storable = converter === undefined ? complete : await converter.toStored(complete);
     return await registry.objects.create(storedKind, storable, dryRun).catch((error: unknown) => {
@@ -178,7 +180,7 @@ async function mutate(registry: Registry, creation: Creation): Promise<ApiObject
 }
 
 /**
- * Fills in the system metadata, then runs the strategy, validation and validating admission. A PUT or an apply arrives
+ * Fills in the system metadata, then runs the strategy and validation. A PUT or an apply arrives
  * here when its object does not exist, and has not been authorized to create it yet.
  */
 async function prepareAndValidate(
@@ -213,7 +215,6 @@ async function prepareAndValidate(
     throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');
   }
   if (creation.context !== undefined) await authorizeCreate(creation.context);
-  await registry.admission.validate({ ...admissionAttributes(creation), name, object: candidate });
   return candidate;
 }
 

@@ -150,7 +150,8 @@ export function patchedObject(
   expected: ExpectedKind,
   fieldValidation: FieldValidation,
 ): DecodedBody {
-  const toError = (reason: string): StatusError => {
+  const toError = (decodersReason: string, convertersReason = decodersReason): StatusError => {
+    const reason = parsed.type === 'strategic' ? convertersReason : decodersReason;
     const reported = parsed.type === 'strategic' ? goText(parsed.value) : applyPatch(copyCurrent(), parsed, expected);
     const text = typeof reported === 'string' ? reported : JSON.stringify(reported);
     return invalid({ group: '', kind: '' }, '', [invalidValue('patch', text, reason)]);

@@ -1,10 +1,12 @@
 // The get and list verbs.
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go.
+
 import { badRequest, expired, type ListMeta, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { Snapshot } from '../../cache/paged-lists.ts';
 import { lowerBound } from '../../cache/sorted-entries.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
+import { isTrue } from '../../request/request-info.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../../resources/object-store.ts';
 import { isStorageError } from '../../storage/storage.ts';
@@ -19,6 +21,9 @@ import { type EntrySelection, selectionOf } from '../selection.ts';
 const PAGE_KEYS = 1_000;
 
 export async function get(context: StoredContext): Promise<ApiResponse> {
+  if (isTrue(context.query.get('export'))) {
+    throw badRequest('the export parameter, deprecated since v1.14, is no longer supported');
+  }
   return entryResponse(context, 200, await getEntry(context));
 }
 

@@ -69,16 +69,16 @@ export async function writeUpdate(
   let dropsManagers = false;
   const change = async (current: Entry): Promise<Change> => {
     await allocated?.rollback();
+    allocated = undefined;
     await awaitConversion(context.kind, [current]);
     const desired = next(current);
     mayDropManagers = !('entries' in desired.managed);
-    let plan = await planUpdate(context, current, desired, dryRun);
-    if (dropsManagers && plan.kind === 'write') plan = { ...plan, object: withoutManagedFields(plan.object) };
-    if (allocator === undefined || plan.kind !== 'write' || info.subresource !== '') {
-      return plan;
-    }
-    allocated = await allocator.allocate(plan.object, current.object(), dryRun);
-    return { kind: 'write', object: allocated.object };
+    const plan = await planUpdate(context, current, desired, dryRun, async (candidate) => {
+      if (allocator === undefined || info.subresource !== '' || isFinished(candidate)) return candidate;
+      allocated = await allocator.allocate(candidate, current.object(), dryRun);
+      return allocated.object;
+    });
+    return dropsManagers && plan.kind === 'write' ? { ...plan, object: withoutManagedFields(plan.object) } : plan;
   };
   const createMissing = missing === undefined ? undefined : () => createOnUpdate(context, missing(), namespace, dryRun);
   const write = () => registry.objects.update(storedKind, namespace, info.name, { dryRun, createMissing }, change);
@@ -119,6 +119,7 @@ async function createOnUpdate(
 
 /**
  * Runs defaults, field tracking, admission, strategy and validation.
+ * @param allocate gives a valid Service its addresses and ports, which validating admission must see
  * @throws StatusError Conflict, Invalid, Forbidden
  */
 async function planUpdate(
@@ -126,6 +127,7 @@ async function planUpdate(
   current: Entry,
   { object: desired, managed }: DesiredObject,
   dryRun: boolean,
+  allocate: (candidate: ApiObject) => Promise<ApiObject>,
 ): Promise<Change> {
   const { registry, storedKind, kind, info, user, warnings } = context;
   const { strategy } = kind;
@@ -173,11 +175,12 @@ async function planUpdate(
   if (rules?.warnings !== undefined) {
     for (const warning of rules.warnings(candidate, old)) warnings.push(warning);
   }
-  await registry.admission.validate({ ...attributes, object: candidate });
-  if (isFinished(candidate)) {
-    return { kind: 'remove', last: candidate };
+  const object = await allocate(candidate);
+  await registry.admission.validate({ ...attributes, object });
+  if (isFinished(object)) {
+    return { kind: 'remove', last: object };
   }
-  return { kind: 'write', object: (await kind.custom?.converter?.toStored(candidate)) ?? candidate };
+  return { kind: 'write', object: (await kind.custom?.converter?.toStored(object)) ?? object };
 }
 
 function withSystemMetadata(next: ApiObject, old: ApiObject): ApiObject {

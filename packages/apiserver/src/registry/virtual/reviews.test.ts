@@ -224,6 +224,6 @@ describe('impersonation', () => {
   it('needs a user', async () => {
     const { status, json } = await as({ [inGroup]: ['dev'] });
     const text = `requested [{Group  dev    }] without impersonating a user`;
-    expect([status, json.message]).toEqual([500, expect.stringContaining(text)]);
+    expect([status, json.message]).toEqual([400, text]);
   });
 });
