@@ -162,6 +162,14 @@ describe('--feature-gates', () => {
     expect(() => configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), {})).toThrow(problem);
   });
 
+  it.each([
+    ['new in 1.35', 'GangScheduling=true'],
+    ['removed in 1.35', 'PodIndexLabel=true'],
+    ['locked in 1.35', 'InPlacePodVerticalScaling=false'],
+  ])('accepts a gate that is %s', (_, text) => {
+    expect(() => run(`--feature-gates=${text}`)).not.toThrow();
+  });
+
   it('names each gate that has no effect', () => {
     expect(run('--feature-gates=WatchList=false,EventedPLEG=true,SidecarContainers=true').warnings).toEqual([
       'feature gate EventedPLEG=true has no effect: this daemon behaves the same with either value',
