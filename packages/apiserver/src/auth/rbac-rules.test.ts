@@ -45,6 +45,12 @@ describe('ruleAllows', () => {
       true,
     ],
     [
+      'a path by a prefix with two stars',
+      { verbs: ['get'], nonResourceURLs: ['/healthz/**'] },
+      { isResourceRequest: false, path: '/healthz/etcd' },
+      true,
+    ],
+    [
       'a path beside the prefix',
       { verbs: ['get'], nonResourceURLs: ['/healthz/*'] },
       { isResourceRequest: false, path: '/metrics' },

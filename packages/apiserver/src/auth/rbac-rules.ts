@@ -42,7 +42,7 @@ const nameSets = new WeakMap<readonly string[], ReadonlySet<string>>();
 
 function pathMatches(rule: PolicyRule, path: string): boolean {
   return (rule.nonResourceURLs ?? []).some(
-    (url) => url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.slice(0, -1))),
+    (url) => url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.replace(/\*+$/, ''))),
   );
 }
 
