@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/cel/common/schemas.go, SchemaDeclType.
+import { utf8Length } from '@wherry/formats';
 import {
   BOOL,
   BYTES,
@@ -13,7 +14,7 @@ import {
   TIMESTAMP,
   type Type,
 } from '../types/type.ts';
-import { escapeProperty } from './escaping.ts';
+import { escapeProperty, isReserved } from './escaping.ts';
 
 /** The parts of a CRD's schema that determine CEL types and sizes. */
 export interface Schema {
@@ -91,7 +92,9 @@ export function declareSchema(
     element: undefined,
     ...more,
   });
-  if (schema['x-kubernetes-int-or-string'] === true) return declare({ type: DYN, sizeMax: REQUEST_SIZE_MAX - 2 });
+  if (schema['x-kubernetes-int-or-string'] === true) {
+    return declare({ type: DYN, sizeMax: bytesMax(schema.maxLength) ?? REQUEST_SIZE_MAX - 2 });
+  }
   switch (isResource ? 'object' : schema.type) {
     case 'array':
       return declareList(schema, name, declare);
@@ -144,7 +147,12 @@ function declareObject(schema: Schema, name: string, declare: Declare): Declarat
     const isAlwaysPresent = schema.required?.includes(property) === true && inner.default === undefined;
     if (isAlwaysPresent) jsonSizeMin += property.length + declaration.jsonSizeMin + 4;
   }
-  const types = new Map([...fields].map(([field, { declaration }]) => [field, declaration.type] as const));
+  const types = new Map<string, Type>();
+  for (const [escaped, { property, declaration }] of fields) {
+    types.set(escaped, declaration.type);
+    // A reserved word also names its field as it is. As upstream, cost estimation knows no size under that name.
+    if (isReserved(property)) types.set(property, declaration.type);
+  }
   return declare({ type: objectType(name, types), schema, fields, jsonSizeMin });
 }
 
@@ -176,13 +184,13 @@ function declareString({ format, maxLength, enum: choices }: Schema, declare: De
       return declare({ type: TIMESTAMP, sizeMax: 32, jsonSizeMin: 21 });
     default: {
       const texts = choices?.filter((choice) => typeof choice === 'string') ?? [];
-      const longest = texts.length === 0 ? lengthMax : texts.reduce((max, text) => Math.max(max, text.length), 0);
-      // `maxLength` counts characters and sizes count bytes, up to four per character.
-      return declare({
-        type: STRING,
-        sizeMax: maxLength === undefined ? longest : Math.max(0, Number(maxLength)) * 4,
-        jsonSizeMin: 2,
-      });
+      const longest = texts.length === 0 ? lengthMax : texts.reduce((max, text) => Math.max(max, utf8Length(text)), 0);
+      return declare({ type: STRING, sizeMax: bytesMax(maxLength) ?? longest, jsonSizeMin: 2 });
     }
   }
+}
+
+/** `maxLength` counts characters and sizes count bytes, up to four per character. */
+function bytesMax(maxLength: Schema['maxLength']): number | undefined {
+  return maxLength === undefined ? undefined : Math.max(0, Number(maxLength)) * 4;
 }

@@ -18,5 +18,7 @@ export function escapeProperty(name: string): string | undefined {
   return RESERVED.has(name) ? `__${name}__` : name.replace(/__|[./-]/g, (found) => ESCAPES[found] as string);
 }
 
+export const isReserved = (name: string): boolean => RESERVED.has(name);
+
 /** Whether a name is a valid, unreserved CEL identifier. */
 export const isIdentifier = (name: string): boolean => /^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) && !RESERVED.has(name);

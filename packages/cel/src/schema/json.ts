@@ -4,7 +4,7 @@ import { equal } from '../values/equality.ts';
 import { duration, parseTimestamp } from '../values/time.ts';
 import { ArrayList, Failure, ListValue, MapValue, type Value } from '../values/value.ts';
 import type { Declaration } from './declaration.ts';
-import { escapeProperty } from './escaping.ts';
+import { escapeProperty, isReserved } from './escaping.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -65,6 +65,8 @@ function fromDeclared(json: unknown, declaration: Declaration): Value {
 const expected = (description: string, type: string): Failure =>
   new Failure(`invalid data, expected ${description} for the provided schema with type=${type}`);
 
+const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
+
 function fromString(text: string, format: string | undefined): Value {
   switch (format) {
     case 'duration': {
@@ -76,6 +78,7 @@ function fromString(text: string, format: string | undefined): Value {
     case 'date-time':
       return parseTimestamp(text) ?? new Failure(`Invalid date-time formatted string ${text}`);
     case 'byte':
+      if (!BASE64.test(text)) return new Failure(`Invalid byte formatted string ${text}`);
       return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
     default:
       return text;
@@ -174,22 +177,31 @@ class JsonMap extends MapValue {
   }
 
   override get size(): number {
-    return Object.keys(this.#object).length;
+    return this.#properties().length;
+  }
+
+  /** A field that is null counts as absent; an entry of a map does not. */
+  #isAbsent(property: string): boolean {
+    return this.#object[property] === null && this.#declaration?.type.kind === 'object';
+  }
+
+  #properties(): readonly string[] {
+    const all = Object.keys(this.#object);
+    return this.#declaration === undefined ? all : all.filter((property) => !this.#isAbsent(property));
   }
 
   override get(key: Value): Value | undefined {
     if (typeof key !== 'string') return undefined;
-    const field = this.#declaration?.fields.get(key);
+    const field = this.#declaration?.fields.get(isReserved(key) ? `__${key}__` : key);
     const property = field?.property ?? key;
-    if (!Object.hasOwn(this.#object, property)) return undefined;
+    if (!Object.hasOwn(this.#object, property) || this.#isAbsent(property)) return undefined;
     const json = this.#object[property];
     return json === undefined ? undefined : fromJson(json, field?.declaration ?? this.#declaration?.element);
   }
 
   override *keys(): Iterable<Value> {
     const fields = this.#declaration?.fields;
-    for (const property of Object.keys(this.#object))
-      yield fields?.size ? (escapeProperty(property) ?? property) : property;
+    for (const property of this.#properties()) yield fields?.size ? (escapeProperty(property) ?? property) : property;
   }
 
   override get typeName(): string | undefined {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { kubernetesEnvironment } from '../kubernetes/environment.ts';
 import { DYN } from '../types/type.ts';
+import { Failure } from '../values/value.ts';
 import { declareSchema, type Schema } from './declaration.ts';
 import { escapeProperty } from './escaping.ts';
 import { fromJson } from './json.ts';
@@ -13,6 +14,7 @@ const schema: Schema = {
       properties: {
         'a-b.c/d__e': { type: 'string' },
         namespace: { type: 'string' },
+        loop: { type: 'string', format: 'duration' },
         port: { 'x-kubernetes-int-or-string': true },
         whole: { type: 'number' },
         since: { type: 'string', format: 'date-time' },
@@ -36,6 +38,7 @@ const environment = kubernetesEnvironment({ self: declaration?.type ?? DYN, oldS
 const spec = {
   'a-b.c/d__e': 'x',
   namespace: 'n',
+  loop: '1s',
   port: '80%',
   whole: 1,
   since: '2024-01-01T00:00:00Z',
@@ -61,6 +64,8 @@ function outcome(source: string): unknown {
 describe('objects of a schema', () => {
   it.each([
     'self.metadata.name == "web" && self.spec.a__dash__b__dot__c__slash__d__underscores__e == "x" && self.spec.__namespace__ == "n"',
+    'self.spec.namespace == "n" && has(self.spec.namespace) && self.spec.?loop.orValue(duration("0s")) == duration("1s")',
+    '!has(self.spec.maybe) && !self.spec.?maybe.hasValue()',
     'type(self.spec.port) == string && self.spec.port.endsWith("%") && self.spec.whole == 1.0',
     'self.spec.since.getFullYear() == 2024 && self.spec.every == duration("1m30s") && self.spec.key == b"hi"',
     'self.spec.set == oldSelf.spec.set && self.spec.keyed == oldSelf.spec.keyed && self == oldSelf',
@@ -72,10 +77,23 @@ describe('objects of a schema', () => {
 
   it.each([
     ['self.spec.unknown == 1', "ERROR: <input>:1:10: undefined field 'unknown'"],
+    ['self.spec.package == 1', "ERROR: <input>:1:10: undefined field 'package'"],
+    ['self.spec.maybe == ""', 'no such key: maybe'],
     ['self.spec == 1', "ERROR: <input>:1:11: found no matching overload for '_==_' applied to '(selfType.spec, int)'"],
     ['self.spec.whole == 1', "ERROR: <input>:1:17: found no matching overload for '_==_' applied to '(double, int)'"],
   ])('%s: %s', (source, refusal) => {
     expect(outcome(source)).toBe(refusal);
+  });
+
+  it('fail on bytes that are not base64', () => {
+    expect(fromJson('!', declareSchema({ type: 'string', format: 'byte' }))).toBeInstanceOf(Failure);
+  });
+
+  it.each<readonly [Schema, number]>([
+    [{ 'x-kubernetes-int-or-string': true, maxLength: 5 }, 20],
+    [{ type: 'string', enum: ['a', 'ää'] }, 4],
+  ])('%j has at most %d bytes', (bounded, sizeMax) => {
+    expect(declareSchema(bounded)?.sizeMax).toBe(sizeMax);
   });
 
   it('hide a property without a type', () => {
