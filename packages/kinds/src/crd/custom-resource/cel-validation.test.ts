@@ -32,6 +32,13 @@ const spec: JSONSchemaProps = ruled(
           { rule: 'self.size >= oldSelf.size', message: 'must grow' },
         ),
       },
+      twice: ruled(text, { rule: 'false', reason: 'FieldValueDuplicate' }),
+      pairs: ruled({ type: 'array', items: text }, { rule: 'false', reason: 'FieldValueDuplicate' }),
+      wordy: ruled(
+        { type: 'array', items: text },
+        { rule: 'false', messageExpression: 'self.all(a, self.all(b, a == b || a != b)) ? "a" : "b"' },
+        { rule: 'false' },
+      ),
       many: ruled({ type: 'array', items: text }, { rule: 'self.all(a, self.all(b, a == b || a != b))' }),
     },
   },
@@ -57,8 +64,18 @@ describe('CEL rules of a schema', () => {
   it.each<readonly [string, ApiObject, readonly string[]]>([
     ['kept', thing({ min: 1, max: 2, once: 'x', ended: 'end', either: 1, small: [1] }), []],
     ['with a reason and a place', thing({ min: 3, max: 2 }), ['spec.min: Forbidden: 3 is over 2']],
-    ['about the name', thing({}, 'bad'), ['<nil>: Invalid value: "object": failed rule: self.metadata.name != "bad"']],
-    ['of items', thing({ small: [1, 20] }), ['spec.small[1]: Invalid value: "integer": failed rule: self < 10']],
+    ['about the name', thing({}, 'bad'), ['<nil>: Invalid value: failed rule: self.metadata.name != "bad"']],
+    ['of items', thing({ small: [1, 20] }), ['spec.small[1]: Invalid value: 20: failed rule: self < 10']],
+    [
+      'about duplicates',
+      thing({ twice: 'a', pairs: [] }),
+      ['spec.twice: Duplicate value: "a"', 'spec.pairs: Duplicate value'],
+    ],
+    [
+      'whose message would take too long',
+      thing({ wordy: Array.from({ length: 500 }, String) }),
+      [expect.stringMatching(/^spec.wordy: Invalid value: "array": no further .* limit for messageExpression: "self/)],
+    ],
     [
       'that cannot be evaluated',
       thing({ either: 'a' }),
@@ -89,7 +106,7 @@ describe('CEL rules of a schema', () => {
 
   it.each<readonly [string, object, readonly string[]]>([
     ['a new value for one that was not there', { ended: 'end' }, []],
-    ['another value', { once: 'b' }, ['spec.once: Invalid value: "string": is immutable']],
+    ['another value', { once: 'b' }, ['spec.once: Invalid value: "b": is immutable']],
     [
       'items by their keys',
       {
@@ -98,7 +115,7 @@ describe('CEL rules of a schema', () => {
           { name: 'a', size: 4 },
         ],
       },
-      ['spec.growing[1]: Invalid value: "object": must grow'],
+      ['spec.growing[1]: Invalid value: must grow'],
     ],
   ])('transition rules: %s', (_name, fields, expectedErrors) => {
     expect(strategy.validateUpdate(thing(fields), before, testContext).map(fieldErrorText)).toEqual(expectedErrors);
@@ -110,7 +127,7 @@ describe('CEL rules of a schema', () => {
     const old = thing({ size: 1 });
     const labelled: ApiObject = { ...old, metadata: { name: 'a', labels: { a: 'b' } } };
     expect(stricter.validateUpdate(labelled, old, testContext)).toEqual([]);
-    expect(stricter.warnings?.(labelled, old)).toEqual(['spec.size: Invalid value: "integer": failed rule: self > 5']);
+    expect(stricter.warnings?.(labelled, old)).toEqual(['spec.size: Invalid value: 1: failed rule: self > 5']);
     const changed = stricter.validateUpdate(thing({ size: 2 }), old, testContext);
     expect(changed.map(({ field }) => field)).toEqual(['spec.name', '<nil>']);
   });

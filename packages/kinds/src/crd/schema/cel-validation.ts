@@ -8,11 +8,13 @@ import {
   invalidValue,
   type JSONSchemaProps,
   PROBLEMS_MAX,
+  quote,
   required,
   type ValidationRule,
 } from '@wherry/api';
 import { type Declaration, fromJson, Optional, type Value } from '@wherry/cel';
 import { isObject, type Json, jsonEqual } from '@wherry/formats';
+import { invalidWithoutValue } from '../../validation/errors.ts';
 import { type CompiledRule, compileRules } from './cel-compilation.ts';
 import { fieldPathIn } from './field-path.ts';
 import { oldField, oldItems } from './ratcheting.ts';
@@ -169,18 +171,34 @@ class RuleValidator {
       if (outcome.value === true) continue;
       const { field } = compiledRule;
       const at = path === '' || field === '' ? path + field : `${path}.${field}`;
-      const fieldError = ruleError(rule, at || '<nil>', type, this.#failureMessage(compiledRule, variables));
+      // As upstream, a message sees `oldSelf` only if a rule of its node does, and never as an optional.
+      const hasOldSelf = before !== undefined && rules.some((each) => each.isTransition);
+      const message = this.#failureMessage(compiledRule, hasOldSelf ? { self, oldSelf: before } : { self });
+      const fieldError =
+        this.#budget < 0
+          ? invalidValue(at || '<nil>', type, message)
+          : ruleError(rule, at || '<nil>', type === 'object' || type === 'array' ? undefined : value, message);
       nearest.isUnchanged ??= nearest.old !== undefined && jsonEqual(nearest.old, nearest.value);
       if (isTransition || !nearest.isUnchanged) this.#errors.push(fieldError);
       else if (this.#warnings.length < PROBLEMS_MAX) this.#warnings.push(fieldErrorText(fieldError));
+      if (this.#budget < 0) return;
     }
   }
 
+  /** If the message's expression exceeds a cost limit, this ends the budget and says so. */
   #failureMessage({ rule, message }: CompiledRule, variables: Readonly<Record<string, Value>>): string {
     const fallback = rule.message ? messageOrRule(rule) : `failed rule: ${messageOrRule(rule)}`;
     if (message === undefined || 'error' in message) return fallback;
     const outcome = message.program.evaluate(variables);
     this.#budget -= outcome.cost;
+    if (this.#budget < 0) {
+      return 'messageExpression evaluation failed due to running out of cost budget, no further validation rules will be run';
+    }
+    if ('failure' in outcome && outcome.costExceeded) {
+      this.#budget = -1;
+      const source = quote(rule.messageExpression ?? '');
+      return `no further validation rules will be run due to call cost exceeds limit for messageExpression: ${source}`;
+    }
     if ('failure' in outcome || typeof outcome.value !== 'string') return fallback;
     const text = outcome.value.trim();
     return text === '' || text.includes('\n') || Buffer.byteLength(text) > MESSAGE_BYTES_MAX ? fallback : text;
@@ -201,15 +219,18 @@ function failureText(failure: string, costExceeded: boolean, rule: string): stri
   return `${failure} evaluating rule: ${rule}`;
 }
 
-function ruleError({ reason }: ValidationRule, path: string, type: string, detail: string): FieldError {
+/** @param value undefined for an object or a list, which the error does not repeat */
+function ruleError({ reason }: ValidationRule, path: string, value: Json | undefined, detail: string): FieldError {
   switch (reason) {
     case 'FieldValueForbidden':
       return forbiddenField(path, detail);
     case 'FieldValueRequired':
       return required(path, detail);
     case 'FieldValueDuplicate':
-      return duplicate(path, type);
+      return value === undefined
+        ? { type: 'FieldValueDuplicate', field: path, message: 'Duplicate value' }
+        : duplicate(path, value);
     default:
-      return invalidValue(path, type, detail);
+      return value === undefined ? invalidWithoutValue(path, detail) : invalidValue(path, value, detail);
   }
 }
