@@ -1,6 +1,7 @@
 // Reads the OpenAPI documents of a Kubernetes checkout (api/openapi-spec).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withLaterTypes } from './later-kinds.ts';
 
 export interface GroupVersionKind {
   readonly group: string;
@@ -72,10 +73,11 @@ export function readDefinitions(
   later: (definition: string) => Readonly<Record<string, SchemaDocument>>,
 ): Definitions {
   const swagger = readJson<{ definitions: Record<string, SchemaDocument> }>(join(folder, 'swagger.json'));
+  const schemas = withLaterTypes(swagger.definitions);
   const all = new Map<string, Definition>();
   const packages = new Map<string, ApiPackage>();
-  for (const fullName of Object.keys(swagger.definitions).sort()) {
-    const documented = swagger.definitions[fullName];
+  for (const fullName of Object.keys(schemas).sort()) {
+    const documented = schemas[fullName];
     if (documented === undefined) continue;
     const schema = { ...documented, ...propertiesOf(documented, later(fullName)) };
     const cut = fullName.lastIndexOf('.');
@@ -130,7 +132,7 @@ export function readDefaults(folder: string): ReadonlyMap<string, unknown> {
   if (!existsSync(v3)) throw new Error(`Cannot find the folder ${v3}: it must hold the OpenAPI v3 documents`);
   for (const file of readdirSync(v3).sort()) {
     const document = readJson<{ components?: { schemas?: Record<string, SchemaDocument> } }>(join(v3, file));
-    for (const [name, schema] of Object.entries(document.components?.schemas ?? {})) {
+    for (const [name, schema] of Object.entries(withLaterTypes(document.components?.schemas ?? {}))) {
       for (const [field, property] of Object.entries(schema.properties ?? {})) {
         if (property.default !== undefined) defaults.set(`${name}.${field}`, property.default);
       }

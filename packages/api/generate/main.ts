@@ -6,11 +6,12 @@ import { dirname, join, resolve } from 'node:path';
 import { extractFields } from './extract-fields.ts';
 import { generatedFiles } from './files.ts';
 import { withLaterFields } from './go-fields.ts';
+import { withLaterTypes } from './later-kinds.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 
 function generate(checkout: string): void {
-  const messages = withLaterFields(extractFields(checkout));
+  const messages = withLaterTypes(withLaterFields(extractFields(checkout)));
   const fieldsFile = join(root, '.cache/fields.json');
   write(fieldsFile, `${JSON.stringify(messages, undefined, 1)}\n`);
   console.log(`Extracted the fields of ${Object.keys(messages).length} messages to ${fieldsFile}`);

@@ -1,6 +1,7 @@
 // Prints the table of served resources from the two discovery documents.
 import { join } from 'node:path';
 import { capitalize, type GroupVersionKind, readJson } from './document.ts';
+import { promotedFrom } from './later-kinds.ts';
 import { HEADER } from './types.ts';
 
 export interface ServedSubresource extends GroupVersionKind {
@@ -108,10 +109,17 @@ function coreResources(entries: readonly CoreResource[]): readonly Described[] {
     }));
 }
 
+/** The resources that a later release adds to a version. */
+function laterResources({ metadata, versions }: AggregatedGroup, version: string): readonly AggregatedResource[] {
+  return versions.flatMap(({ version: older, resources }) =>
+    resources.filter(({ responseKind }) => promotedFrom(metadata.name, version, responseKind.kind) === older),
+  );
+}
+
 function groupResources(entry: AggregatedGroup): readonly Described[] {
   const group = entry.metadata.name;
   return entry.versions.flatMap(({ version, resources }, index) =>
-    resources.map((resource) => ({
+    [...laterResources(entry, version), ...resources].map((resource) => ({
       group,
       version,
       kind: resource.responseKind.kind,

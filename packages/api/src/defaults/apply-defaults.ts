@@ -32,6 +32,8 @@ const defaulters: Readonly<Record<string, Defaulter>> = {
   'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy': of(admission.defaultAdmissionPolicy),
   'admissionregistration.k8s.io/v1/ValidatingAdmissionPolicyBinding': of(admission.defaultAdmissionPolicyBinding),
   'admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration': of(admission.defaultValidatingWebhooks),
+  'admissionregistration.k8s.io/v1/MutatingAdmissionPolicy': of(admission.defaultAdmissionPolicy),
+  'admissionregistration.k8s.io/v1/MutatingAdmissionPolicyBinding': of(admission.defaultAdmissionPolicyBinding),
   'admissionregistration.k8s.io/v1alpha1/MutatingAdmissionPolicy': of(admission.defaultAdmissionPolicy),
   'admissionregistration.k8s.io/v1alpha1/MutatingAdmissionPolicyBinding': of(admission.defaultAdmissionPolicyBinding),
   'admissionregistration.k8s.io/v1beta1/MutatingAdmissionPolicy': of(admission.defaultAdmissionPolicy),

@@ -215,7 +215,9 @@ export class KindTable {
     if (node === undefined) {
       throw new Error(`No facts about ${resource.kind} in ${groupVersion(resource)}`);
     }
-    const storedKind = virtualResources.has(id) ? undefined : this.#addStored(id, resource, options);
+    const storedKind = virtualResources.has(id)
+      ? undefined
+      : this.#addStored(id, inStorageVersion(id, resource), options);
     const served: ServedKind = {
       resource,
       apiVersion: groupVersion(resource),
@@ -230,7 +232,7 @@ export class KindTable {
     storedKind?.versions.set(served.apiVersion, served);
   }
 
-  /** The first listed version of a resource, its preferred one, is the storage version. */
+  /** The first listed version of a resource decides the storage version. */
   #addStored(id: string, resource: ServedResource, options: KindTableOptions): StoredKind {
     const shared = sameStorage[id] ?? id;
     const existing = this.#stored.get(shared);
@@ -262,6 +264,16 @@ export class KindTable {
     options.reader.register(resource, cache);
     return storedKind;
   }
+}
+
+/** The resources that are not stored in their preferred version, so that the release before can read them. */
+const olderStorageVersions: Readonly<Record<string, string>> = {
+  'admissionregistration.k8s.io/mutatingadmissionpolicies': 'v1beta1',
+  'admissionregistration.k8s.io/mutatingadmissionpolicybindings': 'v1beta1',
+};
+
+function inStorageVersion(id: string, resource: ServedResource): ServedResource {
+  return { ...resource, version: olderStorageVersions[id] ?? resource.version };
 }
 
 function byDiscoveryOrder(left: ServedResource, right: ServedResource): number {

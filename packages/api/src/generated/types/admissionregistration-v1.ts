@@ -1,6 +1,10 @@
 // Generated from the official OpenAPI document by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
+export interface ApplyConfiguration {
+  readonly expression?: string;
+}
+
 export interface AuditAnnotation {
   readonly key: string;
   readonly valueExpression: string;
@@ -9,6 +13,10 @@ export interface AuditAnnotation {
 export interface ExpressionWarning {
   readonly fieldRef: string;
   readonly warning: string;
+}
+
+export interface JSONPatch {
+  readonly expression?: string;
 }
 
 export interface MatchCondition {
@@ -22,6 +30,50 @@ export interface MatchResources {
   readonly namespaceSelector?: metaV1.LabelSelector;
   readonly objectSelector?: metaV1.LabelSelector;
   readonly resourceRules?: readonly NamedRuleWithOperations[];
+}
+
+export interface MutatingAdmissionPolicy {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: metaV1.ObjectMeta;
+  readonly spec?: MutatingAdmissionPolicySpec;
+}
+
+export interface MutatingAdmissionPolicyBinding {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: metaV1.ObjectMeta;
+  readonly spec?: MutatingAdmissionPolicyBindingSpec;
+}
+
+export interface MutatingAdmissionPolicyBindingList {
+  readonly apiVersion?: string;
+  readonly items: readonly MutatingAdmissionPolicyBinding[];
+  readonly kind?: string;
+  readonly metadata?: metaV1.ListMeta;
+}
+
+export interface MutatingAdmissionPolicyBindingSpec {
+  readonly matchResources?: MatchResources;
+  readonly paramRef?: ParamRef;
+  readonly policyName?: string;
+}
+
+export interface MutatingAdmissionPolicyList {
+  readonly apiVersion?: string;
+  readonly items: readonly MutatingAdmissionPolicy[];
+  readonly kind?: string;
+  readonly metadata?: metaV1.ListMeta;
+}
+
+export interface MutatingAdmissionPolicySpec {
+  readonly failurePolicy?: string;
+  readonly matchConditions?: readonly MatchCondition[];
+  readonly matchConstraints?: MatchResources;
+  readonly mutations?: readonly Mutation[];
+  readonly paramKind?: ParamKind;
+  readonly reinvocationPolicy?: string;
+  readonly variables?: readonly Variable[];
 }
 
 export interface MutatingWebhook {
@@ -51,6 +103,12 @@ export interface MutatingWebhookConfigurationList {
   readonly items: readonly MutatingWebhookConfiguration[];
   readonly kind?: string;
   readonly metadata?: metaV1.ListMeta;
+}
+
+export interface Mutation {
+  readonly applyConfiguration?: ApplyConfiguration;
+  readonly jsonPatch?: JSONPatch;
+  readonly patchType: string;
 }
 
 export interface NamedRuleWithOperations {

@@ -4,6 +4,8 @@
 export const upstreamChecksums: readonly (readonly [apiVersion: string, kind: string, checksum: string])[] = [
   ['admission.k8s.io/v1', 'AdmissionReview', '9d28a38f16136e96'],
   ['admission.k8s.io/v1beta1', 'AdmissionReview', '9d264df34697cda0'],
+  ['admissionregistration.k8s.io/v1', 'MutatingAdmissionPolicy', 'bd1598c9a47e2cc7'],
+  ['admissionregistration.k8s.io/v1', 'MutatingAdmissionPolicyBinding', 'ac4b529e6ef8656d'],
   ['admissionregistration.k8s.io/v1', 'MutatingWebhookConfiguration', '2748aaee4584a21c'],
   ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicy', '05e5f743432ccf94'],
   ['admissionregistration.k8s.io/v1', 'ValidatingAdmissionPolicyBinding', '262c402f5e5d6f81'],

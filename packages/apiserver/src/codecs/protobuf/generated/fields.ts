@@ -2,66 +2,75 @@
 
 /** The format is described there. */
 export const protobufFields = `=admission.k8s.io/v1
-AdmissionRequest|dryRun 11 ^b|kind 2 #1231|name 5 ?s|namespace 6 ?s|object 9 ?r|oldObject 10 ?r|operation 7 s|options 12 ?r|requestKind 13 ^#1231|requestResource 14 ^#1232|requestSubResource 15 ?s|resource 3 #1232|subResource 4 ?s|uid 1 s|userInfo 8 #217
-AdmissionResponse|allowed 2 b|auditAnnotations 6 ?{}s|patch 4 ?y|patchType 5 ^s|status 3 ^#1248|uid 1 s|warnings 7 *?s
+AdmissionRequest|dryRun 11 ^b|kind 2 #1240|name 5 ?s|namespace 6 ?s|object 9 ?r|oldObject 10 ?r|operation 7 s|options 12 ?r|requestKind 13 ^#1240|requestResource 14 ^#1241|requestSubResource 15 ?s|resource 3 #1241|subResource 4 ?s|uid 1 s|userInfo 8 #226
+AdmissionResponse|allowed 2 b|auditAnnotations 6 ?{}s|patch 4 ?y|patchType 5 ^s|status 3 ^#1257|uid 1 s|warnings 7 *?s
 AdmissionReview|request 1 ^#1|response 2 ^#2
 =admission.k8s.io/v1beta1
-AdmissionRequest|dryRun 11 ^b|kind 2 #1231|name 5 ?s|namespace 6 ?s|object 9 ?r|oldObject 10 ?r|operation 7 s|options 12 ?r|requestKind 13 ^#1231|requestResource 14 ^#1232|requestSubResource 15 ?s|resource 3 #1232|subResource 4 ?s|uid 1 s|userInfo 8 #217
-AdmissionResponse|allowed 2 b|auditAnnotations 6 ?{}s|patch 4 ?y|patchType 5 ^s|status 3 ^#1248|uid 1 s|warnings 7 *?s
+AdmissionRequest|dryRun 11 ^b|kind 2 #1240|name 5 ?s|namespace 6 ?s|object 9 ?r|oldObject 10 ?r|operation 7 s|options 12 ?r|requestKind 13 ^#1240|requestResource 14 ^#1241|requestSubResource 15 ?s|resource 3 #1241|subResource 4 ?s|uid 1 s|userInfo 8 #226
+AdmissionResponse|allowed 2 b|auditAnnotations 6 ?{}s|patch 4 ?y|patchType 5 ^s|status 3 ^#1257|uid 1 s|warnings 7 *?s
 AdmissionReview|request 1 ^#5|response 2 ^#6
 =admissionregistration.k8s.io/v1
+ApplyConfiguration|expression 1 ?s
 AuditAnnotation|key 1 s|valueExpression 2 s
 ExpressionWarning|fieldRef 2 s|warning 3 s
+JSONPatch|expression 1 ?s
 MatchCondition|expression 2 s|name 1 s
-MatchResources|excludeResourceRules 4 *?#16|matchPolicy 7 ^s|namespaceSelector 1 ^#1233|objectSelector 2 ^#1233|resourceRules 3 *?#16
-MutatingWebhook|admissionReviewVersions 8 *s|clientConfig 2 #35|failurePolicy 4 ^s|matchConditions 12 *?#11|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1233|objectSelector 11 ^#1233|reinvocationPolicy 10 ^s|rules 3 *?#20|sideEffects 6 ^s|timeoutSeconds 7 ^i
-MutatingWebhookConfiguration|webhooks 2 *?#13|metadata 1 ?#1239
-MutatingWebhookConfigurationList|items 2 *#14|metadata 1 ?#1236
-NamedRuleWithOperations|resourceNames 1 *?s|ruleWithOperations 2 ~#20
+MatchResources|excludeResourceRules 4 *?#25|matchPolicy 7 ^s|namespaceSelector 1 ^#1242|objectSelector 2 ^#1242|resourceRules 3 *?#25
+MutatingAdmissionPolicy|metadata 1 ?#1248|spec 2 ?#20
+MutatingAdmissionPolicyBinding|metadata 1 ?#1248|spec 2 ?#18
+MutatingAdmissionPolicyBindingList|items 2 *#16|metadata 1 ?#1245
+MutatingAdmissionPolicyBindingSpec|matchResources 3 ^#14|paramRef 2 ^#27|policyName 1 ?s
+MutatingAdmissionPolicyList|items 2 *#15|metadata 1 ?#1245
+MutatingAdmissionPolicySpec|failurePolicy 5 ^s|matchConditions 6 *?#13|matchConstraints 2 ^#14|mutations 4 *?#24|paramKind 1 ^#26|reinvocationPolicy 7 ?s|variables 3 *?#43
+MutatingWebhook|admissionReviewVersions 8 *s|clientConfig 2 #44|failurePolicy 4 ^s|matchConditions 12 *?#13|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1242|objectSelector 11 ^#1242|reinvocationPolicy 10 ^s|rules 3 *?#29|sideEffects 6 ^s|timeoutSeconds 7 ^i
+MutatingWebhookConfiguration|webhooks 2 *?#21|metadata 1 ?#1248
+MutatingWebhookConfigurationList|items 2 *#22|metadata 1 ?#1245
+Mutation|applyConfiguration 3 ^#9|jsonPatch 4 ^#12|patchType 2 s
+NamedRuleWithOperations|resourceNames 1 *?s|ruleWithOperations 2 ~#29
 ParamKind|apiVersion 1 ?s|kind 2 ?s
-ParamRef|name 1 ?s|namespace 2 ?s|parameterNotFoundAction 4 ^s|selector 3 ^#1233
+ParamRef|name 1 ?s|namespace 2 ?s|parameterNotFoundAction 4 ^s|selector 3 ^#1242
 Rule|apiGroups 1 *?s|apiVersions 2 *?s|resources 3 *?s|scope 4 ^s
-RuleWithOperations|operations 1 *?s|rule 2 ~#19
+RuleWithOperations|operations 1 *?s|rule 2 ~#28
 ServiceReference|name 2 s|namespace 1 s|path 3 ^s|port 4 ^i
-TypeChecking|expressionWarnings 1 *?#10
-ValidatingAdmissionPolicy|metadata 1 ?#1239|spec 2 ?#28|status 3 ?#29
-ValidatingAdmissionPolicyBinding|metadata 1 ?#1239|spec 2 ?#26
-ValidatingAdmissionPolicyBindingList|items 2 *#24|metadata 1 ?#1236
-ValidatingAdmissionPolicyBindingSpec|matchResources 3 ^#12|paramRef 2 ^#18|policyName 1 ?s|validationActions 4 *?s
-ValidatingAdmissionPolicyList|items 2 *#23|metadata 1 ?#1236
-ValidatingAdmissionPolicySpec|auditAnnotations 5 *?#9|failurePolicy 4 ^s|matchConditions 6 *?#11|matchConstraints 2 ^#12|paramKind 1 ^#17|validations 3 *?#33|variables 7 *?#34
-ValidatingAdmissionPolicyStatus|conditions 3 *?#1221|observedGeneration 1 ?i|typeChecking 2 ^#22
-ValidatingWebhook|admissionReviewVersions 8 *s|clientConfig 2 #35|failurePolicy 4 ^s|matchConditions 11 *?#11|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1233|objectSelector 10 ^#1233|rules 3 *?#20|sideEffects 6 ^s|timeoutSeconds 7 ^i
-ValidatingWebhookConfiguration|webhooks 2 *?#30|metadata 1 ?#1239
-ValidatingWebhookConfigurationList|items 2 *#31|metadata 1 ?#1236
+TypeChecking|expressionWarnings 1 *?#11
+ValidatingAdmissionPolicy|metadata 1 ?#1248|spec 2 ?#37|status 3 ?#38
+ValidatingAdmissionPolicyBinding|metadata 1 ?#1248|spec 2 ?#35
+ValidatingAdmissionPolicyBindingList|items 2 *#33|metadata 1 ?#1245
+ValidatingAdmissionPolicyBindingSpec|matchResources 3 ^#14|paramRef 2 ^#27|policyName 1 ?s|validationActions 4 *?s
+ValidatingAdmissionPolicyList|items 2 *#32|metadata 1 ?#1245
+ValidatingAdmissionPolicySpec|auditAnnotations 5 *?#10|failurePolicy 4 ^s|matchConditions 6 *?#13|matchConstraints 2 ^#14|paramKind 1 ^#26|validations 3 *?#42|variables 7 *?#43
+ValidatingAdmissionPolicyStatus|conditions 3 *?#1230|observedGeneration 1 ?i|typeChecking 2 ^#31
+ValidatingWebhook|admissionReviewVersions 8 *s|clientConfig 2 #44|failurePolicy 4 ^s|matchConditions 11 *?#13|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1242|objectSelector 10 ^#1242|rules 3 *?#29|sideEffects 6 ^s|timeoutSeconds 7 ^i
+ValidatingWebhookConfiguration|webhooks 2 *?#39|metadata 1 ?#1248
+ValidatingWebhookConfigurationList|items 2 *#40|metadata 1 ?#1245
 Validation|expression 1 s|message 2 ?s|messageExpression 4 ?s|reason 3 ^s
 Variable|expression 2 s|name 1 s
-WebhookClientConfig|caBundle 2 ?y|service 1 ^#21|url 3 ^s
+WebhookClientConfig|caBundle 2 ?y|service 1 ^#30|url 3 ^s
 =admissionregistration.k8s.io/v1alpha1
 ApplyConfiguration|expression 1 ?s
 AuditAnnotation|key 1 s|valueExpression 2 s
 ExpressionWarning|fieldRef 2 s|warning 3 s
 JSONPatch|expression 1 ?s
 MatchCondition|expression 2 s|name 1 s
-MatchResources|excludeResourceRules 4 *?#50|matchPolicy 7 ^s|namespaceSelector 1 ^#1233|objectSelector 2 ^#1233|resourceRules 3 *?#50
-MutatingAdmissionPolicy|metadata 1 ?#1239|spec 2 ?#48
-MutatingAdmissionPolicyBinding|metadata 1 ?#1239|spec 2 ?#46
-MutatingAdmissionPolicyBindingList|items 2 *#44|metadata 1 ?#1236
-MutatingAdmissionPolicyBindingSpec|matchResources 3 ^#42|paramRef 2 ^#52|policyName 1 ?s
-MutatingAdmissionPolicyList|items 2 *#43|metadata 1 ?#1236
-MutatingAdmissionPolicySpec|failurePolicy 5 ^s|matchConditions 6 *?#41|matchConstraints 2 ^#42|mutations 4 *?#49|paramKind 1 ^#51|reinvocationPolicy 7 ?s|variables 3 *?#62
-Mutation|applyConfiguration 3 ^#37|jsonPatch 4 ^#40|patchType 2 s
-NamedRuleWithOperations|resourceNames 1 *?s|ruleWithOperations 2 ~#20
+MatchResources|excludeResourceRules 4 *?#59|matchPolicy 7 ^s|namespaceSelector 1 ^#1242|objectSelector 2 ^#1242|resourceRules 3 *?#59
+MutatingAdmissionPolicy|metadata 1 ?#1248|spec 2 ?#57
+MutatingAdmissionPolicyBinding|metadata 1 ?#1248|spec 2 ?#55
+MutatingAdmissionPolicyBindingList|items 2 *#53|metadata 1 ?#1245
+MutatingAdmissionPolicyBindingSpec|matchResources 3 ^#51|paramRef 2 ^#61|policyName 1 ?s
+MutatingAdmissionPolicyList|items 2 *#52|metadata 1 ?#1245
+MutatingAdmissionPolicySpec|failurePolicy 5 ^s|matchConditions 6 *?#50|matchConstraints 2 ^#51|mutations 4 *?#58|paramKind 1 ^#60|reinvocationPolicy 7 ?s|variables 3 *?#71
+Mutation|applyConfiguration 3 ^#46|jsonPatch 4 ^#49|patchType 2 s
+NamedRuleWithOperations|resourceNames 1 *?s|ruleWithOperations 2 ~#29
 ParamKind|apiVersion 1 ?s|kind 2 ?s
-ParamRef|name 1 ?s|namespace 2 ?s|parameterNotFoundAction 4 ^s|selector 3 ^#1233
-TypeChecking|expressionWarnings 1 *?#39
-ValidatingAdmissionPolicy|metadata 1 ?#1239|spec 2 ?#59|status 3 ?#60
-ValidatingAdmissionPolicyBinding|metadata 1 ?#1239|spec 2 ?#57
-ValidatingAdmissionPolicyBindingList|items 2 *#55|metadata 1 ?#1236
-ValidatingAdmissionPolicyBindingSpec|matchResources 3 ^#42|paramRef 2 ^#52|policyName 1 ?s|validationActions 4 *?s
-ValidatingAdmissionPolicyList|items 2 *#54|metadata 1 ?#1236
-ValidatingAdmissionPolicySpec|auditAnnotations 5 *?#38|failurePolicy 4 ^s|matchConditions 6 *?#41|matchConstraints 2 ^#42|paramKind 1 ^#51|validations 3 *?#61|variables 7 *?#62
-ValidatingAdmissionPolicyStatus|conditions 3 *?#1221|observedGeneration 1 ?i|typeChecking 2 ^#53
+ParamRef|name 1 ?s|namespace 2 ?s|parameterNotFoundAction 4 ^s|selector 3 ^#1242
+TypeChecking|expressionWarnings 1 *?#48
+ValidatingAdmissionPolicy|metadata 1 ?#1248|spec 2 ?#68|status 3 ?#69
+ValidatingAdmissionPolicyBinding|metadata 1 ?#1248|spec 2 ?#66
+ValidatingAdmissionPolicyBindingList|items 2 *#64|metadata 1 ?#1245
+ValidatingAdmissionPolicyBindingSpec|matchResources 3 ^#51|paramRef 2 ^#61|policyName 1 ?s|validationActions 4 *?s
+ValidatingAdmissionPolicyList|items 2 *#63|metadata 1 ?#1245
+ValidatingAdmissionPolicySpec|auditAnnotations 5 *?#47|failurePolicy 4 ^s|matchConditions 6 *?#50|matchConstraints 2 ^#51|paramKind 1 ^#60|validations 3 *?#70|variables 7 *?#71
+ValidatingAdmissionPolicyStatus|conditions 3 *?#1230|observedGeneration 1 ?i|typeChecking 2 ^#62
 Validation|expression 1 s|message 2 ?s|messageExpression 4 ?s|reason 3 ^s
 Variable|expression 2 s|name 1 s
 =admissionregistration.k8s.io/v1beta1
@@ -70,501 +79,501 @@ AuditAnnotation|key 1 s|valueExpression 2 s
 ExpressionWarning|fieldRef 2 s|warning 3 s
 JSONPatch|expression 1 ?s
 MatchCondition|expression 2 s|name 1 s
-MatchResources|excludeResourceRules 4 *?#80|matchPolicy 7 ^s|namespaceSelector 1 ^#1233|objectSelector 2 ^#1233|resourceRules 3 *?#80
-MutatingAdmissionPolicy|metadata 1 ?#1239|spec 2 ?#75
-MutatingAdmissionPolicyBinding|metadata 1 ?#1239|spec 2 ?#73
-MutatingAdmissionPolicyBindingList|items 2 *#71|metadata 1 ?#1236
-MutatingAdmissionPolicyBindingSpec|matchResources 3 ^#69|paramRef 2 ^#82|policyName 1 ?s
-MutatingAdmissionPolicyList|items 2 *#70|metadata 1 ?#1236
-MutatingAdmissionPolicySpec|failurePolicy 5 ^s|matchConditions 6 *?#68|matchConstraints 2 ^#69|mutations 4 *?#79|paramKind 1 ^#81|reinvocationPolicy 7 ?s|variables 3 *?#96
-MutatingWebhook|admissionReviewVersions 8 *?s|clientConfig 2 #97|failurePolicy 4 ^s|matchConditions 12 *?#68|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1233|objectSelector 11 ^#1233|reinvocationPolicy 10 ^s|rules 3 *?#20|sideEffects 6 ^s|timeoutSeconds 7 ^i
-MutatingWebhookConfiguration|webhooks 2 *?#76|metadata 1 ?#1239
-MutatingWebhookConfigurationList|items 2 *#77|metadata 1 ?#1236
-Mutation|applyConfiguration 3 ^#64|jsonPatch 4 ^#67|patchType 2 s
-NamedRuleWithOperations|resourceNames 1 *?s|ruleWithOperations 2 ~#20
+MatchResources|excludeResourceRules 4 *?#89|matchPolicy 7 ^s|namespaceSelector 1 ^#1242|objectSelector 2 ^#1242|resourceRules 3 *?#89
+MutatingAdmissionPolicy|metadata 1 ?#1248|spec 2 ?#84
+MutatingAdmissionPolicyBinding|metadata 1 ?#1248|spec 2 ?#82
+MutatingAdmissionPolicyBindingList|items 2 *#80|metadata 1 ?#1245
+MutatingAdmissionPolicyBindingSpec|matchResources 3 ^#78|paramRef 2 ^#91|policyName 1 ?s
+MutatingAdmissionPolicyList|items 2 *#79|metadata 1 ?#1245
+MutatingAdmissionPolicySpec|failurePolicy 5 ^s|matchConditions 6 *?#77|matchConstraints 2 ^#78|mutations 4 *?#88|paramKind 1 ^#90|reinvocationPolicy 7 ?s|variables 3 *?#105
+MutatingWebhook|admissionReviewVersions 8 *?s|clientConfig 2 #106|failurePolicy 4 ^s|matchConditions 12 *?#77|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1242|objectSelector 11 ^#1242|reinvocationPolicy 10 ^s|rules 3 *?#29|sideEffects 6 ^s|timeoutSeconds 7 ^i
+MutatingWebhookConfiguration|webhooks 2 *?#85|metadata 1 ?#1248
+MutatingWebhookConfigurationList|items 2 *#86|metadata 1 ?#1245
+Mutation|applyConfiguration 3 ^#73|jsonPatch 4 ^#76|patchType 2 s
+NamedRuleWithOperations|resourceNames 1 *?s|ruleWithOperations 2 ~#29
 ParamKind|apiVersion 1 ?s|kind 2 ?s
-ParamRef|name 1 ?s|namespace 2 ?s|parameterNotFoundAction 4 ^s|selector 3 ^#1233
+ParamRef|name 1 ?s|namespace 2 ?s|parameterNotFoundAction 4 ^s|selector 3 ^#1242
 ServiceReference|name 2 s|namespace 1 s|path 3 ^s|port 4 ^i
-TypeChecking|expressionWarnings 1 *?#66
-ValidatingAdmissionPolicy|metadata 1 ?#1239|spec 2 ?#90|status 3 ?#91
-ValidatingAdmissionPolicyBinding|metadata 1 ?#1239|spec 2 ?#88
-ValidatingAdmissionPolicyBindingList|items 2 *#86|metadata 1 ?#1236
-ValidatingAdmissionPolicyBindingSpec|matchResources 3 ^#69|paramRef 2 ^#82|policyName 1 ?s|validationActions 4 *?s
-ValidatingAdmissionPolicyList|items 2 *#85|metadata 1 ?#1236
-ValidatingAdmissionPolicySpec|auditAnnotations 5 *?#65|failurePolicy 4 ^s|matchConditions 6 *?#68|matchConstraints 2 ^#69|paramKind 1 ^#81|validations 3 *?#95|variables 7 *?#96
-ValidatingAdmissionPolicyStatus|conditions 3 *?#1221|observedGeneration 1 ?i|typeChecking 2 ^#84
-ValidatingWebhook|admissionReviewVersions 8 *?s|clientConfig 2 #97|failurePolicy 4 ^s|matchConditions 11 *?#68|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1233|objectSelector 10 ^#1233|rules 3 *?#20|sideEffects 6 ^s|timeoutSeconds 7 ^i
-ValidatingWebhookConfiguration|webhooks 2 *?#92|metadata 1 ?#1239
-ValidatingWebhookConfigurationList|items 2 *#93|metadata 1 ?#1236
+TypeChecking|expressionWarnings 1 *?#75
+ValidatingAdmissionPolicy|metadata 1 ?#1248|spec 2 ?#99|status 3 ?#100
+ValidatingAdmissionPolicyBinding|metadata 1 ?#1248|spec 2 ?#97
+ValidatingAdmissionPolicyBindingList|items 2 *#95|metadata 1 ?#1245
+ValidatingAdmissionPolicyBindingSpec|matchResources 3 ^#78|paramRef 2 ^#91|policyName 1 ?s|validationActions 4 *?s
+ValidatingAdmissionPolicyList|items 2 *#94|metadata 1 ?#1245
+ValidatingAdmissionPolicySpec|auditAnnotations 5 *?#74|failurePolicy 4 ^s|matchConditions 6 *?#77|matchConstraints 2 ^#78|paramKind 1 ^#90|validations 3 *?#104|variables 7 *?#105
+ValidatingAdmissionPolicyStatus|conditions 3 *?#1230|observedGeneration 1 ?i|typeChecking 2 ^#93
+ValidatingWebhook|admissionReviewVersions 8 *?s|clientConfig 2 #106|failurePolicy 4 ^s|matchConditions 11 *?#77|matchPolicy 9 ^s|name 1 s|namespaceSelector 5 ^#1242|objectSelector 10 ^#1242|rules 3 *?#29|sideEffects 6 ^s|timeoutSeconds 7 ^i
+ValidatingWebhookConfiguration|webhooks 2 *?#101|metadata 1 ?#1248
+ValidatingWebhookConfigurationList|items 2 *#102|metadata 1 ?#1245
 Validation|expression 1 s|message 2 ?s|messageExpression 4 ?s|reason 3 ^s
 Variable|expression 2 s|name 1 s
-WebhookClientConfig|caBundle 2 ?y|service 1 ^#83|url 3 ^s
+WebhookClientConfig|caBundle 2 ?y|service 1 ^#92|url 3 ^s
 =apidiscovery.k8s.io/v2
-APIGroupDiscovery|metadata 1 ?#1239|versions 2 *?#103
-APIGroupDiscoveryList|items 2 *#99|metadata 1 ?#1236
-APIResourceDiscovery|categories 7 *?s|resource 1 s|responseKind 2 ^#1231|scope 3 s|shortNames 6 *?s|singularResource 4 s|subresources 8 *?#102|verbs 5 *s
-APISubresourceDiscovery|acceptedTypes 3 *?#1231|responseKind 2 ^#1231|subresource 1 s|verbs 4 *s
-APIVersionDiscovery|freshness 3 ?s|resources 2 *?#101|version 1 s
+APIGroupDiscovery|metadata 1 ?#1248|versions 2 *?#112
+APIGroupDiscoveryList|items 2 *#108|metadata 1 ?#1245
+APIResourceDiscovery|categories 7 *?s|resource 1 s|responseKind 2 ^#1240|scope 3 s|shortNames 6 *?s|singularResource 4 s|subresources 8 *?#111|verbs 5 *s
+APISubresourceDiscovery|acceptedTypes 3 *?#1240|responseKind 2 ^#1240|subresource 1 s|verbs 4 *s
+APIVersionDiscovery|freshness 3 ?s|resources 2 *?#110|version 1 s
 =apidiscovery.k8s.io/v2beta1
-APIGroupDiscovery|metadata 1 ?#1239|versions 2 *?#109
-APIGroupDiscoveryList|items 2 *#105|metadata 1 ?#1236
-APIResourceDiscovery|categories 7 *?s|resource 1 s|responseKind 2 ^#1231|scope 3 s|shortNames 6 *?s|singularResource 4 s|subresources 8 *?#108|verbs 5 *s
-APISubresourceDiscovery|acceptedTypes 3 *?#1231|responseKind 2 ^#1231|subresource 1 s|verbs 4 *s
-APIVersionDiscovery|freshness 3 ?s|resources 2 *?#107|version 1 s
+APIGroupDiscovery|metadata 1 ?#1248|versions 2 *?#118
+APIGroupDiscoveryList|items 2 *#114|metadata 1 ?#1245
+APIResourceDiscovery|categories 7 *?s|resource 1 s|responseKind 2 ^#1240|scope 3 s|shortNames 6 *?s|singularResource 4 s|subresources 8 *?#117|verbs 5 *s
+APISubresourceDiscovery|acceptedTypes 3 *?#1240|responseKind 2 ^#1240|subresource 1 s|verbs 4 *s
+APIVersionDiscovery|freshness 3 ?s|resources 2 *?#116|version 1 s
 =internal.apiserver.k8s.io/v1alpha1
 ServerStorageVersion|apiServerID 1 ?s|decodableVersions 3 *?s|encodingVersion 2 ?s|servedVersions 4 *?s
-StorageVersion|metadata 1 ?#1239|spec 2 #115|status 3 #116
+StorageVersion|metadata 1 ?#1248|spec 2 #124|status 3 #125
 StorageVersionCondition|lastTransitionTime 4 ?t|message 6 ?s|observedGeneration 3 ?i|reason 5 s|status 2 s|type 1 s
-StorageVersionList|items 2 *#112|metadata 1 ?#1236
+StorageVersionList|items 2 *#121|metadata 1 ?#1245
 StorageVersionSpec
-StorageVersionStatus|commonEncodingVersion 2 ^s|conditions 3 *?#113|storageVersions 1 *?#111
+StorageVersionStatus|commonEncodingVersion 2 ^s|conditions 3 *?#122|storageVersions 1 *?#120
 =apps/v1
-ControllerRevision|data 2 ?r|metadata 1 ?#1239|revision 3 i
-ControllerRevisionList|items 2 *#118|metadata 1 ?#1236
-DaemonSet|metadata 1 ?#1239|spec 2 ?#123|status 3 ?#124
+ControllerRevision|data 2 ?r|metadata 1 ?#1248|revision 3 i
+ControllerRevisionList|items 2 *#127|metadata 1 ?#1245
+DaemonSet|metadata 1 ?#1248|spec 2 ?#132|status 3 ?#133
 DaemonSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DaemonSetList|items 2 *#120|metadata 1 ?#1236
-DaemonSetSpec|minReadySeconds 4 ?i|revisionHistoryLimit 6 ^i|selector 1 ^#1233|template 2 #579|updateStrategy 3 ?#125
-DaemonSetStatus|collisionCount 9 ^i|conditions 10 *?#121|currentNumberScheduled 1 i|desiredNumberScheduled 3 i|numberAvailable 7 ?i|numberMisscheduled 2 i|numberReady 4 i|numberUnavailable 8 ?i|observedGeneration 5 ?i|updatedNumberScheduled 6 ?i
-DaemonSetUpdateStrategy|rollingUpdate 2 ^#137|type 1 ?s
-Deployment|metadata 1 ?#1239|spec 2 ?#129|status 3 ?#130
+DaemonSetList|items 2 *#129|metadata 1 ?#1245
+DaemonSetSpec|minReadySeconds 4 ?i|revisionHistoryLimit 6 ^i|selector 1 ^#1242|template 2 #588|updateStrategy 3 ?#134
+DaemonSetStatus|collisionCount 9 ^i|conditions 10 *?#130|currentNumberScheduled 1 i|desiredNumberScheduled 3 i|numberAvailable 7 ?i|numberMisscheduled 2 i|numberReady 4 i|numberUnavailable 8 ?i|observedGeneration 5 ?i|updatedNumberScheduled 6 ?i
+DaemonSetUpdateStrategy|rollingUpdate 2 ^#146|type 1 ?s
+Deployment|metadata 1 ?#1248|spec 2 ?#138|status 3 ?#139
 DeploymentCondition|lastTransitionTime 7 ?t|lastUpdateTime 6 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DeploymentList|items 2 *#126|metadata 1 ?#1236
-DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|selector 2 ^#1233|strategy 4 ?#131|template 3 #579
-DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#127|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
-DeploymentStrategy|rollingUpdate 2 ^#138|type 1 ?s
-ReplicaSet|metadata 1 ?#1239|spec 2 ?#135|status 3 ?#136
+DeploymentList|items 2 *#135|metadata 1 ?#1245
+DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|selector 2 ^#1242|strategy 4 ?#140|template 3 #588
+DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#136|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
+DeploymentStrategy|rollingUpdate 2 ^#147|type 1 ?s
+ReplicaSet|metadata 1 ?#1248|spec 2 ?#144|status 3 ?#145
 ReplicaSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-ReplicaSetList|items 2 *#132|metadata 1 ?#1236
-ReplicaSetSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ^#1233|template 3 ?#579
-ReplicaSetStatus|availableReplicas 5 ?i|conditions 6 *?#133|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i|terminatingReplicas 7 ^i
+ReplicaSetList|items 2 *#141|metadata 1 ?#1245
+ReplicaSetSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ^#1242|template 3 ?#588
+ReplicaSetStatus|availableReplicas 5 ?i|conditions 6 *?#142|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i|terminatingReplicas 7 ^i
 RollingUpdateDaemonSet|maxSurge 2 ^x|maxUnavailable 1 ^x
 RollingUpdateDeployment|maxSurge 2 ^x|maxUnavailable 1 ^x
 RollingUpdateStatefulSetStrategy|maxUnavailable 2 ^x|partition 1 ^i
-StatefulSet|metadata 1 ?#1239|spec 2 ?#145|status 3 ?#146
+StatefulSet|metadata 1 ?#1248|spec 2 ?#154|status 3 ?#155
 StatefulSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-StatefulSetList|items 2 *#140|metadata 1 ?#1236
+StatefulSetList|items 2 *#149|metadata 1 ?#1245
 StatefulSetOrdinals|start 1 i
 StatefulSetPersistentVolumeClaimRetentionPolicy|whenDeleted 1 ?s|whenScaled 2 ?s
-StatefulSetSpec|minReadySeconds 9 ?i|ordinals 11 ^#143|persistentVolumeClaimRetentionPolicy 10 ^#144|podManagementPolicy 6 ?s|replicas 1 ^i|revisionHistoryLimit 8 ^i|selector 2 ^#1233|serviceName 5 s|template 3 #579|updateStrategy 7 ?#147|volumeClaimTemplates 4 *?#539
-StatefulSetStatus|availableReplicas 11 i|collisionCount 9 ^i|conditions 10 *?#141|currentReplicas 4 ?i|currentRevision 6 ?s|observedGeneration 1 ?i|readyReplicas 3 ?i|replicas 2 i|updateRevision 7 ?s|updatedReplicas 5 ?i
-StatefulSetUpdateStrategy|rollingUpdate 2 ^#139|type 1 ?s
+StatefulSetSpec|minReadySeconds 9 ?i|ordinals 11 ^#152|persistentVolumeClaimRetentionPolicy 10 ^#153|podManagementPolicy 6 ?s|replicas 1 ^i|revisionHistoryLimit 8 ^i|selector 2 ^#1242|serviceName 5 s|template 3 #588|updateStrategy 7 ?#156|volumeClaimTemplates 4 *?#548
+StatefulSetStatus|availableReplicas 11 i|collisionCount 9 ^i|conditions 10 *?#150|currentReplicas 4 ?i|currentRevision 6 ?s|observedGeneration 1 ?i|readyReplicas 3 ?i|replicas 2 i|updateRevision 7 ?s|updatedReplicas 5 ?i
+StatefulSetUpdateStrategy|rollingUpdate 2 ^#148|type 1 ?s
 =apps/v1beta1
-ControllerRevision|data 2 ?r|metadata 1 ?#1239|revision 3 i
-ControllerRevisionList|items 2 *#149|metadata 1 ?#1236
-Deployment|metadata 1 ?#1239|spec 2 ?#155|status 3 ?#156
+ControllerRevision|data 2 ?r|metadata 1 ?#1248|revision 3 i
+ControllerRevisionList|items 2 *#158|metadata 1 ?#1245
+Deployment|metadata 1 ?#1248|spec 2 ?#164|status 3 ?#165
 DeploymentCondition|lastTransitionTime 7 ?t|lastUpdateTime 6 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DeploymentList|items 2 *#151|metadata 1 ?#1236
-DeploymentRollback|name 1 s|rollbackTo 3 #158|updatedAnnotations 2 ?{}s
-DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|rollbackTo 8 ^#158|selector 2 ^#1233|strategy 4 ?#157|template 3 #579
-DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#152|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
-DeploymentStrategy|rollingUpdate 2 ^#159|type 1 ?s
+DeploymentList|items 2 *#160|metadata 1 ?#1245
+DeploymentRollback|name 1 s|rollbackTo 3 #167|updatedAnnotations 2 ?{}s
+DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|rollbackTo 8 ^#167|selector 2 ^#1242|strategy 4 ?#166|template 3 #588
+DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#161|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
+DeploymentStrategy|rollingUpdate 2 ^#168|type 1 ?s
 RollbackConfig|revision 1 ?i
 RollingUpdateDeployment|maxSurge 2 ^x|maxUnavailable 1 ^x
 RollingUpdateStatefulSetStrategy|maxUnavailable 2 ^x|partition 1 ^i
-Scale|metadata 1 ?#1239|spec 2 ?#162|status 3 ?#163
+Scale|metadata 1 ?#1248|spec 2 ?#171|status 3 ?#172
 ScaleSpec|replicas 1 ?i
 ScaleStatus|replicas 1 i|selector 2 ?{}s|targetSelector 3 ?s
-StatefulSet|metadata 1 ?#1239|spec 2 ?#169|status 3 ?#170
+StatefulSet|metadata 1 ?#1248|spec 2 ?#178|status 3 ?#179
 StatefulSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-StatefulSetList|items 2 *#164|metadata 1 ?#1236
+StatefulSetList|items 2 *#173|metadata 1 ?#1245
 StatefulSetOrdinals|start 1 i
 StatefulSetPersistentVolumeClaimRetentionPolicy|whenDeleted 1 ?s|whenScaled 2 ?s
-StatefulSetSpec|minReadySeconds 9 ?i|ordinals 11 ^#167|persistentVolumeClaimRetentionPolicy 10 ^#168|podManagementPolicy 6 ?s|replicas 1 ^i|revisionHistoryLimit 8 ^i|selector 2 ^#1233|serviceName 5 s|template 3 #579|updateStrategy 7 ?#171|volumeClaimTemplates 4 *?#539
-StatefulSetStatus|availableReplicas 11 i|collisionCount 9 ^i|conditions 10 *?#165|currentReplicas 4 ?i|currentRevision 6 ?s|observedGeneration 1 ^i|readyReplicas 3 ?i|replicas 2 i|updateRevision 7 ?s|updatedReplicas 5 ?i
-StatefulSetUpdateStrategy|rollingUpdate 2 ^#160|type 1 ?s
+StatefulSetSpec|minReadySeconds 9 ?i|ordinals 11 ^#176|persistentVolumeClaimRetentionPolicy 10 ^#177|podManagementPolicy 6 ?s|replicas 1 ^i|revisionHistoryLimit 8 ^i|selector 2 ^#1242|serviceName 5 s|template 3 #588|updateStrategy 7 ?#180|volumeClaimTemplates 4 *?#548
+StatefulSetStatus|availableReplicas 11 i|collisionCount 9 ^i|conditions 10 *?#174|currentReplicas 4 ?i|currentRevision 6 ?s|observedGeneration 1 ^i|readyReplicas 3 ?i|replicas 2 i|updateRevision 7 ?s|updatedReplicas 5 ?i
+StatefulSetUpdateStrategy|rollingUpdate 2 ^#169|type 1 ?s
 =apps/v1beta2
-ControllerRevision|data 2 ?r|metadata 1 ?#1239|revision 3 i
-ControllerRevisionList|items 2 *#173|metadata 1 ?#1236
-DaemonSet|metadata 1 ?#1239|spec 2 ?#178|status 3 ?#179
+ControllerRevision|data 2 ?r|metadata 1 ?#1248|revision 3 i
+ControllerRevisionList|items 2 *#182|metadata 1 ?#1245
+DaemonSet|metadata 1 ?#1248|spec 2 ?#187|status 3 ?#188
 DaemonSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DaemonSetList|items 2 *#175|metadata 1 ?#1236
-DaemonSetSpec|minReadySeconds 4 ?i|revisionHistoryLimit 6 ^i|selector 1 ^#1233|template 2 #579|updateStrategy 3 ?#180
-DaemonSetStatus|collisionCount 9 ^i|conditions 10 *?#176|currentNumberScheduled 1 i|desiredNumberScheduled 3 i|numberAvailable 7 ?i|numberMisscheduled 2 i|numberReady 4 i|numberUnavailable 8 ?i|observedGeneration 5 ?i|updatedNumberScheduled 6 ?i
-DaemonSetUpdateStrategy|rollingUpdate 2 ^#192|type 1 ?s
-Deployment|metadata 1 ?#1239|spec 2 ?#184|status 3 ?#185
+DaemonSetList|items 2 *#184|metadata 1 ?#1245
+DaemonSetSpec|minReadySeconds 4 ?i|revisionHistoryLimit 6 ^i|selector 1 ^#1242|template 2 #588|updateStrategy 3 ?#189
+DaemonSetStatus|collisionCount 9 ^i|conditions 10 *?#185|currentNumberScheduled 1 i|desiredNumberScheduled 3 i|numberAvailable 7 ?i|numberMisscheduled 2 i|numberReady 4 i|numberUnavailable 8 ?i|observedGeneration 5 ?i|updatedNumberScheduled 6 ?i
+DaemonSetUpdateStrategy|rollingUpdate 2 ^#201|type 1 ?s
+Deployment|metadata 1 ?#1248|spec 2 ?#193|status 3 ?#194
 DeploymentCondition|lastTransitionTime 7 ?t|lastUpdateTime 6 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DeploymentList|items 2 *#181|metadata 1 ?#1236
-DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|selector 2 ^#1233|strategy 4 ?#186|template 3 #579
-DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#182|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
-DeploymentStrategy|rollingUpdate 2 ^#193|type 1 ?s
-ReplicaSet|metadata 1 ?#1239|spec 2 ?#190|status 3 ?#191
+DeploymentList|items 2 *#190|metadata 1 ?#1245
+DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|selector 2 ^#1242|strategy 4 ?#195|template 3 #588
+DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#191|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
+DeploymentStrategy|rollingUpdate 2 ^#202|type 1 ?s
+ReplicaSet|metadata 1 ?#1248|spec 2 ?#199|status 3 ?#200
 ReplicaSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-ReplicaSetList|items 2 *#187|metadata 1 ?#1236
-ReplicaSetSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ^#1233|template 3 ?#579
-ReplicaSetStatus|availableReplicas 5 ?i|conditions 6 *?#188|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i|terminatingReplicas 7 ^i
+ReplicaSetList|items 2 *#196|metadata 1 ?#1245
+ReplicaSetSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ^#1242|template 3 ?#588
+ReplicaSetStatus|availableReplicas 5 ?i|conditions 6 *?#197|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i|terminatingReplicas 7 ^i
 RollingUpdateDaemonSet|maxSurge 2 ^x|maxUnavailable 1 ^x
 RollingUpdateDeployment|maxSurge 2 ^x|maxUnavailable 1 ^x
 RollingUpdateStatefulSetStrategy|maxUnavailable 2 ^x|partition 1 ^i
-Scale|metadata 1 ?#1239|spec 2 ?#196|status 3 ?#197
+Scale|metadata 1 ?#1248|spec 2 ?#205|status 3 ?#206
 ScaleSpec|replicas 1 ?i
 ScaleStatus|replicas 1 i|selector 2 ?{}s|targetSelector 3 ?s
-StatefulSet|metadata 1 ?#1239|spec 2 ?#203|status 3 ?#204
+StatefulSet|metadata 1 ?#1248|spec 2 ?#212|status 3 ?#213
 StatefulSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-StatefulSetList|items 2 *#198|metadata 1 ?#1236
+StatefulSetList|items 2 *#207|metadata 1 ?#1245
 StatefulSetOrdinals|start 1 i
 StatefulSetPersistentVolumeClaimRetentionPolicy|whenDeleted 1 ?s|whenScaled 2 ?s
-StatefulSetSpec|minReadySeconds 9 ?i|ordinals 11 ^#201|persistentVolumeClaimRetentionPolicy 10 ^#202|podManagementPolicy 6 ?s|replicas 1 ^i|revisionHistoryLimit 8 ^i|selector 2 ^#1233|serviceName 5 s|template 3 #579|updateStrategy 7 ?#205|volumeClaimTemplates 4 *?#539
-StatefulSetStatus|availableReplicas 11 i|collisionCount 9 ^i|conditions 10 *?#199|currentReplicas 4 ?i|currentRevision 6 ?s|observedGeneration 1 ?i|readyReplicas 3 ?i|replicas 2 i|updateRevision 7 ?s|updatedReplicas 5 ?i
-StatefulSetUpdateStrategy|rollingUpdate 2 ^#194|type 1 ?s
+StatefulSetSpec|minReadySeconds 9 ?i|ordinals 11 ^#210|persistentVolumeClaimRetentionPolicy 10 ^#211|podManagementPolicy 6 ?s|replicas 1 ^i|revisionHistoryLimit 8 ^i|selector 2 ^#1242|serviceName 5 s|template 3 #588|updateStrategy 7 ?#214|volumeClaimTemplates 4 *?#548
+StatefulSetStatus|availableReplicas 11 i|collisionCount 9 ^i|conditions 10 *?#208|currentReplicas 4 ?i|currentRevision 6 ?s|observedGeneration 1 ?i|readyReplicas 3 ?i|replicas 2 i|updateRevision 7 ?s|updatedReplicas 5 ?i
+StatefulSetUpdateStrategy|rollingUpdate 2 ^#203|type 1 ?s
 =authentication.k8s.io/v1
 BoundObjectReference|apiVersion 2 ?s|kind 1 ?s|name 3 ?s|uid 4 ?s
 ExtraValue|items 1 *s
-SelfSubjectReview|metadata 1 ?#1239|status 2 ?#210
-SelfSubjectReviewStatus|userInfo 1 ?#217
-TokenRequest|metadata 1 ?#1239|spec 2 #212|status 3 ?#213
-TokenRequestSpec|audiences 1 *s|boundObjectRef 3 ^#207|expirationSeconds 4 ^i
+SelfSubjectReview|metadata 1 ?#1248|status 2 ?#219
+SelfSubjectReviewStatus|userInfo 1 ?#226
+TokenRequest|metadata 1 ?#1248|spec 2 #221|status 3 ?#222
+TokenRequestSpec|audiences 1 *s|boundObjectRef 3 ^#216|expirationSeconds 4 ^i
 TokenRequestStatus|expirationTimestamp 2 t|token 1 s
-TokenReview|metadata 1 ?#1239|spec 2 #215|status 3 ?#216
+TokenReview|metadata 1 ?#1248|spec 2 #224|status 3 ?#225
 TokenReviewSpec|audiences 2 *?s|token 1 ?s
-TokenReviewStatus|audiences 4 *?s|authenticated 1 ?b|error 3 ?s|user 2 ?#217
-UserInfo|extra 4 ?{}#208|groups 3 *?s|uid 2 ?s|username 1 ?s
+TokenReviewStatus|audiences 4 *?s|authenticated 1 ?b|error 3 ?s|user 2 ?#226
+UserInfo|extra 4 ?{}#217|groups 3 *?s|uid 2 ?s|username 1 ?s
 =authentication.k8s.io/v1alpha1
-SelfSubjectReview|metadata 1 ?#1239|status 2 ?#220
-SelfSubjectReviewStatus|userInfo 1 ?#217
+SelfSubjectReview|metadata 1 ?#1248|status 2 ?#229
+SelfSubjectReviewStatus|userInfo 1 ?#226
 =authentication.k8s.io/v1beta1
 ExtraValue|items 1 *s
-SelfSubjectReview|metadata 1 ?#1239|status 2 ?#224
-SelfSubjectReviewStatus|userInfo 1 ?#217
-TokenReview|metadata 1 ?#1239|spec 2 #226|status 3 ?#227
+SelfSubjectReview|metadata 1 ?#1248|status 2 ?#233
+SelfSubjectReviewStatus|userInfo 1 ?#226
+TokenReview|metadata 1 ?#1248|spec 2 #235|status 3 ?#236
 TokenReviewSpec|audiences 2 *?s|token 1 ?s
-TokenReviewStatus|audiences 4 *?s|authenticated 1 ?b|error 3 ?s|user 2 ?#228
-UserInfo|extra 4 ?{}#222|groups 3 *?s|uid 2 ?s|username 1 ?s
+TokenReviewStatus|audiences 4 *?s|authenticated 1 ?b|error 3 ?s|user 2 ?#237
+UserInfo|extra 4 ?{}#231|groups 3 *?s|uid 2 ?s|username 1 ?s
 =authorization.k8s.io/v1
 ExtraValue|items 1 *s
-FieldSelectorAttributes|rawSelector 1 ?s|requirements 2 *?#1225
-LabelSelectorAttributes|rawSelector 1 ?s|requirements 2 *?#1234
-LocalSubjectAccessReview|metadata 1 ?#1239|spec 2 #243|status 3 ?#244
+FieldSelectorAttributes|rawSelector 1 ?s|requirements 2 *?#1234
+LabelSelectorAttributes|rawSelector 1 ?s|requirements 2 *?#1243
+LocalSubjectAccessReview|metadata 1 ?#1248|spec 2 #252|status 3 ?#253
 NonResourceAttributes|path 1 ?s|verb 2 ?s
 NonResourceRule|nonResourceURLs 2 *?s|verbs 1 *s
-ResourceAttributes|fieldSelector 8 ^#231|group 3 ?s|labelSelector 9 ^#232|name 7 ?s|namespace 1 ?s|resource 5 ?s|subresource 6 ?s|verb 2 ?s|version 4 ?s
+ResourceAttributes|fieldSelector 8 ^#240|group 3 ?s|labelSelector 9 ^#241|name 7 ?s|namespace 1 ?s|resource 5 ?s|subresource 6 ?s|verb 2 ?s|version 4 ?s
 ResourceRule|apiGroups 2 *?s|resourceNames 4 *?s|resources 3 *?s|verbs 1 *s
-SelfSubjectAccessReview|metadata 1 ?#1239|spec 2 #239|status 3 ?#244
-SelfSubjectAccessReviewSpec|nonResourceAttributes 2 ^#234|resourceAttributes 1 ^#236
-SelfSubjectRulesReview|metadata 1 ?#1239|spec 2 #241|status 3 ?#245
+SelfSubjectAccessReview|metadata 1 ?#1248|spec 2 #248|status 3 ?#253
+SelfSubjectAccessReviewSpec|nonResourceAttributes 2 ^#243|resourceAttributes 1 ^#245
+SelfSubjectRulesReview|metadata 1 ?#1248|spec 2 #250|status 3 ?#254
 SelfSubjectRulesReviewSpec|namespace 1 ?s
-SubjectAccessReview|metadata 1 ?#1239|spec 2 #243|status 3 ?#244
-SubjectAccessReviewSpec|extra 5 ?{}#230|groups 4 *?s|nonResourceAttributes 2 ^#234|resourceAttributes 1 ^#236|uid 6 ?s|user 3 ?s
+SubjectAccessReview|metadata 1 ?#1248|spec 2 #252|status 3 ?#253
+SubjectAccessReviewSpec|extra 5 ?{}#239|groups 4 *?s|nonResourceAttributes 2 ^#243|resourceAttributes 1 ^#245|uid 6 ?s|user 3 ?s
 SubjectAccessReviewStatus|allowed 1 b|denied 4 ?b|evaluationError 3 ?s|reason 2 ?s
-SubjectRulesReviewStatus|evaluationError 4 ?s|incomplete 3 b|nonResourceRules 2 *#235|resourceRules 1 *#237
+SubjectRulesReviewStatus|evaluationError 4 ?s|incomplete 3 b|nonResourceRules 2 *#244|resourceRules 1 *#246
 =authorization.k8s.io/v1beta1
 ExtraValue|items 1 *s
-LocalSubjectAccessReview|metadata 1 ?#1239|spec 2 #258|status 3 ?#259
+LocalSubjectAccessReview|metadata 1 ?#1248|spec 2 #267|status 3 ?#268
 NonResourceAttributes|path 1 ?s|verb 2 ?s
 NonResourceRule|nonResourceURLs 2 *?s|verbs 1 *s
-ResourceAttributes|fieldSelector 8 ^#231|group 3 ?s|labelSelector 9 ^#232|name 7 ?s|namespace 1 ?s|resource 5 ?s|subresource 6 ?s|verb 2 ?s|version 4 ?s
+ResourceAttributes|fieldSelector 8 ^#240|group 3 ?s|labelSelector 9 ^#241|name 7 ?s|namespace 1 ?s|resource 5 ?s|subresource 6 ?s|verb 2 ?s|version 4 ?s
 ResourceRule|apiGroups 2 *?s|resourceNames 4 *?s|resources 3 *?s|verbs 1 *s
-SelfSubjectAccessReview|metadata 1 ?#1239|spec 2 #254|status 3 ?#259
-SelfSubjectAccessReviewSpec|nonResourceAttributes 2 ^#249|resourceAttributes 1 ^#251
-SelfSubjectRulesReview|metadata 1 ?#1239|spec 2 #256|status 3 ?#260
+SelfSubjectAccessReview|metadata 1 ?#1248|spec 2 #263|status 3 ?#268
+SelfSubjectAccessReviewSpec|nonResourceAttributes 2 ^#258|resourceAttributes 1 ^#260
+SelfSubjectRulesReview|metadata 1 ?#1248|spec 2 #265|status 3 ?#269
 SelfSubjectRulesReviewSpec|namespace 1 ?s
-SubjectAccessReview|metadata 1 ?#1239|spec 2 #258|status 3 ?#259
-SubjectAccessReviewSpec|extra 5 ?{}#247|group 4 *?s|nonResourceAttributes 2 ^#249|resourceAttributes 1 ^#251|uid 6 ?s|user 3 ?s
+SubjectAccessReview|metadata 1 ?#1248|spec 2 #267|status 3 ?#268
+SubjectAccessReviewSpec|extra 5 ?{}#256|group 4 *?s|nonResourceAttributes 2 ^#258|resourceAttributes 1 ^#260|uid 6 ?s|user 3 ?s
 SubjectAccessReviewStatus|allowed 1 b|denied 4 ?b|evaluationError 3 ?s|reason 2 ?s
-SubjectRulesReviewStatus|evaluationError 4 ?s|incomplete 3 b|nonResourceRules 2 *#250|resourceRules 1 *#252
+SubjectRulesReviewStatus|evaluationError 4 ?s|incomplete 3 b|nonResourceRules 2 *#259|resourceRules 1 *#261
 =autoscaling/v1
 ContainerResourceMetricSource|container 5 s|name 1 s|targetAverageUtilization 2 ^i|targetAverageValue 3 ^q
 ContainerResourceMetricStatus|container 4 s|currentAverageUtilization 2 ^i|currentAverageValue 3 q|name 1 s
 CrossVersionObjectReference|apiVersion 3 ?s|kind 1 s|name 2 s
-ExternalMetricSource|metricName 1 s|metricSelector 2 ^#1233|targetAverageValue 4 ^q|targetValue 3 ^q
-ExternalMetricStatus|currentAverageValue 4 ^q|currentValue 3 q|metricName 1 s|metricSelector 2 ^#1233
-HorizontalPodAutoscaler|metadata 1 ?#1239|spec 2 ?#270|status 3 ?#271
+ExternalMetricSource|metricName 1 s|metricSelector 2 ^#1242|targetAverageValue 4 ^q|targetValue 3 ^q
+ExternalMetricStatus|currentAverageValue 4 ^q|currentValue 3 q|metricName 1 s|metricSelector 2 ^#1242
+HorizontalPodAutoscaler|metadata 1 ?#1248|spec 2 ?#279|status 3 ?#280
 HorizontalPodAutoscalerCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-HorizontalPodAutoscalerList|items 2 *#267|metadata 1 ?#1236
-HorizontalPodAutoscalerSpec|maxReplicas 3 i|minReplicas 2 ^i|scaleTargetRef 1 #264|targetCPUUtilizationPercentage 4 ^i
+HorizontalPodAutoscalerList|items 2 *#276|metadata 1 ?#1245
+HorizontalPodAutoscalerSpec|maxReplicas 3 i|minReplicas 2 ^i|scaleTargetRef 1 #273|targetCPUUtilizationPercentage 4 ^i
 HorizontalPodAutoscalerStatus|currentCPUUtilizationPercentage 5 ^i|currentReplicas 3 i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
-MetricSpec|containerResource 7 ^#262|external 5 ^#265|object 2 ^#274|pods 3 ^#276|resource 4 ^#278|type 1 s
-MetricStatus|containerResource 7 ^#263|external 5 ^#266|object 2 ^#275|pods 3 ^#277|resource 4 ^#279|type 1 s
-ObjectMetricSource|averageValue 5 ^q|metricName 2 s|selector 4 ^#1233|target 1 #264|targetValue 3 q
-ObjectMetricStatus|averageValue 5 ^q|currentValue 3 q|metricName 2 s|selector 4 ^#1233|target 1 #264
-PodsMetricSource|metricName 1 s|selector 3 ^#1233|targetAverageValue 2 q
-PodsMetricStatus|currentAverageValue 2 q|metricName 1 s|selector 3 ^#1233
+MetricSpec|containerResource 7 ^#271|external 5 ^#274|object 2 ^#283|pods 3 ^#285|resource 4 ^#287|type 1 s
+MetricStatus|containerResource 7 ^#272|external 5 ^#275|object 2 ^#284|pods 3 ^#286|resource 4 ^#288|type 1 s
+ObjectMetricSource|averageValue 5 ^q|metricName 2 s|selector 4 ^#1242|target 1 #273|targetValue 3 q
+ObjectMetricStatus|averageValue 5 ^q|currentValue 3 q|metricName 2 s|selector 4 ^#1242|target 1 #273
+PodsMetricSource|metricName 1 s|selector 3 ^#1242|targetAverageValue 2 q
+PodsMetricStatus|currentAverageValue 2 q|metricName 1 s|selector 3 ^#1242
 ResourceMetricSource|name 1 s|targetAverageUtilization 2 ^i|targetAverageValue 3 ^q
 ResourceMetricStatus|currentAverageUtilization 2 ^i|currentAverageValue 3 q|name 1 s
-Scale|metadata 1 ?#1239|spec 2 ?#281|status 3 ?#282
+Scale|metadata 1 ?#1248|spec 2 ?#290|status 3 ?#291
 ScaleSpec|replicas 1 ?i
 ScaleStatus|replicas 1 i|selector 2 ?s
 =autoscaling/v2
-ContainerResourceMetricSource|container 3 s|name 1 s|target 2 #300
-ContainerResourceMetricStatus|container 3 s|current 2 #301|name 1 s
+ContainerResourceMetricSource|container 3 s|name 1 s|target 2 #309
+ContainerResourceMetricStatus|container 3 s|current 2 #310|name 1 s
 CrossVersionObjectReference|apiVersion 3 ?s|kind 1 s|name 2 s
-ExternalMetricSource|metric 1 #297|target 2 #300
-ExternalMetricStatus|current 2 #301|metric 1 #297
+ExternalMetricSource|metric 1 #306|target 2 #309
+ExternalMetricStatus|current 2 #310|metric 1 #306
 HPAScalingPolicy|periodSeconds 3 i|type 1 s|value 2 i
-HPAScalingRules|policies 2 *?#289|selectPolicy 1 ^s|stabilizationWindowSeconds 3 ^i|tolerance 4 ^q
-HorizontalPodAutoscaler|metadata 1 ?#1239|spec 2 ?#295|status 3 ?#296
-HorizontalPodAutoscalerBehavior|scaleDown 2 ^#290|scaleUp 1 ^#290
+HPAScalingRules|policies 2 *?#298|selectPolicy 1 ^s|stabilizationWindowSeconds 3 ^i|tolerance 4 ^q
+HorizontalPodAutoscaler|metadata 1 ?#1248|spec 2 ?#304|status 3 ?#305
+HorizontalPodAutoscalerBehavior|scaleDown 2 ^#299|scaleUp 1 ^#299
 HorizontalPodAutoscalerCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-HorizontalPodAutoscalerList|items 2 *#291|metadata 1 ?#1236
-HorizontalPodAutoscalerSpec|behavior 5 ^#292|maxReplicas 3 i|metrics 4 *?#298|minReplicas 2 ^i|scaleTargetRef 1 #286
-HorizontalPodAutoscalerStatus|conditions 6 *?#293|currentMetrics 5 *#299|currentReplicas 3 ?i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
-MetricIdentifier|name 1 s|selector 2 ^#1233
-MetricSpec|containerResource 7 ^#284|external 5 ^#287|object 2 ^#302|pods 3 ^#304|resource 4 ^#306|type 1 s
-MetricStatus|containerResource 7 ^#285|external 5 ^#288|object 2 ^#303|pods 3 ^#305|resource 4 ^#307|type 1 s
+HorizontalPodAutoscalerList|items 2 *#300|metadata 1 ?#1245
+HorizontalPodAutoscalerSpec|behavior 5 ^#301|maxReplicas 3 i|metrics 4 *?#307|minReplicas 2 ^i|scaleTargetRef 1 #295
+HorizontalPodAutoscalerStatus|conditions 6 *?#302|currentMetrics 5 *#308|currentReplicas 3 ?i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
+MetricIdentifier|name 1 s|selector 2 ^#1242
+MetricSpec|containerResource 7 ^#293|external 5 ^#296|object 2 ^#311|pods 3 ^#313|resource 4 ^#315|type 1 s
+MetricStatus|containerResource 7 ^#294|external 5 ^#297|object 2 ^#312|pods 3 ^#314|resource 4 ^#316|type 1 s
 MetricTarget|averageUtilization 4 ^i|averageValue 3 ^q|type 1 s|value 2 ^q
 MetricValueStatus|averageUtilization 3 ^i|averageValue 2 ^q|value 1 ^q
-ObjectMetricSource|describedObject 1 #286|metric 3 #297|target 2 #300
-ObjectMetricStatus|current 2 #301|describedObject 3 #286|metric 1 #297
-PodsMetricSource|metric 1 #297|target 2 #300
-PodsMetricStatus|current 2 #301|metric 1 #297
-ResourceMetricSource|name 1 s|target 2 #300
-ResourceMetricStatus|current 2 #301|name 1 s
+ObjectMetricSource|describedObject 1 #295|metric 3 #306|target 2 #309
+ObjectMetricStatus|current 2 #310|describedObject 3 #295|metric 1 #306
+PodsMetricSource|metric 1 #306|target 2 #309
+PodsMetricStatus|current 2 #310|metric 1 #306
+ResourceMetricSource|name 1 s|target 2 #309
+ResourceMetricStatus|current 2 #310|name 1 s
 =autoscaling/v2beta1
 ContainerResourceMetricSource|container 4 s|name 1 s|targetAverageUtilization 2 ^i|targetAverageValue 3 ^q
 ContainerResourceMetricStatus|container 4 s|currentAverageUtilization 2 ^i|currentAverageValue 3 q|name 1 s
 CrossVersionObjectReference|apiVersion 3 ?s|kind 1 s|name 2 s
-ExternalMetricSource|metricName 1 s|metricSelector 2 ^#1233|targetAverageValue 4 ^q|targetValue 3 ^q
-ExternalMetricStatus|currentAverageValue 4 ^q|currentValue 3 q|metricName 1 s|metricSelector 2 ^#1233
-HorizontalPodAutoscaler|metadata 1 ?#1239|spec 2 ?#317|status 3 ?#318
+ExternalMetricSource|metricName 1 s|metricSelector 2 ^#1242|targetAverageValue 4 ^q|targetValue 3 ^q
+ExternalMetricStatus|currentAverageValue 4 ^q|currentValue 3 q|metricName 1 s|metricSelector 2 ^#1242
+HorizontalPodAutoscaler|metadata 1 ?#1248|spec 2 ?#326|status 3 ?#327
 HorizontalPodAutoscalerCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-HorizontalPodAutoscalerList|items 2 *#314|metadata 1 ?#1236
-HorizontalPodAutoscalerSpec|maxReplicas 3 i|metrics 4 *?#319|minReplicas 2 ^i|scaleTargetRef 1 #311
-HorizontalPodAutoscalerStatus|conditions 6 *#315|currentMetrics 5 *#320|currentReplicas 3 i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
-MetricSpec|containerResource 7 ^#309|external 5 ^#312|object 2 ^#321|pods 3 ^#323|resource 4 ^#325|type 1 s
-MetricStatus|containerResource 7 ^#310|external 5 ^#313|object 2 ^#322|pods 3 ^#324|resource 4 ^#326|type 1 s
-ObjectMetricSource|averageValue 5 ^q|metricName 2 s|selector 4 ^#1233|target 1 #311|targetValue 3 q
-ObjectMetricStatus|averageValue 5 ^q|currentValue 3 q|metricName 2 s|selector 4 ^#1233|target 1 #311
-PodsMetricSource|metricName 1 s|selector 3 ^#1233|targetAverageValue 2 q
-PodsMetricStatus|currentAverageValue 2 q|metricName 1 s|selector 3 ^#1233
+HorizontalPodAutoscalerList|items 2 *#323|metadata 1 ?#1245
+HorizontalPodAutoscalerSpec|maxReplicas 3 i|metrics 4 *?#328|minReplicas 2 ^i|scaleTargetRef 1 #320
+HorizontalPodAutoscalerStatus|conditions 6 *#324|currentMetrics 5 *#329|currentReplicas 3 i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
+MetricSpec|containerResource 7 ^#318|external 5 ^#321|object 2 ^#330|pods 3 ^#332|resource 4 ^#334|type 1 s
+MetricStatus|containerResource 7 ^#319|external 5 ^#322|object 2 ^#331|pods 3 ^#333|resource 4 ^#335|type 1 s
+ObjectMetricSource|averageValue 5 ^q|metricName 2 s|selector 4 ^#1242|target 1 #320|targetValue 3 q
+ObjectMetricStatus|averageValue 5 ^q|currentValue 3 q|metricName 2 s|selector 4 ^#1242|target 1 #320
+PodsMetricSource|metricName 1 s|selector 3 ^#1242|targetAverageValue 2 q
+PodsMetricStatus|currentAverageValue 2 q|metricName 1 s|selector 3 ^#1242
 ResourceMetricSource|name 1 s|targetAverageUtilization 2 ^i|targetAverageValue 3 ^q
 ResourceMetricStatus|currentAverageUtilization 2 ^i|currentAverageValue 3 q|name 1 s
 =autoscaling/v2beta2
-ContainerResourceMetricSource|container 3 s|name 1 s|target 2 #344
-ContainerResourceMetricStatus|container 3 s|current 2 #345|name 1 s
+ContainerResourceMetricSource|container 3 s|name 1 s|target 2 #353
+ContainerResourceMetricStatus|container 3 s|current 2 #354|name 1 s
 CrossVersionObjectReference|apiVersion 3 ?s|kind 1 s|name 2 s
-ExternalMetricSource|metric 1 #341|target 2 #344
-ExternalMetricStatus|current 2 #345|metric 1 #341
+ExternalMetricSource|metric 1 #350|target 2 #353
+ExternalMetricStatus|current 2 #354|metric 1 #350
 HPAScalingPolicy|periodSeconds 3 i|type 1 s|value 2 i
-HPAScalingRules|policies 2 *?#333|selectPolicy 1 ^s|stabilizationWindowSeconds 3 ^i
-HorizontalPodAutoscaler|metadata 1 ?#1239|spec 2 ?#339|status 3 ?#340
-HorizontalPodAutoscalerBehavior|scaleDown 2 ^#334|scaleUp 1 ^#334
+HPAScalingRules|policies 2 *?#342|selectPolicy 1 ^s|stabilizationWindowSeconds 3 ^i
+HorizontalPodAutoscaler|metadata 1 ?#1248|spec 2 ?#348|status 3 ?#349
+HorizontalPodAutoscalerBehavior|scaleDown 2 ^#343|scaleUp 1 ^#343
 HorizontalPodAutoscalerCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-HorizontalPodAutoscalerList|items 2 *#335|metadata 1 ?#1236
-HorizontalPodAutoscalerSpec|behavior 5 ^#336|maxReplicas 3 i|metrics 4 *?#342|minReplicas 2 ^i|scaleTargetRef 1 #330
-HorizontalPodAutoscalerStatus|conditions 6 *#337|currentMetrics 5 *#343|currentReplicas 3 i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
-MetricIdentifier|name 1 s|selector 2 ^#1233
-MetricSpec|containerResource 7 ^#328|external 5 ^#331|object 2 ^#346|pods 3 ^#348|resource 4 ^#350|type 1 s
-MetricStatus|containerResource 7 ^#329|external 5 ^#332|object 2 ^#347|pods 3 ^#349|resource 4 ^#351|type 1 s
+HorizontalPodAutoscalerList|items 2 *#344|metadata 1 ?#1245
+HorizontalPodAutoscalerSpec|behavior 5 ^#345|maxReplicas 3 i|metrics 4 *?#351|minReplicas 2 ^i|scaleTargetRef 1 #339
+HorizontalPodAutoscalerStatus|conditions 6 *#346|currentMetrics 5 *#352|currentReplicas 3 i|desiredReplicas 4 i|lastScaleTime 2 ^t|observedGeneration 1 ^i
+MetricIdentifier|name 1 s|selector 2 ^#1242
+MetricSpec|containerResource 7 ^#337|external 5 ^#340|object 2 ^#355|pods 3 ^#357|resource 4 ^#359|type 1 s
+MetricStatus|containerResource 7 ^#338|external 5 ^#341|object 2 ^#356|pods 3 ^#358|resource 4 ^#360|type 1 s
 MetricTarget|averageUtilization 4 ^i|averageValue 3 ^q|type 1 s|value 2 ^q
 MetricValueStatus|averageUtilization 3 ^i|averageValue 2 ^q|value 1 ^q
-ObjectMetricSource|describedObject 1 #330|metric 3 #341|target 2 #344
-ObjectMetricStatus|current 2 #345|describedObject 3 #330|metric 1 #341
-PodsMetricSource|metric 1 #341|target 2 #344
-PodsMetricStatus|current 2 #345|metric 1 #341
-ResourceMetricSource|name 1 s|target 2 #344
-ResourceMetricStatus|current 2 #345|name 1 s
+ObjectMetricSource|describedObject 1 #339|metric 3 #350|target 2 #353
+ObjectMetricStatus|current 2 #354|describedObject 3 #339|metric 1 #350
+PodsMetricSource|metric 1 #350|target 2 #353
+PodsMetricStatus|current 2 #354|metric 1 #350
+ResourceMetricSource|name 1 s|target 2 #353
+ResourceMetricStatus|current 2 #354|name 1 s
 =batch/v1
-CronJob|metadata 1 ?#1239|spec 2 ?#355|status 3 ?#356
-CronJobList|items 2 *#353|metadata 1 ?#1236
-CronJobSpec|concurrencyPolicy 3 ?s|failedJobsHistoryLimit 7 ^i|jobTemplate 5 #362|schedule 1 s|startingDeadlineSeconds 2 ^i|successfulJobsHistoryLimit 6 ^i|suspend 4 ^b|timeZone 8 ^s
-CronJobStatus|active 1 *?#537|lastScheduleTime 4 ^t|lastSuccessfulTime 5 ^t
-Job|metadata 1 ?#1239|spec 2 ?#360|status 3 ?#361
+CronJob|metadata 1 ?#1248|spec 2 ?#364|status 3 ?#365
+CronJobList|items 2 *#362|metadata 1 ?#1245
+CronJobSpec|concurrencyPolicy 3 ?s|failedJobsHistoryLimit 7 ^i|jobTemplate 5 #371|schedule 1 s|startingDeadlineSeconds 2 ^i|successfulJobsHistoryLimit 6 ^i|suspend 4 ^b|timeZone 8 ^s
+CronJobStatus|active 1 *?#546|lastScheduleTime 4 ^t|lastSuccessfulTime 5 ^t
+Job|metadata 1 ?#1248|spec 2 ?#369|status 3 ?#370
 JobCondition|lastProbeTime 3 ?t|lastTransitionTime 4 ?t|message 6 ?s|reason 5 ?s|status 2 s|type 1 s
-JobList|items 2 *#357|metadata 1 ?#1236
-JobSpec|activeDeadlineSeconds 3 ^i|backoffLimit 7 ^i|backoffLimitPerIndex 12 ^i|completionMode 9 ^s|completions 2 ^i|managedBy 15 ^s|manualSelector 5 ^b|maxFailedIndexes 13 ^i|parallelism 1 ^i|podFailurePolicy 11 ^#363|podReplacementPolicy 14 ^s|selector 4 ^#1233|successPolicy 16 ^#367|suspend 10 ^b|template 6 #579|ttlSecondsAfterFinished 8 ^i
-JobStatus|active 4 ?i|completedIndexes 7 ?s|completionTime 3 ^t|conditions 1 *?#358|failed 6 ?i|failedIndexes 10 ^s|ready 9 ^i|startTime 2 ^t|succeeded 5 ?i|terminating 11 ^i|uncountedTerminatedPods 8 ^#369
-JobTemplateSpec|metadata 1 ?#1239|spec 2 ?#360
-PodFailurePolicy|rules 1 *#366
+JobList|items 2 *#366|metadata 1 ?#1245
+JobSpec|activeDeadlineSeconds 3 ^i|backoffLimit 7 ^i|backoffLimitPerIndex 12 ^i|completionMode 9 ^s|completions 2 ^i|managedBy 15 ^s|manualSelector 5 ^b|maxFailedIndexes 13 ^i|parallelism 1 ^i|podFailurePolicy 11 ^#372|podReplacementPolicy 14 ^s|selector 4 ^#1242|successPolicy 16 ^#376|suspend 10 ^b|template 6 #588|ttlSecondsAfterFinished 8 ^i
+JobStatus|active 4 ?i|completedIndexes 7 ?s|completionTime 3 ^t|conditions 1 *?#367|failed 6 ?i|failedIndexes 10 ^s|ready 9 ^i|startTime 2 ^t|succeeded 5 ?i|terminating 11 ^i|uncountedTerminatedPods 8 ^#378
+JobTemplateSpec|metadata 1 ?#1248|spec 2 ?#369
+PodFailurePolicy|rules 1 *#375
 PodFailurePolicyOnExitCodesRequirement|containerName 1 ^s|operator 2 s|values 3 *i
 PodFailurePolicyOnPodConditionsPattern|status 2 s|type 1 s
-PodFailurePolicyRule|action 1 s|onExitCodes 2 ^#364|onPodConditions 3 *?#365
-SuccessPolicy|rules 1 *#368
+PodFailurePolicyRule|action 1 s|onExitCodes 2 ^#373|onPodConditions 3 *?#374
+SuccessPolicy|rules 1 *#377
 SuccessPolicyRule|succeededCount 2 ^i|succeededIndexes 1 ^s
 UncountedTerminatedPods|failed 2 *?s|succeeded 1 *?s
 =batch/v1beta1
-CronJob|metadata 1 ?#1239|spec 2 ?#373|status 3 ?#374
-CronJobList|items 2 *#371|metadata 1 ?#1236
-CronJobSpec|concurrencyPolicy 3 ?s|failedJobsHistoryLimit 7 ^i|jobTemplate 5 #375|schedule 1 s|startingDeadlineSeconds 2 ^i|successfulJobsHistoryLimit 6 ^i|suspend 4 ^b|timeZone 8 ^s
-CronJobStatus|active 1 *?#537|lastScheduleTime 4 ^t|lastSuccessfulTime 5 ^t
-JobTemplateSpec|metadata 1 ?#1239|spec 2 ?#360
+CronJob|metadata 1 ?#1248|spec 2 ?#382|status 3 ?#383
+CronJobList|items 2 *#380|metadata 1 ?#1245
+CronJobSpec|concurrencyPolicy 3 ?s|failedJobsHistoryLimit 7 ^i|jobTemplate 5 #384|schedule 1 s|startingDeadlineSeconds 2 ^i|successfulJobsHistoryLimit 6 ^i|suspend 4 ^b|timeZone 8 ^s
+CronJobStatus|active 1 *?#546|lastScheduleTime 4 ^t|lastSuccessfulTime 5 ^t
+JobTemplateSpec|metadata 1 ?#1248|spec 2 ?#369
 =certificates.k8s.io/v1
-CertificateSigningRequest|metadata 1 ?#1239|spec 2 #380|status 3 ?#381
+CertificateSigningRequest|metadata 1 ?#1248|spec 2 #389|status 3 ?#390
 CertificateSigningRequestCondition|lastTransitionTime 5 ?t|lastUpdateTime 4 ?t|message 3 ?s|reason 2 ?s|status 6 s|type 1 s
-CertificateSigningRequestList|items 2 *#377|metadata 1 ?#1236
-CertificateSigningRequestSpec|expirationSeconds 8 ^i|extra 6 ?{}#382|groups 4 *?s|request 1 y|signerName 7 s|uid 3 ?s|usages 5 *?s|username 2 ?s
-CertificateSigningRequestStatus|certificate 2 ?y|conditions 1 *?#378
+CertificateSigningRequestList|items 2 *#386|metadata 1 ?#1245
+CertificateSigningRequestSpec|expirationSeconds 8 ^i|extra 6 ?{}#391|groups 4 *?s|request 1 y|signerName 7 s|uid 3 ?s|usages 5 *?s|username 2 ?s
+CertificateSigningRequestStatus|certificate 2 ?y|conditions 1 *?#387
 ExtraValue|items 1 *s
 =certificates.k8s.io/v1alpha1
-ClusterTrustBundle|metadata 1 ?#1239|spec 2 #386
-ClusterTrustBundleList|items 2 *#384|metadata 1 ?#1236
+ClusterTrustBundle|metadata 1 ?#1248|spec 2 #395
+ClusterTrustBundleList|items 2 *#393|metadata 1 ?#1245
 ClusterTrustBundleSpec|signerName 1 ?s|trustBundle 2 s
-PodCertificateRequest|metadata 1 ?#1239|spec 2 #389|status 3 ?#390
-PodCertificateRequestList|items 2 *#387|metadata 1 ?#1236
+PodCertificateRequest|metadata 1 ?#1248|spec 2 #398|status 3 ?#399
+PodCertificateRequestList|items 2 *#396|metadata 1 ?#1245
 PodCertificateRequestSpec|maxExpirationSeconds 8 ^i|nodeName 6 s|nodeUID 7 s|pkixPublicKey 9 y|podName 2 s|podUID 3 s|proofOfPossession 10 y|serviceAccountName 4 s|serviceAccountUID 5 s|signerName 1 s
-PodCertificateRequestStatus|beginRefreshAt 5 ^t|certificateChain 2 ?s|conditions 1 *?#1221|notAfter 6 ^t|notBefore 4 ^t
+PodCertificateRequestStatus|beginRefreshAt 5 ^t|certificateChain 2 ?s|conditions 1 *?#1230|notAfter 6 ^t|notBefore 4 ^t
 =certificates.k8s.io/v1beta1
-CertificateSigningRequest|metadata 1 ?#1239|spec 2 #395|status 3 ?#396
+CertificateSigningRequest|metadata 1 ?#1248|spec 2 #404|status 3 ?#405
 CertificateSigningRequestCondition|lastTransitionTime 5 ?t|lastUpdateTime 4 ?t|message 3 ?s|reason 2 ?s|status 6 s|type 1 s
-CertificateSigningRequestList|items 2 *#392|metadata 1 ?#1236
-CertificateSigningRequestSpec|expirationSeconds 8 ^i|extra 6 ?{}#400|groups 4 *?s|request 1 y|signerName 7 ^s|uid 3 ?s|usages 5 *?s|username 2 ?s
-CertificateSigningRequestStatus|certificate 2 ?y|conditions 1 *?#393
-ClusterTrustBundle|metadata 1 ?#1239|spec 2 #399
-ClusterTrustBundleList|items 2 *#397|metadata 1 ?#1236
+CertificateSigningRequestList|items 2 *#401|metadata 1 ?#1245
+CertificateSigningRequestSpec|expirationSeconds 8 ^i|extra 6 ?{}#409|groups 4 *?s|request 1 y|signerName 7 ^s|uid 3 ?s|usages 5 *?s|username 2 ?s
+CertificateSigningRequestStatus|certificate 2 ?y|conditions 1 *?#402
+ClusterTrustBundle|metadata 1 ?#1248|spec 2 #408
+ClusterTrustBundleList|items 2 *#406|metadata 1 ?#1245
 ClusterTrustBundleSpec|signerName 1 ?s|trustBundle 2 s
 ExtraValue|items 1 *s
 =coordination.k8s.io/v1
-Lease|metadata 1 ?#1239|spec 2 ?#404
-LeaseList|items 2 *#402|metadata 1 ?#1236
+Lease|metadata 1 ?#1248|spec 2 ?#413
+LeaseList|items 2 *#411|metadata 1 ?#1245
 LeaseSpec|acquireTime 3 ^m|holderIdentity 1 ^s|leaseDurationSeconds 2 ^i|leaseTransitions 5 ^i|preferredHolder 7 ^s|renewTime 4 ^m|strategy 6 ^s
 =coordination.k8s.io/v1alpha2
-LeaseCandidate|metadata 1 ?#1239|spec 2 ?#408
-LeaseCandidateList|items 2 *#406|metadata 1 ?#1236
+LeaseCandidate|metadata 1 ?#1248|spec 2 ?#417
+LeaseCandidateList|items 2 *#415|metadata 1 ?#1245
 LeaseCandidateSpec|binaryVersion 4 s|emulationVersion 5 ?s|leaseName 1 s|pingTime 2 ^m|renewTime 3 ^m|strategy 6 ?s
 =coordination.k8s.io/v1beta1
-Lease|metadata 1 ?#1239|spec 2 ?#415
-LeaseCandidate|metadata 1 ?#1239|spec 2 ?#413
-LeaseCandidateList|items 2 *#411|metadata 1 ?#1236
+Lease|metadata 1 ?#1248|spec 2 ?#424
+LeaseCandidate|metadata 1 ?#1248|spec 2 ?#422
+LeaseCandidateList|items 2 *#420|metadata 1 ?#1245
 LeaseCandidateSpec|binaryVersion 4 s|emulationVersion 5 ?s|leaseName 1 s|pingTime 2 ^m|renewTime 3 ^m|strategy 6 ?s
-LeaseList|items 2 *#410|metadata 1 ?#1236
+LeaseList|items 2 *#419|metadata 1 ?#1245
 LeaseSpec|acquireTime 3 ^m|holderIdentity 1 ^s|leaseDurationSeconds 2 ^i|leaseTransitions 5 ^i|preferredHolder 7 ^s|renewTime 4 ^m|strategy 6 ^s
 =/v1
 AWSElasticBlockStoreVolumeSource|fsType 2 ?s|partition 3 ?i|readOnly 4 ?b|volumeID 1 s
-Affinity|nodeAffinity 1 ^#519|podAffinity 2 ^#552|podAntiAffinity 3 ^#554
+Affinity|nodeAffinity 1 ^#528|podAffinity 2 ^#561|podAntiAffinity 3 ^#563
 AppArmorProfile|localhostProfile 2 ^s|type 1 s
 AttachedVolume|devicePath 2 s|name 1 s
-AvoidPods|preferAvoidPods 1 *?#583
+AvoidPods|preferAvoidPods 1 *?#592
 AzureDiskVolumeSource|cachingMode 3 ^s|diskName 1 s|diskURI 2 s|fsType 4 ^s|kind 6 ^s|readOnly 5 ^b
 AzureFilePersistentVolumeSource|readOnly 3 ?b|secretName 1 s|secretNamespace 4 ^s|shareName 2 s
 AzureFileVolumeSource|readOnly 3 ?b|secretName 1 s|shareName 2 s
-Binding|metadata 1 ?#1239|target 2 #537
-CSIPersistentVolumeSource|controllerExpandSecretRef 9 ^#617|controllerPublishSecretRef 6 ^#617|driver 1 s|fsType 4 ?s|nodeExpandSecretRef 10 ^#617|nodePublishSecretRef 8 ^#617|nodeStageSecretRef 7 ^#617|readOnly 3 ?b|volumeAttributes 5 ?{}s|volumeHandle 2 s
-CSIVolumeSource|driver 1 s|fsType 3 ^s|nodePublishSecretRef 5 ^#508|readOnly 2 ^b|volumeAttributes 4 ?{}s
+Binding|metadata 1 ?#1248|target 2 #546
+CSIPersistentVolumeSource|controllerExpandSecretRef 9 ^#626|controllerPublishSecretRef 6 ^#626|driver 1 s|fsType 4 ?s|nodeExpandSecretRef 10 ^#626|nodePublishSecretRef 8 ^#626|nodeStageSecretRef 7 ^#626|readOnly 3 ?b|volumeAttributes 5 ?{}s|volumeHandle 2 s
+CSIVolumeSource|driver 1 s|fsType 3 ^s|nodePublishSecretRef 5 ^#517|readOnly 2 ^b|volumeAttributes 4 ?{}s
 Capabilities|add 1 *?s|drop 2 *?s
-CephFSPersistentVolumeSource|monitors 1 *s|path 2 ?s|readOnly 6 ?b|secretFile 4 ?s|secretRef 5 ^#617|user 3 ?s
-CephFSVolumeSource|monitors 1 *s|path 2 ?s|readOnly 6 ?b|secretFile 4 ?s|secretRef 5 ^#508|user 3 ?s
-CinderPersistentVolumeSource|fsType 2 ?s|readOnly 3 ?b|secretRef 4 ^#617|volumeID 1 s
-CinderVolumeSource|fsType 2 ?s|readOnly 3 ?b|secretRef 4 ^#508|volumeID 1 s
+CephFSPersistentVolumeSource|monitors 1 *s|path 2 ?s|readOnly 6 ?b|secretFile 4 ?s|secretRef 5 ^#626|user 3 ?s
+CephFSVolumeSource|monitors 1 *s|path 2 ?s|readOnly 6 ?b|secretFile 4 ?s|secretRef 5 ^#517|user 3 ?s
+CinderPersistentVolumeSource|fsType 2 ?s|readOnly 3 ?b|secretRef 4 ^#626|volumeID 1 s
+CinderVolumeSource|fsType 2 ?s|readOnly 3 ?b|secretRef 4 ^#517|volumeID 1 s
 ClientIPConfig|timeoutSeconds 1 ^i
-ClusterTrustBundleProjection|labelSelector 3 ^#1233|name 1 ^s|optional 5 ^b|path 4 s|signerName 2 ^s
+ClusterTrustBundleProjection|labelSelector 3 ^#1242|name 1 ^s|optional 5 ^b|path 4 s|signerName 2 ^s
 ComponentCondition|error 4 ?s|message 3 ?s|status 2 s|type 1 s
-ComponentStatus|conditions 2 *?#435|metadata 1 ?#1239
-ComponentStatusList|items 2 *#436|metadata 1 ?#1236
-ConfigMap|binaryData 3 ?{}y|data 2 ?{}s|immutable 4 ^b|metadata 1 ?#1239
-ConfigMapEnvSource|localObjectReference 1 ~#508|optional 2 ^b
-ConfigMapKeySelector|key 2 s|localObjectReference 1 ~#508|optional 3 ^b
-ConfigMapList|items 2 *#438|metadata 1 ?#1236
+ComponentStatus|conditions 2 *?#444|metadata 1 ?#1248
+ComponentStatusList|items 2 *#445|metadata 1 ?#1245
+ConfigMap|binaryData 3 ?{}y|data 2 ?{}s|immutable 4 ^b|metadata 1 ?#1248
+ConfigMapEnvSource|localObjectReference 1 ~#517|optional 2 ^b
+ConfigMapKeySelector|key 2 s|localObjectReference 1 ~#517|optional 3 ^b
+ConfigMapList|items 2 *#447|metadata 1 ?#1245
 ConfigMapNodeConfigSource|kubeletConfigKey 5 s|name 2 s|namespace 1 s|resourceVersion 4 ?s|uid 3 ?s
-ConfigMapProjection|items 2 *?#497|localObjectReference 1 ~#508|optional 4 ^b
-ConfigMapVolumeSource|defaultMode 3 ^i|items 2 *?#497|localObjectReference 1 ~#508|optional 4 ^b
-Container|args 4 *?s|command 3 *?s|env 7 *?#469|envFrom 19 *?#468|image 2 ?s|imagePullPolicy 14 ?s|lifecycle 12 ^#498|livenessProbe 10 ^#585|name 1 s|ports 6 *?#448|readinessProbe 11 ^#585|resizePolicy 23 *?#449|resources 8 ?#604|restartPolicy 24 ^s|restartPolicyRules 25 *?#450|securityContext 15 ^#619|startupProbe 22 ^#585|stdin 16 ?b|stdinOnce 17 ?b|terminationMessagePath 13 ?s|terminationMessagePolicy 20 ?s|tty 18 ?b|volumeDevices 21 *?#644|volumeMounts 9 *?#645|workingDir 5 ?s
+ConfigMapProjection|items 2 *?#506|localObjectReference 1 ~#517|optional 4 ^b
+ConfigMapVolumeSource|defaultMode 3 ^i|items 2 *?#506|localObjectReference 1 ~#517|optional 4 ^b
+Container|args 4 *?s|command 3 *?s|env 7 *?#478|envFrom 19 *?#477|image 2 ?s|imagePullPolicy 14 ?s|lifecycle 12 ^#507|livenessProbe 10 ^#594|name 1 s|ports 6 *?#457|readinessProbe 11 ^#594|resizePolicy 23 *?#458|resources 8 ?#613|restartPolicy 24 ^s|restartPolicyRules 25 *?#459|securityContext 15 ^#628|startupProbe 22 ^#594|stdin 16 ?b|stdinOnce 17 ?b|terminationMessagePath 13 ?s|terminationMessagePolicy 20 ?s|tty 18 ?b|volumeDevices 21 *?#653|volumeMounts 9 *?#654|workingDir 5 ?s
 ContainerExtendedResourceRequest|containerName 1 s|requestName 3 s|resourceName 2 s
 ContainerImage|names 1 *s|sizeBytes 2 ?i
 ContainerPort|containerPort 3 i|hostIP 5 ?s|hostPort 2 ?i|name 1 ?s|protocol 4 ?s
 ContainerResizePolicy|resourceName 1 s|restartPolicy 2 s
-ContainerRestartRule|action 1 ?s|exitCodes 2 ^#451
+ContainerRestartRule|action 1 ?s|exitCodes 2 ^#460
 ContainerRestartRuleOnExitCodes|operator 1 ?s|values 2 *?i
-ContainerState|running 2 ^#453|terminated 3 ^#454|waiting 1 ^#455
+ContainerState|running 2 ^#462|terminated 3 ^#463|waiting 1 ^#464
 ContainerStateRunning|startedAt 1 ?t
 ContainerStateTerminated|containerID 7 ?s|exitCode 1 i|finishedAt 6 ?t|message 4 ?s|reason 3 ?s|signal 2 ?i|startedAt 5 ?t
 ContainerStateWaiting|message 2 ?s|reason 1 ?s
-ContainerStatus|allocatedResources 10 ?{}q|allocatedResourcesStatus 14 *?#605|containerID 8 ?s|image 6 s|imageID 7 s|lastState 3 ?#452|name 1 s|ready 4 b|resources 11 ^#604|restartCount 5 i|started 9 ^b|state 2 ?#452|stopSignal 15 ^s|user 13 ^#457|volumeMounts 12 *?#646
-ContainerUser|linux 1 ^#504
+ContainerStatus|allocatedResources 10 ?{}q|allocatedResourcesStatus 14 *?#614|containerID 8 ?s|image 6 s|imageID 7 s|lastState 3 ?#461|name 1 s|ready 4 b|resources 11 ^#613|restartCount 5 i|started 9 ^b|state 2 ?#461|stopSignal 15 ^s|user 13 ^#466|volumeMounts 12 *?#655
+ContainerUser|linux 1 ^#513
 DaemonEndpoint|Port 1 i
-DownwardAPIProjection|items 1 *?#460
-DownwardAPIVolumeFile|fieldRef 2 ^#536|mode 4 ^i|path 1 s|resourceFieldRef 3 ^#598
-DownwardAPIVolumeSource|defaultMode 2 ^i|items 1 *?#460
+DownwardAPIProjection|items 1 *?#469
+DownwardAPIVolumeFile|fieldRef 2 ^#545|mode 4 ^i|path 1 s|resourceFieldRef 3 ^#607
+DownwardAPIVolumeSource|defaultMode 2 ^i|items 1 *?#469
 EmptyDirVolumeSource|medium 1 ?s|sizeLimit 2 ^q
-EndpointAddress|hostname 3 ?s|ip 1 s|nodeName 4 ^s|targetRef 2 ^#537
+EndpointAddress|hostname 3 ?s|ip 1 s|nodeName 4 ^s|targetRef 2 ^#546
 EndpointPort|appProtocol 4 ^s|name 1 ?s|port 2 i|protocol 3 ?s
-EndpointSubset|addresses 1 *?#463|notReadyAddresses 2 *?#463|ports 3 *?#464
-Endpoints|metadata 1 ?#1239|subsets 2 *?#465
-EndpointsList|items 2 *#466|metadata 1 ?#1236
-EnvFromSource|configMapRef 2 ^#439|prefix 1 ?s|secretRef 3 ^#613
-EnvVar|name 1 s|value 2 ?s|valueFrom 3 ^#470
-EnvVarSource|configMapKeyRef 3 ^#440|fieldRef 1 ^#536|fileKeyRef 5 ^#480|resourceFieldRef 2 ^#598|secretKeyRef 4 ^#614
-EphemeralContainer|ephemeralContainerCommon 1 ~#472|targetContainerName 2 ?s
-EphemeralContainerCommon|args 4 *?s|command 3 *?s|env 7 *?#469|envFrom 19 *?#468|image 2 ?s|imagePullPolicy 14 ?s|lifecycle 12 ^#498|livenessProbe 10 ^#585|name 1 s|ports 6 *?#448|readinessProbe 11 ^#585|resizePolicy 23 *?#449|resources 8 ?#604|restartPolicy 24 ^s|restartPolicyRules 25 *?#450|securityContext 15 ^#619|startupProbe 22 ^#585|stdin 16 ?b|stdinOnce 17 ?b|terminationMessagePath 13 ?s|terminationMessagePolicy 20 ?s|tty 18 ?b|volumeDevices 21 *?#644|volumeMounts 9 *?#645|workingDir 5 ?s
-EphemeralVolumeSource|volumeClaimTemplate 1 ^#544
-Event|action 12 ?s|count 8 ?i|eventTime 10 ?m|firstTimestamp 6 ?t|involvedObject 2 #537|lastTimestamp 7 ?t|message 4 ?s|metadata 1 #1239|reason 3 ?s|related 13 ^#537|reportingComponent 14 s|reportingInstance 15 s|series 11 ^#476|source 5 ?#477|type 9 ?s
-EventList|items 2 *#474|metadata 1 ?#1236
+EndpointSubset|addresses 1 *?#472|notReadyAddresses 2 *?#472|ports 3 *?#473
+Endpoints|metadata 1 ?#1248|subsets 2 *?#474
+EndpointsList|items 2 *#475|metadata 1 ?#1245
+EnvFromSource|configMapRef 2 ^#448|prefix 1 ?s|secretRef 3 ^#622
+EnvVar|name 1 s|value 2 ?s|valueFrom 3 ^#479
+EnvVarSource|configMapKeyRef 3 ^#449|fieldRef 1 ^#545|fileKeyRef 5 ^#489|resourceFieldRef 2 ^#607|secretKeyRef 4 ^#623
+EphemeralContainer|ephemeralContainerCommon 1 ~#481|targetContainerName 2 ?s
+EphemeralContainerCommon|args 4 *?s|command 3 *?s|env 7 *?#478|envFrom 19 *?#477|image 2 ?s|imagePullPolicy 14 ?s|lifecycle 12 ^#507|livenessProbe 10 ^#594|name 1 s|ports 6 *?#457|readinessProbe 11 ^#594|resizePolicy 23 *?#458|resources 8 ?#613|restartPolicy 24 ^s|restartPolicyRules 25 *?#459|securityContext 15 ^#628|startupProbe 22 ^#594|stdin 16 ?b|stdinOnce 17 ?b|terminationMessagePath 13 ?s|terminationMessagePolicy 20 ?s|tty 18 ?b|volumeDevices 21 *?#653|volumeMounts 9 *?#654|workingDir 5 ?s
+EphemeralVolumeSource|volumeClaimTemplate 1 ^#553
+Event|action 12 ?s|count 8 ?i|eventTime 10 ?m|firstTimestamp 6 ?t|involvedObject 2 #546|lastTimestamp 7 ?t|message 4 ?s|metadata 1 #1248|reason 3 ?s|related 13 ^#546|reportingComponent 14 s|reportingInstance 15 s|series 11 ^#485|source 5 ?#486|type 9 ?s
+EventList|items 2 *#483|metadata 1 ?#1245
 EventSeries|count 1 ?i|lastObservedTime 2 ?m
 EventSource|component 1 ?s|host 2 ?s
 ExecAction|command 1 *?s
 FCVolumeSource|fsType 3 ?s|lun 2 ^i|readOnly 4 ?b|targetWWNs 1 *?s|wwids 5 *?s
 FileKeySelector|key 3 s|optional 4 ^b|path 2 s|volumeName 1 s
-FlexPersistentVolumeSource|driver 1 s|fsType 2 ?s|options 5 ?{}s|readOnly 4 ?b|secretRef 3 ^#617
-FlexVolumeSource|driver 1 s|fsType 2 ?s|options 5 ?{}s|readOnly 4 ?b|secretRef 3 ^#508
+FlexPersistentVolumeSource|driver 1 s|fsType 2 ?s|options 5 ?{}s|readOnly 4 ?b|secretRef 3 ^#626
+FlexVolumeSource|driver 1 s|fsType 2 ?s|options 5 ?{}s|readOnly 4 ?b|secretRef 3 ^#517
 FlockerVolumeSource|datasetName 1 ?s|datasetUUID 2 ?s
 GCEPersistentDiskVolumeSource|fsType 2 ?s|partition 3 ?i|pdName 1 s|readOnly 4 ?b
 GRPCAction|port 1 i|service 2 ^s
 GitRepoVolumeSource|directory 3 ?s|repository 1 s|revision 2 ?s
 GlusterfsPersistentVolumeSource|endpoints 1 s|endpointsNamespace 4 ^s|path 2 s|readOnly 3 ?b
 GlusterfsVolumeSource|endpoints 1 s|path 2 s|readOnly 3 ?b
-HTTPGetAction|host 3 ?s|httpHeaders 5 *?#490|path 1 ?s|port 2 x|scheme 4 ?s
+HTTPGetAction|host 3 ?s|httpHeaders 5 *?#499|path 1 ?s|port 2 x|scheme 4 ?s
 HTTPHeader|name 1 s|value 2 s
 HostAlias|hostnames 2 *?s|ip 1 s
 HostIP|ip 1 s
 HostPathVolumeSource|path 1 s|type 2 ^s
-ISCSIPersistentVolumeSource|chapAuthDiscovery 8 ?b|chapAuthSession 11 ?b|fsType 5 ?s|initiatorName 12 ^s|iqn 2 s|iscsiInterface 4 ?s|lun 3 i|portals 7 *?s|readOnly 6 ?b|secretRef 10 ^#617|targetPortal 1 s
-ISCSIVolumeSource|chapAuthDiscovery 8 ?b|chapAuthSession 11 ?b|fsType 5 ?s|initiatorName 12 ^s|iqn 2 s|iscsiInterface 4 ?s|lun 3 i|portals 7 *?s|readOnly 6 ?b|secretRef 10 ^#508|targetPortal 1 s
+ISCSIPersistentVolumeSource|chapAuthDiscovery 8 ?b|chapAuthSession 11 ?b|fsType 5 ?s|initiatorName 12 ^s|iqn 2 s|iscsiInterface 4 ?s|lun 3 i|portals 7 *?s|readOnly 6 ?b|secretRef 10 ^#626|targetPortal 1 s
+ISCSIVolumeSource|chapAuthDiscovery 8 ?b|chapAuthSession 11 ?b|fsType 5 ?s|initiatorName 12 ^s|iqn 2 s|iscsiInterface 4 ?s|lun 3 i|portals 7 *?s|readOnly 6 ?b|secretRef 10 ^#517|targetPortal 1 s
 ImageVolumeSource|pullPolicy 2 ?s|reference 1 ?s
 KeyToPath|key 1 s|mode 3 ^i|path 2 s
-Lifecycle|postStart 1 ^#499|preStop 2 ^#499|stopSignal 3 ^s
-LifecycleHandler|exec 1 ^#478|httpGet 2 ^#489|sleep 4 ^#631|tcpSocket 3 ^#635
-LimitRange|metadata 1 ?#1239|spec 2 ?#503
+Lifecycle|postStart 1 ^#508|preStop 2 ^#508|stopSignal 3 ^s
+LifecycleHandler|exec 1 ^#487|httpGet 2 ^#498|sleep 4 ^#640|tcpSocket 3 ^#644
+LimitRange|metadata 1 ?#1248|spec 2 ?#512
 LimitRangeItem|default 4 ?{}q|defaultRequest 5 ?{}q|max 2 ?{}q|maxLimitRequestRatio 6 ?{}q|min 3 ?{}q|type 1 s
-LimitRangeList|items 2 *#500|metadata 1 ?#1236
-LimitRangeSpec|limits 1 *#501
+LimitRangeList|items 2 *#509|metadata 1 ?#1245
+LimitRangeSpec|limits 1 *#510
 LinuxContainerUser|gid 2 i|supplementalGroups 3 *?i|uid 1 i
-List|items 2 *r|metadata 1 #1236
-LoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ipMode 3 ^s|ports 4 *?#580
-LoadBalancerStatus|ingress 1 *?#506
+List|items 2 *r|metadata 1 #1245
+LoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ipMode 3 ^s|ports 4 *?#589
+LoadBalancerStatus|ingress 1 *?#515
 LocalObjectReference|name 1 ?s
 LocalVolumeSource|fsType 2 ^s|path 1 s
 ModifyVolumeStatus|status 2 s|targetVolumeAttributesClassName 1 ?s
 NFSVolumeSource|path 2 s|readOnly 3 ?b|server 1 s
-Namespace|metadata 1 ?#1239|spec 2 ?#515|status 3 ?#516
+Namespace|metadata 1 ?#1248|spec 2 ?#524|status 3 ?#525
 NamespaceCondition|lastTransitionTime 4 ?t|message 6 ?s|reason 5 ?s|status 2 s|type 1 s
-NamespaceList|items 2 *#512|metadata 1 ?#1236
+NamespaceList|items 2 *#521|metadata 1 ?#1245
 NamespaceSpec|finalizers 1 *?s
-NamespaceStatus|conditions 2 *?#513|phase 1 ?s
-Node|metadata 1 ?#1239|spec 2 ?#532|status 3 ?#533
+NamespaceStatus|conditions 2 *?#522|phase 1 ?s
+Node|metadata 1 ?#1248|spec 2 ?#541|status 3 ?#542
 NodeAddress|address 2 s|type 1 s
-NodeAffinity|preferredDuringSchedulingIgnoredDuringExecution 2 *?#584|requiredDuringSchedulingIgnoredDuringExecution 1 ^#529
+NodeAffinity|preferredDuringSchedulingIgnoredDuringExecution 2 *?#593|requiredDuringSchedulingIgnoredDuringExecution 1 ^#538
 NodeCondition|lastHeartbeatTime 3 ?t|lastTransitionTime 4 ?t|message 6 ?s|reason 5 ?s|status 2 s|type 1 s
-NodeConfigSource|configMap 2 ^#442
-NodeConfigStatus|active 2 ^#521|assigned 1 ^#521|error 4 ?s|lastKnownGood 3 ^#521
-NodeDaemonEndpoints|kubeletEndpoint 1 ?#458
+NodeConfigSource|configMap 2 ^#451
+NodeConfigStatus|active 2 ^#530|assigned 1 ^#530|error 4 ?s|lastKnownGood 3 ^#530
+NodeDaemonEndpoints|kubeletEndpoint 1 ?#467
 NodeFeatures|supplementalGroupsPolicy 1 ^b
-NodeList|items 2 *#517|metadata 1 ?#1236
+NodeList|items 2 *#526|metadata 1 ?#1245
 NodeProxyOptions|path 1 ?s
-NodeRuntimeHandler|features 2 ^#528|name 1 s
+NodeRuntimeHandler|features 2 ^#537|name 1 s
 NodeRuntimeHandlerFeatures|recursiveReadOnlyMounts 1 ^b|userNamespaces 2 ^b
-NodeSelector|nodeSelectorTerms 1 *#531
+NodeSelector|nodeSelectorTerms 1 *#540
 NodeSelectorRequirement|key 1 s|operator 2 s|values 3 *?s
-NodeSelectorTerm|matchExpressions 1 *?#530|matchFields 2 *?#530
-NodeSpec|configSource 6 ^#521|externalID 2 ?s|podCIDR 1 ?s|podCIDRs 7 *?s|providerID 3 ?s|taints 5 *?#636|unschedulable 4 ?b
-NodeStatus|addresses 5 *?#518|allocatable 2 ?{}q|capacity 1 ?{}q|conditions 4 *?#520|config 11 ^#522|daemonEndpoints 6 ?#523|features 13 ^#524|images 8 *?#447|nodeInfo 7 ?#535|phase 3 ?s|runtimeHandlers 12 *?#527|volumesAttached 10 *?#420|volumesInUse 9 *?s
+NodeSelectorTerm|matchExpressions 1 *?#539|matchFields 2 *?#539
+NodeSpec|configSource 6 ^#530|externalID 2 ?s|podCIDR 1 ?s|podCIDRs 7 *?s|providerID 3 ?s|taints 5 *?#645|unschedulable 4 ?b
+NodeStatus|addresses 5 *?#527|allocatable 2 ?{}q|capacity 1 ?{}q|conditions 4 *?#529|config 11 ^#531|daemonEndpoints 6 ?#532|features 13 ^#533|images 8 *?#456|nodeInfo 7 ?#544|phase 3 ?s|runtimeHandlers 12 *?#536|volumesAttached 10 *?#429|volumesInUse 9 *?s
 NodeSwapStatus|capacity 1 ^i
-NodeSystemInfo|architecture 10 s|bootID 3 s|containerRuntimeVersion 6 s|kernelVersion 4 s|kubeProxyVersion 8 s|kubeletVersion 7 s|machineID 1 s|operatingSystem 9 s|osImage 5 s|swap 11 ^#534|systemUUID 2 s
+NodeSystemInfo|architecture 10 s|bootID 3 s|containerRuntimeVersion 6 s|kernelVersion 4 s|kubeProxyVersion 8 s|kubeletVersion 7 s|machineID 1 s|operatingSystem 9 s|osImage 5 s|swap 11 ^#543|systemUUID 2 s
 ObjectFieldSelector|apiVersion 1 ?s|fieldPath 2 s
 ObjectReference|apiVersion 5 ?s|fieldPath 7 ?s|kind 1 ?s|name 3 ?s|namespace 2 ?s|resourceVersion 6 ?s|uid 4 ?s
-PersistentVolume|metadata 1 ?#1239|spec 2 ?#548|status 3 ?#549
-PersistentVolumeClaim|metadata 1 ?#1239|spec 2 ?#542|status 3 ?#543
+PersistentVolume|metadata 1 ?#1248|spec 2 ?#557|status 3 ?#558
+PersistentVolumeClaim|metadata 1 ?#1248|spec 2 ?#551|status 3 ?#552
 PersistentVolumeClaimCondition|lastProbeTime 3 ?t|lastTransitionTime 4 ?t|message 6 ?s|reason 5 ?s|status 2 s|type 1 s
-PersistentVolumeClaimList|items 2 *#539|metadata 1 ?#1236
-PersistentVolumeClaimSpec|accessModes 1 *?s|dataSource 7 ^#641|dataSourceRef 8 ^#642|resources 2 ?#649|selector 4 ^#1233|storageClassName 5 ^s|volumeAttributesClassName 9 ^s|volumeMode 6 ^s|volumeName 3 ?s
-PersistentVolumeClaimStatus|accessModes 2 *?s|allocatedResourceStatuses 7 ?{}s|allocatedResources 5 ?{}q|capacity 3 ?{}q|conditions 4 *?#540|currentVolumeAttributesClassName 8 ^s|modifyVolumeStatus 9 ^#510|phase 1 ?s
-PersistentVolumeClaimTemplate|metadata 1 ?#1239|spec 2 #542
+PersistentVolumeClaimList|items 2 *#548|metadata 1 ?#1245
+PersistentVolumeClaimSpec|accessModes 1 *?s|dataSource 7 ^#650|dataSourceRef 8 ^#651|resources 2 ?#658|selector 4 ^#1242|storageClassName 5 ^s|volumeAttributesClassName 9 ^s|volumeMode 6 ^s|volumeName 3 ?s
+PersistentVolumeClaimStatus|accessModes 2 *?s|allocatedResourceStatuses 7 ?{}s|allocatedResources 5 ?{}q|capacity 3 ?{}q|conditions 4 *?#549|currentVolumeAttributesClassName 8 ^s|modifyVolumeStatus 9 ^#519|phase 1 ?s
+PersistentVolumeClaimTemplate|metadata 1 ?#1248|spec 2 #551
 PersistentVolumeClaimVolumeSource|claimName 1 s|readOnly 2 ?b
-PersistentVolumeList|items 2 *#538|metadata 1 ?#1236
-PersistentVolumeSource|awsElasticBlockStore 2 ^#417|azureDisk 16 ^#422|azureFile 13 ^#423|cephfs 9 ^#429|cinder 8 ^#431|csi 22 ^#426|fc 10 ^#479|flexVolume 12 ^#481|flocker 11 ^#483|gcePersistentDisk 1 ^#484|glusterfs 4 ^#487|hostPath 3 ^#493|iscsi 7 ^#494|local 20 ^#509|nfs 5 ^#511|photonPersistentDisk 17 ^#550|portworxVolume 18 ^#581|quobyte 15 ^#588|rbd 6 ^#589|scaleIO 19 ^#607|storageos 21 ^#632|vsphereVolume 14 ^#651
-PersistentVolumeSpec|accessModes 3 *?s|capacity 1 ?{}q|claimRef 4 ^#537|mountOptions 7 *?s|nodeAffinity 9 ^#647|persistentVolumeReclaimPolicy 5 ?s|persistentVolumeSource 2 ~#547|storageClassName 6 ?s|volumeAttributesClassName 10 ^s|volumeMode 8 ^s
+PersistentVolumeList|items 2 *#547|metadata 1 ?#1245
+PersistentVolumeSource|awsElasticBlockStore 2 ^#426|azureDisk 16 ^#431|azureFile 13 ^#432|cephfs 9 ^#438|cinder 8 ^#440|csi 22 ^#435|fc 10 ^#488|flexVolume 12 ^#490|flocker 11 ^#492|gcePersistentDisk 1 ^#493|glusterfs 4 ^#496|hostPath 3 ^#502|iscsi 7 ^#503|local 20 ^#518|nfs 5 ^#520|photonPersistentDisk 17 ^#559|portworxVolume 18 ^#590|quobyte 15 ^#597|rbd 6 ^#598|scaleIO 19 ^#616|storageos 21 ^#641|vsphereVolume 14 ^#660
+PersistentVolumeSpec|accessModes 3 *?s|capacity 1 ?{}q|claimRef 4 ^#546|mountOptions 7 *?s|nodeAffinity 9 ^#656|persistentVolumeReclaimPolicy 5 ?s|persistentVolumeSource 2 ~#556|storageClassName 6 ?s|volumeAttributesClassName 10 ^s|volumeMode 8 ^s
 PersistentVolumeStatus|lastPhaseTransitionTime 4 ^t|message 2 ?s|phase 1 ?s|reason 3 ?s
 PhotonPersistentDiskVolumeSource|fsType 2 ?s|pdID 1 s
-Pod|metadata 1 ?#1239|spec 2 ?#574|status 3 ?#575
-PodAffinity|preferredDuringSchedulingIgnoredDuringExecution 2 *?#652|requiredDuringSchedulingIgnoredDuringExecution 1 *?#553
-PodAffinityTerm|labelSelector 1 ^#1233|matchLabelKeys 5 *?s|mismatchLabelKeys 6 *?s|namespaceSelector 4 ^#1233|namespaces 2 *?s|topologyKey 3 s
-PodAntiAffinity|preferredDuringSchedulingIgnoredDuringExecution 2 *?#652|requiredDuringSchedulingIgnoredDuringExecution 1 *?#553
+Pod|metadata 1 ?#1248|spec 2 ?#583|status 3 ?#584
+PodAffinity|preferredDuringSchedulingIgnoredDuringExecution 2 *?#661|requiredDuringSchedulingIgnoredDuringExecution 1 *?#562
+PodAffinityTerm|labelSelector 1 ^#1242|matchLabelKeys 5 *?s|mismatchLabelKeys 6 *?s|namespaceSelector 4 ^#1242|namespaces 2 *?s|topologyKey 3 s
+PodAntiAffinity|preferredDuringSchedulingIgnoredDuringExecution 2 *?#661|requiredDuringSchedulingIgnoredDuringExecution 1 *?#562
 PodAttachOptions|container 5 ?s|stderr 3 ?b|stdin 1 ?b|stdout 2 ?b|tty 4 ?b
 PodCertificateProjection|certificateChainPath 6 ?s|credentialBundlePath 4 ?s|keyPath 5 ?s|keyType 2 ?s|maxExpirationSeconds 3 ^i|signerName 1 ?s
 PodCondition|lastProbeTime 3 ?t|lastTransitionTime 4 ?t|message 6 ?s|observedGeneration 7 ?i|reason 5 ?s|status 2 s|type 1 s
-PodDNSConfig|nameservers 1 *?s|options 3 *?#559|searches 2 *?s
+PodDNSConfig|nameservers 1 *?s|options 3 *?#568|searches 2 *?s
 PodDNSConfigOption|name 1 ?s|value 2 ^s
 PodExecOptions|command 6 *s|container 5 ?s|stderr 3 ?b|stdin 1 ?b|stdout 2 ?b|tty 4 ?b
-PodExtendedResourceClaimStatus|requestMappings 1 *#446|resourceClaimName 2 s
+PodExtendedResourceClaimStatus|requestMappings 1 *#455|resourceClaimName 2 s
 PodIP|ip 1 s
-PodList|items 2 *#551|metadata 1 ?#1236
+PodList|items 2 *#560|metadata 1 ?#1245
 PodLogOptions|container 1 ?s|follow 2 ?b|insecureSkipTLSVerifyBackend 9 ?b|limitBytes 8 ^i|previous 3 ?b|sinceSeconds 4 ^i|sinceTime 5 ^t|stream 10 ^s|tailLines 7 ^i|timestamps 6 ?b
 PodOS|name 1 s
 PodPortForwardOptions|ports 1 *?i
@@ -573,658 +582,658 @@ PodReadinessGate|conditionType 1 s
 PodResourceClaim|name 1 s|resourceClaimName 3 ^s|resourceClaimTemplateName 4 ^s
 PodResourceClaimStatus|name 1 s|resourceClaimName 2 ^s
 PodSchedulingGate|name 1 s
-PodSecurityContext|appArmorProfile 11 ^#419|fsGroup 5 ^i|fsGroupChangePolicy 9 ^s|runAsGroup 6 ^i|runAsNonRoot 3 ^b|runAsUser 2 ^i|seLinuxChangePolicy 13 ^s|seLinuxOptions 1 ^#606|seccompProfile 10 ^#611|supplementalGroups 4 *?i|supplementalGroupsPolicy 12 ^s|sysctls 7 *?#634|windowsOptions 8 ^#653
-PodSignature|podController 1 ^#1240
-PodSpec|activeDeadlineSeconds 5 ^i|affinity 18 ^#418|automountServiceAccountToken 21 ^b|containers 2 *#445|dnsConfig 26 ^#558|dnsPolicy 6 ?s|enableServiceLinks 30 ^b|ephemeralContainers 34 *?#471|hostAliases 23 *?#491|hostIPC 13 ?b|hostNetwork 11 ?b|hostPID 12 ?b|hostUsers 37 ^b|hostname 16 ?s|hostnameOverride 41 ^s|imagePullSecrets 15 *?#508|initContainers 20 *?#445|nodeName 10 ?s|nodeSelector 7 ?{}s|os 36 ^#565|overhead 32 ?{}q|preemptionPolicy 31 ^s|priority 25 ^i|priorityClassName 24 ?s|readinessGates 28 *?#568|resourceClaims 39 *?#569|resources 40 ^#604|restartPolicy 3 ?s|runtimeClassName 29 ^s|schedulerName 19 ?s|schedulingGates 38 *?#571|securityContext 14 ^#572|serviceAccount 9 ?s|serviceAccountName 8 ?s|setHostnameAsFQDN 35 ^b|shareProcessNamespace 27 ^b|subdomain 17 ?s|terminationGracePeriodSeconds 4 ^i|tolerations 22 *?#637|topologySpreadConstraints 33 *?#640|volumes 1 *?#643
-PodStatus|conditions 2 *?#557|containerStatuses 8 *?#456|ephemeralContainerStatuses 13 *?#456|extendedResourceClaimStatus 18 ^#561|hostIP 5 ?s|hostIPs 16 *?#492|initContainerStatuses 10 *?#456|message 3 ?s|nominatedNodeName 11 ?s|observedGeneration 17 ?i|phase 1 ?s|podIP 6 ?s|podIPs 12 *?#562|qosClass 9 ?s|reason 4 ?s|resize 14 ?s|resourceClaimStatuses 15 *?#570|startTime 7 ^t
-PodStatusResult|metadata 1 ?#1239|status 2 ?#575
-PodTemplate|metadata 1 ?#1239|template 2 ?#579
-PodTemplateList|items 2 *#577|metadata 1 ?#1236
-PodTemplateSpec|metadata 1 ?#1239|spec 2 ?#574
+PodSecurityContext|appArmorProfile 11 ^#428|fsGroup 5 ^i|fsGroupChangePolicy 9 ^s|runAsGroup 6 ^i|runAsNonRoot 3 ^b|runAsUser 2 ^i|seLinuxChangePolicy 13 ^s|seLinuxOptions 1 ^#615|seccompProfile 10 ^#620|supplementalGroups 4 *?i|supplementalGroupsPolicy 12 ^s|sysctls 7 *?#643|windowsOptions 8 ^#662
+PodSignature|podController 1 ^#1249
+PodSpec|activeDeadlineSeconds 5 ^i|affinity 18 ^#427|automountServiceAccountToken 21 ^b|containers 2 *#454|dnsConfig 26 ^#567|dnsPolicy 6 ?s|enableServiceLinks 30 ^b|ephemeralContainers 34 *?#480|hostAliases 23 *?#500|hostIPC 13 ?b|hostNetwork 11 ?b|hostPID 12 ?b|hostUsers 37 ^b|hostname 16 ?s|hostnameOverride 41 ^s|imagePullSecrets 15 *?#517|initContainers 20 *?#454|nodeName 10 ?s|nodeSelector 7 ?{}s|os 36 ^#574|overhead 32 ?{}q|preemptionPolicy 31 ^s|priority 25 ^i|priorityClassName 24 ?s|readinessGates 28 *?#577|resourceClaims 39 *?#578|resources 40 ^#613|restartPolicy 3 ?s|runtimeClassName 29 ^s|schedulerName 19 ?s|schedulingGates 38 *?#580|securityContext 14 ^#581|serviceAccount 9 ?s|serviceAccountName 8 ?s|setHostnameAsFQDN 35 ^b|shareProcessNamespace 27 ^b|subdomain 17 ?s|terminationGracePeriodSeconds 4 ^i|tolerations 22 *?#646|topologySpreadConstraints 33 *?#649|volumes 1 *?#652
+PodStatus|conditions 2 *?#566|containerStatuses 8 *?#465|ephemeralContainerStatuses 13 *?#465|extendedResourceClaimStatus 18 ^#570|hostIP 5 ?s|hostIPs 16 *?#501|initContainerStatuses 10 *?#465|message 3 ?s|nominatedNodeName 11 ?s|observedGeneration 17 ?i|phase 1 ?s|podIP 6 ?s|podIPs 12 *?#571|qosClass 9 ?s|reason 4 ?s|resize 14 ?s|resourceClaimStatuses 15 *?#579|startTime 7 ^t
+PodStatusResult|metadata 1 ?#1248|status 2 ?#584
+PodTemplate|metadata 1 ?#1248|template 2 ?#588
+PodTemplateList|items 2 *#586|metadata 1 ?#1245
+PodTemplateSpec|metadata 1 ?#1248|spec 2 ?#583
 PortStatus|error 3 ^s|port 1 i|protocol 2 s
 PortworxVolumeSource|fsType 2 ?s|readOnly 3 ?b|volumeID 1 s
 Preconditions|uid 1 ^s
-PreferAvoidPodsEntry|evictionTime 2 ?t|message 4 ?s|podSignature 1 #573|reason 3 ?s
-PreferredSchedulingTerm|preference 2 #531|weight 1 i
-Probe|failureThreshold 6 ?i|handler 1 ~#586|initialDelaySeconds 2 ?i|periodSeconds 4 ?i|successThreshold 5 ?i|terminationGracePeriodSeconds 7 ^i|timeoutSeconds 3 ?i
-ProbeHandler|exec 1 ^#478|grpc 4 ^#485|httpGet 2 ^#489|tcpSocket 3 ^#635
-ProjectedVolumeSource|defaultMode 2 ^i|sources 1 *#648
+PreferAvoidPodsEntry|evictionTime 2 ?t|message 4 ?s|podSignature 1 #582|reason 3 ?s
+PreferredSchedulingTerm|preference 2 #540|weight 1 i
+Probe|failureThreshold 6 ?i|handler 1 ~#595|initialDelaySeconds 2 ?i|periodSeconds 4 ?i|successThreshold 5 ?i|terminationGracePeriodSeconds 7 ^i|timeoutSeconds 3 ?i
+ProbeHandler|exec 1 ^#487|grpc 4 ^#494|httpGet 2 ^#498|tcpSocket 3 ^#644
+ProjectedVolumeSource|defaultMode 2 ^i|sources 1 *#657
 QuobyteVolumeSource|group 5 ?s|readOnly 3 ?b|registry 1 s|tenant 6 ?s|user 4 ?s|volume 2 s
-RBDPersistentVolumeSource|fsType 3 ?s|image 2 s|keyring 6 ?s|monitors 1 *s|pool 4 ?s|readOnly 8 ?b|secretRef 7 ^#617|user 5 ?s
-RBDVolumeSource|fsType 3 ?s|image 2 s|keyring 6 ?s|monitors 1 *s|pool 4 ?s|readOnly 8 ?b|secretRef 7 ^#508|user 5 ?s
-RangeAllocation|data 3 y|metadata 1 ?#1239|range 2 s
-ReplicationController|metadata 1 ?#1239|spec 2 ?#595|status 3 ?#596
+RBDPersistentVolumeSource|fsType 3 ?s|image 2 s|keyring 6 ?s|monitors 1 *s|pool 4 ?s|readOnly 8 ?b|secretRef 7 ^#626|user 5 ?s
+RBDVolumeSource|fsType 3 ?s|image 2 s|keyring 6 ?s|monitors 1 *s|pool 4 ?s|readOnly 8 ?b|secretRef 7 ^#517|user 5 ?s
+RangeAllocation|data 3 y|metadata 1 ?#1248|range 2 s
+ReplicationController|metadata 1 ?#1248|spec 2 ?#604|status 3 ?#605
 ReplicationControllerCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-ReplicationControllerList|items 2 *#592|metadata 1 ?#1236
-ReplicationControllerSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ?{}s|template 3 ^#579
-ReplicationControllerStatus|availableReplicas 5 ?i|conditions 6 *?#593|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i
+ReplicationControllerList|items 2 *#601|metadata 1 ?#1245
+ReplicationControllerSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ?{}s|template 3 ^#588
+ReplicationControllerStatus|availableReplicas 5 ?i|conditions 6 *?#602|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i
 ResourceClaim|name 1 s|request 2 ?s
 ResourceFieldSelector|containerName 1 ?s|divisor 3 ?q|resource 2 s
 ResourceHealth|health 2 ?s|resourceID 1 s
-ResourceQuota|metadata 1 ?#1239|spec 2 ?#602|status 3 ?#603
-ResourceQuotaList|items 2 *#600|metadata 1 ?#1236
-ResourceQuotaSpec|hard 1 ?{}q|scopeSelector 3 ^#609|scopes 2 *?s
+ResourceQuota|metadata 1 ?#1248|spec 2 ?#611|status 3 ?#612
+ResourceQuotaList|items 2 *#609|metadata 1 ?#1245
+ResourceQuotaSpec|hard 1 ?{}q|scopeSelector 3 ^#618|scopes 2 *?s
 ResourceQuotaStatus|hard 1 ?{}q|used 2 ?{}q
-ResourceRequirements|claims 3 *?#597|limits 1 ?{}q|requests 2 ?{}q
-ResourceStatus|name 1 s|resources 2 *?#599
+ResourceRequirements|claims 3 *?#606|limits 1 ?{}q|requests 2 ?{}q
+ResourceStatus|name 1 s|resources 2 *?#608
 SELinuxOptions|level 4 ?s|role 2 ?s|type 3 ?s|user 1 ?s
-ScaleIOPersistentVolumeSource|fsType 9 ?s|gateway 1 s|protectionDomain 5 ?s|readOnly 10 ?b|secretRef 3 ^#617|sslEnabled 4 ?b|storageMode 7 ?s|storagePool 6 ?s|system 2 s|volumeName 8 ?s
-ScaleIOVolumeSource|fsType 9 ?s|gateway 1 s|protectionDomain 5 ?s|readOnly 10 ?b|secretRef 3 ^#508|sslEnabled 4 ?b|storageMode 7 ?s|storagePool 6 ?s|system 2 s|volumeName 8 ?s
-ScopeSelector|matchExpressions 1 *?#610
+ScaleIOPersistentVolumeSource|fsType 9 ?s|gateway 1 s|protectionDomain 5 ?s|readOnly 10 ?b|secretRef 3 ^#626|sslEnabled 4 ?b|storageMode 7 ?s|storagePool 6 ?s|system 2 s|volumeName 8 ?s
+ScaleIOVolumeSource|fsType 9 ?s|gateway 1 s|protectionDomain 5 ?s|readOnly 10 ?b|secretRef 3 ^#517|sslEnabled 4 ?b|storageMode 7 ?s|storagePool 6 ?s|system 2 s|volumeName 8 ?s
+ScopeSelector|matchExpressions 1 *?#619
 ScopedResourceSelectorRequirement|operator 2 s|scopeName 1 s|values 3 *?s
 SeccompProfile|localhostProfile 2 ^s|type 1 s
-Secret|data 2 ?{}y|immutable 5 ^b|metadata 1 ?#1239|stringData 4 ?{}s|type 3 ?s
-SecretEnvSource|localObjectReference 1 ~#508|optional 2 ^b
-SecretKeySelector|key 2 s|localObjectReference 1 ~#508|optional 3 ^b
-SecretList|items 2 *#612|metadata 1 ?#1236
-SecretProjection|items 2 *?#497|localObjectReference 1 ~#508|optional 4 ^b
+Secret|data 2 ?{}y|immutable 5 ^b|metadata 1 ?#1248|stringData 4 ?{}s|type 3 ?s
+SecretEnvSource|localObjectReference 1 ~#517|optional 2 ^b
+SecretKeySelector|key 2 s|localObjectReference 1 ~#517|optional 3 ^b
+SecretList|items 2 *#621|metadata 1 ?#1245
+SecretProjection|items 2 *?#506|localObjectReference 1 ~#517|optional 4 ^b
 SecretReference|name 1 ?s|namespace 2 ?s
-SecretVolumeSource|defaultMode 3 ^i|items 2 *?#497|optional 4 ^b|secretName 1 ?s
-SecurityContext|allowPrivilegeEscalation 7 ^b|appArmorProfile 12 ^#419|capabilities 1 ^#428|privileged 2 ^b|procMount 9 ^s|readOnlyRootFilesystem 6 ^b|runAsGroup 8 ^i|runAsNonRoot 5 ^b|runAsUser 4 ^i|seLinuxOptions 3 ^#606|seccompProfile 11 ^#611|windowsOptions 10 ^#653
-SerializedReference|reference 1 ?#537
-Service|metadata 1 ?#1239|spec 2 ?#628|status 3 ?#629
-ServiceAccount|automountServiceAccountToken 4 ^b|imagePullSecrets 3 *?#508|metadata 1 ?#1239|secrets 2 *?#537
-ServiceAccountList|items 2 *#622|metadata 1 ?#1236
+SecretVolumeSource|defaultMode 3 ^i|items 2 *?#506|optional 4 ^b|secretName 1 ?s
+SecurityContext|allowPrivilegeEscalation 7 ^b|appArmorProfile 12 ^#428|capabilities 1 ^#437|privileged 2 ^b|procMount 9 ^s|readOnlyRootFilesystem 6 ^b|runAsGroup 8 ^i|runAsNonRoot 5 ^b|runAsUser 4 ^i|seLinuxOptions 3 ^#615|seccompProfile 11 ^#620|windowsOptions 10 ^#662
+SerializedReference|reference 1 ?#546
+Service|metadata 1 ?#1248|spec 2 ?#637|status 3 ?#638
+ServiceAccount|automountServiceAccountToken 4 ^b|imagePullSecrets 3 *?#517|metadata 1 ?#1248|secrets 2 *?#546
+ServiceAccountList|items 2 *#631|metadata 1 ?#1245
 ServiceAccountTokenProjection|audience 1 ?s|expirationSeconds 2 ^i|path 3 s
-ServiceList|items 2 *#621|metadata 1 ?#1236
+ServiceList|items 2 *#630|metadata 1 ?#1245
 ServicePort|appProtocol 6 ^s|name 1 ?s|nodePort 5 ?i|port 3 i|protocol 2 ?s|targetPort 4 ?x
 ServiceProxyOptions|path 1 ?s
-ServiceSpec|allocateLoadBalancerNodePorts 20 ^b|clusterIP 3 ?s|clusterIPs 18 *?s|externalIPs 5 *?s|externalName 10 ?s|externalTrafficPolicy 11 ?s|healthCheckNodePort 12 ?i|internalTrafficPolicy 22 ^s|ipFamilies 19 *?s|ipFamilyPolicy 17 ^s|loadBalancerClass 21 ^s|loadBalancerIP 8 ?s|loadBalancerSourceRanges 9 *?s|ports 1 *?#626|publishNotReadyAddresses 13 ?b|selector 2 ?{}s|sessionAffinity 7 ?s|sessionAffinityConfig 14 ^#630|trafficDistribution 23 ^s|type 4 ?s
-ServiceStatus|conditions 2 *?#1221|loadBalancer 1 ?#507
-SessionAffinityConfig|clientIP 1 ^#433
+ServiceSpec|allocateLoadBalancerNodePorts 20 ^b|clusterIP 3 ?s|clusterIPs 18 *?s|externalIPs 5 *?s|externalName 10 ?s|externalTrafficPolicy 11 ?s|healthCheckNodePort 12 ?i|internalTrafficPolicy 22 ^s|ipFamilies 19 *?s|ipFamilyPolicy 17 ^s|loadBalancerClass 21 ^s|loadBalancerIP 8 ?s|loadBalancerSourceRanges 9 *?s|ports 1 *?#635|publishNotReadyAddresses 13 ?b|selector 2 ?{}s|sessionAffinity 7 ?s|sessionAffinityConfig 14 ^#639|trafficDistribution 23 ^s|type 4 ?s
+ServiceStatus|conditions 2 *?#1230|loadBalancer 1 ?#516
+SessionAffinityConfig|clientIP 1 ^#442
 SleepAction|seconds 1 i
-StorageOSPersistentVolumeSource|fsType 3 ?s|readOnly 4 ?b|secretRef 5 ^#537|volumeName 1 ?s|volumeNamespace 2 ?s
-StorageOSVolumeSource|fsType 3 ?s|readOnly 4 ?b|secretRef 5 ^#508|volumeName 1 ?s|volumeNamespace 2 ?s
+StorageOSPersistentVolumeSource|fsType 3 ?s|readOnly 4 ?b|secretRef 5 ^#546|volumeName 1 ?s|volumeNamespace 2 ?s
+StorageOSVolumeSource|fsType 3 ?s|readOnly 4 ?b|secretRef 5 ^#517|volumeName 1 ?s|volumeNamespace 2 ?s
 Sysctl|name 1 s|value 2 s
 TCPSocketAction|host 2 ?s|port 1 x
 Taint|effect 3 s|key 1 s|timeAdded 4 ^t|value 2 ?s
 Toleration|effect 4 ?s|key 1 ?s|operator 2 ?s|tolerationSeconds 5 ^i|value 3 ?s
 TopologySelectorLabelRequirement|key 1 s|values 2 *s
-TopologySelectorTerm|matchLabelExpressions 1 *?#638
-TopologySpreadConstraint|labelSelector 4 ^#1233|matchLabelKeys 8 *?s|maxSkew 1 i|minDomains 5 ^i|nodeAffinityPolicy 6 ^s|nodeTaintsPolicy 7 ^s|topologyKey 2 s|whenUnsatisfiable 3 s
+TopologySelectorTerm|matchLabelExpressions 1 *?#647
+TopologySpreadConstraint|labelSelector 4 ^#1242|matchLabelKeys 8 *?s|maxSkew 1 i|minDomains 5 ^i|nodeAffinityPolicy 6 ^s|nodeTaintsPolicy 7 ^s|topologyKey 2 s|whenUnsatisfiable 3 s
 TypedLocalObjectReference|apiGroup 1 ^s|kind 2 s|name 3 s
 TypedObjectReference|apiGroup 1 ^s|kind 2 s|name 3 s|namespace 4 ^s
-Volume|name 1 s|volumeSource 2 ~#650
+Volume|name 1 s|volumeSource 2 ~#659
 VolumeDevice|devicePath 2 s|name 1 s
 VolumeMount|mountPath 3 s|mountPropagation 5 ^s|name 1 s|readOnly 2 ?b|recursiveReadOnly 7 ^s|subPath 4 ?s|subPathExpr 6 ?s
 VolumeMountStatus|mountPath 2 s|name 1 s|readOnly 3 ?b|recursiveReadOnly 4 ^s
-VolumeNodeAffinity|required 1 ^#529
-VolumeProjection|clusterTrustBundle 5 ^#434|configMap 3 ^#443|downwardAPI 2 ^#459|podCertificate 6 ^#556|secret 1 ^#616|serviceAccountToken 4 ^#624
+VolumeNodeAffinity|required 1 ^#538
+VolumeProjection|clusterTrustBundle 5 ^#443|configMap 3 ^#452|downwardAPI 2 ^#468|podCertificate 6 ^#565|secret 1 ^#625|serviceAccountToken 4 ^#633
 VolumeResourceRequirements|limits 1 ?{}q|requests 2 ?{}q
-VolumeSource|awsElasticBlockStore 4 ^#417|azureDisk 22 ^#422|azureFile 18 ^#424|cephfs 14 ^#430|cinder 13 ^#432|configMap 19 ^#444|csi 28 ^#427|downwardAPI 16 ^#461|emptyDir 2 ^#462|ephemeral 29 ^#473|fc 17 ^#479|flexVolume 12 ^#482|flocker 15 ^#483|gcePersistentDisk 3 ^#484|gitRepo 5 ^#486|glusterfs 9 ^#488|hostPath 1 ^#493|image 30 ^#496|iscsi 8 ^#495|nfs 7 ^#511|persistentVolumeClaim 10 ^#545|photonPersistentDisk 23 ^#550|portworxVolume 24 ^#581|projected 26 ^#587|quobyte 21 ^#588|rbd 11 ^#590|scaleIO 25 ^#608|secret 6 ^#618|storageos 27 ^#633|vsphereVolume 20 ^#651
+VolumeSource|awsElasticBlockStore 4 ^#426|azureDisk 22 ^#431|azureFile 18 ^#433|cephfs 14 ^#439|cinder 13 ^#441|configMap 19 ^#453|csi 28 ^#436|downwardAPI 16 ^#470|emptyDir 2 ^#471|ephemeral 29 ^#482|fc 17 ^#488|flexVolume 12 ^#491|flocker 15 ^#492|gcePersistentDisk 3 ^#493|gitRepo 5 ^#495|glusterfs 9 ^#497|hostPath 1 ^#502|image 30 ^#505|iscsi 8 ^#504|nfs 7 ^#520|persistentVolumeClaim 10 ^#554|photonPersistentDisk 23 ^#559|portworxVolume 24 ^#590|projected 26 ^#596|quobyte 21 ^#597|rbd 11 ^#599|scaleIO 25 ^#617|secret 6 ^#627|storageos 27 ^#642|vsphereVolume 20 ^#660
 VsphereVirtualDiskVolumeSource|fsType 2 ?s|storagePolicyID 4 ?s|storagePolicyName 3 ?s|volumePath 1 s
-WeightedPodAffinityTerm|podAffinityTerm 2 #553|weight 1 i
+WeightedPodAffinityTerm|podAffinityTerm 2 #562|weight 1 i
 WindowsSecurityContextOptions|gmsaCredentialSpec 2 ^s|gmsaCredentialSpecName 1 ^s|hostProcess 4 ^b|runAsUserName 3 ^s
 =discovery.k8s.io/v1
-Endpoint|addresses 1 *s|conditions 2 ?#656|deprecatedTopology 5 ?{}s|hints 8 ^#657|hostname 3 ^s|nodeName 6 ^s|targetRef 4 ^#537|zone 7 ^s
-EndpointConditions|ready 1 ^b|serving 2 ^b|terminating 3 ^b
-EndpointHints|forNodes 2 *?#661|forZones 1 *?#662
-EndpointPort|appProtocol 4 ^s|name 1 ^s|port 3 ^i|protocol 2 ^s
-EndpointSlice|addressType 4 s|endpoints 2 *#655|metadata 1 ?#1239|ports 3 *#658
-EndpointSliceList|items 2 *#659|metadata 1 ?#1236
-ForNode|name 1 s
-ForZone|name 1 s
-=discovery.k8s.io/v1beta1
-Endpoint|addresses 1 *s|conditions 2 ?#665|hints 7 ^#666|hostname 3 ^s|nodeName 6 ^s|targetRef 4 ^#537|topology 5 ?{}s
+Endpoint|addresses 1 *s|conditions 2 ?#665|deprecatedTopology 5 ?{}s|hints 8 ^#666|hostname 3 ^s|nodeName 6 ^s|targetRef 4 ^#546|zone 7 ^s
 EndpointConditions|ready 1 ^b|serving 2 ^b|terminating 3 ^b
 EndpointHints|forNodes 2 *?#670|forZones 1 *?#671
 EndpointPort|appProtocol 4 ^s|name 1 ^s|port 3 ^i|protocol 2 ^s
-EndpointSlice|addressType 4 s|endpoints 2 *#664|metadata 1 ?#1239|ports 3 *#667
-EndpointSliceList|items 2 *#668|metadata 1 ?#1236
+EndpointSlice|addressType 4 s|endpoints 2 *#664|metadata 1 ?#1248|ports 3 *#667
+EndpointSliceList|items 2 *#668|metadata 1 ?#1245
+ForNode|name 1 s
+ForZone|name 1 s
+=discovery.k8s.io/v1beta1
+Endpoint|addresses 1 *s|conditions 2 ?#674|hints 7 ^#675|hostname 3 ^s|nodeName 6 ^s|targetRef 4 ^#546|topology 5 ?{}s
+EndpointConditions|ready 1 ^b|serving 2 ^b|terminating 3 ^b
+EndpointHints|forNodes 2 *?#679|forZones 1 *?#680
+EndpointPort|appProtocol 4 ^s|name 1 ^s|port 3 ^i|protocol 2 ^s
+EndpointSlice|addressType 4 s|endpoints 2 *#673|metadata 1 ?#1248|ports 3 *#676
+EndpointSliceList|items 2 *#677|metadata 1 ?#1245
 ForNode|name 1 s
 ForZone|name 1 s
 =events.k8s.io/v1
-Event|action 6 ?s|deprecatedCount 15 ?i|deprecatedFirstTimestamp 13 ?t|deprecatedLastTimestamp 14 ?t|deprecatedSource 12 ?#477|eventTime 2 m|metadata 1 #1239|note 10 ?s|reason 7 ?s|regarding 8 ?#537|related 9 ^#537|reportingController 4 ?s|reportingInstance 5 ?s|series 3 ^#675|type 11 ?s
-EventList|items 2 *#673|metadata 1 ?#1236
+Event|action 6 ?s|deprecatedCount 15 ?i|deprecatedFirstTimestamp 13 ?t|deprecatedLastTimestamp 14 ?t|deprecatedSource 12 ?#486|eventTime 2 m|metadata 1 #1248|note 10 ?s|reason 7 ?s|regarding 8 ?#546|related 9 ^#546|reportingController 4 ?s|reportingInstance 5 ?s|series 3 ^#684|type 11 ?s
+EventList|items 2 *#682|metadata 1 ?#1245
 EventSeries|count 1 i|lastObservedTime 2 m
 =events.k8s.io/v1beta1
-Event|action 6 ?s|deprecatedCount 15 ?i|deprecatedFirstTimestamp 13 ?t|deprecatedLastTimestamp 14 ?t|deprecatedSource 12 ?#477|eventTime 2 m|metadata 1 #1239|note 10 ?s|reason 7 ?s|regarding 8 ?#537|related 9 ^#537|reportingController 4 ?s|reportingInstance 5 ?s|series 3 ^#679|type 11 ?s
-EventList|items 2 *#677|metadata 1 ?#1236
+Event|action 6 ?s|deprecatedCount 15 ?i|deprecatedFirstTimestamp 13 ?t|deprecatedLastTimestamp 14 ?t|deprecatedSource 12 ?#486|eventTime 2 m|metadata 1 #1248|note 10 ?s|reason 7 ?s|regarding 8 ?#546|related 9 ^#546|reportingController 4 ?s|reportingInstance 5 ?s|series 3 ^#688|type 11 ?s
+EventList|items 2 *#686|metadata 1 ?#1245
 EventSeries|count 1 i|lastObservedTime 2 m
 =extensions/v1beta1
-DaemonSet|metadata 1 ?#1239|spec 2 ?#684|status 3 ?#685
+DaemonSet|metadata 1 ?#1248|spec 2 ?#693|status 3 ?#694
 DaemonSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DaemonSetList|items 2 *#681|metadata 1 ?#1236
-DaemonSetSpec|minReadySeconds 4 ?i|revisionHistoryLimit 6 ^i|selector 1 ^#1233|template 2 #579|templateGeneration 5 ?i|updateStrategy 3 ?#686
-DaemonSetStatus|collisionCount 9 ^i|conditions 10 *?#682|currentNumberScheduled 1 i|desiredNumberScheduled 3 i|numberAvailable 7 ?i|numberMisscheduled 2 i|numberReady 4 i|numberUnavailable 8 ?i|observedGeneration 5 ?i|updatedNumberScheduled 6 ?i
-DaemonSetUpdateStrategy|rollingUpdate 2 ^#721|type 1 ?s
-Deployment|metadata 1 ?#1239|spec 2 ?#691|status 3 ?#692
+DaemonSetList|items 2 *#690|metadata 1 ?#1245
+DaemonSetSpec|minReadySeconds 4 ?i|revisionHistoryLimit 6 ^i|selector 1 ^#1242|template 2 #588|templateGeneration 5 ?i|updateStrategy 3 ?#695
+DaemonSetStatus|collisionCount 9 ^i|conditions 10 *?#691|currentNumberScheduled 1 i|desiredNumberScheduled 3 i|numberAvailable 7 ?i|numberMisscheduled 2 i|numberReady 4 i|numberUnavailable 8 ?i|observedGeneration 5 ?i|updatedNumberScheduled 6 ?i
+DaemonSetUpdateStrategy|rollingUpdate 2 ^#730|type 1 ?s
+Deployment|metadata 1 ?#1248|spec 2 ?#700|status 3 ?#701
 DeploymentCondition|lastTransitionTime 7 ?t|lastUpdateTime 6 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-DeploymentList|items 2 *#687|metadata 1 ?#1236
-DeploymentRollback|name 1 s|rollbackTo 3 #720|updatedAnnotations 2 ?{}s
-DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|rollbackTo 8 ^#720|selector 2 ^#1233|strategy 4 ?#693|template 3 #579
-DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#688|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
-DeploymentStrategy|rollingUpdate 2 ^#722|type 1 ?s
-HTTPIngressPath|backend 2 #698|path 1 ?s|pathType 3 ^s
-HTTPIngressRuleValue|paths 1 *#694
+DeploymentList|items 2 *#696|metadata 1 ?#1245
+DeploymentRollback|name 1 s|rollbackTo 3 #729|updatedAnnotations 2 ?{}s
+DeploymentSpec|minReadySeconds 5 ?i|paused 7 ?b|progressDeadlineSeconds 9 ^i|replicas 1 ^i|revisionHistoryLimit 6 ^i|rollbackTo 8 ^#729|selector 2 ^#1242|strategy 4 ?#702|template 3 #588
+DeploymentStatus|availableReplicas 4 ?i|collisionCount 8 ^i|conditions 6 *?#697|observedGeneration 1 ?i|readyReplicas 7 ?i|replicas 2 ?i|terminatingReplicas 9 ^i|unavailableReplicas 5 ?i|updatedReplicas 3 ?i
+DeploymentStrategy|rollingUpdate 2 ^#731|type 1 ?s
+HTTPIngressPath|backend 2 #707|path 1 ?s|pathType 3 ^s
+HTTPIngressRuleValue|paths 1 *#703
 IPBlock|cidr 1 s|except 2 *?s
-Ingress|metadata 1 ?#1239|spec 2 ?#705|status 3 ?#706
-IngressBackend|resource 3 ^#641|serviceName 1 ?s|servicePort 2 ?x
-IngressList|items 2 *#697|metadata 1 ?#1236
-IngressLoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ports 4 *?#702
-IngressLoadBalancerStatus|ingress 1 *?#700
+Ingress|metadata 1 ?#1248|spec 2 ?#714|status 3 ?#715
+IngressBackend|resource 3 ^#650|serviceName 1 ?s|servicePort 2 ?x
+IngressList|items 2 *#706|metadata 1 ?#1245
+IngressLoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ports 4 *?#711
+IngressLoadBalancerStatus|ingress 1 *?#709
 IngressPortStatus|error 3 ^s|port 1 i|protocol 2 s
-IngressRule|host 1 ?s|ingressRuleValue 2 ~#704
-IngressRuleValue|http 1 ^#695
-IngressSpec|backend 1 ^#698|ingressClassName 4 ^s|rules 3 *?#703|tls 2 *?#707
-IngressStatus|loadBalancer 1 ?#701
+IngressRule|host 1 ?s|ingressRuleValue 2 ~#713
+IngressRuleValue|http 1 ^#704
+IngressSpec|backend 1 ^#707|ingressClassName 4 ^s|rules 3 *?#712|tls 2 *?#716
+IngressStatus|loadBalancer 1 ?#710
 IngressTLS|hosts 1 *?s|secretName 2 ?s
-NetworkPolicy|metadata 1 ?#1239|spec 2 ?#714
-NetworkPolicyEgressRule|ports 1 *?#713|to 2 *?#712
-NetworkPolicyIngressRule|from 2 *?#712|ports 1 *?#713
-NetworkPolicyList|items 2 *#708|metadata 1 ?#1236
-NetworkPolicyPeer|ipBlock 3 ^#696|namespaceSelector 2 ^#1233|podSelector 1 ^#1233
+NetworkPolicy|metadata 1 ?#1248|spec 2 ?#723
+NetworkPolicyEgressRule|ports 1 *?#722|to 2 *?#721
+NetworkPolicyIngressRule|from 2 *?#721|ports 1 *?#722
+NetworkPolicyList|items 2 *#717|metadata 1 ?#1245
+NetworkPolicyPeer|ipBlock 3 ^#705|namespaceSelector 2 ^#1242|podSelector 1 ^#1242
 NetworkPolicyPort|endPort 3 ^i|port 2 ^x|protocol 1 ^s
-NetworkPolicySpec|egress 3 *?#709|ingress 2 *?#710|podSelector 1 #1233|policyTypes 4 *?s
-ReplicaSet|metadata 1 ?#1239|spec 2 ?#718|status 3 ?#719
+NetworkPolicySpec|egress 3 *?#718|ingress 2 *?#719|podSelector 1 #1242|policyTypes 4 *?s
+ReplicaSet|metadata 1 ?#1248|spec 2 ?#727|status 3 ?#728
 ReplicaSetCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-ReplicaSetList|items 2 *#715|metadata 1 ?#1236
-ReplicaSetSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ^#1233|template 3 ?#579
-ReplicaSetStatus|availableReplicas 5 ?i|conditions 6 *?#716|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i|terminatingReplicas 7 ^i
+ReplicaSetList|items 2 *#724|metadata 1 ?#1245
+ReplicaSetSpec|minReadySeconds 4 ?i|replicas 1 ^i|selector 2 ^#1242|template 3 ?#588
+ReplicaSetStatus|availableReplicas 5 ?i|conditions 6 *?#725|fullyLabeledReplicas 2 ?i|observedGeneration 3 ?i|readyReplicas 4 ?i|replicas 1 i|terminatingReplicas 7 ^i
 RollbackConfig|revision 1 ?i
 RollingUpdateDaemonSet|maxSurge 2 ^x|maxUnavailable 1 ^x
 RollingUpdateDeployment|maxSurge 2 ^x|maxUnavailable 1 ^x
-Scale|metadata 1 ?#1239|spec 2 ?#724|status 3 ?#725
+Scale|metadata 1 ?#1248|spec 2 ?#733|status 3 ?#734
 ScaleSpec|replicas 1 ?i
 ScaleStatus|replicas 1 i|selector 2 ?{}s|targetSelector 3 ?s
 =flowcontrol.apiserver.k8s.io/v1
 ExemptPriorityLevelConfiguration|lendablePercent 2 ^i|nominalConcurrencyShares 1 ^i
 FlowDistinguisherMethod|type 1 s
-FlowSchema|metadata 1 ?#1239|spec 2 ?#732|status 3 ?#733
+FlowSchema|metadata 1 ?#1248|spec 2 ?#741|status 3 ?#742
 FlowSchemaCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-FlowSchemaList|items 2 *#729|metadata 1 ?#1236
-FlowSchemaSpec|distinguisherMethod 3 ^#728|matchingPrecedence 2 i|priorityLevelConfiguration 1 #742|rules 4 *?#738
-FlowSchemaStatus|conditions 1 *?#730
+FlowSchemaList|items 2 *#738|metadata 1 ?#1245
+FlowSchemaSpec|distinguisherMethod 3 ^#737|matchingPrecedence 2 i|priorityLevelConfiguration 1 #751|rules 4 *?#747
+FlowSchemaStatus|conditions 1 *?#739
 GroupSubject|name 1 s
-LimitResponse|queuing 2 ^#745|type 1 s
-LimitedPriorityLevelConfiguration|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#735|nominalConcurrencyShares 1 ^i
+LimitResponse|queuing 2 ^#754|type 1 s
+LimitedPriorityLevelConfiguration|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#744|nominalConcurrencyShares 1 ^i
 NonResourcePolicyRule|nonResourceURLs 6 *s|verbs 1 *s
-PolicyRulesWithSubjects|nonResourceRules 3 *?#737|resourceRules 2 *?#746|subjects 1 *#748
-PriorityLevelConfiguration|metadata 1 ?#1239|spec 2 ?#743|status 3 ?#744
+PolicyRulesWithSubjects|nonResourceRules 3 *?#746|resourceRules 2 *?#755|subjects 1 *#757
+PriorityLevelConfiguration|metadata 1 ?#1248|spec 2 ?#752|status 3 ?#753
 PriorityLevelConfigurationCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-PriorityLevelConfigurationList|items 2 *#739|metadata 1 ?#1236
+PriorityLevelConfigurationList|items 2 *#748|metadata 1 ?#1245
 PriorityLevelConfigurationReference|name 1 s
-PriorityLevelConfigurationSpec|exempt 3 ^#727|limited 2 ^#736|type 1 s
-PriorityLevelConfigurationStatus|conditions 1 *?#740
+PriorityLevelConfigurationSpec|exempt 3 ^#736|limited 2 ^#745|type 1 s
+PriorityLevelConfigurationStatus|conditions 1 *?#749
 QueuingConfiguration|handSize 2 i|queueLengthLimit 3 i|queues 1 i
 ResourcePolicyRule|apiGroups 2 *s|clusterScope 4 ?b|namespaces 5 *s|resources 3 *s|verbs 1 *s
 ServiceAccountSubject|name 2 s|namespace 1 s
-Subject|group 3 ^#734|kind 1 s|serviceAccount 4 ^#747|user 2 ^#749
+Subject|group 3 ^#743|kind 1 s|serviceAccount 4 ^#756|user 2 ^#758
 UserSubject|name 1 s
 =flowcontrol.apiserver.k8s.io/v1beta1
 ExemptPriorityLevelConfiguration|lendablePercent 2 ^i|nominalConcurrencyShares 1 ^i
 FlowDistinguisherMethod|type 1 s
-FlowSchema|metadata 1 ?#1239|spec 2 ?#756|status 3 ?#757
+FlowSchema|metadata 1 ?#1248|spec 2 ?#765|status 3 ?#766
 FlowSchemaCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-FlowSchemaList|items 2 *#753|metadata 1 ?#1236
-FlowSchemaSpec|distinguisherMethod 3 ^#752|matchingPrecedence 2 i|priorityLevelConfiguration 1 #766|rules 4 *?#762
-FlowSchemaStatus|conditions 1 *?#754
+FlowSchemaList|items 2 *#762|metadata 1 ?#1245
+FlowSchemaSpec|distinguisherMethod 3 ^#761|matchingPrecedence 2 i|priorityLevelConfiguration 1 #775|rules 4 *?#771
+FlowSchemaStatus|conditions 1 *?#763
 GroupSubject|name 1 s
-LimitResponse|queuing 2 ^#769|type 1 s
-LimitedPriorityLevelConfiguration|assuredConcurrencyShares 1 i|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#759
+LimitResponse|queuing 2 ^#778|type 1 s
+LimitedPriorityLevelConfiguration|assuredConcurrencyShares 1 i|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#768
 NonResourcePolicyRule|nonResourceURLs 6 *s|verbs 1 *s
-PolicyRulesWithSubjects|nonResourceRules 3 *?#761|resourceRules 2 *?#770|subjects 1 *#772
-PriorityLevelConfiguration|metadata 1 ?#1239|spec 2 ?#767|status 3 ?#768
+PolicyRulesWithSubjects|nonResourceRules 3 *?#770|resourceRules 2 *?#779|subjects 1 *#781
+PriorityLevelConfiguration|metadata 1 ?#1248|spec 2 ?#776|status 3 ?#777
 PriorityLevelConfigurationCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-PriorityLevelConfigurationList|items 2 *#763|metadata 1 ?#1236
+PriorityLevelConfigurationList|items 2 *#772|metadata 1 ?#1245
 PriorityLevelConfigurationReference|name 1 s
-PriorityLevelConfigurationSpec|exempt 3 ^#751|limited 2 ^#760|type 1 s
-PriorityLevelConfigurationStatus|conditions 1 *?#764
+PriorityLevelConfigurationSpec|exempt 3 ^#760|limited 2 ^#769|type 1 s
+PriorityLevelConfigurationStatus|conditions 1 *?#773
 QueuingConfiguration|handSize 2 i|queueLengthLimit 3 i|queues 1 i
 ResourcePolicyRule|apiGroups 2 *s|clusterScope 4 ?b|namespaces 5 *s|resources 3 *s|verbs 1 *s
 ServiceAccountSubject|name 2 s|namespace 1 s
-Subject|group 3 ^#758|kind 1 s|serviceAccount 4 ^#771|user 2 ^#773
+Subject|group 3 ^#767|kind 1 s|serviceAccount 4 ^#780|user 2 ^#782
 UserSubject|name 1 s
 =flowcontrol.apiserver.k8s.io/v1beta2
 ExemptPriorityLevelConfiguration|lendablePercent 2 ^i|nominalConcurrencyShares 1 ^i
 FlowDistinguisherMethod|type 1 s
-FlowSchema|metadata 1 ?#1239|spec 2 ?#780|status 3 ?#781
+FlowSchema|metadata 1 ?#1248|spec 2 ?#789|status 3 ?#790
 FlowSchemaCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-FlowSchemaList|items 2 *#777|metadata 1 ?#1236
-FlowSchemaSpec|distinguisherMethod 3 ^#776|matchingPrecedence 2 i|priorityLevelConfiguration 1 #790|rules 4 *?#786
-FlowSchemaStatus|conditions 1 *?#778
+FlowSchemaList|items 2 *#786|metadata 1 ?#1245
+FlowSchemaSpec|distinguisherMethod 3 ^#785|matchingPrecedence 2 i|priorityLevelConfiguration 1 #799|rules 4 *?#795
+FlowSchemaStatus|conditions 1 *?#787
 GroupSubject|name 1 s
-LimitResponse|queuing 2 ^#793|type 1 s
-LimitedPriorityLevelConfiguration|assuredConcurrencyShares 1 i|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#783
+LimitResponse|queuing 2 ^#802|type 1 s
+LimitedPriorityLevelConfiguration|assuredConcurrencyShares 1 i|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#792
 NonResourcePolicyRule|nonResourceURLs 6 *s|verbs 1 *s
-PolicyRulesWithSubjects|nonResourceRules 3 *?#785|resourceRules 2 *?#794|subjects 1 *#796
-PriorityLevelConfiguration|metadata 1 ?#1239|spec 2 ?#791|status 3 ?#792
+PolicyRulesWithSubjects|nonResourceRules 3 *?#794|resourceRules 2 *?#803|subjects 1 *#805
+PriorityLevelConfiguration|metadata 1 ?#1248|spec 2 ?#800|status 3 ?#801
 PriorityLevelConfigurationCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-PriorityLevelConfigurationList|items 2 *#787|metadata 1 ?#1236
+PriorityLevelConfigurationList|items 2 *#796|metadata 1 ?#1245
 PriorityLevelConfigurationReference|name 1 s
-PriorityLevelConfigurationSpec|exempt 3 ^#775|limited 2 ^#784|type 1 s
-PriorityLevelConfigurationStatus|conditions 1 *?#788
+PriorityLevelConfigurationSpec|exempt 3 ^#784|limited 2 ^#793|type 1 s
+PriorityLevelConfigurationStatus|conditions 1 *?#797
 QueuingConfiguration|handSize 2 i|queueLengthLimit 3 i|queues 1 i
 ResourcePolicyRule|apiGroups 2 *s|clusterScope 4 ?b|namespaces 5 *s|resources 3 *s|verbs 1 *s
 ServiceAccountSubject|name 2 s|namespace 1 s
-Subject|group 3 ^#782|kind 1 s|serviceAccount 4 ^#795|user 2 ^#797
+Subject|group 3 ^#791|kind 1 s|serviceAccount 4 ^#804|user 2 ^#806
 UserSubject|name 1 s
 =flowcontrol.apiserver.k8s.io/v1beta3
 ExemptPriorityLevelConfiguration|lendablePercent 2 ^i|nominalConcurrencyShares 1 ^i
 FlowDistinguisherMethod|type 1 s
-FlowSchema|metadata 1 ?#1239|spec 2 ?#804|status 3 ?#805
+FlowSchema|metadata 1 ?#1248|spec 2 ?#813|status 3 ?#814
 FlowSchemaCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-FlowSchemaList|items 2 *#801|metadata 1 ?#1236
-FlowSchemaSpec|distinguisherMethod 3 ^#800|matchingPrecedence 2 i|priorityLevelConfiguration 1 #814|rules 4 *?#810
-FlowSchemaStatus|conditions 1 *?#802
+FlowSchemaList|items 2 *#810|metadata 1 ?#1245
+FlowSchemaSpec|distinguisherMethod 3 ^#809|matchingPrecedence 2 i|priorityLevelConfiguration 1 #823|rules 4 *?#819
+FlowSchemaStatus|conditions 1 *?#811
 GroupSubject|name 1 s
-LimitResponse|queuing 2 ^#817|type 1 s
-LimitedPriorityLevelConfiguration|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#807|nominalConcurrencyShares 1 i
+LimitResponse|queuing 2 ^#826|type 1 s
+LimitedPriorityLevelConfiguration|borrowingLimitPercent 4 ^i|lendablePercent 3 ^i|limitResponse 2 ?#816|nominalConcurrencyShares 1 i
 NonResourcePolicyRule|nonResourceURLs 6 *s|verbs 1 *s
-PolicyRulesWithSubjects|nonResourceRules 3 *?#809|resourceRules 2 *?#818|subjects 1 *#820
-PriorityLevelConfiguration|metadata 1 ?#1239|spec 2 ?#815|status 3 ?#816
+PolicyRulesWithSubjects|nonResourceRules 3 *?#818|resourceRules 2 *?#827|subjects 1 *#829
+PriorityLevelConfiguration|metadata 1 ?#1248|spec 2 ?#824|status 3 ?#825
 PriorityLevelConfigurationCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 ?s|type 1 ?s
-PriorityLevelConfigurationList|items 2 *#811|metadata 1 ?#1236
+PriorityLevelConfigurationList|items 2 *#820|metadata 1 ?#1245
 PriorityLevelConfigurationReference|name 1 s
-PriorityLevelConfigurationSpec|exempt 3 ^#799|limited 2 ^#808|type 1 s
-PriorityLevelConfigurationStatus|conditions 1 *?#812
+PriorityLevelConfigurationSpec|exempt 3 ^#808|limited 2 ^#817|type 1 s
+PriorityLevelConfigurationStatus|conditions 1 *?#821
 QueuingConfiguration|handSize 2 i|queueLengthLimit 3 i|queues 1 i
 ResourcePolicyRule|apiGroups 2 *s|clusterScope 4 ?b|namespaces 5 *s|resources 3 *s|verbs 1 *s
 ServiceAccountSubject|name 2 s|namespace 1 s
-Subject|group 3 ^#806|kind 1 s|serviceAccount 4 ^#819|user 2 ^#821
+Subject|group 3 ^#815|kind 1 s|serviceAccount 4 ^#828|user 2 ^#830
 UserSubject|name 1 s
 =imagepolicy.k8s.io/v1alpha1
-ImageReview|metadata 1 ?#1239|spec 2 #825|status 3 ?#826
+ImageReview|metadata 1 ?#1248|spec 2 #834|status 3 ?#835
 ImageReviewContainerSpec|image 1 ?s
-ImageReviewSpec|annotations 2 ?{}s|containers 1 *?#824|namespace 3 ?s
+ImageReviewSpec|annotations 2 ?{}s|containers 1 *?#833|namespace 3 ?s
 ImageReviewStatus|allowed 1 b|auditAnnotations 3 ?{}s|reason 2 ?s
 =networking.k8s.io/v1
-HTTPIngressPath|backend 2 #835|path 1 ?s|pathType 3 ^s
-HTTPIngressRuleValue|paths 1 *#828
-IPAddress|metadata 1 ?#1239|spec 2 ?#832
-IPAddressList|items 2 *#830|metadata 1 ?#1236
-IPAddressSpec|parentRef 1 ^#857
+HTTPIngressPath|backend 2 #844|path 1 ?s|pathType 3 ^s
+HTTPIngressRuleValue|paths 1 *#837
+IPAddress|metadata 1 ?#1248|spec 2 ?#841
+IPAddressList|items 2 *#839|metadata 1 ?#1245
+IPAddressSpec|parentRef 1 ^#866
 IPBlock|cidr 1 s|except 2 *?s
-Ingress|metadata 1 ?#1239|spec 2 ?#847|status 3 ?#848
-IngressBackend|resource 3 ^#641|service 4 ^#846
-IngressClass|metadata 1 ?#1239|spec 2 ?#839
-IngressClassList|items 2 *#836|metadata 1 ?#1236
+Ingress|metadata 1 ?#1248|spec 2 ?#856|status 3 ?#857
+IngressBackend|resource 3 ^#650|service 4 ^#855
+IngressClass|metadata 1 ?#1248|spec 2 ?#848
+IngressClassList|items 2 *#845|metadata 1 ?#1245
 IngressClassParametersReference|apiGroup 1 ^s|kind 2 s|name 3 s|namespace 5 ^s|scope 4 ^s
-IngressClassSpec|controller 1 ?s|parameters 2 ^#838
-IngressList|items 2 *#834|metadata 1 ?#1236
-IngressLoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ports 4 *?#843
-IngressLoadBalancerStatus|ingress 1 *?#841
+IngressClassSpec|controller 1 ?s|parameters 2 ^#847
+IngressList|items 2 *#843|metadata 1 ?#1245
+IngressLoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ports 4 *?#852
+IngressLoadBalancerStatus|ingress 1 *?#850
 IngressPortStatus|error 3 ^s|port 1 i|protocol 2 s
-IngressRule|host 1 ?s|ingressRuleValue 2 ~#845
-IngressRuleValue|http 1 ^#829
-IngressServiceBackend|name 1 s|port 2 ?#858
-IngressSpec|defaultBackend 1 ^#835|ingressClassName 4 ^s|rules 3 *?#844|tls 2 *?#849
-IngressStatus|loadBalancer 1 ?#842
+IngressRule|host 1 ?s|ingressRuleValue 2 ~#854
+IngressRuleValue|http 1 ^#838
+IngressServiceBackend|name 1 s|port 2 ?#867
+IngressSpec|defaultBackend 1 ^#844|ingressClassName 4 ^s|rules 3 *?#853|tls 2 *?#858
+IngressStatus|loadBalancer 1 ?#851
 IngressTLS|hosts 1 *?s|secretName 2 ?s
-NetworkPolicy|metadata 1 ?#1239|spec 2 ?#856
-NetworkPolicyEgressRule|ports 1 *?#855|to 2 *?#854
-NetworkPolicyIngressRule|from 2 *?#854|ports 1 *?#855
-NetworkPolicyList|items 2 *#850|metadata 1 ?#1236
-NetworkPolicyPeer|ipBlock 3 ^#833|namespaceSelector 2 ^#1233|podSelector 1 ^#1233
+NetworkPolicy|metadata 1 ?#1248|spec 2 ?#865
+NetworkPolicyEgressRule|ports 1 *?#864|to 2 *?#863
+NetworkPolicyIngressRule|from 2 *?#863|ports 1 *?#864
+NetworkPolicyList|items 2 *#859|metadata 1 ?#1245
+NetworkPolicyPeer|ipBlock 3 ^#842|namespaceSelector 2 ^#1242|podSelector 1 ^#1242
 NetworkPolicyPort|endPort 3 ^i|port 2 ^x|protocol 1 ^s
-NetworkPolicySpec|egress 3 *?#851|ingress 2 *?#852|podSelector 1 #1233|policyTypes 4 *?s
+NetworkPolicySpec|egress 3 *?#860|ingress 2 *?#861|podSelector 1 #1242|policyTypes 4 *?s
 ParentReference|group 1 ?s|name 4 ?s|namespace 3 ?s|resource 2 ?s
 ServiceBackendPort|name 1 ?s|number 2 ?i
-ServiceCIDR|metadata 1 ?#1239|spec 2 ?#861|status 3 ?#862
-ServiceCIDRList|items 2 *#859|metadata 1 ?#1236
+ServiceCIDR|metadata 1 ?#1248|spec 2 ?#870|status 3 ?#871
+ServiceCIDRList|items 2 *#868|metadata 1 ?#1245
 ServiceCIDRSpec|cidrs 1 *?s
-ServiceCIDRStatus|conditions 1 *?#1221
+ServiceCIDRStatus|conditions 1 *?#1230
 =networking.k8s.io/v1beta1
-HTTPIngressPath|backend 2 #870|path 1 ?s|pathType 3 ^s
-HTTPIngressRuleValue|paths 1 *#864
-IPAddress|metadata 1 ?#1239|spec 2 ?#868
-IPAddressList|items 2 *#866|metadata 1 ?#1236
-IPAddressSpec|parentRef 1 ^#884
-Ingress|metadata 1 ?#1239|spec 2 ?#881|status 3 ?#882
-IngressBackend|resource 3 ^#641|serviceName 1 ?s|servicePort 2 ?x
-IngressClass|metadata 1 ?#1239|spec 2 ?#874
-IngressClassList|items 2 *#871|metadata 1 ?#1236
+HTTPIngressPath|backend 2 #879|path 1 ?s|pathType 3 ^s
+HTTPIngressRuleValue|paths 1 *#873
+IPAddress|metadata 1 ?#1248|spec 2 ?#877
+IPAddressList|items 2 *#875|metadata 1 ?#1245
+IPAddressSpec|parentRef 1 ^#893
+Ingress|metadata 1 ?#1248|spec 2 ?#890|status 3 ?#891
+IngressBackend|resource 3 ^#650|serviceName 1 ?s|servicePort 2 ?x
+IngressClass|metadata 1 ?#1248|spec 2 ?#883
+IngressClassList|items 2 *#880|metadata 1 ?#1245
 IngressClassParametersReference|apiGroup 1 ^s|kind 2 s|name 3 s|namespace 5 ^s|scope 4 ^s
-IngressClassSpec|controller 1 ?s|parameters 2 ^#873
-IngressList|items 2 *#869|metadata 1 ?#1236
-IngressLoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ports 4 *?#878
-IngressLoadBalancerStatus|ingress 1 *?#876
+IngressClassSpec|controller 1 ?s|parameters 2 ^#882
+IngressList|items 2 *#878|metadata 1 ?#1245
+IngressLoadBalancerIngress|hostname 2 ?s|ip 1 ?s|ports 4 *?#887
+IngressLoadBalancerStatus|ingress 1 *?#885
 IngressPortStatus|error 3 ^s|port 1 i|protocol 2 s
-IngressRule|host 1 ?s|ingressRuleValue 2 ~#880
-IngressRuleValue|http 1 ^#865
-IngressSpec|backend 1 ^#870|ingressClassName 4 ^s|rules 3 *?#879|tls 2 *?#883
-IngressStatus|loadBalancer 1 ?#877
+IngressRule|host 1 ?s|ingressRuleValue 2 ~#889
+IngressRuleValue|http 1 ^#874
+IngressSpec|backend 1 ^#879|ingressClassName 4 ^s|rules 3 *?#888|tls 2 *?#892
+IngressStatus|loadBalancer 1 ?#886
 IngressTLS|hosts 1 *?s|secretName 2 ?s
 ParentReference|group 1 ?s|name 4 ?s|namespace 3 ?s|resource 2 ?s
-ServiceCIDR|metadata 1 ?#1239|spec 2 ?#887|status 3 ?#888
-ServiceCIDRList|items 2 *#885|metadata 1 ?#1236
+ServiceCIDR|metadata 1 ?#1248|spec 2 ?#896|status 3 ?#897
+ServiceCIDRList|items 2 *#894|metadata 1 ?#1245
 ServiceCIDRSpec|cidrs 1 *?s
-ServiceCIDRStatus|conditions 1 *?#1221
+ServiceCIDRStatus|conditions 1 *?#1230
 =node.k8s.io/v1
 Overhead|podFixed 1 ?{}q
-RuntimeClass|handler 2 s|metadata 1 ?#1239|overhead 3 ^#890|scheduling 4 ^#893
-RuntimeClassList|items 2 *#891|metadata 1 ?#1236
-Scheduling|nodeSelector 1 ?{}s|tolerations 2 *?#637
+RuntimeClass|handler 2 s|metadata 1 ?#1248|overhead 3 ^#899|scheduling 4 ^#902
+RuntimeClassList|items 2 *#900|metadata 1 ?#1245
+Scheduling|nodeSelector 1 ?{}s|tolerations 2 *?#646
 =node.k8s.io/v1alpha1
 Overhead|podFixed 1 ?{}q
-RuntimeClass|metadata 1 ?#1239|spec 2 #898
-RuntimeClassList|items 2 *#896|metadata 1 ?#1236
-RuntimeClassSpec|overhead 2 ^#895|runtimeHandler 1 s|scheduling 3 ^#899
-Scheduling|nodeSelector 1 ?{}s|tolerations 2 *?#637
+RuntimeClass|metadata 1 ?#1248|spec 2 #907
+RuntimeClassList|items 2 *#905|metadata 1 ?#1245
+RuntimeClassSpec|overhead 2 ^#904|runtimeHandler 1 s|scheduling 3 ^#908
+Scheduling|nodeSelector 1 ?{}s|tolerations 2 *?#646
 =node.k8s.io/v1beta1
 Overhead|podFixed 1 ?{}q
-RuntimeClass|handler 2 s|metadata 1 ?#1239|overhead 3 ^#901|scheduling 4 ^#904
-RuntimeClassList|items 2 *#902|metadata 1 ?#1236
-Scheduling|nodeSelector 1 ?{}s|tolerations 2 *?#637
+RuntimeClass|handler 2 s|metadata 1 ?#1248|overhead 3 ^#910|scheduling 4 ^#913
+RuntimeClassList|items 2 *#911|metadata 1 ?#1245
+Scheduling|nodeSelector 1 ?{}s|tolerations 2 *?#646
 =policy/v1
-Eviction|deleteOptions 2 ^#1223|metadata 1 ?#1239
-PodDisruptionBudget|metadata 1 ?#1239|spec 2 ?#909|status 3 ?#910
-PodDisruptionBudgetList|items 2 *#907|metadata 1 ?#1236
-PodDisruptionBudgetSpec|maxUnavailable 3 ^x|minAvailable 1 ^x|selector 2 ^#1233|unhealthyPodEvictionPolicy 4 ^s
-PodDisruptionBudgetStatus|conditions 7 *?#1221|currentHealthy 4 i|desiredHealthy 5 i|disruptedPods 2 ?{}t|disruptionsAllowed 3 i|expectedPods 6 i|observedGeneration 1 ?i
+Eviction|deleteOptions 2 ^#1232|metadata 1 ?#1248
+PodDisruptionBudget|metadata 1 ?#1248|spec 2 ?#918|status 3 ?#919
+PodDisruptionBudgetList|items 2 *#916|metadata 1 ?#1245
+PodDisruptionBudgetSpec|maxUnavailable 3 ^x|minAvailable 1 ^x|selector 2 ^#1242|unhealthyPodEvictionPolicy 4 ^s
+PodDisruptionBudgetStatus|conditions 7 *?#1230|currentHealthy 4 i|desiredHealthy 5 i|disruptedPods 2 ?{}t|disruptionsAllowed 3 i|expectedPods 6 i|observedGeneration 1 ?i
 =policy/v1beta1
-Eviction|deleteOptions 2 ^#1223|metadata 1 ?#1239
-PodDisruptionBudget|metadata 1 ?#1239|spec 2 ?#915|status 3 ?#916
-PodDisruptionBudgetList|items 2 *#913|metadata 1 ?#1236
-PodDisruptionBudgetSpec|maxUnavailable 3 ^x|minAvailable 1 ^x|selector 2 ^#1233|unhealthyPodEvictionPolicy 4 ^s
-PodDisruptionBudgetStatus|conditions 7 *?#1221|currentHealthy 4 i|desiredHealthy 5 i|disruptedPods 2 ?{}t|disruptionsAllowed 3 i|expectedPods 6 i|observedGeneration 1 ?i
+Eviction|deleteOptions 2 ^#1232|metadata 1 ?#1248
+PodDisruptionBudget|metadata 1 ?#1248|spec 2 ?#924|status 3 ?#925
+PodDisruptionBudgetList|items 2 *#922|metadata 1 ?#1245
+PodDisruptionBudgetSpec|maxUnavailable 3 ^x|minAvailable 1 ^x|selector 2 ^#1242|unhealthyPodEvictionPolicy 4 ^s
+PodDisruptionBudgetStatus|conditions 7 *?#1230|currentHealthy 4 i|desiredHealthy 5 i|disruptedPods 2 ?{}t|disruptionsAllowed 3 i|expectedPods 6 i|observedGeneration 1 ?i
 =rbac.authorization.k8s.io/v1
-AggregationRule|clusterRoleSelectors 1 *?#1233
-ClusterRole|aggregationRule 3 ^#918|metadata 1 ?#1239|rules 2 *#923
-ClusterRoleBinding|metadata 1 ?#1239|roleRef 3 #928|subjects 2 *?#929
-ClusterRoleBindingList|items 2 *#920|metadata 1 ?#1236
-ClusterRoleList|items 2 *#919|metadata 1 ?#1236
+AggregationRule|clusterRoleSelectors 1 *?#1242
+ClusterRole|aggregationRule 3 ^#927|metadata 1 ?#1248|rules 2 *#932
+ClusterRoleBinding|metadata 1 ?#1248|roleRef 3 #937|subjects 2 *?#938
+ClusterRoleBindingList|items 2 *#929|metadata 1 ?#1245
+ClusterRoleList|items 2 *#928|metadata 1 ?#1245
 PolicyRule|apiGroups 2 *?s|nonResourceURLs 5 *?s|resourceNames 4 *?s|resources 3 *?s|verbs 1 *s
-Role|metadata 1 ?#1239|rules 2 *#923
-RoleBinding|metadata 1 ?#1239|roleRef 3 #928|subjects 2 *?#929
-RoleBindingList|items 2 *#925|metadata 1 ?#1236
-RoleList|items 2 *#924|metadata 1 ?#1236
+Role|metadata 1 ?#1248|rules 2 *#932
+RoleBinding|metadata 1 ?#1248|roleRef 3 #937|subjects 2 *?#938
+RoleBindingList|items 2 *#934|metadata 1 ?#1245
+RoleList|items 2 *#933|metadata 1 ?#1245
 RoleRef|apiGroup 1 s|kind 2 s|name 3 s
 Subject|apiGroup 2 ?s|kind 1 s|name 3 s|namespace 4 ?s
 =rbac.authorization.k8s.io/v1alpha1
-AggregationRule|clusterRoleSelectors 1 *?#1233
-ClusterRole|aggregationRule 3 ^#931|metadata 1 ?#1239|rules 2 *#936
-ClusterRoleBinding|metadata 1 ?#1239|roleRef 3 #941|subjects 2 *?#942
-ClusterRoleBindingList|items 2 *#933|metadata 1 ?#1236
-ClusterRoleList|items 2 *#932|metadata 1 ?#1236
+AggregationRule|clusterRoleSelectors 1 *?#1242
+ClusterRole|aggregationRule 3 ^#940|metadata 1 ?#1248|rules 2 *#945
+ClusterRoleBinding|metadata 1 ?#1248|roleRef 3 #950|subjects 2 *?#951
+ClusterRoleBindingList|items 2 *#942|metadata 1 ?#1245
+ClusterRoleList|items 2 *#941|metadata 1 ?#1245
 PolicyRule|apiGroups 3 *?s|nonResourceURLs 6 *?s|resourceNames 5 *?s|resources 4 *?s|verbs 1 *s
-Role|metadata 1 ?#1239|rules 2 *#936
-RoleBinding|metadata 1 ?#1239|roleRef 3 #941|subjects 2 *?#942
-RoleBindingList|items 2 *#938|metadata 1 ?#1236
-RoleList|items 2 *#937|metadata 1 ?#1236
+Role|metadata 1 ?#1248|rules 2 *#945
+RoleBinding|metadata 1 ?#1248|roleRef 3 #950|subjects 2 *?#951
+RoleBindingList|items 2 *#947|metadata 1 ?#1245
+RoleList|items 2 *#946|metadata 1 ?#1245
 RoleRef|apiGroup 1 s|kind 2 s|name 3 s
 Subject|apiVersion 2 ?s|kind 1 s|name 3 s|namespace 4 ?s
 =rbac.authorization.k8s.io/v1beta1
-AggregationRule|clusterRoleSelectors 1 *?#1233
-ClusterRole|aggregationRule 3 ^#944|metadata 1 ?#1239|rules 2 *#949
-ClusterRoleBinding|metadata 1 ?#1239|roleRef 3 #954|subjects 2 *?#955
-ClusterRoleBindingList|items 2 *#946|metadata 1 ?#1236
-ClusterRoleList|items 2 *#945|metadata 1 ?#1236
+AggregationRule|clusterRoleSelectors 1 *?#1242
+ClusterRole|aggregationRule 3 ^#953|metadata 1 ?#1248|rules 2 *#958
+ClusterRoleBinding|metadata 1 ?#1248|roleRef 3 #963|subjects 2 *?#964
+ClusterRoleBindingList|items 2 *#955|metadata 1 ?#1245
+ClusterRoleList|items 2 *#954|metadata 1 ?#1245
 PolicyRule|apiGroups 2 *?s|nonResourceURLs 5 *?s|resourceNames 4 *?s|resources 3 *?s|verbs 1 *s
-Role|metadata 1 ?#1239|rules 2 *#949
-RoleBinding|metadata 1 ?#1239|roleRef 3 #954|subjects 2 *?#955
-RoleBindingList|items 2 *#951|metadata 1 ?#1236
-RoleList|items 2 *#950|metadata 1 ?#1236
+Role|metadata 1 ?#1248|rules 2 *#958
+RoleBinding|metadata 1 ?#1248|roleRef 3 #963|subjects 2 *?#964
+RoleBindingList|items 2 *#960|metadata 1 ?#1245
+RoleList|items 2 *#959|metadata 1 ?#1245
 RoleRef|apiGroup 1 s|kind 2 s|name 3 s
 Subject|apiGroup 2 ?s|kind 1 s|name 3 s|namespace 4 ?s
 =resource.k8s.io/v1
-AllocatedDeviceStatus|conditions 4 *#1221|data 5 ^r|device 3 s|driver 1 s|networkData 6 ^#986|pool 2 s|shareID 7 ^s
-AllocationResult|allocationTimestamp 5 ^t|devices 1 ?#967|nodeSelector 3 ^#529
+AllocatedDeviceStatus|conditions 4 *#1230|data 5 ^r|device 3 s|driver 1 s|networkData 6 ^#995|pool 2 s|shareID 7 ^s
+AllocationResult|allocationTimestamp 5 ^t|devices 1 ?#976|nodeSelector 3 ^#538
 CELDeviceSelector|expression 1 s
-CapacityRequestPolicy|default 1 ^q|validRange 4 ^#961|validValues 3 *?q
+CapacityRequestPolicy|default 1 ^q|validRange 4 ^#970|validValues 3 *?q
 CapacityRequestPolicyRange|max 2 ^q|min 1 ^q|step 3 ^q
 CapacityRequirements|requests 1 ?{}q
 Counter|value 1 q
-CounterSet|counters 2 ?{}#963|name 1 s
-Device|allNodes 7 ^b|allowMultipleAllocations 12 ^b|attributes 2 ?{}#968|bindingConditions 10 *?s|bindingFailureConditions 11 *?s|bindsToNode 9 ^b|capacity 3 ?{}#969|consumesCounters 4 *?#978|name 1 s|nodeName 5 ^s|nodeSelector 6 ^#529|taints 8 *?#983
-DeviceAllocationConfiguration|deviceConfiguration 3 ~#976|requests 2 *?s|source 1 s
-DeviceAllocationResult|config 2 *?#966|results 1 *?#980
+CounterSet|counters 2 ?{}#972|name 1 s
+Device|allNodes 7 ^b|allowMultipleAllocations 12 ^b|attributes 2 ?{}#977|bindingConditions 10 *?s|bindingFailureConditions 11 *?s|bindsToNode 9 ^b|capacity 3 ?{}#978|consumesCounters 4 *?#987|name 1 s|nodeName 5 ^s|nodeSelector 6 ^#538|taints 8 *?#992
+DeviceAllocationConfiguration|deviceConfiguration 3 ~#985|requests 2 *?s|source 1 s
+DeviceAllocationResult|config 2 *?#975|results 1 *?#989
 DeviceAttribute|bool 3 ^b|int 2 ^i|string 4 ^s|version 5 ^s
-DeviceCapacity|requestPolicy 2 ^#960|value 1 q
-DeviceClaim|config 3 *?#971|constraints 2 *?#977|requests 1 *#979
-DeviceClaimConfiguration|deviceConfiguration 2 ~#976|requests 1 *?s
-DeviceClass|metadata 1 ?#1239|spec 2 #975
-DeviceClassConfiguration|deviceConfiguration 1 ~#976
-DeviceClassList|items 2 *#972|metadata 1 ?#1236
-DeviceClassSpec|config 2 *?#973|extendedResourceName 4 ^s|selectors 1 *?#981
-DeviceConfiguration|opaque 1 ^#987
+DeviceCapacity|requestPolicy 2 ^#969|value 1 q
+DeviceClaim|config 3 *?#980|constraints 2 *?#986|requests 1 *#988
+DeviceClaimConfiguration|deviceConfiguration 2 ~#985|requests 1 *?s
+DeviceClass|metadata 1 ?#1248|spec 2 #984
+DeviceClassConfiguration|deviceConfiguration 1 ~#985
+DeviceClassList|items 2 *#981|metadata 1 ?#1245
+DeviceClassSpec|config 2 *?#982|extendedResourceName 4 ^s|selectors 1 *?#990
+DeviceConfiguration|opaque 1 ^#996
 DeviceConstraint|distinctAttribute 3 ^s|matchAttribute 2 ^s|requests 1 *?s
-DeviceCounterConsumption|counterSet 1 s|counters 2 ?{}#963
-DeviceRequest|exactly 2 ^#985|firstAvailable 3 *?#982|name 1 s
-DeviceRequestAllocationResult|adminAccess 5 ^b|bindingConditions 7 *?s|bindingFailureConditions 8 *?s|consumedCapacity 10 ?{}q|device 4 s|driver 2 s|pool 3 s|request 1 s|shareID 9 ^s|tolerations 6 *?#984
-DeviceSelector|cel 1 ^#959
-DeviceSubRequest|allocationMode 4 ?s|capacity 7 ^#962|count 5 ?i|deviceClassName 2 s|name 1 s|selectors 3 *?#981|tolerations 6 *?#984
+DeviceCounterConsumption|counterSet 1 s|counters 2 ?{}#972
+DeviceRequest|exactly 2 ^#994|firstAvailable 3 *?#991|name 1 s
+DeviceRequestAllocationResult|adminAccess 5 ^b|bindingConditions 7 *?s|bindingFailureConditions 8 *?s|consumedCapacity 10 ?{}q|device 4 s|driver 2 s|pool 3 s|request 1 s|shareID 9 ^s|tolerations 6 *?#993
+DeviceSelector|cel 1 ^#968
+DeviceSubRequest|allocationMode 4 ?s|capacity 7 ^#971|count 5 ?i|deviceClassName 2 s|name 1 s|selectors 3 *?#990|tolerations 6 *?#993
 DeviceTaint|effect 3 s|key 1 s|timeAdded 4 ^t|value 2 ?s
 DeviceToleration|effect 4 ?s|key 1 ?s|operator 2 ?s|tolerationSeconds 5 ^i|value 3 ?s
-ExactDeviceRequest|adminAccess 5 ^b|allocationMode 3 ?s|capacity 7 ^#962|count 4 ?i|deviceClassName 1 s|selectors 2 *?#981|tolerations 6 *?#984
+ExactDeviceRequest|adminAccess 5 ^b|allocationMode 3 ?s|capacity 7 ^#971|count 4 ?i|deviceClassName 1 s|selectors 2 *?#990|tolerations 6 *?#993
 NetworkDeviceData|hardwareAddress 3 ?s|interfaceName 1 ?s|ips 2 *?s
 OpaqueDeviceConfiguration|driver 1 s|parameters 2 r
-ResourceClaim|metadata 1 ?#1239|spec 2 #991|status 3 ?#992
+ResourceClaim|metadata 1 ?#1248|spec 2 #1000|status 3 ?#1001
 ResourceClaimConsumerReference|apiGroup 1 ?s|name 4 s|resource 3 s|uid 5 s
-ResourceClaimList|items 2 *#988|metadata 1 ?#1236
-ResourceClaimSpec|devices 1 #970
-ResourceClaimStatus|allocation 1 ^#958|devices 4 *?#957|reservedFor 2 *?#989
-ResourceClaimTemplate|metadata 1 ?#1239|spec 2 #995
-ResourceClaimTemplateList|items 2 *#993|metadata 1 ?#1236
-ResourceClaimTemplateSpec|metadata 1 ?#1239|spec 2 #991
+ResourceClaimList|items 2 *#997|metadata 1 ?#1245
+ResourceClaimSpec|devices 1 #979
+ResourceClaimStatus|allocation 1 ^#967|devices 4 *?#966|reservedFor 2 *?#998
+ResourceClaimTemplate|metadata 1 ?#1248|spec 2 #1004
+ResourceClaimTemplateList|items 2 *#1002|metadata 1 ?#1245
+ResourceClaimTemplateSpec|metadata 1 ?#1248|spec 2 #1000
 ResourcePool|generation 2 i|name 1 s|resourceSliceCount 3 i
-ResourceSlice|metadata 1 ?#1239|spec 2 #999
-ResourceSliceList|items 2 *#997|metadata 1 ?#1236
-ResourceSliceSpec|allNodes 5 ^b|devices 6 *#965|driver 1 s|nodeName 3 ^s|nodeSelector 4 ^#529|perDeviceNodeSelection 7 ^b|pool 2 #996|sharedCounters 8 *?#964
+ResourceSlice|metadata 1 ?#1248|spec 2 #1008
+ResourceSliceList|items 2 *#1006|metadata 1 ?#1245
+ResourceSliceSpec|allNodes 5 ^b|devices 6 *#974|driver 1 s|nodeName 3 ^s|nodeSelector 4 ^#538|perDeviceNodeSelection 7 ^b|pool 2 #1005|sharedCounters 8 *?#973
 =resource.k8s.io/v1alpha3
 CELDeviceSelector|expression 1 s
-DeviceSelector|cel 1 ^#1001
+DeviceSelector|cel 1 ^#1010
 DeviceTaint|effect 3 s|key 1 s|timeAdded 4 ^t|value 2 ?s
-DeviceTaintRule|metadata 1 ?#1239|spec 2 #1006
-DeviceTaintRuleList|items 2 *#1004|metadata 1 ?#1236
-DeviceTaintRuleSpec|deviceSelector 1 ^#1007|taint 2 ?#1003
-DeviceTaintSelector|device 4 ^s|deviceClassName 1 ^s|driver 2 ^s|pool 3 ^s|selectors 5 *?#1002
+DeviceTaintRule|metadata 1 ?#1248|spec 2 #1015
+DeviceTaintRuleList|items 2 *#1013|metadata 1 ?#1245
+DeviceTaintRuleSpec|deviceSelector 1 ^#1016|taint 2 ?#1012
+DeviceTaintSelector|device 4 ^s|deviceClassName 1 ^s|driver 2 ^s|pool 3 ^s|selectors 5 *?#1011
 =resource.k8s.io/v1beta1
-AllocatedDeviceStatus|conditions 4 *#1221|data 5 ^r|device 3 s|driver 1 s|networkData 6 ^#1038|pool 2 s|shareID 7 ^s
-AllocationResult|allocationTimestamp 5 ^t|devices 1 ?#1020|nodeSelector 3 ^#529
-BasicDevice|allNodes 6 ^b|allowMultipleAllocations 11 ^b|attributes 1 ?{}#1021|bindingConditions 9 *?s|bindingFailureConditions 10 *?s|bindsToNode 8 ^b|capacity 2 ?{}#1022|consumesCounters 3 *?#1031|nodeName 4 ^s|nodeSelector 5 ^#529|taints 7 *?#1036
+AllocatedDeviceStatus|conditions 4 *#1230|data 5 ^r|device 3 s|driver 1 s|networkData 6 ^#1047|pool 2 s|shareID 7 ^s
+AllocationResult|allocationTimestamp 5 ^t|devices 1 ?#1029|nodeSelector 3 ^#538
+BasicDevice|allNodes 6 ^b|allowMultipleAllocations 11 ^b|attributes 1 ?{}#1030|bindingConditions 9 *?s|bindingFailureConditions 10 *?s|bindsToNode 8 ^b|capacity 2 ?{}#1031|consumesCounters 3 *?#1040|nodeName 4 ^s|nodeSelector 5 ^#538|taints 7 *?#1045
 CELDeviceSelector|expression 1 s
-CapacityRequestPolicy|default 1 ^q|validRange 4 ^#1014|validValues 3 *?q
+CapacityRequestPolicy|default 1 ^q|validRange 4 ^#1023|validValues 3 *?q
 CapacityRequestPolicyRange|max 2 ^q|min 1 ^q|step 3 ^q
 CapacityRequirements|requests 1 ?{}q
 Counter|value 1 q
-CounterSet|counters 2 ?{}#1016|name 1 s
-Device|basic 2 ^#1011|name 1 s
-DeviceAllocationConfiguration|deviceConfiguration 3 ~#1029|requests 2 *?s|source 1 s
-DeviceAllocationResult|config 2 *?#1019|results 1 *?#1033
+CounterSet|counters 2 ?{}#1025|name 1 s
+Device|basic 2 ^#1020|name 1 s
+DeviceAllocationConfiguration|deviceConfiguration 3 ~#1038|requests 2 *?s|source 1 s
+DeviceAllocationResult|config 2 *?#1028|results 1 *?#1042
 DeviceAttribute|bool 3 ^b|int 2 ^i|string 4 ^s|version 5 ^s
-DeviceCapacity|requestPolicy 2 ^#1013|value 1 q
-DeviceClaim|config 3 *?#1024|constraints 2 *?#1030|requests 1 *#1032
-DeviceClaimConfiguration|deviceConfiguration 2 ~#1029|requests 1 *?s
-DeviceClass|metadata 1 ?#1239|spec 2 #1028
-DeviceClassConfiguration|deviceConfiguration 1 ~#1029
-DeviceClassList|items 2 *#1025|metadata 1 ?#1236
-DeviceClassSpec|config 2 *?#1026|extendedResourceName 4 ^s|selectors 1 *?#1034
-DeviceConfiguration|opaque 1 ^#1039
+DeviceCapacity|requestPolicy 2 ^#1022|value 1 q
+DeviceClaim|config 3 *?#1033|constraints 2 *?#1039|requests 1 *#1041
+DeviceClaimConfiguration|deviceConfiguration 2 ~#1038|requests 1 *?s
+DeviceClass|metadata 1 ?#1248|spec 2 #1037
+DeviceClassConfiguration|deviceConfiguration 1 ~#1038
+DeviceClassList|items 2 *#1034|metadata 1 ?#1245
+DeviceClassSpec|config 2 *?#1035|extendedResourceName 4 ^s|selectors 1 *?#1043
+DeviceConfiguration|opaque 1 ^#1048
 DeviceConstraint|distinctAttribute 3 ^s|matchAttribute 2 ^s|requests 1 *?s
-DeviceCounterConsumption|counterSet 1 s|counters 2 ?{}#1016
-DeviceRequest|adminAccess 6 ^b|allocationMode 4 ?s|capacity 9 ^#1015|count 5 ?i|deviceClassName 2 s|firstAvailable 7 *?#1035|name 1 s|selectors 3 *?#1034|tolerations 8 *?#1037
-DeviceRequestAllocationResult|adminAccess 5 ^b|bindingConditions 7 *?s|bindingFailureConditions 8 *?s|consumedCapacity 10 ?{}q|device 4 s|driver 2 s|pool 3 s|request 1 s|shareID 9 ^s|tolerations 6 *?#1037
-DeviceSelector|cel 1 ^#1012
-DeviceSubRequest|allocationMode 4 ?s|capacity 8 ^#1015|count 5 ?i|deviceClassName 2 s|name 1 s|selectors 3 *?#1034|tolerations 7 *?#1037
+DeviceCounterConsumption|counterSet 1 s|counters 2 ?{}#1025
+DeviceRequest|adminAccess 6 ^b|allocationMode 4 ?s|capacity 9 ^#1024|count 5 ?i|deviceClassName 2 s|firstAvailable 7 *?#1044|name 1 s|selectors 3 *?#1043|tolerations 8 *?#1046
+DeviceRequestAllocationResult|adminAccess 5 ^b|bindingConditions 7 *?s|bindingFailureConditions 8 *?s|consumedCapacity 10 ?{}q|device 4 s|driver 2 s|pool 3 s|request 1 s|shareID 9 ^s|tolerations 6 *?#1046
+DeviceSelector|cel 1 ^#1021
+DeviceSubRequest|allocationMode 4 ?s|capacity 8 ^#1024|count 5 ?i|deviceClassName 2 s|name 1 s|selectors 3 *?#1043|tolerations 7 *?#1046
 DeviceTaint|effect 3 s|key 1 s|timeAdded 4 ^t|value 2 ?s
 DeviceToleration|effect 4 ?s|key 1 ?s|operator 2 ?s|tolerationSeconds 5 ^i|value 3 ?s
 NetworkDeviceData|hardwareAddress 3 ?s|interfaceName 1 ?s|ips 2 *?s
 OpaqueDeviceConfiguration|driver 1 s|parameters 2 r
-ResourceClaim|metadata 1 ?#1239|spec 2 #1043|status 3 ?#1044
+ResourceClaim|metadata 1 ?#1248|spec 2 #1052|status 3 ?#1053
 ResourceClaimConsumerReference|apiGroup 1 ?s|name 4 s|resource 3 s|uid 5 s
-ResourceClaimList|items 2 *#1040|metadata 1 ?#1236
-ResourceClaimSpec|devices 1 #1023
-ResourceClaimStatus|allocation 1 ^#1010|devices 4 *?#1009|reservedFor 2 *?#1041
-ResourceClaimTemplate|metadata 1 ?#1239|spec 2 #1047
-ResourceClaimTemplateList|items 2 *#1045|metadata 1 ?#1236
-ResourceClaimTemplateSpec|metadata 1 ?#1239|spec 2 #1043
+ResourceClaimList|items 2 *#1049|metadata 1 ?#1245
+ResourceClaimSpec|devices 1 #1032
+ResourceClaimStatus|allocation 1 ^#1019|devices 4 *?#1018|reservedFor 2 *?#1050
+ResourceClaimTemplate|metadata 1 ?#1248|spec 2 #1056
+ResourceClaimTemplateList|items 2 *#1054|metadata 1 ?#1245
+ResourceClaimTemplateSpec|metadata 1 ?#1248|spec 2 #1052
 ResourcePool|generation 2 i|name 1 s|resourceSliceCount 3 i
-ResourceSlice|metadata 1 ?#1239|spec 2 #1051
-ResourceSliceList|items 2 *#1049|metadata 1 ?#1236
-ResourceSliceSpec|allNodes 5 ?b|devices 6 *#1018|driver 1 s|nodeName 3 ?s|nodeSelector 4 ^#529|perDeviceNodeSelection 7 ^b|pool 2 #1048|sharedCounters 8 *?#1017
+ResourceSlice|metadata 1 ?#1248|spec 2 #1060
+ResourceSliceList|items 2 *#1058|metadata 1 ?#1245
+ResourceSliceSpec|allNodes 5 ?b|devices 6 *#1027|driver 1 s|nodeName 3 ?s|nodeSelector 4 ^#538|perDeviceNodeSelection 7 ^b|pool 2 #1057|sharedCounters 8 *?#1026
 =resource.k8s.io/v1beta2
-AllocatedDeviceStatus|conditions 4 *#1221|data 5 ^r|device 3 s|driver 1 s|networkData 6 ^#1082|pool 2 s|shareID 7 ^s
-AllocationResult|allocationTimestamp 5 ^t|devices 1 ?#1063|nodeSelector 3 ^#529
+AllocatedDeviceStatus|conditions 4 *#1230|data 5 ^r|device 3 s|driver 1 s|networkData 6 ^#1091|pool 2 s|shareID 7 ^s
+AllocationResult|allocationTimestamp 5 ^t|devices 1 ?#1072|nodeSelector 3 ^#538
 CELDeviceSelector|expression 1 s
-CapacityRequestPolicy|default 1 ^q|validRange 4 ^#1057|validValues 3 *?q
+CapacityRequestPolicy|default 1 ^q|validRange 4 ^#1066|validValues 3 *?q
 CapacityRequestPolicyRange|max 2 ^q|min 1 ^q|step 3 ^q
 CapacityRequirements|requests 1 ?{}q
 Counter|value 1 q
-CounterSet|counters 2 ?{}#1059|name 1 s
-Device|allNodes 7 ^b|allowMultipleAllocations 12 ^b|attributes 2 ?{}#1064|bindingConditions 10 *?s|bindingFailureConditions 11 *?s|bindsToNode 9 ^b|capacity 3 ?{}#1065|consumesCounters 4 *?#1074|name 1 s|nodeName 5 ^s|nodeSelector 6 ^#529|taints 8 *?#1079
-DeviceAllocationConfiguration|deviceConfiguration 3 ~#1072|requests 2 *?s|source 1 s
-DeviceAllocationResult|config 2 *?#1062|results 1 *?#1076
+CounterSet|counters 2 ?{}#1068|name 1 s
+Device|allNodes 7 ^b|allowMultipleAllocations 12 ^b|attributes 2 ?{}#1073|bindingConditions 10 *?s|bindingFailureConditions 11 *?s|bindsToNode 9 ^b|capacity 3 ?{}#1074|consumesCounters 4 *?#1083|name 1 s|nodeName 5 ^s|nodeSelector 6 ^#538|taints 8 *?#1088
+DeviceAllocationConfiguration|deviceConfiguration 3 ~#1081|requests 2 *?s|source 1 s
+DeviceAllocationResult|config 2 *?#1071|results 1 *?#1085
 DeviceAttribute|bool 3 ^b|int 2 ^i|string 4 ^s|version 5 ^s
-DeviceCapacity|requestPolicy 2 ^#1056|value 1 q
-DeviceClaim|config 3 *?#1067|constraints 2 *?#1073|requests 1 *#1075
-DeviceClaimConfiguration|deviceConfiguration 2 ~#1072|requests 1 *?s
-DeviceClass|metadata 1 ?#1239|spec 2 #1071
-DeviceClassConfiguration|deviceConfiguration 1 ~#1072
-DeviceClassList|items 2 *#1068|metadata 1 ?#1236
-DeviceClassSpec|config 2 *?#1069|extendedResourceName 4 ^s|selectors 1 *?#1077
-DeviceConfiguration|opaque 1 ^#1083
+DeviceCapacity|requestPolicy 2 ^#1065|value 1 q
+DeviceClaim|config 3 *?#1076|constraints 2 *?#1082|requests 1 *#1084
+DeviceClaimConfiguration|deviceConfiguration 2 ~#1081|requests 1 *?s
+DeviceClass|metadata 1 ?#1248|spec 2 #1080
+DeviceClassConfiguration|deviceConfiguration 1 ~#1081
+DeviceClassList|items 2 *#1077|metadata 1 ?#1245
+DeviceClassSpec|config 2 *?#1078|extendedResourceName 4 ^s|selectors 1 *?#1086
+DeviceConfiguration|opaque 1 ^#1092
 DeviceConstraint|distinctAttribute 3 ^s|matchAttribute 2 ^s|requests 1 *?s
-DeviceCounterConsumption|counterSet 1 s|counters 2 ?{}#1059
-DeviceRequest|exactly 2 ^#1081|firstAvailable 3 *?#1078|name 1 s
-DeviceRequestAllocationResult|adminAccess 5 ^b|bindingConditions 7 *?s|bindingFailureConditions 8 *?s|consumedCapacity 10 ?{}q|device 4 s|driver 2 s|pool 3 s|request 1 s|shareID 9 ^s|tolerations 6 *?#1080
-DeviceSelector|cel 1 ^#1055
-DeviceSubRequest|allocationMode 4 ?s|capacity 7 ^#1058|count 5 ?i|deviceClassName 2 s|name 1 s|selectors 3 *?#1077|tolerations 6 *?#1080
+DeviceCounterConsumption|counterSet 1 s|counters 2 ?{}#1068
+DeviceRequest|exactly 2 ^#1090|firstAvailable 3 *?#1087|name 1 s
+DeviceRequestAllocationResult|adminAccess 5 ^b|bindingConditions 7 *?s|bindingFailureConditions 8 *?s|consumedCapacity 10 ?{}q|device 4 s|driver 2 s|pool 3 s|request 1 s|shareID 9 ^s|tolerations 6 *?#1089
+DeviceSelector|cel 1 ^#1064
+DeviceSubRequest|allocationMode 4 ?s|capacity 7 ^#1067|count 5 ?i|deviceClassName 2 s|name 1 s|selectors 3 *?#1086|tolerations 6 *?#1089
 DeviceTaint|effect 3 s|key 1 s|timeAdded 4 ^t|value 2 ?s
 DeviceToleration|effect 4 ?s|key 1 ?s|operator 2 ?s|tolerationSeconds 5 ^i|value 3 ?s
-ExactDeviceRequest|adminAccess 5 ^b|allocationMode 3 ?s|capacity 7 ^#1058|count 4 ?i|deviceClassName 1 s|selectors 2 *?#1077|tolerations 6 *?#1080
+ExactDeviceRequest|adminAccess 5 ^b|allocationMode 3 ?s|capacity 7 ^#1067|count 4 ?i|deviceClassName 1 s|selectors 2 *?#1086|tolerations 6 *?#1089
 NetworkDeviceData|hardwareAddress 3 ?s|interfaceName 1 ?s|ips 2 *?s
 OpaqueDeviceConfiguration|driver 1 s|parameters 2 r
-ResourceClaim|metadata 1 ?#1239|spec 2 #1087|status 3 ?#1088
+ResourceClaim|metadata 1 ?#1248|spec 2 #1096|status 3 ?#1097
 ResourceClaimConsumerReference|apiGroup 1 ?s|name 4 s|resource 3 s|uid 5 s
-ResourceClaimList|items 2 *#1084|metadata 1 ?#1236
-ResourceClaimSpec|devices 1 #1066
-ResourceClaimStatus|allocation 1 ^#1054|devices 4 *?#1053|reservedFor 2 *?#1085
-ResourceClaimTemplate|metadata 1 ?#1239|spec 2 #1091
-ResourceClaimTemplateList|items 2 *#1089|metadata 1 ?#1236
-ResourceClaimTemplateSpec|metadata 1 ?#1239|spec 2 #1087
+ResourceClaimList|items 2 *#1093|metadata 1 ?#1245
+ResourceClaimSpec|devices 1 #1075
+ResourceClaimStatus|allocation 1 ^#1063|devices 4 *?#1062|reservedFor 2 *?#1094
+ResourceClaimTemplate|metadata 1 ?#1248|spec 2 #1100
+ResourceClaimTemplateList|items 2 *#1098|metadata 1 ?#1245
+ResourceClaimTemplateSpec|metadata 1 ?#1248|spec 2 #1096
 ResourcePool|generation 2 i|name 1 s|resourceSliceCount 3 i
-ResourceSlice|metadata 1 ?#1239|spec 2 #1095
-ResourceSliceList|items 2 *#1093|metadata 1 ?#1236
-ResourceSliceSpec|allNodes 5 ^b|devices 6 *#1061|driver 1 s|nodeName 3 ^s|nodeSelector 4 ^#529|perDeviceNodeSelection 7 ^b|pool 2 #1092|sharedCounters 8 *?#1060
+ResourceSlice|metadata 1 ?#1248|spec 2 #1104
+ResourceSliceList|items 2 *#1102|metadata 1 ?#1245
+ResourceSliceSpec|allNodes 5 ^b|devices 6 *#1070|driver 1 s|nodeName 3 ^s|nodeSelector 4 ^#538|perDeviceNodeSelection 7 ^b|pool 2 #1101|sharedCounters 8 *?#1069
 =scheduling.k8s.io/v1
-PriorityClass|description 4 ?s|globalDefault 3 ?b|metadata 1 ?#1239|preemptionPolicy 5 ^s|value 2 i
-PriorityClassList|items 2 *#1097|metadata 1 ?#1236
+PriorityClass|description 4 ?s|globalDefault 3 ?b|metadata 1 ?#1248|preemptionPolicy 5 ^s|value 2 i
+PriorityClassList|items 2 *#1106|metadata 1 ?#1245
 =scheduling.k8s.io/v1alpha1
-PriorityClass|description 4 ?s|globalDefault 3 ?b|metadata 1 ?#1239|preemptionPolicy 5 ^s|value 2 i
-PriorityClassList|items 2 *#1100|metadata 1 ?#1236
+PriorityClass|description 4 ?s|globalDefault 3 ?b|metadata 1 ?#1248|preemptionPolicy 5 ^s|value 2 i
+PriorityClassList|items 2 *#1109|metadata 1 ?#1245
 =scheduling.k8s.io/v1beta1
-PriorityClass|description 4 ?s|globalDefault 3 ?b|metadata 1 ?#1239|preemptionPolicy 5 ^s|value 2 i
-PriorityClassList|items 2 *#1103|metadata 1 ?#1236
+PriorityClass|description 4 ?s|globalDefault 3 ?b|metadata 1 ?#1248|preemptionPolicy 5 ^s|value 2 i
+PriorityClassList|items 2 *#1112|metadata 1 ?#1245
 =storage.k8s.io/v1
-CSIDriver|metadata 1 ?#1239|spec 2 #1108
-CSIDriverList|items 2 *#1106|metadata 1 ?#1236
-CSIDriverSpec|attachRequired 1 ^b|fsGroupPolicy 5 ^s|nodeAllocatableUpdatePeriodSeconds 9 ^i|podInfoOnMount 2 ^b|requiresRepublish 7 ^b|seLinuxMount 8 ^b|storageCapacity 4 ^b|tokenRequests 6 *?#1117|volumeLifecycleModes 3 *?s|serviceAccountTokenInSecrets 10 ^b
-CSINode|metadata 1 ?#1239|spec 2 #1112
-CSINodeDriver|allocatable 4 ^#1126|name 1 s|nodeID 2 s|topologyKeys 3 *s
-CSINodeList|items 2 *#1109|metadata 1 ?#1236
-CSINodeSpec|drivers 1 *#1110
-CSIStorageCapacity|capacity 4 ^q|maximumVolumeSize 5 ^q|metadata 1 ?#1239|nodeTopology 2 ^#1233|storageClassName 3 s
-CSIStorageCapacityList|items 2 *#1113|metadata 1 ?#1236
-StorageClass|allowVolumeExpansion 6 ^b|allowedTopologies 8 *?#639|metadata 1 ?#1239|mountOptions 5 *?s|parameters 3 ?{}s|provisioner 2 s|reclaimPolicy 4 ^s|volumeBindingMode 7 ^s
-StorageClassList|items 2 *#1115|metadata 1 ?#1236
+CSIDriver|metadata 1 ?#1248|spec 2 #1117
+CSIDriverList|items 2 *#1115|metadata 1 ?#1245
+CSIDriverSpec|attachRequired 1 ^b|fsGroupPolicy 5 ^s|nodeAllocatableUpdatePeriodSeconds 9 ^i|podInfoOnMount 2 ^b|requiresRepublish 7 ^b|seLinuxMount 8 ^b|storageCapacity 4 ^b|tokenRequests 6 *?#1126|volumeLifecycleModes 3 *?s|serviceAccountTokenInSecrets 10 ^b
+CSINode|metadata 1 ?#1248|spec 2 #1121
+CSINodeDriver|allocatable 4 ^#1135|name 1 s|nodeID 2 s|topologyKeys 3 *s
+CSINodeList|items 2 *#1118|metadata 1 ?#1245
+CSINodeSpec|drivers 1 *#1119
+CSIStorageCapacity|capacity 4 ^q|maximumVolumeSize 5 ^q|metadata 1 ?#1248|nodeTopology 2 ^#1242|storageClassName 3 s
+CSIStorageCapacityList|items 2 *#1122|metadata 1 ?#1245
+StorageClass|allowVolumeExpansion 6 ^b|allowedTopologies 8 *?#648|metadata 1 ?#1248|mountOptions 5 *?s|parameters 3 ?{}s|provisioner 2 s|reclaimPolicy 4 ^s|volumeBindingMode 7 ^s
+StorageClassList|items 2 *#1124|metadata 1 ?#1245
 TokenRequest|audience 1 s|expirationSeconds 2 ^i
-VolumeAttachment|metadata 1 ?#1239|spec 2 #1121|status 3 ?#1122
-VolumeAttachmentList|items 2 *#1118|metadata 1 ?#1236
-VolumeAttachmentSource|inlineVolumeSpec 2 ^#548|persistentVolumeName 1 ^s
-VolumeAttachmentSpec|attacher 1 s|nodeName 3 s|source 2 #1120
-VolumeAttachmentStatus|attachError 3 ^#1125|attached 1 b|attachmentMetadata 2 ?{}s|detachError 4 ^#1125
-VolumeAttributesClass|driverName 2 s|metadata 1 ?#1239|parameters 3 ?{}s
-VolumeAttributesClassList|items 2 *#1123|metadata 1 ?#1236
+VolumeAttachment|metadata 1 ?#1248|spec 2 #1130|status 3 ?#1131
+VolumeAttachmentList|items 2 *#1127|metadata 1 ?#1245
+VolumeAttachmentSource|inlineVolumeSpec 2 ^#557|persistentVolumeName 1 ^s
+VolumeAttachmentSpec|attacher 1 s|nodeName 3 s|source 2 #1129
+VolumeAttachmentStatus|attachError 3 ^#1134|attached 1 b|attachmentMetadata 2 ?{}s|detachError 4 ^#1134
+VolumeAttributesClass|driverName 2 s|metadata 1 ?#1248|parameters 3 ?{}s
+VolumeAttributesClassList|items 2 *#1132|metadata 1 ?#1245
 VolumeError|errorCode 3 ^i|message 2 ?s|time 1 ?t
 VolumeNodeResources|count 1 ^i
 =storage.k8s.io/v1alpha1
-CSIStorageCapacity|capacity 4 ^q|maximumVolumeSize 5 ^q|metadata 1 ?#1239|nodeTopology 2 ^#1233|storageClassName 3 s
-CSIStorageCapacityList|items 2 *#1128|metadata 1 ?#1236
-VolumeAttachment|metadata 1 ?#1239|spec 2 #1133|status 3 ?#1134
-VolumeAttachmentList|items 2 *#1130|metadata 1 ?#1236
-VolumeAttachmentSource|inlineVolumeSpec 2 ^#548|persistentVolumeName 1 ^s
-VolumeAttachmentSpec|attacher 1 s|nodeName 3 s|source 2 #1132
-VolumeAttachmentStatus|attachError 3 ^#1137|attached 1 b|attachmentMetadata 2 ?{}s|detachError 4 ^#1137
-VolumeAttributesClass|driverName 2 s|metadata 1 ?#1239|parameters 3 ?{}s
-VolumeAttributesClassList|items 2 *#1135|metadata 1 ?#1236
+CSIStorageCapacity|capacity 4 ^q|maximumVolumeSize 5 ^q|metadata 1 ?#1248|nodeTopology 2 ^#1242|storageClassName 3 s
+CSIStorageCapacityList|items 2 *#1137|metadata 1 ?#1245
+VolumeAttachment|metadata 1 ?#1248|spec 2 #1142|status 3 ?#1143
+VolumeAttachmentList|items 2 *#1139|metadata 1 ?#1245
+VolumeAttachmentSource|inlineVolumeSpec 2 ^#557|persistentVolumeName 1 ^s
+VolumeAttachmentSpec|attacher 1 s|nodeName 3 s|source 2 #1141
+VolumeAttachmentStatus|attachError 3 ^#1146|attached 1 b|attachmentMetadata 2 ?{}s|detachError 4 ^#1146
+VolumeAttributesClass|driverName 2 s|metadata 1 ?#1248|parameters 3 ?{}s
+VolumeAttributesClassList|items 2 *#1144|metadata 1 ?#1245
 VolumeError|errorCode 3 ^i|message 2 ?s|time 1 ?t
 =storage.k8s.io/v1beta1
-CSIDriver|metadata 1 ?#1239|spec 2 #1141
-CSIDriverList|items 2 *#1139|metadata 1 ?#1236
-CSIDriverSpec|attachRequired 1 ^b|fsGroupPolicy 5 ^s|nodeAllocatableUpdatePeriodSeconds 9 ^i|podInfoOnMount 2 ^b|requiresRepublish 7 ^b|seLinuxMount 8 ^b|storageCapacity 4 ^b|tokenRequests 6 *?#1150|volumeLifecycleModes 3 *?s
-CSINode|metadata 1 ?#1239|spec 2 #1145
-CSINodeDriver|allocatable 4 ^#1159|name 1 s|nodeID 2 s|topologyKeys 3 *s
-CSINodeList|items 2 *#1142|metadata 1 ?#1236
-CSINodeSpec|drivers 1 *#1143
-CSIStorageCapacity|capacity 4 ^q|maximumVolumeSize 5 ^q|metadata 1 ?#1239|nodeTopology 2 ^#1233|storageClassName 3 s
-CSIStorageCapacityList|items 2 *#1146|metadata 1 ?#1236
-StorageClass|allowVolumeExpansion 6 ^b|allowedTopologies 8 *?#639|metadata 1 ?#1239|mountOptions 5 *?s|parameters 3 ?{}s|provisioner 2 s|reclaimPolicy 4 ^s|volumeBindingMode 7 ^s
-StorageClassList|items 2 *#1148|metadata 1 ?#1236
+CSIDriver|metadata 1 ?#1248|spec 2 #1150
+CSIDriverList|items 2 *#1148|metadata 1 ?#1245
+CSIDriverSpec|attachRequired 1 ^b|fsGroupPolicy 5 ^s|nodeAllocatableUpdatePeriodSeconds 9 ^i|podInfoOnMount 2 ^b|requiresRepublish 7 ^b|seLinuxMount 8 ^b|storageCapacity 4 ^b|tokenRequests 6 *?#1159|volumeLifecycleModes 3 *?s
+CSINode|metadata 1 ?#1248|spec 2 #1154
+CSINodeDriver|allocatable 4 ^#1168|name 1 s|nodeID 2 s|topologyKeys 3 *s
+CSINodeList|items 2 *#1151|metadata 1 ?#1245
+CSINodeSpec|drivers 1 *#1152
+CSIStorageCapacity|capacity 4 ^q|maximumVolumeSize 5 ^q|metadata 1 ?#1248|nodeTopology 2 ^#1242|storageClassName 3 s
+CSIStorageCapacityList|items 2 *#1155|metadata 1 ?#1245
+StorageClass|allowVolumeExpansion 6 ^b|allowedTopologies 8 *?#648|metadata 1 ?#1248|mountOptions 5 *?s|parameters 3 ?{}s|provisioner 2 s|reclaimPolicy 4 ^s|volumeBindingMode 7 ^s
+StorageClassList|items 2 *#1157|metadata 1 ?#1245
 TokenRequest|audience 1 s|expirationSeconds 2 ^i
-VolumeAttachment|metadata 1 ?#1239|spec 2 #1154|status 3 ?#1155
-VolumeAttachmentList|items 2 *#1151|metadata 1 ?#1236
-VolumeAttachmentSource|inlineVolumeSpec 2 ^#548|persistentVolumeName 1 ^s
-VolumeAttachmentSpec|attacher 1 s|nodeName 3 s|source 2 #1153
-VolumeAttachmentStatus|attachError 3 ^#1158|attached 1 b|attachmentMetadata 2 ?{}s|detachError 4 ^#1158
-VolumeAttributesClass|driverName 2 s|metadata 1 ?#1239|parameters 3 ?{}s
-VolumeAttributesClassList|items 2 *#1156|metadata 1 ?#1236
+VolumeAttachment|metadata 1 ?#1248|spec 2 #1163|status 3 ?#1164
+VolumeAttachmentList|items 2 *#1160|metadata 1 ?#1245
+VolumeAttachmentSource|inlineVolumeSpec 2 ^#557|persistentVolumeName 1 ^s
+VolumeAttachmentSpec|attacher 1 s|nodeName 3 s|source 2 #1162
+VolumeAttachmentStatus|attachError 3 ^#1167|attached 1 b|attachmentMetadata 2 ?{}s|detachError 4 ^#1167
+VolumeAttributesClass|driverName 2 s|metadata 1 ?#1248|parameters 3 ?{}s
+VolumeAttributesClassList|items 2 *#1165|metadata 1 ?#1245
 VolumeError|errorCode 3 ^i|message 2 ?s|time 1 ?t
 VolumeNodeResources|count 1 ^i
 =storagemigration.k8s.io/v1alpha1
 GroupVersionResource|group 1 ?s|resource 3 ?s|version 2 ?s
 MigrationCondition|lastUpdateTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-StorageVersionMigration|metadata 1 ?#1239|spec 2 ?#1165|status 3 ?#1166
-StorageVersionMigrationList|items 2 *#1163|metadata 1 ?#1236
-StorageVersionMigrationSpec|continueToken 2 ?s|resource 1 #1161
-StorageVersionMigrationStatus|conditions 1 *?#1162|resourceVersion 2 ?s
+StorageVersionMigration|metadata 1 ?#1248|spec 2 ?#1174|status 3 ?#1175
+StorageVersionMigrationList|items 2 *#1172|metadata 1 ?#1245
+StorageVersionMigrationSpec|continueToken 2 ?s|resource 1 #1170
+StorageVersionMigrationStatus|conditions 1 *?#1171|resourceVersion 2 ?s
 =apiextensions.k8s.io/v1
 ConversionRequest|desiredAPIVersion 2 s|objects 3 *r|uid 1 s
-ConversionResponse|convertedObjects 2 *r|result 3 #1248|uid 1 s
-ConversionReview|request 1 ^#1168|response 2 ^#1169
+ConversionResponse|convertedObjects 2 *r|result 3 #1257|uid 1 s
+ConversionReview|request 1 ^#1177|response 2 ^#1178
 CustomResourceColumnDefinition|description 4 ?s|format 3 ?s|jsonPath 6 s|name 1 s|priority 5 ?i|type 2 s
-CustomResourceConversion|strategy 1 s|webhook 2 ^#1190
-CustomResourceDefinition|metadata 1 ?#1239|spec 2 #1177|status 3 ?#1178
+CustomResourceConversion|strategy 1 s|webhook 2 ^#1199
+CustomResourceDefinition|metadata 1 ?#1248|spec 2 #1186|status 3 ?#1187
 CustomResourceDefinitionCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-CustomResourceDefinitionList|items 2 *#1173|metadata 1 ?#1236
+CustomResourceDefinitionList|items 2 *#1182|metadata 1 ?#1245
 CustomResourceDefinitionNames|categories 6 *?s|kind 4 s|listKind 5 ?s|plural 1 s|shortNames 3 *?s|singular 2 ?s
-CustomResourceDefinitionSpec|conversion 9 ^#1172|group 1 s|names 3 #1176|preserveUnknownFields 10 ?b|scope 4 s|versions 7 *#1179
-CustomResourceDefinitionStatus|acceptedNames 2 #1176|conditions 1 *#1174|storedVersions 3 *s
-CustomResourceDefinitionVersion|additionalPrinterColumns 6 *?#1171|deprecated 7 ?b|deprecationWarning 8 ^s|name 1 s|schema 4 ^#1183|selectableFields 9 *?#1186|served 2 b|storage 3 b|subresources 5 ^#1182
+CustomResourceDefinitionSpec|conversion 9 ^#1181|group 1 s|names 3 #1185|preserveUnknownFields 10 ?b|scope 4 s|versions 7 *#1188
+CustomResourceDefinitionStatus|acceptedNames 2 #1185|conditions 1 *#1183|storedVersions 3 *s
+CustomResourceDefinitionVersion|additionalPrinterColumns 6 *?#1180|deprecated 7 ?b|deprecationWarning 8 ^s|name 1 s|schema 4 ^#1192|selectableFields 9 *?#1195|served 2 b|storage 3 b|subresources 5 ^#1191
 CustomResourceSubresourceScale|labelSelectorPath 3 ^s|specReplicasPath 1 s|statusReplicasPath 2 s
 CustomResourceSubresourceStatus
-CustomResourceSubresources|scale 2 ^#1180|status 1 ^#1181
-CustomResourceValidation|openAPIV3Schema 1 ^#1185
+CustomResourceSubresources|scale 2 ^#1189|status 1 ^#1190
+CustomResourceValidation|openAPIV3Schema 1 ^#1194
 ExternalDocumentation|description 1 ?s|url 2 ?s
-JSONSchemaProps|additionalItems 33 ^B|additionalProperties 30 ^B|allOf 25 *?#1185|anyOf 27 *?#1185|default 8 ^r|definitions 34 ?{}#1185|dependencies 32 ?{}S|description 4 ?s|enum 20 *?r|example 36 ^r|exclusiveMaximum 10 ?b|exclusiveMinimum 12 ?b|externalDocs 35 ^#1184|format 6 ?s|id 1 ?s|items 24 ^A|maxItems 16 ^i|maxLength 13 ^i|maxProperties 21 ^i|maximum 9 ^d|minItems 17 ^i|minLength 14 ^i|minProperties 22 ^i|minimum 11 ^d|multipleOf 19 ^d|not 28 ^#1185|nullable 37 ?b|oneOf 26 *?#1185|pattern 15 ?s|patternProperties 31 ?{}#1185|properties 29 ?{}#1185|$ref 3 ^s|required 23 *?s|$schema 2 ?s|title 7 ?s|type 5 ?s|uniqueItems 18 ?b|x-kubernetes-embedded-resource 39 ?b|x-kubernetes-int-or-string 40 ?b|x-kubernetes-list-map-keys 41 *?s|x-kubernetes-list-type 42 ^s|x-kubernetes-map-type 43 ^s|x-kubernetes-preserve-unknown-fields 38 ^b|x-kubernetes-validations 44 *?#1188
+JSONSchemaProps|additionalItems 33 ^B|additionalProperties 30 ^B|allOf 25 *?#1194|anyOf 27 *?#1194|default 8 ^r|definitions 34 ?{}#1194|dependencies 32 ?{}S|description 4 ?s|enum 20 *?r|example 36 ^r|exclusiveMaximum 10 ?b|exclusiveMinimum 12 ?b|externalDocs 35 ^#1193|format 6 ?s|id 1 ?s|items 24 ^A|maxItems 16 ^i|maxLength 13 ^i|maxProperties 21 ^i|maximum 9 ^d|minItems 17 ^i|minLength 14 ^i|minProperties 22 ^i|minimum 11 ^d|multipleOf 19 ^d|not 28 ^#1194|nullable 37 ?b|oneOf 26 *?#1194|pattern 15 ?s|patternProperties 31 ?{}#1194|properties 29 ?{}#1194|$ref 3 ^s|required 23 *?s|$schema 2 ?s|title 7 ?s|type 5 ?s|uniqueItems 18 ?b|x-kubernetes-embedded-resource 39 ?b|x-kubernetes-int-or-string 40 ?b|x-kubernetes-list-map-keys 41 *?s|x-kubernetes-list-type 42 ^s|x-kubernetes-map-type 43 ^s|x-kubernetes-preserve-unknown-fields 38 ^b|x-kubernetes-validations 44 *?#1197
 SelectableField|jsonPath 1 s
 ServiceReference|name 2 s|namespace 1 s|path 3 ^s|port 4 ^i
 ValidationRule|fieldPath 5 ?s|message 2 ?s|messageExpression 3 ?s|optionalOldSelf 6 ^b|reason 4 ^s|rule 1 s
-WebhookClientConfig|caBundle 2 ?y|service 1 ^#1187|url 3 ^s
-WebhookConversion|clientConfig 2 ^#1189|conversionReviewVersions 3 *s
+WebhookClientConfig|caBundle 2 ?y|service 1 ^#1196|url 3 ^s
+WebhookConversion|clientConfig 2 ^#1198|conversionReviewVersions 3 *s
 =apiextensions.k8s.io/v1beta1
 ConversionRequest|desiredAPIVersion 2 s|objects 3 *r|uid 1 s
-ConversionResponse|convertedObjects 2 *r|result 3 #1248|uid 1 s
-ConversionReview|request 1 ^#1192|response 2 ^#1193
+ConversionResponse|convertedObjects 2 *r|result 3 #1257|uid 1 s
+ConversionReview|request 1 ^#1201|response 2 ^#1202
 CustomResourceColumnDefinition|JSONPath 6 s|description 4 ?s|format 3 ?s|name 1 s|priority 5 ?i|type 2 s
-CustomResourceConversion|conversionReviewVersions 3 *?s|strategy 1 s|webhookClientConfig 2 ^#1213
-CustomResourceDefinition|metadata 1 ?#1239|spec 2 #1201|status 3 ?#1202
+CustomResourceConversion|conversionReviewVersions 3 *?s|strategy 1 s|webhookClientConfig 2 ^#1222
+CustomResourceDefinition|metadata 1 ?#1248|spec 2 #1210|status 3 ?#1211
 CustomResourceDefinitionCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-CustomResourceDefinitionList|items 2 *#1197|metadata 1 ?#1236
+CustomResourceDefinitionList|items 2 *#1206|metadata 1 ?#1245
 CustomResourceDefinitionNames|categories 6 *?s|kind 4 s|listKind 5 ?s|plural 1 s|shortNames 3 *?s|singular 2 ?s
-CustomResourceDefinitionSpec|additionalPrinterColumns 8 *?#1195|conversion 9 ^#1196|group 1 s|names 3 #1200|preserveUnknownFields 10 ^b|scope 4 s|selectableFields 11 *?#1210|subresources 6 ^#1206|validation 5 ^#1207|version 2 ?s|versions 7 *?#1203
-CustomResourceDefinitionStatus|acceptedNames 2 #1200|conditions 1 *#1198|storedVersions 3 *s
-CustomResourceDefinitionVersion|additionalPrinterColumns 6 *?#1195|deprecated 7 ?b|deprecationWarning 8 ^s|name 1 s|schema 4 ^#1207|selectableFields 9 *?#1210|served 2 b|storage 3 b|subresources 5 ^#1206
+CustomResourceDefinitionSpec|additionalPrinterColumns 8 *?#1204|conversion 9 ^#1205|group 1 s|names 3 #1209|preserveUnknownFields 10 ^b|scope 4 s|selectableFields 11 *?#1219|subresources 6 ^#1215|validation 5 ^#1216|version 2 ?s|versions 7 *?#1212
+CustomResourceDefinitionStatus|acceptedNames 2 #1209|conditions 1 *#1207|storedVersions 3 *s
+CustomResourceDefinitionVersion|additionalPrinterColumns 6 *?#1204|deprecated 7 ?b|deprecationWarning 8 ^s|name 1 s|schema 4 ^#1216|selectableFields 9 *?#1219|served 2 b|storage 3 b|subresources 5 ^#1215
 CustomResourceSubresourceScale|labelSelectorPath 3 ^s|specReplicasPath 1 s|statusReplicasPath 2 s
 CustomResourceSubresourceStatus
-CustomResourceSubresources|scale 2 ^#1204|status 1 ^#1205
-CustomResourceValidation|openAPIV3Schema 1 ^#1209
+CustomResourceSubresources|scale 2 ^#1213|status 1 ^#1214
+CustomResourceValidation|openAPIV3Schema 1 ^#1218
 ExternalDocumentation|description 1 ?s|url 2 ?s
-JSONSchemaProps|additionalItems 33 ^B|additionalProperties 30 ^B|allOf 25 *?#1209|anyOf 27 *?#1209|default 8 ^r|definitions 34 ?{}#1209|dependencies 32 ?{}S|description 4 ?s|enum 20 *?r|example 36 ^r|exclusiveMaximum 10 ?b|exclusiveMinimum 12 ?b|externalDocs 35 ^#1208|format 6 ?s|id 1 ?s|items 24 ^A|maxItems 16 ^i|maxLength 13 ^i|maxProperties 21 ^i|maximum 9 ^d|minItems 17 ^i|minLength 14 ^i|minProperties 22 ^i|minimum 11 ^d|multipleOf 19 ^d|not 28 ^#1209|nullable 37 ?b|oneOf 26 *?#1209|pattern 15 ?s|patternProperties 31 ?{}#1209|properties 29 ?{}#1209|$ref 3 ^s|required 23 *?s|$schema 2 ?s|title 7 ?s|type 5 ?s|uniqueItems 18 ?b|x-kubernetes-embedded-resource 39 ?b|x-kubernetes-int-or-string 40 ?b|x-kubernetes-list-map-keys 41 *?s|x-kubernetes-list-type 42 ^s|x-kubernetes-map-type 43 ^s|x-kubernetes-preserve-unknown-fields 38 ^b|x-kubernetes-validations 44 *?#1212
+JSONSchemaProps|additionalItems 33 ^B|additionalProperties 30 ^B|allOf 25 *?#1218|anyOf 27 *?#1218|default 8 ^r|definitions 34 ?{}#1218|dependencies 32 ?{}S|description 4 ?s|enum 20 *?r|example 36 ^r|exclusiveMaximum 10 ?b|exclusiveMinimum 12 ?b|externalDocs 35 ^#1217|format 6 ?s|id 1 ?s|items 24 ^A|maxItems 16 ^i|maxLength 13 ^i|maxProperties 21 ^i|maximum 9 ^d|minItems 17 ^i|minLength 14 ^i|minProperties 22 ^i|minimum 11 ^d|multipleOf 19 ^d|not 28 ^#1218|nullable 37 ?b|oneOf 26 *?#1218|pattern 15 ?s|patternProperties 31 ?{}#1218|properties 29 ?{}#1218|$ref 3 ^s|required 23 *?s|$schema 2 ?s|title 7 ?s|type 5 ?s|uniqueItems 18 ?b|x-kubernetes-embedded-resource 39 ?b|x-kubernetes-int-or-string 40 ?b|x-kubernetes-list-map-keys 41 *?s|x-kubernetes-list-type 42 ^s|x-kubernetes-map-type 43 ^s|x-kubernetes-preserve-unknown-fields 38 ^b|x-kubernetes-validations 44 *?#1221
 SelectableField|jsonPath 1 s
 ServiceReference|name 2 s|namespace 1 s|path 3 ^s|port 4 ^i
 ValidationRule|fieldPath 5 ?s|message 2 ?s|messageExpression 3 ?s|optionalOldSelf 6 ^b|reason 4 ^s|rule 1 s
-WebhookClientConfig|caBundle 2 ?y|service 1 ^#1211|url 3 ^s
+WebhookClientConfig|caBundle 2 ?y|service 1 ^#1220|url 3 ^s
 =meta.k8s.io/v1
-APIGroup|name 1 s|preferredVersion 3 ?#1230|serverAddressByClientCIDRs 4 *?#1247|versions 2 *#1230
-APIGroupList|groups 1 *#1215
-APIResource|categories 7 *?s|group 8 ?s|kind 3 s|name 1 s|namespaced 2 b|shortNames 5 *?s|singularName 6 s|storageVersionHash 10 ?s|verbs 4 #1255|version 9 ?s
-APIResourceList|groupVersion 1 s|resources 2 *#1217
-APIVersions|serverAddressByClientCIDRs 2 *#1247|versions 1 *s
+APIGroup|name 1 s|preferredVersion 3 ?#1239|serverAddressByClientCIDRs 4 *?#1256|versions 2 *#1239
+APIGroupList|groups 1 *#1224
+APIResource|categories 7 *?s|group 8 ?s|kind 3 s|name 1 s|namespaced 2 b|shortNames 5 *?s|singularName 6 s|storageVersionHash 10 ?s|verbs 4 #1264|version 9 ?s
+APIResourceList|groupVersion 1 s|resources 2 *#1226
+APIVersions|serverAddressByClientCIDRs 2 *#1256|versions 1 *s
 ApplyOptions|dryRun 1 *?s|fieldManager 3 s|force 2 b
 Condition|lastTransitionTime 4 t|message 6 s|observedGeneration 3 ?i|reason 5 s|status 2 s|type 1 s
 CreateOptions|dryRun 1 *?s|fieldManager 3 ?s|fieldValidation 4 ?s
-DeleteOptions|dryRun 5 *?s|gracePeriodSeconds 1 ^i|ignoreStoreReadErrorWithClusterBreakingPotential 6 ^b|orphanDependents 3 ^b|preconditions 2 ^#1245|propagationPolicy 4 ^s
+DeleteOptions|dryRun 5 *?s|gracePeriodSeconds 1 ^i|ignoreStoreReadErrorWithClusterBreakingPotential 6 ^b|orphanDependents 3 ^b|preconditions 2 ^#1254|propagationPolicy 4 ^s
 Duration|duration 1 i
 FieldSelectorRequirement|key 1 s|operator 2 s|values 3 *?s
 GetOptions|resourceVersion 1 ?s
@@ -1234,24 +1243,24 @@ GroupVersion|group 1 s|version 2 s
 GroupVersionForDiscovery|groupVersion 1 s|version 2 s
 GroupVersionKind|group 1 s|kind 3 s|version 2 s
 GroupVersionResource|group 1 s|resource 3 s|version 2 s
-LabelSelector|matchExpressions 2 *?#1234|matchLabels 1 ?{}s
+LabelSelector|matchExpressions 2 *?#1243|matchLabels 1 ?{}s
 LabelSelectorRequirement|key 1 s|operator 2 s|values 3 *?s
-List|items 2 *r|metadata 1 ?#1236
+List|items 2 *r|metadata 1 ?#1245
 ListMeta|continue 3 ?s|remainingItemCount 4 ^i|resourceVersion 2 ?s|selfLink 1 ?s
 ListOptions|allowWatchBookmarks 9 ?b|continue 8 ?s|fieldSelector 2 ?s|labelSelector 1 ?s|limit 7 ?i|resourceVersion 4 ?s|resourceVersionMatch 10 ?s|sendInitialEvents 11 ^b|timeoutSeconds 5 ^i|watch 3 ?b
 ManagedFieldsEntry|apiVersion 3 ?s|fieldsType 6 ?s|fieldsV1 7 ^r|manager 1 ?s|operation 2 ?s|subresource 8 ?s|time 4 ^t
-ObjectMeta|annotations 12 ?{}s|creationTimestamp 8 !t|deletionGracePeriodSeconds 10 ^i|deletionTimestamp 9 ^t|finalizers 14 *?s|generateName 2 ?s|generation 7 ?i|labels 11 ?{}s|managedFields 17 *?#1238|name 1 ?s|namespace 3 ?s|ownerReferences 13 *?#1240|resourceVersion 6 ?s|selfLink 4 ?s|uid 5 ?s
+ObjectMeta|annotations 12 ?{}s|creationTimestamp 8 !t|deletionGracePeriodSeconds 10 ^i|deletionTimestamp 9 ^t|finalizers 14 *?s|generateName 2 ?s|generation 7 ?i|labels 11 ?{}s|managedFields 17 *?#1247|name 1 ?s|namespace 3 ?s|ownerReferences 13 *?#1249|resourceVersion 6 ?s|selfLink 4 ?s|uid 5 ?s
 OwnerReference|apiVersion 5 s|blockOwnerDeletion 7 ^b|controller 6 ^b|kind 1 s|name 3 s|uid 4 s
-PartialObjectMetadata|metadata 1 ?#1239
-PartialObjectMetadataList|items 2 *#1241|metadata 1 ?#1236
+PartialObjectMetadata|metadata 1 ?#1248
+PartialObjectMetadataList|items 2 *#1250|metadata 1 ?#1245
 Patch
 PatchOptions|dryRun 1 *?s|fieldManager 3 ?s|fieldValidation 4 ?s|force 2 ^b
 Preconditions|resourceVersion 2 ^s|uid 1 ^s
 RootPaths|paths 1 *s
 ServerAddressByClientCIDR|clientCIDR 1 s|serverAddress 2 s
-Status|code 6 ?i|details 5 ^#1250|message 3 ?s|metadata 1 ?#1236|reason 4 ?s|status 2 ?s
+Status|code 6 ?i|details 5 ^#1259|message 3 ?s|metadata 1 ?#1245|reason 4 ?s|status 2 ?s
 StatusCause|field 3 ?s|message 2 ?s|reason 1 ?s
-StatusDetails|causes 4 *?#1249|group 2 ?s|kind 3 ?s|name 1 ?s|retryAfterSeconds 5 ?i|uid 6 ?s
+StatusDetails|causes 4 *?#1258|group 2 ?s|kind 3 ?s|name 1 ?s|retryAfterSeconds 5 ?i|uid 6 ?s
 TableOptions|includeObject 1 ?s
 Timestamp|nanos 2 i|seconds 1 i
 TypeMeta|apiVersion 2 ?s|kind 1 ?s
@@ -1259,18 +1268,18 @@ UpdateOptions|dryRun 1 *?s|fieldManager 2 ?s|fieldValidation 3 ?s
 Verbs|items 1 *s
 WatchEvent|object 2 r|type 1 s
 =meta.k8s.io/v1beta1
-PartialObjectMetadataList|items 1 *#1241|metadata 2 ?#1236
+PartialObjectMetadataList|items 1 *#1250|metadata 2 ?#1245
 =apiregistration.k8s.io/v1
-APIService|metadata 1 ?#1239|spec 2 ?#1263|status 3 ?#1264
+APIService|metadata 1 ?#1248|spec 2 ?#1272|status 3 ?#1273
 APIServiceCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-APIServiceList|items 2 *#1260|metadata 1 ?#1236
-APIServiceSpec|caBundle 5 ?y|group 2 ?s|groupPriorityMinimum 7 i|insecureSkipTLSVerify 4 ?b|service 1 ^#1265|version 3 ?s|versionPriority 8 i
-APIServiceStatus|conditions 1 *?#1261
+APIServiceList|items 2 *#1269|metadata 1 ?#1245
+APIServiceSpec|caBundle 5 ?y|group 2 ?s|groupPriorityMinimum 7 i|insecureSkipTLSVerify 4 ?b|service 1 ^#1274|version 3 ?s|versionPriority 8 i
+APIServiceStatus|conditions 1 *?#1270
 ServiceReference|name 2 ?s|namespace 1 ?s|port 3 ^i
 =apiregistration.k8s.io/v1beta1
-APIService|metadata 1 ?#1239|spec 2 ?#1270|status 3 ?#1271
+APIService|metadata 1 ?#1248|spec 2 ?#1279|status 3 ?#1280
 APIServiceCondition|lastTransitionTime 3 ?t|message 5 ?s|reason 4 ?s|status 2 s|type 1 s
-APIServiceList|items 2 *#1267|metadata 1 ?#1236
-APIServiceSpec|caBundle 5 ?y|group 2 ?s|groupPriorityMinimum 7 i|insecureSkipTLSVerify 4 ?b|service 1 ^#1272|version 3 ?s|versionPriority 8 i
-APIServiceStatus|conditions 1 *?#1268
+APIServiceList|items 2 *#1276|metadata 1 ?#1245
+APIServiceSpec|caBundle 5 ?y|group 2 ?s|groupPriorityMinimum 7 i|insecureSkipTLSVerify 4 ?b|service 1 ^#1281|version 3 ?s|versionPriority 8 i
+APIServiceStatus|conditions 1 *?#1277
 ServiceReference|name 2 ?s|namespace 1 ?s|port 3 ^i`;
