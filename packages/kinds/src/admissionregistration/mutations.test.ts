@@ -1,7 +1,11 @@
 import type { MutatingAdmissionPolicy, Mutation } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { createErrors } from '../testing/validation-cases.ts';
-import { mutatingAdmissionPolicyStrategy } from './webhooks.ts';
+import { createErrors, subresourceErrors, updateErrors } from '../testing/validation-cases.ts';
+import {
+  mutatingAdmissionPolicyBindingStrategy,
+  mutatingAdmissionPolicyStrategy,
+  validatingAdmissionPolicyStrategy,
+} from './webhooks.ts';
 
 const policy = (mutations: readonly Mutation[]): MutatingAdmissionPolicy => ({
   apiVersion: 'admissionregistration.k8s.io/v1beta1',
@@ -44,4 +48,30 @@ it('a mutation’s expression must have the type of its patchType', () => {
     '[5].applyConfiguration: Invalid value: "{applyConfiguration}": must not be specified when patchType is JSONPatch',
     '[6].patchType: Unsupported value: "Foo": supported values: "ApplyConfiguration", "JSONPatch"',
   ]);
+});
+
+it('a mutating binding cannot begin to match DELETE', () => {
+  const resourceRules = [{ operations: ['DELETE'], apiGroups: [''], apiVersions: ['v1'], resources: ['pods'] }];
+  const type = { apiVersion: 'admissionregistration.k8s.io/v1', kind: 'MutatingAdmissionPolicyBinding' };
+  const binding = { ...type, metadata: { name: 'x' }, spec: { policyName: 'x', matchResources: { resourceRules } } };
+  const refused = [
+    'spec.matchResources.resourceRules.operations: Unsupported value: "DELETE": supported values: "*", "CONNECT", "CREATE", "UPDATE"',
+  ];
+  const strategy = mutatingAdmissionPolicyBindingStrategy;
+  expect(createErrors(strategy, binding)).toEqual(refused);
+  expect(updateErrors(strategy, { ...binding, spec: { policyName: 'x' } }, binding)).toEqual(refused);
+  expect(updateErrors(strategy, binding, binding)).toEqual([]);
+});
+
+it.each([
+  ['spec.validations[0].expression', []],
+  ['spec.validations[', [expect.stringMatching(/fieldRef: Invalid value: "spec.validations\[": invalid JSONPath: /)]],
+])('a warning of type checking about %s', (fieldRef, expectedErrors) => {
+  const old = {
+    apiVersion: 'admissionregistration.k8s.io/v1',
+    kind: 'ValidatingAdmissionPolicy',
+    metadata: { name: 'x' },
+  };
+  const next = { ...old, status: { typeChecking: { expressionWarnings: [{ fieldRef, warning: 'odd' }] } } };
+  expect(subresourceErrors(validatingAdmissionPolicyStrategy, 'status', old, next)).toEqual(expectedErrors);
 });

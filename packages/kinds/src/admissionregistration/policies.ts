@@ -69,11 +69,7 @@ export function validatePolicy(
   validateSupported(errors, spec.failurePolicy, ['Fail', 'Ignore'], 'spec.failurePolicy');
   if (spec.paramKind !== undefined) validateParamKind(errors, spec.paramKind);
   validateConstraints(errors, spec.matchConstraints);
-  if (operations !== undefined) {
-    for (const operation of (spec.matchConstraints?.resourceRules ?? []).flatMap((rule) => rule.operations ?? [])) {
-      validateSupported(errors, operation, operations, 'spec.matchConstraints.resourceRules.operations');
-    }
-  }
+  if (operations !== undefined) validateOperations(errors, spec.matchConstraints, operations, 'spec.matchConstraints');
   const hasParams = spec.paramKind !== undefined;
   validateMatchConditions(errors, spec.matchConditions, 'spec.matchConditions', hasParams);
   const variables = new Map<string, Type>();
@@ -82,6 +78,17 @@ export function validatePolicy(
     if (type !== undefined) variables.set(variable.name, type);
   }
   return spec.variables?.length ? variables : undefined;
+}
+
+export function validateOperations(
+  errors: ErrorList,
+  match: MatchResources | undefined,
+  operations: readonly string[],
+  path: string,
+): void {
+  for (const operation of (match?.resourceRules ?? []).flatMap((rule) => rule.operations ?? [])) {
+    validateSupported(errors, operation, operations, `${path}.resourceRules.operations`);
+  }
 }
 
 export function validatePolicyBinding(errors: ErrorList, spec: ValidatingAdmissionPolicyBindingSpec): void {

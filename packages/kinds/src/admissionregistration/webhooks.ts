@@ -12,6 +12,7 @@ import type {
   ValidatingWebhook,
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
+import { JsonPathSyntaxError, parseJsonPath } from '@wherry/api';
 import { ageColumn, count, nameColumn, selectorText, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
@@ -26,7 +27,13 @@ import {
 } from '../validation/webhook-client-config.ts';
 import { matchPolicies, validateMatchConditions, validateRule } from './match-rules.ts';
 import { validateMutations } from './mutations.ts';
-import { validateBinding, validatePolicy, validatePolicyBinding, validateValidatingPolicy } from './policies.ts';
+import {
+  validateBinding,
+  validateOperations,
+  validatePolicy,
+  validatePolicyBinding,
+  validateValidatingPolicy,
+} from './policies.ts';
 
 type Webhook = MutatingWebhook | ValidatingWebhook;
 
@@ -51,7 +58,7 @@ export const validatingAdmissionPolicyStrategy = defineStrategy<ValidatingAdmiss
     for (const [index, warning] of (status?.typeChecking?.expressionWarnings ?? []).entries()) {
       const at = `status.typeChecking.expressionWarnings[${index}]`;
       validateRequired(errors, warning.warning, `${at}.warning`);
-      validateRequired(errors, warning.fieldRef.trim(), `${at}.fieldRef`);
+      validateFieldRef(errors, warning.fieldRef.trim(), `${at}.fieldRef`);
     }
     validateConditions(errors, status?.conditions, 'status.conditions');
   },
@@ -92,7 +99,16 @@ export const mutatingAdmissionPolicyStrategy = defineStrategy<MutatingAdmissionP
 
 export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdmissionPolicyBinding>({
   ...common,
-  validateObject: (errors, { spec }) => validateBinding(errors, spec ?? {}),
+  validateCreate: (errors, { spec = {} }) => {
+    validateBinding(errors, spec);
+    validateOperations(errors, spec.matchResources, mutableOperations, 'spec.matchResources');
+  },
+  validateChange: (errors, { spec = {} }, old) => {
+    validateBinding(errors, spec);
+    // A stored binding may match DELETE, and stays writable.
+    if (old.spec?.matchResources?.resourceRules?.some(({ operations }) => operations?.includes('DELETE'))) return;
+    validateOperations(errors, spec.matchResources, mutableOperations, 'spec.matchResources');
+  },
   columns: bindingColumns<MutatingAdmissionPolicyBinding>(),
 });
 
@@ -175,6 +191,17 @@ function validateQualifiedDomain(errors: ErrorList, name: string, path: string):
   if (messages.length > 0) errors.push(invalid(path, name, messages.join(',')));
   else if (name.split('.').length < 3) {
     errors.push(invalid(path, name, 'should be a domain with at least three segments separated by dots'));
+  }
+}
+
+function validateFieldRef(errors: ErrorList, fieldRef: string, path: string): void {
+  if (!validateRequired(errors, fieldRef, path)) return;
+  try {
+    // The path usually begins with a field's name, without a dot.
+    parseJsonPath(/^\w/.test(fieldRef) ? `.${fieldRef}` : fieldRef);
+  } catch (error) {
+    if (!(error instanceof JsonPathSyntaxError)) throw error;
+    errors.push(invalid(path, fieldRef, `invalid JSONPath: ${error.message}`));
   }
 }
 

@@ -39,6 +39,9 @@ export interface MatchedPolicies<C extends CompiledPolicy> {
 /** Policies and their bindings are exempt, so that a broken policy can always be deleted. */
 const POLICIES = /admissionpolic/;
 
+/** The groups of the reviews, which are exempt because authentication and authorization depend on them. */
+const REVIEW_GROUPS: ReadonlySet<string> = new Set(['authentication.k8s.io', 'authorization.k8s.io']);
+
 /** Finds the policies of one kind that apply to a request. */
 export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
   readonly #catalog: PolicyCatalog<P, C>;
@@ -55,7 +58,7 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
   match(attributes: RequestAttributes): MatchedPolicies<C> | undefined {
     const policies = this.#catalog.all();
     const request = policies.length === 0 ? undefined : admissionRequestOf(attributes, POLICIES);
-    if (request === undefined) return undefined;
+    if (request === undefined || REVIEW_GROUPS.has(request.context.info.group)) return undefined;
     const matched = policies.flatMap((bound) => {
       const target = matchResources(bound.policy.constraints, request);
       return target === undefined ? [] : [{ ...bound, target }];

@@ -6,7 +6,7 @@ import { startTestServer, type TestResponse, type TestServer } from '../../../te
 
 const ending = new AbortController();
 let api: TestServer;
-const registration = '/apis/admissionregistration.k8s.io/v1beta1';
+const registration = '/apis/admissionregistration.k8s.io/v1';
 
 beforeAll(async () => {
   api = await startTestServer();
@@ -154,6 +154,24 @@ describe('a policy', () => {
     await enforce([apply('Object{data: {"b": object.data.n}}')], {}, 'b');
     expect((await make()).json.data).toEqual({ b: 'i', n: 'ii', x: 'n' });
   });
+
+  it('is reinvoked after its own change with reinvocationPolicy IfNeeded', async () => {
+    await enforce([count], { reinvocationPolicy: 'IfNeeded' });
+    expect((await make()).json.data).toEqual({ n: 'ii', x: 'n' });
+  });
+});
+
+it('policies and bindings are served in three versions, and stored as v1beta1', async () => {
+  await enforce([apply('Object{}')]);
+  const group = 'admissionregistration.k8s.io';
+  for (const version of ['v1', 'v1beta1', 'v1alpha1']) {
+    const { json } = await api.request('GET', `/apis/${group}/${version}/mutatingadmissionpolicies/test`);
+    expect(json).toMatchObject({ apiVersion: `${group}/${version}`, spec: { failurePolicy: 'Fail' } });
+  }
+  for (const resource of ['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings']) {
+    const [entry] = api.server.kinds.storedKind(group, resource).cache.entries();
+    expect(entry?.object().apiVersion).toBe(`${group}/v1beta1`);
+  }
 });
 
 it('custom resources are changed by their schemas', async () => {

@@ -44,12 +44,15 @@ export class MutationRound {
    * @throws StatusError
    */
   async run(matches: MatchedPolicies<MutatingPolicy>): Promise<ApiObject> {
-    const { selection } = this.#options;
+    const { selection, reinvocation } = this.#options;
+    const before = this.#subject.object;
     const found = await selection.find(matches.matched, this.#subject);
     if (found.length > 0) this.#namespace = namespaceVariable(await selection.namespaceOf(this.#request));
     for (const item of found) if ('problem' in item) this.#deny(item, item.problem, 'Forbidden');
     for (const item of found) if ('target' in item) await this.#invoke(item);
     this.#throwIfDenied();
+    // Unlike a webhook, a policy is also reinvoked after its own change.
+    if (this.#subject.object !== before) reinvocation.changed();
     return this.#subject.object as ApiObject;
   }
 

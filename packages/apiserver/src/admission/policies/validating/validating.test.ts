@@ -282,3 +282,12 @@ describe('parameters', () => {
     );
   });
 });
+
+it('a policy does not apply to reviews', async () => {
+  const everything = { operations: ['CREATE'], apiGroups: ['*'], apiVersions: ['*'], resources: ['*'] };
+  await enforce({ matchConstraints: { resourceRules: [everything] }, validations: [{ expression: 'false' }] });
+  const body = { spec: { nonResourceAttributes: { path: '/', verb: 'get' } } };
+  await create('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', body);
+  await create('/apis/authentication.k8s.io/v1/selfsubjectreviews', {});
+  expect((await make({})).status).toBe(422);
+});
