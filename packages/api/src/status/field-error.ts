@@ -71,11 +71,20 @@ export function notFoundValue(path: string, value: unknown): FieldError {
 }
 
 export function tooLong(path: string, lengthMax: number): FieldError {
-  return withoutValue('FieldValueTooLong', path, `may not be more than ${lengthMax} bytes`);
+  return withoutValue(
+    'FieldValueTooLong',
+    path,
+    `may not be more than ${lengthMax} ${lengthMax === 1 ? 'byte' : 'bytes'}`,
+  );
 }
 
 export function tooMany(path: string, count: number, countMax: number): FieldError {
-  return withValue('FieldValueTooMany', path, count, `must have at most ${countMax} items`);
+  return withValue(
+    'FieldValueTooMany',
+    path,
+    count,
+    `must have at most ${countMax} ${countMax === 1 ? 'item' : 'items'}`,
+  );
 }
 
 /** `spec.replicas: Invalid value: -1: must be greater than or equal to 0`. */
