@@ -4,7 +4,7 @@
 
 import { type CustomResourceDefinition, isNotFound, resources, StatusError } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import { jsonEqual, rfc3339 } from '@wherry/formats';
 import {
   CLEANUP_FINALIZER,
   type CrdCondition,
@@ -40,9 +40,9 @@ export async function runCrdController(
   let retryMs = RETRY_MS;
   while (!signal.aborted) {
     let isDone = true;
-    for (const [definition, others] of byGroup(reader.all(resources.customresourcedefinitions))) {
+    for (const definition of [...reader.all(resources.customresourcedefinitions)]) {
       try {
-        isDone = (await reconcile(server, definition, others, rfc3339(clock.now()))) && isDone;
+        isDone = (await reconcile(server, definition, rfc3339(clock.now()))) && isDone;
       } catch (error) {
         if (signal.aborted) return;
         isDone = false;
@@ -54,30 +54,31 @@ export async function runCrdController(
   }
 }
 
-/** Each CRD with the others of its group, with which its names may conflict. */
-function* byGroup(all: Iterable<Crd>): Generator<readonly [Crd, readonly Crd[]]> {
-  const groups = Map.groupBy(all, ({ spec }) => spec.group);
-  for (const members of groups.values()) {
-    for (const member of members) yield [member, members.filter((other) => other !== member)];
-  }
+/** Names that a CRD already holds cannot conflict. */
+function needsNames({ spec, status }: Crd): boolean {
+  return !jsonEqual(spec.names, status?.acceptedNames);
+}
+
+/** The CRDs with whose names this one's may conflict. */
+function othersOfGroup({ registry }: ControllerContext, { metadata, spec }: Crd): readonly Crd[] {
+  const all = [...registry.reader.all(resources.customresourcedefinitions)];
+  return all.filter((other) => other.spec.group === spec.group && other.metadata.name !== metadata?.name);
 }
 
 /** @returns false if the CRD needs another pass */
-async function reconcile(
-  server: ControllerContext,
-  definition: Crd,
-  others: readonly Crd[],
-  now: string,
-): Promise<boolean> {
+async function reconcile(server: ControllerContext, definition: Crd, now: string): Promise<boolean> {
   const { deletionTimestamp, finalizers = [] } = definition.metadata ?? {};
   if (deletionTimestamp !== undefined) {
     return finalizers.includes(CLEANUP_FINALIZER) ? finalize(server, definition, now) : true;
   }
+  const others = needsNames(definition) ? othersOfGroup(server, definition) : [];
   if (nextCrdStatus(definition, others, now) !== undefined) {
     await updateCrd(server, definition, (current) => {
-      const status = nextCrdStatus(current, others, now);
+      const status = nextCrdStatus(current, othersOfGroup(server, current), now);
       return status === undefined ? undefined : { ...current, status };
     });
+    // The next CRD of the group must see the names that this one has taken.
+    await server.registry.objects.fresh();
   }
   return true;
 }
@@ -86,6 +87,9 @@ async function finalize(server: ControllerContext, definition: Crd, now: string)
   const { spec, status } = definition;
   const resource = status?.acceptedNames?.plural ?? '';
   const storage = spec.versions.find((version) => version.storage)?.name ?? '';
+  if (status?.conditions?.some(({ reason }) => reason === 'InstanceDeletionPending') === true) {
+    await updateCrd(server, definition, (current) => withCondition(current, deletionInProgress, now));
+  }
   let condition: CrdCondition;
   if (server.kinds.isBuiltIn({ group: spec.group, resource: spec.names.plural })) {
     condition = notTerminating('OverlappingBuiltInResource', 'instances overlap with built-in resources in storage');
@@ -100,11 +104,22 @@ async function finalize(server: ControllerContext, definition: Crd, now: string)
     if (failure === undefined && storedKind !== undefined && storedKind.cache.count > 0) return false;
   }
   await updateCrd(server, definition, (current) => {
-    const conditions = withCrdCondition(current.status?.conditions ?? [], condition, now);
-    const next = { ...current, status: { ...current.status, conditions } };
+    const next = withCondition(current, condition, now);
     return condition.status === 'True' ? next : withoutFinalizer(next);
   });
   return condition.status === 'False';
+}
+
+const deletionInProgress: CrdCondition = {
+  type: 'Terminating',
+  status: 'True',
+  reason: 'InstanceDeletionInProgress',
+  message: 'CustomResource deletion is in progress',
+};
+
+function withCondition(definition: Crd, condition: CrdCondition, now: string): Crd {
+  const conditions = withCrdCondition(definition.status?.conditions ?? [], condition, now);
+  return { ...definition, status: { ...definition.status, conditions } };
 }
 
 function notTerminating(reason: string, message: string): CrdCondition {

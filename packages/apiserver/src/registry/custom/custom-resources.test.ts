@@ -23,6 +23,7 @@ const spec: JSONSchemaProps = {
   properties: {
     size: { type: 'integer', maximum: 9, default: 3 },
     color: { type: 'string' },
+    marker: { type: 'object' },
     parts: {
       type: 'array',
       'x-kubernetes-list-type': 'map',
@@ -86,6 +87,26 @@ describe('a CustomResourceDefinition', () => {
     await expect.poll(found).toMatchObject({ acceptedNames: { kind: 'Hat' } });
   });
 
+  it('gets a name that another one asks for at the same time only once', async () => {
+    await using other = await startTestServer();
+    for (const plural of ['mugs', 'jugs']) {
+      const { spec, ...rest } = definition(plural);
+      const body = { ...rest, spec: { ...spec, names: { ...spec.names, shortNames: ['ug'] } } };
+      await other.request('POST', definitions, { body });
+    }
+    await other.server.registry.objects.fresh();
+    const stopping = new AbortController();
+    const running = runCrdController(other.server, systemClock, silentLogger, stopping.signal);
+    const reasons = async () =>
+      (await other.request('GET', definitions)).text.match(/NoConflicts|ShortNamesConflict/g)?.sort();
+    try {
+      await expect.poll(reasons).toEqual(['NoConflicts', 'ShortNamesConflict']);
+    } finally {
+      stopping.abort();
+      await running;
+    }
+  });
+
   it('appears in discovery and OpenAPI', async () => {
     await define(definition('lamps', { subresources: { status: {} } }));
     expect((await api.request('GET', '/apis/shop.example/v1')).text).toContain('"name":"lamps/status"');
@@ -114,6 +135,7 @@ describe('a CustomResourceDefinition', () => {
     const deleted = await api.request('DELETE', `${definitions}/cups.shop.example`);
     expect(deleted.json.metadata?.finalizers).toEqual(['customresourcecleanup.apiextensions.k8s.io']);
     await expect.poll(async () => (await api.request('GET', path('cups'))).json.items?.length).toBe(1);
+    expect((await api.request('GET', `${definitions}/cups.shop.example`)).text).toContain('InstanceDeletionInProgress');
     expect(await api.request('POST', path('cups'), { body })).toMatchObject({
       status: 403,
       json: { message: expect.stringContaining('create not allowed while custom resource definition is terminating') },
@@ -188,6 +210,14 @@ describe('a custom resource', () => {
       });
     await apply('one', 'a');
     expect((await apply('two', 'b')).json.spec).toMatchObject({ parts: [{ name: 'a' }, { name: 'b' }] });
+  });
+
+  it('prunes what is applied to an object without properties', async () => {
+    const { json } = await api.request('PATCH', `${path('boxes')}/marked?fieldManager=one`, {
+      body: object('Boxe', 'marked', { marker: { other: 1 } }),
+      contentType: 'application/apply-patch+yaml',
+    });
+    expect(json.spec).toEqual({ size: 3, marker: {} });
   });
 
   it('rejects a strategic merge patch', async () => {

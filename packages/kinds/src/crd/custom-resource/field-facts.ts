@@ -90,5 +90,8 @@ function structNode(schema: JSONSchemaProps, name: string): SchemaNode {
     return objectNode(schema, name, new Map([...implicit, ['metadata', plainField('metadata', metadataNode)]]));
   }
   if (properties === undefined && schema['x-kubernetes-preserve-unknown-fields'] === true) return { type: 'any' };
-  return objectNode(schema, name, new Map());
+  // As upstream, an object without properties takes any field in an applied configuration. It is pruned later.
+  const isOpen = Object.keys(properties ?? {}).length === 0 || additionalProperties === true;
+  const node = objectNode(schema, name, new Map());
+  return isOpen ? { ...node, isOpen } : node;
 }

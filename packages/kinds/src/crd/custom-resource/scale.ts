@@ -66,6 +66,14 @@ export function validateReplicas(errors: FieldError[], field: ScaleField, object
   }
 }
 
+export function validateSelector(errors: FieldError[], field: ScaleField | undefined, object: ApiObject): void {
+  if (field === undefined) return;
+  const selector = readField(field, object);
+  if (selector === undefined || typeof selector === 'string') return;
+  const detail = `${field.path} accessor error: ${goText(selector)} is of the type ${goTypeName(selector)}, expected string`;
+  errors.push(invalidValue(field.path, '', detail));
+}
+
 /** The first value on the path to the field that is present but not an object. */
 function nonObjectOnPath({ names }: ScaleField, object: ApiObject): Json | undefined {
   let value = object as unknown as Json | undefined;

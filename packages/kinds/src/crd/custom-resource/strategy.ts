@@ -14,11 +14,15 @@ import { withAllOldMetadata } from '../../strategy/old-metadata.ts';
 import type { Strategy, UpdateStrategy } from '../../strategy/strategy.ts';
 import { isQualifiedFinalizer } from '../../validation/finalizers.ts';
 import { compileRuleTree, type RuleNode, rulesNotChecked, validateRules } from '../schema/cel-validation.ts';
-import { validateEmbeddedResources, validateListTypes } from '../schema/extension-validation.ts';
+import {
+  validateEmbeddedMetadata,
+  validateEmbeddedResources,
+  validateListTypes,
+} from '../schema/extension-validation.ts';
 import type { StructuralSchema } from '../schema/structural.ts';
 import { validateValue } from '../schema/value-validation.ts';
 import { customColumns } from './columns.ts';
-import { parseScaleFields, type ScaleFields, validateReplicas } from './scale.ts';
+import { parseScaleFields, type ScaleFields, validateReplicas, validateSelector } from './scale.ts';
 
 export function customResourceStrategy(
   version: CustomResourceDefinitionVersion,
@@ -34,6 +38,11 @@ export function customResourceStrategy(
       validateReplicas(errors, scale.statusReplicas, object);
     }
     validateEmbeddedResources(errors, structure, asJson(object));
+    validateRatcheting(errors, object, old, (found, each) => {
+      validateSelector(found, scale?.selector, each);
+      validateEmbeddedMetadata(found, structure, asJson(each));
+    });
+    validateRatcheting(errors, object, old, (found, each) => validateListTypes(found, structure, asJson(each)));
     return errors;
   };
   return {
@@ -44,13 +53,11 @@ export function customResourceStrategy(
     prepareForUpdate: (next) => next,
     validate: (object) => {
       const errors = validate(object);
-      validateListTypes(errors, structure, asJson(object));
       cel.validate(errors, object);
       return errors;
     },
     validateUpdate: (next, old) => {
       const errors = validate(next, old);
-      validateListTypesRatcheting(errors, structure, next, old);
       cel.validate(errors, next, old);
       return errors;
     },
@@ -66,8 +73,11 @@ function finalizerWarnings({ metadata }: ApiObject, old: ApiObject | undefined):
   const added = (metadata?.finalizers ?? []).filter(
     (finalizer) => !known.includes(finalizer) && !isQualifiedFinalizer(finalizer),
   );
-  const advice = 'prefer a domain-qualified finalizer name to avoid accidental conflicts with other finalizer writers';
-  return added.map((finalizer) => `metadata.finalizers: ${JSON.stringify(finalizer)}: ${advice}`);
+  return added.toSorted().map((finalizer) => {
+    const name = finalizer.includes('.') ? 'name including a path (/)' : 'name';
+    const advice = `prefer a domain-qualified finalizer ${name} to avoid accidental conflicts with other finalizer writers`;
+    return `metadata.finalizers: ${JSON.stringify(finalizer)}: ${advice}`;
+  });
 }
 
 interface CelValidator {
@@ -112,26 +122,27 @@ function statusStrategy(
         validateValue(errors, status, value, 'status', asJson(old)['status']);
       }
       if (scale !== undefined) validateReplicas(errors, scale.statusReplicas, next);
-      validateEmbeddedResources(errors, structure, asJson(next));
-      validateListTypesRatcheting(errors, structure, next, old);
+      validateRatcheting(errors, next, old, (found, each) => validateSelector(found, scale?.selector, each));
+      validateRatcheting(errors, next, old, (found, each) => validateListTypes(found, structure, asJson(each)));
       cel.validate(errors, next, old);
       return errors;
     },
+    warnings: cel.warningsFor,
   };
 }
 
-/** Ratchets list types: duplicates are accepted if the old object had any. */
-function validateListTypesRatcheting(
+/** Appends the errors that `validate` finds, unless it finds any in the old object too. */
+function validateRatcheting(
   errors: FieldError[],
-  structure: StructuralSchema,
   next: ApiObject,
-  old: ApiObject,
+  old: ApiObject | undefined,
+  validate: (errors: FieldError[], object: ApiObject) => void,
 ): void {
   const found: FieldError[] = [];
-  validateListTypes(found, structure, asJson(next));
+  validate(found, next);
   if (found.length === 0) return;
   const before: FieldError[] = [];
-  validateListTypes(before, structure, asJson(old));
+  if (old !== undefined) validate(before, old);
   if (before.length === 0) for (const error of found) errors.push(error);
 }
 

@@ -121,10 +121,11 @@ class ExpressionValidator {
     const countMax = count ?? Math.floor(REQUEST_BYTES_MAX / (declaration.jsonSizeMin + 1));
     for (const [index, compiledRule] of rules.entries()) {
       const at = `${path}[${index}]`;
-      this.#validateCost(`${at}.rule`, 'rule', compiledRule.condition, declaration, countMax);
       const problem = typeProblem(compiledRule.condition, 'bool', 'cel expression must evaluate to a bool', '');
-      if (problem !== undefined) this.#errors.push(invalid(`${at}.rule`, asGoStruct(compiledRule.rule), problem));
-      if (compiledRule.message !== undefined)
+      if (problem === undefined)
+        this.#validateCost(`${at}.rule`, 'rule', compiledRule.condition, declaration, countMax);
+      else this.#errors.push(invalid(`${at}.rule`, asGoStruct(compiledRule.rule), problem));
+      if (problem === undefined && compiledRule.message !== undefined)
         this.#validateMessage(`${at}.messageExpression`, compiledRule, compiledRule.message, declaration);
       this.#validateOldSelf(at, compiledRule, uncorrelated);
     }

@@ -8,6 +8,7 @@ import type {
   CustomResourceDefinitionNames,
   CustomResourceDefinitionStatus,
 } from '@wherry/api';
+import { messageOf, parseBundle } from '@wherry/formats';
 import { semanticEqual } from '../../validation/equality.ts';
 
 /** Keeps a CRD until its custom resources are deleted. */
@@ -25,7 +26,7 @@ export function isCrdServed(definition: CustomResourceDefinition): boolean {
 }
 
 /**
- * The status that a CRD should have; undefined if it already has it.
+ * The next status of a CRD; undefined if it stays. Its names are accepted in one step, and it is established in the next.
  * @param others all other CRDs of its group
  * @param now RFC 3339
  */
@@ -36,28 +37,37 @@ export function nextCrdStatus(
 ): CustomResourceDefinitionStatus | undefined {
   const { spec, status } = definition;
   const { names, conflict } = acceptNames(spec.names, status?.acceptedNames ?? noNames, others);
-  const established = isCrdConditionTrue(definition, 'Established');
   let conditions = status?.conditions ?? [];
   const set = (condition: CrdCondition): void => {
     conditions = withCrdCondition(conditions, condition, now);
   };
   set(conflict ?? { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' });
-  if (!established) {
-    set(
-      conflict === undefined
-        ? {
-            type: 'Established',
-            status: 'True',
-            reason: 'InitialNamesAccepted',
-            message: 'the initial names have been accepted',
-          }
-        : { type: 'Established', status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' },
-    );
-  }
+  if (!isCrdConditionTrue(definition, 'Established')) set(establishedCondition(definition, conflict === undefined));
   const approval = approvalCondition(definition);
   if (approval !== undefined) set(approval);
   const next = { ...status, acceptedNames: names, conditions, storedVersions: status?.storedVersions ?? [] };
   return status !== undefined && semanticEqual(next, status) ? undefined : next;
+}
+
+function establishedCondition(definition: CustomResourceDefinition, hasNames: boolean): CrdCondition {
+  const type = 'Established';
+  if (!hasNames) return { type, status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' };
+  const message = 'the initial names have been accepted';
+  if (!isCrdConditionTrue(definition, 'NamesAccepted')) return { type, status: 'False', reason: 'Installing', message };
+  return caBundleProblem(definition) === undefined
+    ? { type, status: 'True', reason: 'InitialNamesAccepted', message }
+    : { type, status: 'False', reason: 'InvalidCABundle', message: 'The conversion webhook CABundle is invalid' };
+}
+
+/** What is wrong with the conversion webhook's CA bundle. An empty one is valid. */
+export function caBundleProblem({ spec }: CustomResourceDefinition): string | undefined {
+  const caBundle = spec.conversion?.webhook?.clientConfig?.caBundle ?? '';
+  try {
+    if (caBundle !== '') parseBundle(atob(caBundle));
+    return undefined;
+  } catch (error) {
+    return messageOf(error);
+  }
 }
 
 /** Sets a condition. Its `lastTransitionTime` changes only when its status does. */

@@ -13,10 +13,14 @@ const unsupported = ['id', 'additionalItems', 'patternProperties', 'definitions'
 const listTypes = ['atomic', 'set', 'map'];
 const mapTypes = ['atomic', 'granular'];
 const resourceFields = new Set(['apiVersion', 'kind', 'metadata']);
+const EMBEDDED = 'x-kubernetes-embedded-resource';
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields';
 
-/** Where a schema node is. `noDefaults` is the reason why defaults are forbidden there. */
-type Level = 'root' | 'field' | { readonly noDefaults: string };
+/**
+ * Where a schema node is. An object stands for a place in the apiVersion, kind or metadata of a resource, and `noDefaults`
+ * is the reason why defaults are forbidden there.
+ */
+type Level = 'root' | 'field' | { readonly noDefaults?: string };
 
 export function validateKeywords(errors: ErrorList, schema: Schema, path: string, level: Level): void {
   validateNodeKeywords(errors, schema, path, level);
@@ -30,16 +34,12 @@ export function validateKeywords(errors: ErrorList, schema: Schema, path: string
     errors.push(forbidden(`${path}.additionalProperties`, detail));
   }
   if (typeof additionalProperties === 'object') {
-    validateKeywords(errors, additionalProperties, `${path}.additionalProperties`, childLevel);
+    const noDefaults = 'inside additionalProperties applying to object metadata';
+    const valuesLevel = typeof level === 'object' ? { noDefaults } : childLevel;
+    validateKeywords(errors, additionalProperties, `${path}.additionalProperties`, valuesLevel);
   }
   for (const [name, property] of Object.entries(properties)) {
-    const isResourceField = level === 'root' && resourceFields.has(name);
-    validateKeywords(
-      errors,
-      property,
-      `${path}.properties[${name}]`,
-      isResourceField ? { noDefaults: `in top-level ${name}` } : childLevel,
-    );
+    validateKeywords(errors, property, `${path}.properties[${name}]`, fieldLevel(schema, name, level));
   }
   if (not !== undefined) validateKeywords(errors, not, `${path}.not`, childLevel);
   for (const keyword of ['allOf', 'oneOf', 'anyOf'] as const) {
@@ -52,10 +52,17 @@ export function validateKeywords(errors: ErrorList, schema: Schema, path: string
   } else if (items !== undefined) validateKeywords(errors, items as Schema, `${path}.items`, childLevel);
 }
 
+function fieldLevel(parent: Schema, name: string, level: Level): Level {
+  if (typeof level === 'object') return level;
+  if (!resourceFields.has(name)) return 'field';
+  if (level === 'root') return { noDefaults: `in top-level ${name}` };
+  return parent[EMBEDDED] === true ? {} : 'field';
+}
+
 function validateNodeKeywords(errors: ErrorList, schema: Schema, path: string, level: Level): void {
   const { type = '' } = schema;
   if (type !== '' && !types.includes(type)) errors.push(notSupported(`${path}.type`, type, types));
-  if (schema.default !== undefined && schema.default !== null && typeof level === 'object') {
+  if (schema.default !== undefined && schema.default !== null && typeof level === 'object' && level.noDefaults) {
     errors.push(forbidden(`${path}.default`, `must not be set ${level.noDefaults}`));
   }
   for (const keyword of unsupported) {
@@ -66,6 +73,9 @@ function validateNodeKeywords(errors: ErrorList, schema: Schema, path: string, l
   }
   if (Array.isArray(schema.items)) {
     errors.push(forbidden(`${path}.items`, 'items must be a schema object and not an array'));
+  }
+  if (typeof level === 'object' && schema[EMBEDDED] === true) {
+    errors.push(forbidden(`${path}.${EMBEDDED}`, 'must not be used inside of resource meta'));
   }
   if (schema.uniqueItems === true) {
     const detail = 'uniqueItems cannot be set to true since the runtime complexity becomes quadratic';

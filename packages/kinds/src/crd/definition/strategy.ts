@@ -13,7 +13,10 @@ export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDef
   prepareForUpdate: withStoredVersion,
   markForDeletion: markForCleanup,
   validateCreate: validateNewDefinition,
-  warnings: ({ spec }) => unrecognizedFormatWarnings(spec.versions),
+  warnings: ({ spec }, old) => {
+    const known = unrecognizedFormatWarnings(old?.spec.versions ?? []);
+    return unrecognizedFormatWarnings(spec.versions).filter((warning) => !known.includes(warning));
+  },
   validateChange: validateDefinitionUpdate,
   prepareForStatus: (next) => ((next.status?.storedVersions ?? []).length === 0 ? withStoredVersion(next) : next),
   validateStatus: (errors, { status }) => validateNames(errors, status?.acceptedNames ?? {}, 'status.acceptedNames'),

@@ -28,6 +28,7 @@ export function validateSchema(errors: ErrorList, schema: Schema, path: string):
   if (schema.$schema) errors.push(invalid(path, '', "OpenAPIV3Schema 'schema' is not supported"));
   const structural: ErrorList = [];
   validateNode(structural, schema, path, 'root');
+  validateCompleteness(structural, schema, path, schema, path);
   // Defaults and CEL rules can only be validated against a structural schema.
   if (structural.length === 0) validateRootDefault(structural, schema, path);
   if (structural.length === 0) validateDefaults(structural, schema, path);
@@ -58,7 +59,7 @@ function validateNode(errors: ErrorList, schema: Schema, path: string, level: Le
     errors.push(forbidden(`${path}.additionalProperties`, 'must not be used at the root'));
   }
   validateIntOrString(errors, schema, path);
-  validateValueValidations(errors, schema, path, schema);
+  validateValueValidations(errors, schema, path);
   validateType(errors, schema, path, level);
   if (level === 'root' || schema[EMBEDDED] === true) validateResourceFields(errors, schema, path, level);
 }
@@ -114,22 +115,19 @@ function validateResourceFields(errors: ErrorList, { properties = {} }: Schema, 
 
 const intOrStringAnyOf: readonly Schema[] = [{ type: 'integer' }, { type: 'string' }];
 
-/** @param structure the node outside the junctors that specifies the types of the values validated here */
-function validateValueValidations(errors: ErrorList, schema: Schema, path: string, structure: Schema): void {
+function validateValueValidations(errors: ErrorList, schema: Schema, path: string): void {
   const { allOf = [], anyOf = [], oneOf = [], not, pattern } = schema;
   // These two patterns are allowed, because they spell out x-kubernetes-int-or-string.
   if (!semanticEqual(anyOf, intOrStringAnyOf)) {
-    for (const [index, nested] of anyOf.entries())
-      validateNestedSchema(errors, nested, `${path}.anyOf[${index}]`, structure);
+    for (const [index, nested] of anyOf.entries()) validateNestedSchema(errors, nested, `${path}.anyOf[${index}]`);
   }
   for (const [index, nested] of allOf.entries()) {
     const { anyOf: alternatives, ...rest } = nested;
     const isIntOrString = index === 0 && semanticEqual(alternatives, intOrStringAnyOf);
-    validateNestedSchema(errors, isIntOrString ? rest : nested, `${path}.allOf[${index}]`, structure);
+    validateNestedSchema(errors, isIntOrString ? rest : nested, `${path}.allOf[${index}]`);
   }
-  for (const [index, nested] of oneOf.entries())
-    validateNestedSchema(errors, nested, `${path}.oneOf[${index}]`, structure);
-  if (not !== undefined) validateNestedSchema(errors, not, `${path}.not`, structure);
+  for (const [index, nested] of oneOf.entries()) validateNestedSchema(errors, nested, `${path}.oneOf[${index}]`);
+  if (not !== undefined) validateNestedSchema(errors, not, `${path}.not`);
   const problem = pattern === undefined ? undefined : patternProblem(pattern);
   if (problem !== undefined) {
     const detail = `must be a valid regular expression, but isn't: ${problem}`;
@@ -154,15 +152,12 @@ const structuralKeywords = {
   'x-kubernetes-validations': 'empty',
 } as const;
 
-function validateNestedSchema(errors: ErrorList, schema: Schema, path: string, structure: Schema | undefined): void {
-  validateValueValidations(errors, schema, path, structure ?? {});
+function validateNestedSchema(errors: ErrorList, schema: Schema, path: string): void {
+  validateValueValidations(errors, schema, path);
   const { items, properties = {} } = schema;
-  if (items !== undefined && !isList(items)) {
-    const inner = structure?.items;
-    validateNestedSchema(errors, items, `${path}.items`, inner === undefined || isList(inner) ? undefined : inner);
-  }
+  if (items !== undefined && !isList(items)) validateNestedSchema(errors, items, `${path}.items`);
   for (const [name, property] of Object.entries(properties)) {
-    validateNestedSchema(errors, property, `${path}.properties[${name}]`, ownValue(structure?.properties, name));
+    validateNestedSchema(errors, property, `${path}.properties[${name}]`);
   }
   for (const [keyword, state] of Object.entries(structuralKeywords)) {
     const value = schema[keyword as keyof typeof structuralKeywords];
@@ -171,5 +166,30 @@ function validateNestedSchema(errors: ErrorList, schema: Schema, path: string, s
   }
   if (properties['metadata'] !== undefined) {
     errors.push(forbidden(`${path}.properties[metadata]`, 'must not be specified in a nested context'));
+  }
+}
+
+/**
+ * Each field or item that a junctor names must also be specified outside the junctors. As upstream, this holds only for
+ * the junctors at the root.
+ * @param structure the node outside the junctors that stands for the same value as `nested`
+ */
+function validateCompleteness(errors: ErrorList, nested: Schema, at: string, structure: Schema, path: string): void {
+  const validate = (inner: Schema, innerAt: string, specified: Schema['items'], step: string): void => {
+    if (specified === undefined) errors.push(required(path + step, `because it is defined in ${innerAt}`));
+    else if (!isList(specified)) validateCompleteness(errors, inner, innerAt, specified, path + step);
+  };
+  if (nested.not !== undefined) validate(nested.not, `${at}.not`, structure, '');
+  for (const keyword of ['allOf', 'anyOf', 'oneOf'] as const) {
+    for (const [index, inner] of (nested[keyword] ?? []).entries()) {
+      validate(inner, `${at}.${keyword}[${index}]`, structure, '');
+    }
+  }
+  if (nested === structure) return;
+  const { items, properties = {} } = nested;
+  if (items !== undefined && !isList(items)) validate(items, `${at}.items`, structure.items, '.items');
+  for (const [name, property] of Object.entries(properties)) {
+    const step = `.properties[${name}]`;
+    validate(property, at + step, ownValue(structure.properties, name), step);
   }
 }

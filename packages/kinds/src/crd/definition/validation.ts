@@ -8,12 +8,11 @@ import type {
   CustomResourceDefinitionVersion,
   JSONSchemaProps,
 } from '@wherry/api';
-import { messageOf, parseBundle } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, invalidWithoutValue, required } from '../../validation/errors.ts';
 import { validateImmutable, validateOneOf, validateRequired } from '../../validation/fields.ts';
 import { dns1035Label, dns1123Subdomain, type NameRule } from '../../validation/names.ts';
 import { validateReviewVersions, validateWebhookClientConfig } from '../../validation/webhook-client-config.ts';
-import { APPROVAL_ANNOTATION, approvalCondition } from './conditions.ts';
+import { APPROVAL_ANNOTATION, approvalCondition, caBundleProblem, isCrdConditionTrue } from './conditions.ts';
 import { validateVersions } from './versions.ts';
 
 export function validateNewDefinition(errors: ErrorList, definition: CustomResourceDefinition): void {
@@ -23,13 +22,18 @@ export function validateNewDefinition(errors: ErrorList, definition: CustomResou
     if (name === '' || name === `${spec.names.plural}.${spec.group}`) continue;
     errors.push(invalid(`metadata.${field}`, name, 'must be spec.names.plural+"."+spec.group'));
   }
-  validateSpec(errors, spec);
+  validateSpec(errors, spec, []);
   validateAfterSpec(errors, definition, undefined);
 }
 
-function validateSpec(errors: ErrorList, spec: CustomResourceDefinitionSpec): void {
+function validateSpec(
+  errors: ErrorList,
+  spec: CustomResourceDefinitionSpec,
+  oldVersions: readonly CustomResourceDefinitionVersion[],
+): void {
   validateGroup(errors, spec.group);
   validateOneOf(errors, spec.scope, ['Cluster', 'Namespaced'], 'spec.scope');
+  validateVersions(errors, spec.versions, oldVersions);
   validateAllVersions(errors, spec);
   for (const field of ['plural', 'singular', 'kind', 'listKind'] as const) {
     validateRequired(errors, spec.names[field], `spec.names.${field}`);
@@ -74,35 +78,22 @@ export function validateDefinitionUpdate(
   next: CustomResourceDefinition,
   old: CustomResourceDefinition,
 ): void {
-  validateSpec(errors, next.spec);
-  const conditions = old.status?.conditions ?? [];
+  validateSpec(errors, next.spec, old.spec.versions);
+  const isEstablished = isCrdConditionTrue(old, 'Established');
   // Once the CRD is established, objects may be stored under its scope and kind.
-  if (conditions.some(({ status, type }) => type === 'Established' && status === 'True')) {
+  if (isEstablished) {
     validateImmutable(errors, next.spec.scope, old.spec.scope, 'spec.scope');
     validateImmutable(errors, next.spec.names.kind, old.spec.names.kind, 'spec.names.kind');
   }
   validateImmutable(errors, next.spec.group, old.spec.group, 'spec.group');
   validateImmutable(errors, next.spec.names.plural, old.spec.names.plural, 'spec.names.plural');
-  const caBundle = conversionCaBundle(next);
-  const detail = bundleProblem(caBundle);
-  if (detail !== undefined && bundleProblem(conversionCaBundle(old)) === undefined) {
+  // Until the CRD is established, its bundle may be a placeholder that is replaced later.
+  const detail = isEstablished ? caBundleProblem(next) : undefined;
+  if (detail !== undefined && caBundleProblem(old) === undefined) {
+    const caBundle = next.spec.conversion?.webhook?.clientConfig?.caBundle;
     errors.push(invalid('spec.conversion.webhookClientConfig.caBundle', caBundle, detail));
   }
   validateAfterSpec(errors, next, old);
-}
-
-function conversionCaBundle({ spec }: CustomResourceDefinition): string {
-  return spec.conversion?.webhook?.clientConfig?.caBundle ?? '';
-}
-
-/** An empty bundle is valid. Only updates are validated, because a new CRD's bundle is often injected later. */
-function bundleProblem(caBundle: string): string | undefined {
-  try {
-    if (caBundle !== '') parseBundle(atob(caBundle));
-    return undefined;
-  } catch (error) {
-    return messageOf(error);
-  }
 }
 
 export function validateNames(errors: ErrorList, names: Partial<CustomResourceDefinitionNames>, path: string): void {
@@ -137,7 +128,6 @@ function validateGroup(errors: ErrorList, group: string): void {
 
 function validateAllVersions(errors: ErrorList, spec: CustomResourceDefinitionSpec): void {
   const { versions } = spec;
-  validateVersions(errors, versions);
   for (const [index, { name }] of versions.entries()) {
     const messages = dns1035Label(name);
     if (messages.length > 0) errors.push(invalid(`spec.versions[${index}].name`, name, messages.join(',')));

@@ -11,9 +11,8 @@ import type {
 } from '@wherry/api';
 import { ownValue, utf8Length } from '@wherry/formats';
 import { semanticEqual } from '../../validation/equality.ts';
-import { duplicate, type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { duplicate, type ErrorList, forbidden, invalid, required, tooMany } from '../../validation/errors.ts';
 import { validateRequired } from '../../validation/fields.ts';
-import { isList } from '../schema/structural.ts';
 import { schemaSizeProblem } from './schema-size.ts';
 import { validateSchema } from './structural-schema.ts';
 
@@ -22,7 +21,8 @@ type Version = CustomResourceDefinitionVersion;
 const columnTypes = ['boolean', 'date', 'integer', 'number', 'string'];
 const columnFormats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 
-export function validateVersions(errors: ErrorList, versions: readonly Version[]): void {
+/** @param old the versions before an update. A schema that it leaves alone is not validated again. */
+export function validateVersions(errors: ErrorList, versions: readonly Version[], old: readonly Version[]): void {
   for (const [index, { deprecated, deprecationWarning }] of versions.entries()) {
     const path = `spec.versions[${index}].deprecationWarning`;
     for (const problem of warningProblems(deprecated === true, deprecationWarning)) {
@@ -39,8 +39,12 @@ export function validateVersions(errors: ErrorList, versions: readonly Version[]
       errors.push(required(at));
       continue;
     }
-    if (version.subresources?.status !== undefined) validateRootWithStatus(errors, value.openAPIV3Schema, at);
-    validateSchema(errors, value.openAPIV3Schema, at);
+    const users = path === 'spec.validation' ? versions : [version];
+    if (users.some(({ subresources }) => subresources?.status !== undefined)) {
+      validateRootWithStatus(errors, value.openAPIV3Schema, at);
+    }
+    const isUnchanged = old.some(({ name, schema }) => name === version.name && semanticEqual(schema, value));
+    if (!isUnchanged) validateSchema(errors, value.openAPIV3Schema, at);
   }
   for (const { value, path } of versionFields(versions, 'subresources')) {
     if (value?.scale !== undefined) validateScale(errors, value.scale, `${path}.scale`);
@@ -177,33 +181,39 @@ function validateSelectable(
   schema: JSONSchemaProps | undefined,
   path: string,
 ): void {
-  if (fields.length > SELECTABLE_MAX) {
-    const message = `Too many: ${fields.length}: must have at most ${SELECTABLE_MAX} items`;
-    errors.push({ type: 'FieldValueTooMany', field: path, message });
-  }
   const seen = new Set<string>();
   for (const [index, { jsonPath }] of fields.entries()) {
     const at = `${path}[${index}].jsonPath`;
     if (!validateRequired(errors, jsonPath, at)) continue;
-    const problem = selectableProblem(jsonPath, schema);
-    if (problem !== undefined) errors.push(invalid(at, jsonPath, problem));
+    const field = selectedField(jsonPath, schema);
+    if (typeof field === 'string') {
+      errors.push(invalid(at, jsonPath, `is an invalid path: ${field}`));
+      continue;
+    }
+    if (/^\.metadata(?:\.|$)/.test(jsonPath))
+      errors.push(invalid(at, jsonPath, 'must not point to fields in metadata'));
+    if (!selectableTypes.has(field.type)) {
+      const detail =
+        'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';
+      errors.push(invalid(at, jsonPath, detail));
+    }
     if (seen.has(jsonPath)) errors.push(duplicate(at, jsonPath));
     seen.add(jsonPath);
   }
+  if (seen.size > SELECTABLE_MAX) errors.push(tooMany(path, seen.size, SELECTABLE_MAX));
 }
 
 const selectableTypes: ReadonlySet<string | undefined> = new Set(['string', 'boolean', 'integer']);
 
-function selectableProblem(jsonPath: string, schema: JSONSchemaProps | undefined): string | undefined {
-  if (!/^[.[]/.test(jsonPath)) return `is an invalid path: expected [ or . but got: ${/^[^.[]*/.exec(jsonPath)}`;
-  const names = jsonPath.split('.').slice(1);
-  let field = schema;
-  for (const name of names) {
-    const isMetadata = field === schema && name === 'metadata';
-    field = isMetadata || field === undefined || isList(field.items) ? undefined : ownValue(field.properties, name);
+/** The schema of the field or of the map's entry, or else what is wrong with the path. */
+function selectedField(jsonPath: string, schema: JSONSchemaProps | undefined): JSONSchemaProps | string {
+  if (!/^[.[]/.test(jsonPath)) return `expected [ or . but got: ${/^[^.[]*/.exec(jsonPath)}`;
+  const [dotted = '', ...bracketed] = jsonPath.split('[');
+  let field = schema ?? {};
+  for (const name of dotted.split('.').slice(1)) {
+    const child = field.properties === undefined ? field.additionalProperties : ownValue(field.properties, name);
+    if (typeof child !== 'object' || name === '') return 'does not refer to a valid field';
+    field = child;
   }
-  if (field === undefined) return 'is an invalid path: does not refer to a valid field';
-  return selectableTypes.has(field.type)
-    ? undefined
-    : 'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';
+  return bracketed.length === 0 ? field : 'array notation is not allowed';
 }

@@ -13,11 +13,11 @@ import {
   type ValidationRule,
 } from '@wherry/api';
 import { type Declaration, fromJson, Optional, type Value } from '@wherry/cel';
-import { isObject, type Json, jsonEqual } from '@wherry/formats';
+import { isObject, type Json } from '@wherry/formats';
 import { invalidWithoutValue } from '../../validation/errors.ts';
 import { type CompiledRule, compileRules } from './cel-compilation.ts';
 import { fieldPathIn } from './field-path.ts';
-import { oldField, oldItems } from './ratcheting.ts';
+import { isUnchanged, oldField, oldItems } from './ratcheting.ts';
 
 /** A schema node that has rules, or a descendant with rules. */
 export interface RuleNode {
@@ -90,14 +90,24 @@ export function validateRules(
     errors.push(rulesNotChecked);
     return;
   }
-  new RuleValidator(errors, warnings).validate(node, value, { old, nearest: { value, old } }, path);
+  new RuleValidator(errors, warnings).validate(
+    node,
+    value,
+    { old, nearest: { schema: node.schema, value, old } },
+    path,
+  );
 }
 
 interface Correlation {
   /** Undefined if there was no old value, or it cannot be correlated. */
   readonly old: Json | undefined;
   /** This value or its nearest ancestor that has a correlated old value. Ratcheting compares that pair, once. */
-  readonly nearest: { readonly value: Json; readonly old: Json | undefined; isUnchanged?: boolean };
+  readonly nearest: {
+    readonly schema: JSONSchemaProps;
+    readonly value: Json;
+    readonly old: Json | undefined;
+    isUnchanged?: boolean;
+  };
 }
 
 class RuleValidator {
@@ -132,7 +142,12 @@ class RuleValidator {
 
   #validateChild(node: RuleNode, value: Json, old: Json | undefined, { nearest }: Correlation, path: string): void {
     if (this.#budget < 0 || this.#errors.length >= PROBLEMS_MAX) return;
-    this.validate(node, value, { old, nearest: old === undefined ? nearest : { value, old } }, path);
+    this.validate(
+      node,
+      value,
+      { old, nearest: old === undefined ? nearest : { schema: node.schema, value, old } },
+      path,
+    );
   }
 
   #validateNode(
@@ -178,7 +193,7 @@ class RuleValidator {
         this.#budget < 0
           ? invalidValue(at || '<nil>', type, message)
           : ruleError(rule, at || '<nil>', type === 'object' || type === 'array' ? undefined : value, message);
-      nearest.isUnchanged ??= nearest.old !== undefined && jsonEqual(nearest.old, nearest.value);
+      nearest.isUnchanged ??= isUnchanged(nearest.schema, nearest.value, nearest.old);
       if (isTransition || !nearest.isUnchanged) this.#errors.push(fieldError);
       else if (this.#warnings.length < PROBLEMS_MAX) this.#warnings.push(fieldErrorText(fieldError));
       if (this.#budget < 0) return;

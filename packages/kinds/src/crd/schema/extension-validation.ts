@@ -1,5 +1,5 @@
 // Validates values against x-kubernetes-list-type (no duplicates in sets and maps) and x-kubernetes-embedded-resource
-// (apiVersion and kind are present and valid).
+// (apiVersion and kind are present; they and the metadata are valid).
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/listtype/validation.go;
 // k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta/validation.go.
 import {
@@ -7,10 +7,13 @@ import {
   duplicate,
   type FieldError,
   invalidValue,
+  type ObjectMeta,
   parseGroupVersion,
   required,
 } from '@wherry/api';
 import { isObject, type Json, type JsonObject } from '@wherry/formats';
+import { validateAnnotations, validateLabels, validateWith } from '../../validation/fields.ts';
+import { dns1123Label, pathSegment } from '../../validation/names.ts';
 import type { StructuralSchema } from './structural.ts';
 
 /** @param path the path of `value`; '' for a whole object */
@@ -75,6 +78,26 @@ export function validateEmbeddedResources(
   walk(structure, value, path, (node, part, at) => {
     if (node.isEmbedded && isObject(part)) validateTypeMeta(errors, part, at);
   });
+}
+
+/** Validates the name, namespace, labels and annotations of each embedded resource. */
+export function validateEmbeddedMetadata(
+  errors: FieldError[],
+  structure: StructuralSchema,
+  value: Json,
+  path = '',
+): void {
+  walk(structure, value, path, (node, part, at) => {
+    if (!node.isEmbedded || !isObject(part) || !isObject(part['metadata'])) return;
+    validateMetadata(errors, part['metadata'] as ObjectMeta, `${at}.metadata`);
+  });
+}
+
+export function validateMetadata(errors: FieldError[], metadata: ObjectMeta, path: string): void {
+  if (metadata.name) validateWith(errors, pathSegment, metadata.name, `${path}.name`);
+  if (metadata.namespace) validateWith(errors, dns1123Label, metadata.namespace, `${path}.namespace`);
+  validateLabels(errors, metadata.labels, `${path}.labels`);
+  validateAnnotations(errors, metadata.annotations, `${path}.annotations`);
 }
 
 function validateTypeMeta(errors: FieldError[], { apiVersion, kind }: JsonObject, path: string): void {

@@ -8,7 +8,7 @@ export interface StructuralSchema {
   readonly properties: ReadonlyMap<string, StructuralSchema>;
   /** The properties that have a default, with that default. */
   readonly propertyDefaults: readonly (readonly [name: string, value: Json])[];
-  /** The schema of `additionalProperties`; undefined if there are none. */
+  /** The schema of `additionalProperties`; undefined without that keyword. If it is false, validation refuses them. */
   readonly values: StructuralSchema | undefined;
   readonly items: StructuralSchema | undefined;
   /** The default, which also replaces a null where the schema is not nullable. */
@@ -37,17 +37,24 @@ export interface Junctors {
 }
 
 export function toStructuralSchema(schema: JSONSchemaProps): StructuralSchema {
+  return toNode(schema, false);
+}
+
+/** @param isPreserved the node is an item of a list that preserves unknown fields, which extends to its items */
+function toNode(schema: JSONSchemaProps, isPreserved: boolean): StructuralSchema {
+  const preservesUnknownFields = isPreserved || schema['x-kubernetes-preserve-unknown-fields'] === true;
   const properties = new Map(
     Object.entries(schema.properties ?? {}).map(([name, child]) => [name, toStructuralSchema(child)]),
   );
   const { additionalProperties, items: itemsSchema } = schema;
-  const items = itemsSchema === undefined || isList(itemsSchema) ? undefined : toStructuralSchema(itemsSchema);
+  const items =
+    itemsSchema === undefined || isList(itemsSchema) ? undefined : toNode(itemsSchema, preservesUnknownFields);
   const values =
     typeof additionalProperties === 'object'
       ? toStructuralSchema(additionalProperties)
-      : additionalProperties === true
-        ? toStructuralSchema({})
-        : undefined;
+      : additionalProperties === undefined
+        ? undefined
+        : toStructuralSchema({ nullable: true });
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true;
   const listType = schema['x-kubernetes-list-type'];
   const children = [...properties.values(), values, items];
@@ -61,7 +68,7 @@ export function toStructuralSchema(schema: JSONSchemaProps): StructuralSchema {
     items,
     defaultValue: schema.default === null ? undefined : (schema.default as Json | undefined),
     isNullable: schema.nullable === true,
-    preservesUnknownFields: schema['x-kubernetes-preserve-unknown-fields'] === true,
+    preservesUnknownFields,
     isEmbedded,
     needsExtensionValidation:
       isEmbedded ||

@@ -14,7 +14,7 @@ import {
 import { cachedPattern, SEARCH_STEPS_MAX } from '@wherry/cel';
 import { isInt64, isJsonNumber, type Json, type JsonObject, jsonEqual } from '@wherry/formats';
 import { formatValidator } from './formats.ts';
-import { oldField, oldItems } from './ratcheting.ts';
+import { isUnchanged, oldField, oldItems } from './ratcheting.ts';
 import type { StructuralSchema } from './structural.ts';
 
 /** Validation stops after this many errors. */
@@ -86,7 +86,7 @@ class ValueValidator {
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
       this.#validateObject(structure, value as JsonObject, result, old);
     }
-    const isRatcheted = result.errors.length > errorsBefore && old !== undefined && jsonEqual(value, old);
+    const isRatcheted = result.errors.length > errorsBefore && isUnchanged(schema, value, old);
     if (isRatcheted) result.errors.length = errorsBefore;
     result.matches += 2;
   }
@@ -242,6 +242,11 @@ class ValueValidator {
     for (const name in value) {
       const child = properties.get(name) ?? values;
       if (child === undefined) continue;
+      if (child === values && schema.additionalProperties === false) {
+        const text = `${this.#relativePath}.${name} in body is a forbidden property`;
+        this.#add(result, invalidValue(this.#path || '<nil>', name, text));
+        continue;
+      }
       this.#steps.push(name);
       this.validate(child, value[name] as Json, result, oldField(old, name));
       this.#steps.pop();
