@@ -54,6 +54,7 @@ describe('expressions that are true', () => {
     '"  x ".trim() == "x" && "aXa".lowerAscii() == "axa" && "aba".replace("a", "c", 1) == "cba" && "abcb".indexOf("b", 2) == 3 && "abcb".lastIndexOf("b") == 3',
     '"abc123def45".find("[0-9]+") == "123" && "123 abc 456".findAll("[0-9]+") == ["123", "456"] && "1 2 3".findAll("[0-9]", 2) == ["1", "2"] && "x1".matches("^x\\\\d$")',
     '[3, 1, 2].sum() == 6 && [3, 1].min() == 1 && ["a", "b"].max() == "b" && [1, 2].isSorted() && ![2, 1].isSorted() && [1, 2, 1].lastIndexOf(1) == 2',
+    '["bb", "a", "ccc"].sortBy(x, -x.size()) == ["ccc", "bb", "a"] && [{"n": 2}, {"n": 1}].sortBy(x, x.n)[0].n == 1',
     '[3, 1, 2].sort() == [1, 2, 3] && [1, 2, 3].slice(1, 2) == [2] && [1, 1].distinct() == [1] && [[1], [2]].flatten() == [1, 2] && [1, 2].reverse() == [2, 1]',
     '[{"a": dyn(1)}, {"a": dyn(1.0)}, {"a": dyn("1")}].distinct().size() == 2 && sets.contains([[dyn(1), dyn(2u)]], [[dyn(1.0), dyn(2)]])',
     '"a-b-c".replace("-", "$&$$") == "a$&$$b$&$$c"',

@@ -1,8 +1,8 @@
 // The static cost estimate of one function call.
-// Upstream: cel-go, checker/cost.go; k8s.io/apiserver/pkg/cel/library/cost.go, EstimateCallCost.
+// Upstream: cel-go, checker/cost.go, ext/lists.go; k8s.io/apiserver/pkg/cel/library/cost.go, EstimateCallCost.
 import type { Overload } from '../functions/declaration.ts';
 import type { Expression } from '../syntax/expression.ts';
-import { parametersOf, type Type } from '../types/type.ts';
+import { optionalValue, parametersOf, type Type } from '../types/type.ts';
 import { AUTHORIZATION, CHARACTER, LIST, OBJECT, PATTERN_CHARACTER } from './actual.ts';
 import type { SizeMax } from './estimate.ts';
 import { add, exactly, multiply, ONE, type Range, scale, UNKNOWN, union } from './range.ts';
@@ -79,7 +79,8 @@ const traversing: Estimate = ({ receiver, sizeMax }) => {
 const comparison: Estimate = ({ overload, args: [one, other] }) => {
   if (overload.name !== '_==_' && overload.name !== '_!=_' && !isStringOrBytes(overload.parameters[0]))
     return undefined;
-  const isOpaque = one?.type.kind === 'opaque' && one.type.name !== 'kubernetes.URL';
+  const isOpaque =
+    one?.type.kind === 'opaque' && one.type.name !== 'kubernetes.URL' && optionalValue(one.type) === undefined;
   if (overload.name === '_==_' && isOpaque && other?.type.kind === 'opaque') return undefined;
   const max = Math.min(size(one).max, size(other).max);
   return { cost: stringCost({ min: Math.min(1, max), max }) };
@@ -131,6 +132,31 @@ const everyPair =
   (times: number): Estimate =>
   ({ args: [one, other] }) => ({ cost: add(scale(multiply(size(one), size(other)), times), ONE) });
 
+/** For a function that makes a list of at most `length` elements, at `factor` units each. */
+const makingList = (length: Range, factor = 1): CallEstimate => ({
+  cost: add(scale(length, factor), ONE, exactly(LIST)),
+  size: length,
+});
+
+/** The value of an int literal, but at least 0; `otherwise` for any other expression. */
+function literalCount(operand: Operand | undefined, otherwise: number): number {
+  const expression = operand?.expression;
+  if (expression?.kind !== 'literal' || typeof expression.value !== 'bigint') return otherwise;
+  return Math.max(0, Number(expression.value));
+}
+
+const slicing: Estimate = ({ receiver, args: [start, end] }) => {
+  const length = literalCount(end, size(receiver).max) - literalCount(start, 0);
+  return makingList(exactly(length < 0 ? UNKNOWN.max : length));
+};
+
+/** As upstream, the number of comparisons also stands for the length of the result. */
+const sorting: Estimate = ({ overload, receiver, args }) => {
+  const count = size(args[0] ?? receiver);
+  const [key] = parametersOf(overload.parameters.at(-1) as Type);
+  return makingList(multiply(count, count), isStringOrBytes(key) ? 2 + CHARACTER : 2);
+};
+
 const ADDRESS = { min: 4, max: 16 };
 
 const cidrContains: Estimate = ({ overload, args }) => {
@@ -171,6 +197,16 @@ const ESTIMATES: ReadonlyMap<string, Estimate> = new Map<string, Estimate>([
       size: { min: size(args[0]).min + 2, max: size(args[0]).max * 2 + 2 },
     }),
   ],
+  ['slice', slicing],
+  ['lists.range', ({ args }) => makingList(exactly(literalCount(args[0], UNKNOWN.max)))],
+  ['reverse', ({ receiver }) => makingList(size(receiver))],
+  [
+    'flatten',
+    ({ receiver, args }) => makingList(size(receiver), args.length === 0 ? 1 : literalCount(args[0], UNKNOWN.max)),
+  ],
+  ['distinct', ({ receiver }) => makingList(multiply(size(receiver), size(receiver)), 2)],
+  ['sort', sorting],
+  ['@sortByAssociatedKeys', sorting],
   ['replace', replacement],
   ['split', splitting],
   ['join', listJoin],

@@ -9,6 +9,7 @@ const schema: Schema = {
   type: 'object',
   properties: {
     s: text(1_000_000),
+    few: { type: 'array', maxItems: 10, items: text(5) },
     l: { type: 'array', maxItems: 1_000_000, items: text(100) },
     n: { type: 'array', maxItems: 10_000_000, items: { type: 'integer' } },
     m: { type: 'object', maxProperties: 1_000_000, additionalProperties: text(100) },
@@ -67,11 +68,31 @@ const factors: readonly (readonly [string, number])[] = [
   ['self.o.all(x, has(x.a) && has(x.b) && has(x.d) && has(x.e) && has(x.a) && !has(x.a))', 1],
 ];
 
+function costMax(source: string): number {
+  const compiled = environment.compile(source);
+  if ('error' in compiled || root === undefined) throw new Error('The rule does not compile');
+  return estimateCost(compiled.program.checked, (path) => sizeMaxAt(root, path)).max;
+}
+
 describe('estimateCost', () => {
+  // By the formulas of cel-go's ext/lists.go. Reading the list costs 2, and making one 11.
+  it.each([
+    ['self.few.reverse()', 23],
+    ['self.few.slice(1, 4)', 16],
+    ['self.few.distinct()', 213],
+    ['self.few.sort()', 223],
+    ['dyn([self.few]).flatten(2)', 26],
+    ['lists.range(5)', 16],
+    ['lists.range(5).all(x, true)', 32],
+  ])('%s costs %d', (source, cost) => {
+    expect(costMax(source)).toBe(cost);
+  });
+
+  it('knows no bound for a comparison of optionals, as the official kube-apiserver', () => {
+    expect(costMax('self.?s == self.?s')).toBeGreaterThan(1e18);
+  });
+
   it.each(factors)('%s is %d times the cost limit', (source, factor) => {
-    const compiled = environment.compile(source);
-    if ('error' in compiled || root === undefined) throw new Error('The rule does not compile');
-    const { max } = estimateCost(compiled.program.checked, (path) => sizeMaxAt(root, path));
-    expect(max / 10_000_000).toBeCloseTo(factor, 5);
+    expect(costMax(source) / 10_000_000).toBeCloseTo(factor, 5);
   });
 });

@@ -1,4 +1,4 @@
-// Upstream: cel-go, parser/macro.go, ext/comprehensions.go.
+// Upstream: cel-go, parser/macro.go, ext/comprehensions.go, ext/lists.go.
 import {
   ACCUMULATOR,
   type Call,
@@ -163,6 +163,16 @@ function binding({ arguments: args, offset }: Call): Expression | Issue {
   return bindName(variable.name, value, result, offset);
 }
 
+/** `list.sortBy(x, key(x))`, which evaluates the list once. */
+function sortBy(macroCall: MacroCall): Expression {
+  const { target, offset } = macroCall;
+  const input = '@__sortBy_input__';
+  const keys = map({ ...macroCall, target: identifier(input, offset) });
+  const name = '@sortByAssociatedKeys';
+  const sorted: Call = { kind: 'call', offset, name, target: identifier(input, offset), arguments: [keys] };
+  return bindName(input, target, sorted, offset);
+}
+
 /** `value.optMap(x, f(x))` and `value.optFlatMap(x, f(x))`. */
 function optional(wrapped: boolean): Macro['expand'] {
   return ({ target, variables, rest, offset }) => {
@@ -185,6 +195,7 @@ const MACROS: ReadonlyMap<string, Macro> = new Map<string, Macro>([
   ['map/2', { variables: 1, invalidVariable: IDENTIFIER, expand: map }],
   ['map/3', { variables: 1, invalidVariable: IDENTIFIER, expand: map }],
   ['filter/2', { variables: 1, invalidVariable: IDENTIFIER, expand: filter }],
+  ['sortBy/2', { variables: 1, invalidVariable: IDENTIFIER, expand: sortBy }],
   ['all/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: all }],
   ['exists/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: exists }],
   ['exists_one/3', { variables: 2, invalidVariable: SIMPLE_NAME, expand: existsOne }],
