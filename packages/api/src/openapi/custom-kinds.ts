@@ -11,6 +11,8 @@ export interface CustomKind {
   readonly resource: ServedResource;
   /** Undefined if the version has no schema. */
   readonly schema: JSONSchemaProps | undefined;
+  /** As a field selector names them: `spec.color`. */
+  readonly selectableFields?: readonly string[];
 }
 
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
@@ -22,11 +24,13 @@ const EMBEDDED = 'x-kubernetes-embedded-resource';
 const INT_OR_STRING = 'x-kubernetes-int-or-string';
 
 /** The schemas of the kind and its list kind, by definition name. */
-export function customSchemas({ resource, schema }: CustomKind, style: Style): Json {
+export function customSchemas({ resource, schema, selectableFields = [] }: CustomKind, style: Style): Json {
   const { group, version, kind, listKind = `${kind}List`, resource: plural } = resource;
   const name = definitionName({ group, version, kind });
+  const paths = selectableFields.map((fieldPath) => ({ fieldPath }));
+  const selectable = paths.length === 0 ? {} : { 'x-kubernetes-selectable-fields': paths };
   return {
-    [name]: { ...kindSchema(schema, style), ...typeExtension({ group, version, kind }) },
+    [name]: { ...kindSchema(schema, style), ...typeExtension({ group, version, kind }), ...selectable },
     [definitionName({ group, version, kind: listKind })]: {
       description: `${listKind} is a list of ${kind}`,
       type: 'object',
@@ -37,6 +41,7 @@ export function customSchemas({ resource, schema }: CustomKind, style: Style): J
         metadata: reference(listMeta, 'Metadata of the list', style),
       },
       ...typeExtension({ group, version, kind: listKind }),
+      ...selectable,
     },
   };
 }

@@ -154,7 +154,10 @@ export class KindTable {
   /** The custom resources with their schemas. */
   custom(): readonly CustomKind[] {
     return [...this.#served.values()]
-      .flatMap(({ resource, custom }) => (custom === undefined ? [] : { resource, schema: custom.schema }))
+      .flatMap(({ resource, custom, strategy }) => {
+        if (custom === undefined) return [];
+        return { resource, schema: custom.schema, selectableFields: Object.keys(strategy.fieldSelectors ?? {}) };
+      })
       .sort((left, right) => byDiscoveryOrder(left.resource, right.resource));
   }
 

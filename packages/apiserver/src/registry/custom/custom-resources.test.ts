@@ -108,7 +108,9 @@ describe('a CustomResourceDefinition', () => {
   });
 
   it('appears in discovery and OpenAPI', async () => {
-    await define(definition('lamps', { subresources: { status: {} } }));
+    await define(
+      definition('lamps', { subresources: { status: {} }, selectableFields: [{ jsonPath: '.spec.color' }] }),
+    );
     expect((await api.request('GET', '/apis/shop.example/v1')).text).toContain('"name":"lamps/status"');
     const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
     expect((await api.request('GET', '/apis', { headers: { accept } })).text).toContain(
@@ -122,6 +124,7 @@ describe('a CustomResourceDefinition', () => {
     expect((await api.request('GET', '/openapi/v2')).headers['etag']).not.toBe(headers['etag']);
     const document = (await api.request('GET', '/openapi/v3/apis/shop.example/v1')).text;
     expect(document).toContain('example.shop.v1.Rug');
+    expect(document).toContain('"x-kubernetes-selectable-fields":[{"fieldPath":"spec.color"}]');
     // kubectl would send such patches if they were listed.
     expect(document).not.toContain('strategic-merge');
   });
