@@ -20,6 +20,7 @@ const answers: readonly (readonly [string, string])[] = [
   ['quantity("50M").compareTo(quantity("50Mi"))', '-1'],
   ['quantity("1500m").isInteger()', 'false'],
   ['quantity("10").add(5) == quantity("15")', 'true'],
+  ['url("/a?x=1;y=2&z").getQuery()', '{"z":[""]}'],
   ['quantity("1Ki").asInteger()', '1024'],
   ['isQuantity("1.5e3")', 'true'],
   ['isQuantity("1Kii")', 'false'],

@@ -59,7 +59,9 @@ const escapedPath = (path: string): string =>
   /^[\w.~!$&'()*+,;=:@/[\]%-]*$/.test(path) ? path : encodeURI(decodeURIComponent(path));
 
 function parseQuery({ parts }: UrlValue): Value {
-  const byKey = Map.groupBy(new URLSearchParams(parts.query), ([key]) => key);
+  // Go drops a parameter that contains a semicolon.
+  const kept = parts.query.split('&').filter((parameter) => !parameter.includes(';'));
+  const byKey = Map.groupBy(new URLSearchParams(kept.join('&')), ([key]) => key);
   return new EntryMap([...byKey].map(([key, pairs]) => [key, new ArrayList(pairs.map(([, value]) => value))] as const));
 }
 
