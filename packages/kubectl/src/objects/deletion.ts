@@ -1,16 +1,16 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/delete/delete.go.
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, isForbidden } from '@wherry/api';
 import type { DeleteOptions, PropagationPolicy } from '@wherry/client';
 import { unlessNotFound } from '@wherry/client';
 import { ownValue } from '@wherry/formats';
 import type { DeletionFlags } from '../command-line/flags.ts';
 import { parseInteger } from '../command-line/integers.ts';
 import { CommandError } from '../errors/command-error.ts';
-import { pollUntilDeadline } from '../session/poll.ts';
 import type { Session } from '../session/session.ts';
+import { watchUntil } from '../session/watch-until.ts';
 import { scopeOf } from './manifest-mapping.ts';
 import type { Target } from './targets.ts';
-import { fetchTarget } from './targets.ts';
+import { conditionOn, fetchTarget } from './targets.ts';
 
 const PROPAGATION: Readonly<Record<string, PropagationPolicy>> = {
   background: 'Background',
@@ -47,20 +47,23 @@ export async function deleteTarget(
   return { ...target, uid: 'details' in response ? response.details?.uid : (response as ApiObject).metadata?.uid };
 }
 
-const POLL_MS = 200;
-
 /**
  * Waits until an object is deleted, or replaced by another with the same name.
  * @param untilMs the deadline on the monotonic clock; infinity waits forever
  */
-export function waitUntilGone(
+export async function waitUntilGone(
   session: Session,
   target: Target & { readonly uid: string | undefined },
   untilMs: number,
 ): Promise<void> {
-  const on = `${target.resource.resource}/${target.name}`;
-  return pollUntilDeadline(session, { everyMs: POLL_MS, untilMs, on }, async () => {
-    const object = await unlessNotFound(fetchTarget(session, target));
-    return object === undefined || (target.uid !== undefined && object.metadata?.uid !== target.uid);
-  });
+  const isGone = (object: ApiObject | undefined): boolean =>
+    object === undefined || (target.uid !== undefined && object.metadata?.uid !== target.uid);
+  try {
+    if (isGone(await unlessNotFound(fetchTarget(session, target)))) return;
+  } catch (error) {
+    // A user who may delete an object, but not read it, cannot wait.
+    if (isForbidden(error)) return;
+    throw error;
+  }
+  await watchUntil(session, target, { untilMs, awaited: conditionOn(target) }, isGone);
 }

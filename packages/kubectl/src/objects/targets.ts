@@ -89,3 +89,8 @@ export function fetchTarget<T extends ApiObject = ApiObject>(session: Session, t
   if (session.isLocal) return Promise.resolve(target.manifest as T);
   return session.client.get(target.resource, target.name, scopeOf(target.namespace)) as Promise<T>;
 }
+
+/** What `wait` and `delete` have waited for, in the message of a timeout. */
+export function conditionOn({ resource, name }: Target): string {
+  return `the condition on ${resource.resource}/${name}`;
+}

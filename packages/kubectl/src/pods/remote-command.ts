@@ -57,7 +57,7 @@ export async function runWithStreams(
   const socket = openSocket(await session.authenticate(), path, [V5, 'v4.channel.k8s.io']);
   return new Promise<number>((resolve, reject) => {
     let code: number | undefined;
-    session.signal.addEventListener('abort', () => socket.close());
+    session.signal.addEventListener('abort', () => socket.terminate());
     onSocketError(socket, reject);
     socket.on('open', () => {
       onOpen(socket);

@@ -9,27 +9,30 @@ export function deadlineAfter({ clock }: Context, timeout: string): number {
   return timeoutMs > 0 ? clock.monotonicMs() + timeoutMs : Number.POSITIVE_INFINITY;
 }
 
-interface Poll {
-  readonly everyMs: number;
-  /** On the monotonic clock. */
+export interface Deadline {
+  /** On the monotonic clock. Infinity waits forever. */
   readonly untilMs: number;
-  /** The object to name in the timeout's message, as `resource/name`. */
-  readonly on?: string;
+  /** What was waited for, in the timeout's message. By default `the condition`. */
+  readonly awaited?: string;
+}
+
+export function timeoutError({ awaited = 'the condition' }: Deadline): CommandError {
+  return new CommandError(`timed out waiting for ${awaited}`);
 }
 
 /**
- * Polls `isDone` at least once.
+ * Polls `isDone` at least once. A request that fails ends the wait.
  * @throws CommandError after the deadline; the signal's reason when interrupted
  */
 export async function pollUntilDeadline(
   { clock, signal }: Context,
-  { everyMs, untilMs, on }: Poll,
+  poll: Deadline & { readonly everyMs: number },
   isDone: () => Promise<boolean>,
 ): Promise<void> {
-  const done = await pollUntil(clock, everyMs, signal, async () => {
+  const done = await pollUntil(clock, poll.everyMs, signal, async () => {
     if (await isDone()) return true;
-    if (clock.monotonicMs() < untilMs) return false;
-    throw new CommandError(`timed out waiting for the condition${on === undefined ? '' : ` on ${on}`}`);
+    if (clock.monotonicMs() < poll.untilMs) return false;
+    throw timeoutError(poll);
   });
   if (!done) signal.throwIfAborted();
 }

@@ -50,7 +50,7 @@ export async function withSession<T>(
     context.terminal.err(`Warning: ${warning}`);
     if (flags.warningsAsErrors === true) outcomeOf(context).exitCode = 1;
   };
-  const client = new ApiClient(withWarnings(transport, warn));
+  const client = new ApiClient(withWarnings(withDefaultSignal(transport, context.signal), warn));
   try {
     return await work({
       ...context,
@@ -81,6 +81,14 @@ function localSession(context: Context, { namespace }: ConnectionFlags): Session
     namespace: namespace || 'default',
     namespaceGiven: Boolean(namespace),
     isLocal: true,
+  };
+}
+
+/** Lets the signal end each request that has none of its own, so that a server that does not answer cannot hold the command. */
+function withDefaultSignal(inner: Transport, signal: AbortSignal): Transport {
+  return {
+    request: (request) => inner.request({ ...request, signal: request.signal ?? signal }),
+    close: () => inner.close(),
   };
 }
 

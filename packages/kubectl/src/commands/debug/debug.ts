@@ -7,7 +7,7 @@ import { isObject, type JsonObject, messageOf, withoutUndefined } from '@wherry/
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
-import { pollUntilDeadline } from '../../session/poll.ts';
+import { watchPodUntil } from '../../pods/watch-pod.ts';
 import type { Session } from '../../session/session.ts';
 import { attachOrLog } from '../exec/exec.ts';
 import type { DebugFlags } from './command.ts';
@@ -125,8 +125,7 @@ async function attachWhenStarted(session: Session, pod: Pod, container: string, 
   const { name = '', namespace = session.namespace } = pod.metadata ?? {};
   let hasEnded = false;
   let warned: string | undefined;
-  await pollUntilDeadline(session, { everyMs: 200, untilMs: Number.POSITIVE_INFINITY }, async () => {
-    const { status } = await session.client.get(resources.pods, name, { namespace });
+  await watchPodUntil(session, { name, namespace }, Number.POSITIVE_INFINITY, ({ status }) => {
     const statuses = [status?.initContainerStatuses, status?.containerStatuses, status?.ephemeralContainerStatuses];
     const { waiting, running, terminated } = statuses.flat().find((one) => one?.name === container)?.state ?? {};
     if (waiting?.message && waiting.message !== warned && flags.quiet !== true)

@@ -1,10 +1,19 @@
 // Upstream: k8s.io/kubectl/pkg/drain/drain.go.
-import { type ApiObject, controllerOf, isNotFound, objectKey, type Pod, resources, StatusError } from '@wherry/api';
-import { pollUntil, unlessNotFound } from '@wherry/client';
-import { pause } from '@wherry/daemon';
+import {
+  type ApiObject,
+  controllerOf,
+  isNamespaceTerminating,
+  isNotFound,
+  isTooManyRequests,
+  objectKey,
+  type Pod,
+  resources,
+} from '@wherry/api';
+import { unlessNotFound } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { dryRunSuffix } from '../../command-line/dry-run.ts';
+import { durationMs } from '../../command-line/durations.ts';
 import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { report } from '../../objects/report.ts';
@@ -12,7 +21,7 @@ import { deadlineAfter } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { DrainFlags } from './command.ts';
 import { cordon, nodeNames } from './cordon.ts';
-import { podDeleteStatus } from './filters.ts';
+import { isTerminatingTooLong, podDeleteStatus } from './filters.ts';
 
 /** Interval between retries of an eviction that a PodDisruptionBudget blocks. */
 const RETRY_MS = 5000;
@@ -33,7 +42,7 @@ class UndeletablePodsError extends CommandError {
 
 export function drain(context: Context, names: readonly string[], flags: DrainFlags): Promise<void> {
   parseInteger('--grace-period', flags.gracePeriod);
-  const untilMs = deadlineAfter(context, flags.timeout);
+  durationMs('--timeout', flags.timeout);
   return withSession(context, flags, async (session) => {
     const nodes = await nodeNames(session, 'drain', names, flags);
     for (const name of nodes) await cordon(session, name, true, flags);
@@ -41,8 +50,7 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
     const problems: string[] = [];
     for (const name of nodes) {
       try {
-        await drainOne(session, name, flags, untilMs);
-
+        await drainOne(session, name, flags);
         await report(context, flags, await session.discovery.find('nodes'), { metadata: { name } }, 'drained');
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
@@ -60,17 +68,14 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
   });
 }
 
-async function drainOne(session: Session, node: string, flags: DrainFlags, untilMs: number): Promise<void> {
+async function drainOne(session: Session, node: string, flags: DrainFlags): Promise<void> {
   const selector = flags.podSelector === undefined ? {} : { labelSelector: flags.podSelector };
   const { items } = await session.client.list(resources.pods, { fieldSelector: `spec.nodeName=${node}`, ...selector });
   const evictable = await podsToEvict(session, items, flags);
 
-  const started = evictable.map((pod) => {
-    if (flags.disableEviction !== true || flags.dryRun === 'client')
-      session.terminal.out(`evicting pod ${objectKey(pod)}${dryRunSuffix(flags.dryRun)}`);
-    return removePod(session, pod, flags, untilMs);
-  });
-  const results = await Promise.allSettled(started);
+  const untilMs = deadlineAfter(session, flags.timeout);
+  const results = await Promise.allSettled(evictable.map((pod) => removePod(session, pod, flags, untilMs)));
+  session.signal.throwIfAborted();
   const failures = results.filter((result) => result.status === 'rejected').map(({ reason }) => reason as unknown);
   if (failures.length > 0) {
     const texts = failures.map(messageOf);
@@ -123,39 +128,56 @@ async function orphanedDaemonPods(session: Session, pods: readonly Pod[]): Promi
 }
 
 async function removePod(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
-  if (flags.dryRun === 'client') return;
-  const { name = '', namespace = '', uid } = pod.metadata ?? {};
-  const { clock, signal } = session;
-  const checkDeadline = (): void => {
-    if (clock.monotonicMs() >= untilMs) {
-      throw new CommandError(
-        `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached: ${flags.timeout}`,
-      );
-    }
-  };
+  if (flags.dryRun === 'client') return session.terminal.out(`evicting pod ${objectKey(pod)} (dry run)`);
+  const exists = await evictWithRetries(session, pod, flags, untilMs);
+  if (!exists || flags.dryRun === 'server') return;
+  const { name = '', namespace = '' } = pod.metadata ?? {};
+  await waitUntilRemoved(session, pod, flags, untilMs).catch((cause: unknown) => {
+    const subject = `pod "${name}" in namespace "${namespace}"`;
+    throw new CommandError(`error when waiting for ${subject} to terminate: ${messageOf(cause)}`, { cause });
+  });
+}
+
+/** @returns false if the pod is already gone */
+async function evictWithRetries(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<boolean> {
+  const { name = '', namespace = '', deletionTimestamp } = pod.metadata ?? {};
+  const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
   for (;;) {
+    if (flags.disableEviction !== true)
+      session.terminal.out(`evicting pod ${objectKey(pod)}${dryRunSuffix(flags.dryRun)}`);
     try {
       await requestRemoval(session, pod, flags);
-      break;
-    } catch (error) {
-      if (isNotFound(error)) return;
-      if (!(error instanceof StatusError) || error.reason !== 'TooManyRequests') throw error;
-      session.terminal.err(
-        `error when evicting pods/"${name}" -n "${namespace}" (will retry after 5s): ${error.message}`,
-      );
-      if (!(await pause(clock, RETRY_MS, signal))) signal.throwIfAborted();
-      checkDeadline();
+      return true;
+    } catch (cause) {
+      if (isNotFound(cause)) return false;
+      // A terminating namespace accepts no Eviction, but its pods are deleted with it.
+      if (isNamespaceTerminating(cause) && deletionTimestamp !== undefined) return true;
+      if (!isTooManyRequests(cause) && !isNamespaceTerminating(cause))
+        throw new CommandError(`${failure}: ${messageOf(cause)}`, { cause });
+      session.terminal.err(`${failure} (will retry after 5s): ${messageOf(cause)}`);
     }
-  }
-  if (flags.dryRun === 'server') return;
-  const done = await pollUntil(clock, POLL_MS, signal, async () => {
+    await session.clock.sleep(RETRY_MS, session.signal);
+    if (session.clock.monotonicMs() >= untilMs)
+      throw new CommandError(`${failure}: global timeout reached: ${flags.timeout}`);
     const current = await unlessNotFound(session.client.get(resources.pods, name, { namespace }));
-    if (current === undefined || current.metadata.uid !== uid) return true;
-    checkDeadline();
-    return false;
-  });
-  if (!done) signal.throwIfAborted();
-  session.terminal.out(`pod/${name} ${flags.disableEviction === true ? 'deleted' : 'evicted'}`);
+    if (current === undefined) return false;
+    if (current.metadata.deletionTimestamp !== undefined) return true;
+  }
+}
+
+async function waitUntilRemoved(session: Session, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
+  const { name = '', namespace = '', uid } = pod.metadata ?? {};
+  const { clock, signal, terminal } = session;
+  const skipWaitSeconds = Number(flags.skipWaitForDeleteTimeout);
+  for (;;) {
+    const current = await unlessNotFound(session.client.get(resources.pods, name, { namespace }));
+    if (current === undefined || current.metadata.uid !== uid)
+      return terminal.out(`pod/${name} ${flags.disableEviction === true ? 'deleted' : 'evicted'}`);
+    if (isTerminatingTooLong(current, { skipWaitSeconds, nowMs: clock.now() }))
+      return terminal.out(`pod "${name}" has DeletionTimestamp older than ${skipWaitSeconds} seconds, skipping`);
+    if (clock.monotonicMs() >= untilMs) throw new CommandError('context deadline exceeded');
+    await clock.sleep(POLL_MS, signal);
+  }
 }
 
 async function requestRemoval(session: Session, pod: Pod, flags: DrainFlags): Promise<void> {

@@ -36,10 +36,7 @@ export function podDeleteStatus(pod: Pod, options: DrainOptions): PodDeleteStatu
       ? { kind: 'leave', warning: 'ignoring DaemonSet-managed Pods' }
       : { kind: 'refuse', reason: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
   }
-  if (metadata?.deletionTimestamp !== undefined && options.skipWaitSeconds > 0) {
-    const terminatingSeconds = (options.nowMs - Date.parse(metadata.deletionTimestamp)) / 1000;
-    if (terminatingSeconds > options.skipWaitSeconds) return { kind: 'leave' };
-  }
+  if (isTerminatingTooLong(pod, options)) return { kind: 'leave' };
   const hasLocalData = spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) === true && !isFinished;
   if (hasLocalData && !options.deleteEmptyDirData) {
     return { kind: 'refuse', reason: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)' };
@@ -51,4 +48,13 @@ export function podDeleteStatus(pod: Pod, options: DrainOptions): PodDeleteStatu
     return { kind: 'evict', warning: 'deleting Pods that declare no controller' };
   }
   return { kind: 'evict', ...localWarning };
+}
+
+/** Whether --skip-wait-for-delete-timeout applies to the pod. */
+export function isTerminatingTooLong(
+  { metadata }: Pod,
+  { skipWaitSeconds, nowMs }: Pick<DrainOptions, 'skipWaitSeconds' | 'nowMs'>,
+): boolean {
+  if (metadata?.deletionTimestamp === undefined || skipWaitSeconds <= 0) return false;
+  return (nowMs - Date.parse(metadata.deletionTimestamp)) / 1000 > skipWaitSeconds;
 }

@@ -1,11 +1,13 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/events/events.go.
 import { type Event, resources } from '@wherry/api';
-import { type Context, outcomeOf } from '../../command-line/context.ts';
+import { collectionPath } from '@wherry/client';
+import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { lastMs, seenText } from '../../objects/event-times.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
 import { parseOutput, printObjects } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
+import { watchOnce } from '../../session/watch-once.ts';
 import type { EventFlags } from './command.ts';
 
 export function events(context: Context, flags: EventFlags): Promise<void> {
@@ -22,10 +24,30 @@ async function show(session: Session, flags: EventFlags): Promise<void> {
   const list = await session.client.list(resources.events, scope);
   const selected = list.items.filter((event) => matchesTypes(event, flags)).sort((a, b) => lastMs(a) - lastMs(b));
   const format = parseOutput(flags.output, session.machine);
+  const changes = async function* (): AsyncGenerator<Event> {
+    const { namespace, ...selector } = scope;
+    const query = new URLSearchParams({
+      ...selector,
+      watch: 'true',
+      resourceVersion: list.metadata.resourceVersion ?? '',
+    });
+    const path = `${collectionPath(resources.events, namespace)}?${query}`;
+    for await (const { type, object } of watchOnce<Event>(session, path, 'application/json')) {
+      if (type !== 'DELETED' && matchesTypes(object, flags)) yield object;
+    }
+  };
   if (format.kind !== 'table') {
     const resource = await session.discovery.find('events');
-    const objects = selected.map((object) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...object } }));
-    return session.terminal.write(printObjects(format, objects, false));
+    const printed = (event: Event) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...event } });
+    if (flags.watch !== true) return session.terminal.write(printObjects(format, selected.map(printed), false));
+    let separator = '';
+    for (const events of [selected, changes()]) {
+      for await (const event of events) {
+        await session.terminal.write(separator + printObjects(format, [printed(event)], true));
+        if (format.kind === 'yaml') separator = '---\n';
+      }
+    }
+    return;
   }
   if (selected.length === 0 && flags.watch !== true) {
     session.terminal.err(
@@ -39,17 +61,8 @@ async function show(session: Session, flags: EventFlags): Promise<void> {
   const rows = selected.map((event) => row(session, event, flags));
   for (const line of aligner.align(flags.headers ? [heading, ...rows] : rows)) session.terminal.out(line);
   if (flags.watch !== true) return;
-  const resourceVersion = list.metadata.resourceVersion ?? '';
-  const { signal } = session;
-  try {
-    const changes = session.client.watch(resources.events, { ...scope, resourceVersion, signal });
-    for await (const { type, object } of changes) {
-      if (type === 'DELETED' || !matchesTypes(object, flags)) continue;
-      for (const line of aligner.align([row(session, object, flags)])) session.terminal.out(line);
-    }
-  } catch (error) {
-    if (!signal.aborted) throw error;
-    outcomeOf(session).exitCode = 130;
+  for await (const event of changes()) {
+    for (const line of aligner.align([row(session, event, flags)])) session.terminal.out(line);
   }
 }
 

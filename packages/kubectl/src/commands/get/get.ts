@@ -33,6 +33,8 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
     if (isWatch && new Set(selections.map(({ resource }) => resource.resource)).size > 1) {
       throw new CommandError('you may only specify a single resource type');
     }
+    if (isWatch && selections.length > 1)
+      throw new CommandError('you may only watch a single resource or type of resource at a time');
     if (flags.subresource !== undefined && selections.some(({ name }) => name === undefined))
       throw new CommandError('subresource cannot be used when bulk resources are specified');
     if (flags.subresource !== undefined && isWatch) throw new CommandError('a subresource cannot be watched');

@@ -1,19 +1,14 @@
-import { type ApiObject, groupVersion, type Status, StatusError, type Table } from '@wherry/api';
-import { lines, withoutManagedFields } from '@wherry/client';
-import { goJson, parseJson } from '@wherry/formats';
-import { outcomeOf } from '../../command-line/context.ts';
+import { type ApiObject, groupVersion, type Table } from '@wherry/api';
+import { unlessNotFound, withoutManagedFields } from '@wherry/client';
+import { goJson } from '@wherry/formats';
 import type { Selection } from '../../objects/selection.ts';
 import { ColumnAligner } from '../../printers/columns.ts';
 import { type OutputFormat, printObjects } from '../../printers/printer.ts';
 import { tableCells } from '../../printers/table.ts';
 import type { Session } from '../../session/session.ts';
+import { type Change, watchOnce } from '../../session/watch-once.ts';
 import type { GetFlags } from './command.ts';
 import { includeObject, listOptions, TABLE_ACCEPT, tableOptions, watchPath } from './requests.ts';
-
-interface Change<T> {
-  readonly type: string;
-  readonly object: T;
-}
 
 /** Prints the current rows, then a row for each change, until the watch ends or is interrupted. */
 export async function watchTable(
@@ -69,36 +64,35 @@ export async function watchObjects(
     printed++;
     return session.terminal.write(separator + printObjects(format, [{ resource, object: typed }], true, options));
   };
-  const options =
-    name === undefined ? listOptions(session, flags) : { namespace, fieldSelector: `metadata.name=${name}` };
-  if (name !== undefined && flags.ignoreNotFound !== true) await session.client.get(resource, name, { namespace });
-  const list = await session.client.list(resource, options);
-  if (flags.watchOnly !== true) for (const item of list.items) await print(item, 'ADDED');
-  const resourceVersion = list.metadata.resourceVersion ?? '';
+  const request = name === undefined ? undefined : session.client.get(resource, name, { namespace });
+  const single = await (request !== undefined && flags.ignoreNotFound === true ? unlessNotFound(request) : request);
+  if (name !== undefined && single === undefined) return;
+  const { items, metadata } =
+    single === undefined
+      ? await session.client.list(resource, listOptions(session, flags))
+      : { items: [single], metadata: single.metadata };
+  if (flags.watchOnly !== true) for (const item of items) await print(item, 'ADDED');
+  const resourceVersion = metadata.resourceVersion ?? '';
   const changes = watchChanges<ApiObject>(session, selection, flags, resourceVersion, 'application/json');
   for await (const { type, object } of changes) await print(object, type);
 }
 
-async function* watchChanges<T>(
+/** @param resourceVersion of what has been printed */
+async function* watchChanges<T extends ApiObject>(
   session: Session,
   selection: Selection,
   flags: GetFlags,
   resourceVersion: string,
   accept: string,
 ): AsyncGenerator<Change<T>> {
-  const query = { watch: 'true', resourceVersion, includeObject: includeObject(flags) };
-  const path = watchPath(session, selection, flags, query);
-  const { signal } = session;
-  try {
-    const response = await session.client.raw({ method: 'GET', path, headers: { accept }, signal });
-    for await (const line of lines(response.body)) {
-      const change = parseJson(line.toString('utf8')) as Change<T>;
-      if (change.type === 'ERROR') throw new StatusError(change.object as unknown as Status);
-      if (change.type !== 'BOOKMARK') yield change;
-    }
-  } catch (error) {
-    if (!signal.aborted) throw error;
-    // Ctrl-C is the normal end of a watch. 130 is the shell's exit code for SIGINT.
-    outcomeOf(session).exitCode = 130;
+  // The version of a single object is that of its last change, which may be too old to watch from. So that watch starts
+  // with the current state.
+  const since = selection.name === undefined ? { resourceVersion } : {};
+  const path = watchPath(session, selection, flags, { watch: 'true', ...since, includeObject: includeObject(flags) });
+  let isFirstState = selection.name !== undefined;
+  for await (const change of watchOnce<T>(session, path, accept)) {
+    if (!isFirstState) yield change;
+    else if (change.object.metadata?.resourceVersion !== resourceVersion) yield { ...change, type: 'MODIFIED' };
+    isFirstState = false;
   }
 }

@@ -1,19 +1,21 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/logs/logs.go.
 import { isNotFound, type Pod, resources } from '@wherry/api';
 import { lines, objectPath } from '@wherry/client';
-import { type Context, outcomeOf } from '../../command-line/context.ts';
+import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
-import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { describeError, Exit } from '../../errors/failure.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
 import { podsOf, podTarget } from '../../pods/choose-pods.ts';
 import { forLogs } from '../../pods/pod-order.ts';
 import { type Session, withSession } from '../../session/session.ts';
+import { INTERRUPTED_EXIT_CODE } from '../../session/watch-until.ts';
 import type { LogFlags } from './command.ts';
 
 /** The default of --tail with a selector. */
 const SELECTED_TAIL = '10';
+const NEWLINE = Uint8Array.of(0x0a);
 
 interface Source {
   readonly pod: Pod;
@@ -70,11 +72,12 @@ async function findPods(session: Session, target: string | undefined, flags: Log
 }
 
 async function copyAll(session: Session, sources: readonly Source[], flags: LogFlags): Promise<void> {
-  const errors = new ErrorReporter(session);
-  const copy = (source: Source): Promise<unknown> =>
-    flags.ignoreErrors === true
-      ? errors.attempt(() => copyLog(session, source, flags))
-      : copyLog(session, source, flags);
+  const copy = (source: Source): Promise<void> =>
+    copyLog(session, source, logPath(source, flags), flags).catch((error: unknown) => {
+      if (session.signal.aborted) throw new Exit(INTERRUPTED_EXIT_CODE);
+      if (flags.ignoreErrors !== true) throw error;
+      session.terminal.out(`error: ${describeError(error)}`);
+    });
   if (flags.follow !== true) {
     // Sequentially, so that each container's lines stay together.
     for (const source of sources) await copy(source);
@@ -120,20 +123,34 @@ function logPath({ pod, container }: Source, flags: LogFlags): string {
   return `${objectPath(resources.pods, name, namespace, 'log')}?${query}`;
 }
 
-async function copyLog(session: Session, source: Source, flags: LogFlags): Promise<void> {
-  const path = logPath(source, flags);
-  const isPrefixed = flags.prefix === true || flags.allPods === true;
-  try {
-    const response = await session.client.raw({ method: 'GET', path, signal: session.signal });
-    if (!isPrefixed) for await (const chunk of response.body) await session.terminal.write(chunk);
-    else {
-      const prefix = Buffer.from(`[pod/${source.pod.metadata?.name}/${source.container}] `);
-      for await (const line of lines(response.body)) {
-        await session.terminal.write(Buffer.concat([prefix, line, Buffer.from('\n')]));
-      }
-    }
-  } catch (error) {
-    if (!session.signal.aborted) throw error;
-    outcomeOf(session).exitCode = 130;
+async function copyLog(session: Session, source: Source, path: string, flags: LogFlags): Promise<void> {
+  const response = await session.client.raw({ method: 'GET', path });
+  const chunks = chunksOf(response.body);
+  if (flags.prefix !== true && flags.allPods !== true) {
+    for await (const chunk of chunks) await session.terminal.write(chunk);
+    return;
   }
+  const prefix = Buffer.from(`[pod/${source.pod.metadata?.name}/${source.container}] `);
+  for await (const line of lines(withFinalNewline(chunks))) {
+    await session.terminal.write(Buffer.concat([prefix, line, NEWLINE]));
+  }
+}
+
+/** A log whose connection breaks is incomplete, which fails the command. */
+async function* chunksOf(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  try {
+    yield* body;
+  } catch (cause) {
+    throw cause instanceof CommandError ? cause : new CommandError('unexpected EOF', { cause });
+  }
+}
+
+/** Keeps `lines` from dropping a last line that has no newline. */
+async function* withFinalNewline(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  let lastByte = NEWLINE[0];
+  for await (const chunk of chunks) {
+    lastByte = chunk.at(-1) ?? lastByte;
+    yield chunk;
+  }
+  if (lastByte !== NEWLINE[0]) yield NEWLINE;
 }

@@ -2,12 +2,13 @@
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { Service } from '@wherry/api';
-import { isPodTerminal, type Pod, resources } from '@wherry/api';
+import { isForbidden, isPodTerminal, type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
-import { type Context, outcomeOf } from '../../command-line/context.ts';
+import { pause } from '@wherry/daemon';
+import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { errorText } from '../../errors/error-text.ts';
+import { errorText, isServerError } from '../../errors/error-text.ts';
 import type { Target } from '../../objects/targets.ts';
 import { fetchTarget } from '../../objects/targets.ts';
 import { podsOf, podTarget } from '../../pods/choose-pods.ts';
@@ -23,6 +24,8 @@ const ERROR = 1;
 /** A channel's first message starts with the channel byte and a two-byte port number. */
 const HEADER_BYTES = 3;
 const POLL_MS = 250;
+/** In the kubelet's message when the pod has reset one connection. The pod can still be reached. */
+const RESET = /ECONNRESET|EPIPE/;
 
 export function portForward(
   context: Context,
@@ -45,15 +48,50 @@ export function portForward(
     const addresses = (flags.address ?? ['localhost']).flatMap((address) =>
       address === 'localhost' ? ['127.0.0.1', '::1'] : [address],
     );
+    const lost = new AbortController();
+    const ended = AbortSignal.any([session.signal, lost.signal]);
+    const forwarding = { ...session, signal: ended, lose: () => lost.abort() };
     const servers: Server[] = [];
     try {
-      for (const port of ports) servers.push(...(await listenAll(session, pod, port, addresses)));
-      if (!context.signal.aborted) await once(context.signal, 'abort');
-      outcomeOf(context).exitCode = 130;
+      for (const port of ports) servers.push(...(await listenAll(forwarding, pod, port, addresses)));
+      await untilPodIsLost(forwarding, pod);
+      if (!session.signal.aborted) throw new CommandError('lost connection to pod');
     } finally {
+      lost.abort();
       for (const server of servers) server.close();
     }
   });
+}
+
+/** A session whose signal also aborts when the pod cannot be reached any more. That ends the command. */
+interface Forwarding extends Session {
+  readonly lose: () => void;
+}
+
+/**
+ * Returns when the signal aborts, the pod has ended or is deleted, or the API server has gone away. kubectl learns of that
+ * from its one connection to the pod. Here each forwarded connection has its own, so a watch does that job.
+ */
+async function untilPodIsLost({ client, clock, signal, terminal }: Forwarding, pod: Pod): Promise<void> {
+  const { name, namespace = '', uid } = pod.metadata ?? {};
+  const selection = { namespace, fieldSelector: `metadata.name=${name}`, signal };
+  const isLost = (current: Pod | undefined): boolean =>
+    current === undefined || current.metadata?.uid !== uid || isPodTerminal(current);
+  do {
+    try {
+      const { items, metadata } = await client.list(resources.pods, selection);
+      if (isLost(items[0])) return;
+      const resourceVersion = metadata.resourceVersion ?? '';
+      for await (const { type, object } of client.watch(resources.pods, { ...selection, resourceVersion })) {
+        if (type === 'DELETED' || isLost(object)) return;
+      }
+    } catch (error) {
+      if (signal.aborted) return;
+      if (!isServerError(error)) return terminal.err(errorText(error));
+      // A user who may not watch the pod learns of its end from the next connection.
+      if (isForbidden(error)) await once(signal, 'abort');
+    }
+  } while (await pause(clock, POLL_MS, signal));
 }
 
 async function runningPod(session: Session, target: Target, flags: PortForwardFlags): Promise<Pod> {
@@ -70,7 +108,7 @@ async function runningPod(session: Session, target: Target, flags: PortForwardFl
 
 /** Listens on every address that works, and fails only if none does: a host may lack IPv4 or IPv6 loopback. */
 async function listenAll(
-  session: Session,
+  session: Forwarding,
   pod: Pod,
   port: ForwardedPort,
   addresses: readonly string[],
@@ -100,7 +138,7 @@ async function listenAll(
   return servers;
 }
 
-function listen(session: Session, pod: Pod, port: ForwardedPort, address: string): Promise<Server> {
+function listen(session: Forwarding, pod: Pod, port: ForwardedPort, address: string): Promise<Server> {
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true }, (socket) => {
     session.terminal.out(`Handling connection for ${port.local}`);
     forward(session, pod, port, socket).catch((error: unknown) => {
@@ -115,14 +153,20 @@ function listen(session: Session, pod: Pod, port: ForwardedPort, address: string
 }
 
 /** Forwards one connection over its own WebSocket, so that a slow connection does not block others. */
-async function forward(session: Session, pod: Pod, port: ForwardedPort, local: Socket): Promise<void> {
+async function forward(session: Forwarding, pod: Pod, port: ForwardedPort, local: Socket): Promise<void> {
   const { name = '', namespace } = pod.metadata ?? {};
   const path = `${objectPath(resources.pods, name, namespace, 'portforward')}?ports=${port.remote}`;
   const remote = openSocket(await session.authenticate(), path, [PROTOCOL]);
-  const fail = (message: string): void => {
-    session.terminal.err(`error: an error occurred forwarding ${port.local} -> ${port.remote}: ${message}`);
+  const end = (): void => {
     local.destroy();
     remote.terminate();
+  };
+  const fail = (message: string): void => {
+    // A client that has closed its connection causes errors that say nothing about the pod.
+    if (local.destroyed) return;
+    session.terminal.err(`error: an error occurred forwarding ${port.local} -> ${port.remote}: ${message}`);
+    if (RESET.test(message)) end();
+    else session.lose();
   };
   onSocketError(remote, (error) => fail(error.message));
   remote.on('open', () => local.resume());
@@ -141,8 +185,7 @@ async function forward(session: Session, pod: Pod, port: ForwardedPort, local: S
   // The protocol has no half-close, so the WebSocket stays open until the local socket is fully closed.
   local.on('close', () => remote.close());
   local.on('error', () => remote.terminate());
-  session.signal.addEventListener('abort', () => {
-    local.destroy();
-    remote.terminate();
-  });
+  if (session.signal.aborted) return end();
+  session.signal.addEventListener('abort', end);
+  local.on('close', () => session.signal.removeEventListener('abort', end));
 }

@@ -7,16 +7,17 @@ import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { patchAndReport } from '../../objects/write.ts';
-import { deadlineAfter, pollUntilDeadline } from '../../session/poll.ts';
+import { deadlineAfter } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
+import { watchUntil } from '../../session/watch-until.ts';
 import type { RolloutFlags } from './command.ts';
 import { history, REVISION, undo } from './revisions.ts';
 import { rolloutStatus } from './status.ts';
 
 const FIELD_MANAGER = 'wherry-rollout';
-const POLL_MS = 250;
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
+type Workload = Deployment & DaemonSet & StatefulSet;
 type Subcommand = (session: Session, target: Target, flags: RolloutFlags) => Promise<void>;
 
 export function rollout(
@@ -38,18 +39,22 @@ export function rollout(
 }
 
 const status: Subcommand = async (session, target, flags) => {
+  const wanted = parseInteger('--revision', flags.revision);
+  if (wanted < 0) throw new CommandError(`revision must be a positive integer: ${wanted}`);
   const untilMs = deadlineAfter(session, flags.timeout);
   let lastMessage = '';
-  await pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
-    const object = await fetchTarget<Deployment & DaemonSet & StatefulSet>(session, target);
-    const [wanted, running] = [parseInteger('--revision', flags.revision), object.metadata?.annotations?.[REVISION]];
+  const isComplete = (object: Workload | undefined): boolean => {
+    if (object === undefined) throw new CommandError('object has been deleted');
+    const running = object.metadata?.annotations?.[REVISION];
     if (wanted > 0 && target.resource.kind === 'Deployment' && wanted !== Number(running))
       throw new CommandError(`desired revision (${wanted}) is different from the running revision (${running ?? 0})`);
     const { message, complete } = rolloutStatus(target.resource.kind, object);
     if (message !== lastMessage) session.terminal.out(message);
     lastMessage = message;
-    return complete || String(flags.watch) === 'false';
-  });
+    return complete;
+  };
+  if (isComplete(await fetchTarget<Workload>(session, target)) || String(flags.watch) === 'false') return;
+  await watchUntil(session, target, { untilMs }, isComplete);
 };
 
 const restart: Subcommand = async (session, target, flags) => {

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/run/run.go.
-import { type ApiObject, type Pod, resources } from '@wherry/api';
-import { pollUntil, unlessNotFound } from '@wherry/client';
+import { type ApiObject, isPodReady, isPodTerminal, objectKey, type Pod } from '@wherry/api';
+import { unlessNotFound } from '@wherry/client';
 import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { parseInteger } from '../../command-line/integers.ts';
@@ -12,12 +12,10 @@ import { overridden } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { createGenerated } from '../../objects/write.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
+import { watchPodUntil } from '../../pods/watch-pod.ts';
 import { qualifiedName } from '../../printers/printer.ts';
-import { pollUntilDeadline } from '../../session/poll.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { LoadAttach, RunFlags } from './command.ts';
-
-const POLL_MS = 200;
 
 export async function run(
   context: Context,
@@ -57,7 +55,8 @@ export async function run(
     } finally {
       for (const one of flags.rm === true ? created.toReversed() : []) {
         const target = { ...one, name: nameOf(one.object) };
-        await unlessNotFound(deleteTarget(session, target, {}));
+        // With a signal of its own, the request is also sent after Ctrl-C.
+        await unlessNotFound(deleteTarget(session, target, { signal: new AbortController().signal }));
         if (flags.quiet !== true) session.terminal.out(`${qualifiedName(one.resource)} "${target.name}" deleted`);
         if (!session.signal.aborted) await waitUntilGone(session, target, Number.POSITIVE_INFINITY);
       }
@@ -116,31 +115,22 @@ async function attachOrPrintLogs(
   attachOrLog: Awaited<ReturnType<LoadAttach>>,
 ): Promise<void> {
   const container = chooseContainer(pod, undefined, () => undefined);
-  const started = await waitUntilStarted(session, pod, flags);
-  await attachOrLog(session, started, { ...flags, container }, started.status?.phase !== 'Running');
-  if (flags.restart === 'Never' && flags.leaveStdinOpen !== true) await propagateExitCode(session, pod, container);
+  const waitUntil = (isDone: (pod: Pod) => boolean): Promise<Pod> => {
+    const untilMs = session.clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
+    return watchPodUntil(session, pod.metadata ?? {}, untilMs, isDone);
+  };
+  const started = await waitUntil((current) => isPodTerminal(current) || isPodReady(current));
+  await attachOrLog(session, started, { ...flags, container }, isPodTerminal(started));
+  if (flags.leaveStdinOpen === true) return;
+  if (flags.restart === 'OnFailure') await waitUntil(({ status }) => status?.phase === 'Succeeded');
+  if (flags.restart === 'Never') propagateFailure(session, await waitUntil(isPodTerminal));
 }
 
-async function waitUntilStarted(session: Session, pod: Pod, flags: RunFlags): Promise<Pod> {
-  const untilMs = session.clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
-  let current = pod;
-  await pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
-    current = await session.client.get(resources.pods, pod.metadata?.name ?? '', { namespace: session.namespace });
-    return (current.status?.phase ?? 'Pending') !== 'Pending';
-  });
-  return current;
-}
-
-/** Waits for the container to terminate, and makes its exit code this process's. */
-async function propagateExitCode(session: Session, pod: Pod, container: string): Promise<void> {
-  const { clock, signal } = session;
-  let code: number | undefined;
-  await pollUntil(clock, POLL_MS, signal, async () => {
-    const { status } = await session.client.get(resources.pods, pod.metadata?.name ?? '', {
-      namespace: session.namespace,
-    });
-    code = status?.containerStatuses?.find(({ name }) => name === container)?.state?.terminated?.exitCode;
-    return code !== undefined;
-  });
-  if (code !== undefined && code !== 0) outcomeOf(session).exitCode = code;
+/** Makes the exit code of a failed pod's first container this process's. */
+function propagateFailure(session: Session, pod: Pod): void {
+  if (pod.status?.phase !== 'Failed') return;
+  const { exitCode = 0, reason = '', message = '' } = pod.status.containerStatuses?.[0]?.state?.terminated ?? {};
+  if (exitCode === 0) throw new CommandError(`pod ${objectKey(pod)} failed with unknown exit code`);
+  session.terminal.err(`pod ${objectKey(pod)} terminated (${reason})\n${message}`.trimEnd());
+  outcomeOf(session).exitCode = exitCode;
 }

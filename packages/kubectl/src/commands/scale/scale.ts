@@ -1,5 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/scale/scale.go.
-import type { ReplicaSet, Scale } from '@wherry/api';
+import type { Scale } from '@wherry/api';
 import { objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
@@ -50,9 +50,11 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   await report(session, flags, resource, await fetchTarget(session, target), 'scaled');
 }
 
+/** Also ends when somebody else has changed the replicas. */
 function waitUntilScaled(session: Session, target: Target, replicas: number, untilMs: number): Promise<void> {
-  return pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
-    const { metadata, status } = await fetchTarget<ReplicaSet>(session, target);
-    return (status?.observedGeneration ?? 0) >= (metadata?.generation ?? 0) && (status?.replicas ?? 0) === replicas;
+  const { resource, namespace, name } = target;
+  return pollUntilDeadline(session, { everyMs: POLL_MS, untilMs, awaited: `"${name}" to be synced` }, async () => {
+    const { spec, status } = await getJson<Scale>(session.client, objectPath(resource, name, namespace, 'scale'));
+    return (spec?.replicas ?? 0) !== replicas || (status?.replicas ?? 0) === replicas;
   });
 }
