@@ -8,7 +8,7 @@ it('refuses a path of more than 4,096 characters', () => {
 
 it.each([
   ['unions', '[0,0]'.repeat(40)],
-  ['recursive descents', '..*'.repeat(20)],
+  ['recursive descents', '...*'.repeat(20)],
 ])('stops %s that multiply the values', (_, text) => {
   const nested = JSON.parse(`${'['.repeat(60)}1${']'.repeat(60)}`);
   expect(() => valuesAtPath(parseJsonPath(text), nested, 100_000)).toThrow('the path visits more than 100000 values');

@@ -1,34 +1,12 @@
-// JSONPath as kubectl and CRD printer columns use it: `.spec.ports[0].name`, `.a[?(@.b=="c")].d`.
+// Evaluates JSONPath as kubectl and CRD printer columns do: a missing field yields nothing.
 // Upstream: k8s.io/client-go/util/jsonpath/jsonpath.go.
-import { byBytes, byNumericValue, isJsonNumber, isObject, jsonInteger } from '@wherry/formats';
+import { byBytes, byNumericValue, goText, isJsonNumber, isObject } from '@wherry/formats';
+import { type JsonPath, JsonPathError, type JsonPathStep } from './syntax.ts';
 
-/** An invalid path. The message quotes the text that could not be parsed. */
-export class JsonPathSyntaxError extends Error {
-  override readonly name = 'JsonPathSyntaxError';
-}
-
-type Step =
-  | { readonly kind: 'fields'; readonly names: readonly string[] }
-  | { readonly kind: 'wildcard' }
-  | { readonly kind: 'descend' }
-  | {
-      readonly kind: 'slice';
-      readonly start: number | undefined;
-      readonly end: number | undefined;
-      readonly step: number;
-    }
-  | { readonly kind: 'index'; readonly indexes: readonly number[] }
-  | { readonly kind: 'filter'; readonly left: readonly Step[]; readonly operator: string; readonly right: Operand };
-type Operand =
-  | { readonly kind: 'value'; readonly value: unknown }
-  | { readonly kind: 'path'; readonly steps: readonly Step[] };
-
-export type JsonPath = readonly Step[];
-
-const LENGTH_MAX = 4_096;
+export * from './syntax.ts';
 
 /** A path that visits too many values: `..`, `[0,0]` and filters multiply them. */
-export class JsonPathLimitError extends Error {
+export class JsonPathLimitError extends JsonPathError {
   override readonly name = 'JsonPathLimitError';
 }
 
@@ -38,161 +16,156 @@ export class JsonPathLimitError extends Error {
  */
 type Meter = (count: number) => void;
 
+type StepOf<Kind> = Extract<JsonPathStep, { readonly kind: Kind }>;
+
 /**
  * All values at a path.
- * @throws JsonPathLimitError
+ * @throws JsonPathError for an index beyond a list, a comparison of different types and the like
  */
 export function valuesAtPath(path: JsonPath, value: unknown, visitsMax = 10_000_000): readonly unknown[] {
   let visits = 0;
-  return walk(path, value, (count) => {
+  return walk(path, [value], (count) => {
     visits += count;
     if (visits > visitsMax) throw new JsonPathLimitError(`the path visits more than ${visitsMax} values`);
   });
 }
 
-/** The value of a quoted string literal. */
-export function unquoted(text: string): string {
-  const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' };
-  return text.slice(1, -1).replace(/\\(.)/g, (_, character: string) => escapes[character] ?? character);
-}
-
-/** @throws JsonPathSyntaxError */
-export function parseJsonPath(text: string): JsonPath {
-  if (text.length > LENGTH_MAX) throw new JsonPathSyntaxError(`a path has at most ${LENGTH_MAX} characters`);
-  const steps: Step[] = [];
-  let rest = text.replace(/^[$@]/, '');
-  while (rest !== '') {
-    const field = /^\.((?:[^.[\\]|\\.)+)/.exec(rest);
-    if (rest.startsWith('..')) {
-      steps.push({ kind: 'descend' });
-      rest = rest.slice(1);
-      if (rest === '.') throw new JsonPathSyntaxError(`"${text}" ends in ".."`);
-    } else if (field !== null) {
-      const name = (field[1] ?? '').replace(/\\(.)/g, '$1');
-      steps.push(name === '*' ? { kind: 'wildcard' } : { kind: 'fields', names: [name] });
-      rest = rest.slice(field[0].length);
-    } else if (rest.startsWith('[')) {
-      const close = closingBracket(rest);
-      steps.push(parseBracket(rest.slice(1, close).trim()));
-      rest = rest.slice(close + 1);
-    } else if (rest === '.') rest = '';
-    else throw new JsonPathSyntaxError(`unrecognized path "${rest}" in "${text}"`);
-  }
-  return steps;
-}
-
-function closingBracket(text: string): number {
-  let depth = 0;
-  let quote = '';
-  for (let at = 0; at < text.length; at++) {
-    const character = text[at] ?? '';
-    if (quote !== '') quote = character === quote ? '' : quote;
-    else if (character === '"' || character === "'") quote = character;
-    else if (character === '[') depth++;
-    else if (character === ']' && --depth === 0) return at;
-  }
-  throw new JsonPathSyntaxError(`unterminated array in "${text}"`);
-}
-
-function parseBracket(text: string): Step {
-  if (text === '*') return { kind: 'wildcard' };
-  if (/^["']/.test(text)) return { kind: 'fields', names: quotedNames(text) };
-  const filter = /^\?\((.*)\)$/s.exec(text);
-  if (filter !== null) return parseFilter(filter[1] ?? '');
-  if (/^-?\d+(\s*,\s*-?\d+)*$/.test(text)) return { kind: 'index', indexes: text.split(',').map(Number) };
-  const slice = /^(-?\d*):(-?\d*)(?::(\d+))?$/.exec(text);
-  if (slice === null) throw new JsonPathSyntaxError(`invalid array index "${text}"`);
-  const bound = (part: string | undefined) => (part === undefined || part === '' ? undefined : Number(part));
-  return { kind: 'slice', start: bound(slice[1]), end: bound(slice[2]), step: bound(slice[3]) ?? 1 };
-}
-
-/** `'a'` or `'a','b'`. */
-function quotedNames(text: string): readonly string[] {
-  const names = [...text.matchAll(/'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"/g)];
-  return names.map(([, single, double]) => (single ?? double ?? '').replace(/\\(.)/g, '$1'));
-}
-
-function parseFilter(text: string): Step {
-  const match = /^(@.*?)(==|!=|<=|>=|<|>)(.+)$/s.exec(text.trim());
-  if (match === null)
-    return {
-      kind: 'filter',
-      left: parseJsonPath(text.trim()),
-      operator: 'exists',
-      right: { kind: 'value', value: true },
-    };
-  const [, left = '', operator = '', right = ''] = match;
-  return { kind: 'filter', left: parseJsonPath(left.trim()), operator, right: operand(right.trim()) };
-}
-
-function operand(text: string): Operand {
-  if (text.startsWith('@')) return { kind: 'path', steps: parseJsonPath(text) };
-  if (/^["']/.test(text)) return { kind: 'value', value: unquoted(text) };
-  if (text === 'true' || text === 'false') return { kind: 'value', value: text === 'true' };
-  const value = /^-?\d{1,19}$/.test(text) ? jsonInteger(text) : Number(text);
-  if (Number.isNaN(value)) throw new JsonPathSyntaxError(`unrecognized operand "${text}"`);
-  return { kind: 'value', value };
-}
-
-function walk(steps: readonly Step[], root: unknown, meter: Meter): readonly unknown[] {
-  let values = [root];
-  for (const step of steps) {
-    if (values.length === 0) break;
-    values = values.flatMap((value) => {
-      const results = applyStep(step, value, meter);
-      meter(1 + results.length);
-      return results;
-    });
+function walk(path: JsonPath, roots: readonly unknown[], meter: Meter): readonly unknown[] {
+  let values = roots;
+  for (const step of path) {
+    meter(1);
+    values = applyStep(step, values, meter);
   }
   return values;
 }
 
-function withDescendants(value: unknown, found: unknown[]): readonly unknown[] {
-  found.push(value);
-  for (const child of childrenOf(value)) withDescendants(child, found);
-  return found;
-}
-
-function applyStep(step: Step, value: unknown, meter: Meter): readonly unknown[] {
+function applyStep(step: JsonPathStep, values: readonly unknown[], meter: Meter): readonly unknown[] {
+  const each = (select: (value: unknown) => readonly unknown[]): readonly unknown[] =>
+    values.flatMap((value) => {
+      const results = select(value);
+      meter(1 + results.length);
+      return results;
+    });
   switch (step.kind) {
-    case 'fields':
-      return isObject(value) ? step.names.filter((name) => Object.hasOwn(value, name)).map((name) => value[name]) : [];
+    case 'text':
+      return [step.text];
+    case 'constant':
+      return each(() => [step.value]);
+    case 'identifier':
+      throw new JsonPathError(`unrecognized identifier ${step.name}`);
+    case 'field':
+      return each((value) => fieldOf(value, step.name) ?? []);
+    case 'key':
+      return each((value) => fieldOf(value, step.name) ?? walk(step.path, [value], meter));
     case 'wildcard':
-      return childrenOf(value);
+      return each(childrenOf);
     case 'descend':
-      return withDescendants(value, []);
+      return each((value) => withDescendants(value, []));
     case 'index':
-      return Array.isArray(value)
-        ? step.indexes.map((index) => value.at(index)).filter((item) => item !== undefined)
-        : [];
     case 'slice':
-      return Array.isArray(value)
-        ? value.slice(step.start ?? 0, step.end).filter((_, index) => index % step.step === 0)
-        : [];
-    case 'filter':
-      return childrenOf(value).filter((child) => matchesFilter(step, child, meter));
+      return each((value) => itemsOf(value, step));
+    case 'union':
+      return step.paths.flatMap((path) => walk(path, values, meter));
+    case 'exists':
+      return each((value) => filterable(value).filter((item) => exists(step.path, item, meter)));
+    case 'comparison':
+      return each((value) => filterable(value).filter((item) => matches(step, item, meter)));
   }
 }
 
-function matchesFilter(step: Step & { readonly kind: 'filter' }, child: unknown, meter: Meter): boolean {
-  meter(1);
-  const left = walk(step.left, child, meter);
-  if (step.operator === 'exists') return left.length > 0;
-  const right = step.right.kind === 'value' ? step.right.value : walk(step.right.steps, child, meter)[0];
-  return left.length > 0 && compare(left[0], step.operator, right);
-}
-
-function compare(left: unknown, operator: string, right: unknown): boolean {
-  if (operator === '==') return left === right;
-  if (operator === '!=') return left !== right;
-  let order: number;
-  if (isJsonNumber(left) && isJsonNumber(right)) order = byNumericValue(left, right);
-  else if (typeof left === 'string' && typeof right === 'string') order = byBytes(left, right);
-  else return false;
-  return operator === '<' ? order < 0 : operator === '>' ? order > 0 : operator === '<=' ? order <= 0 : order >= 0;
+function fieldOf(value: unknown, name: string): readonly [unknown] | undefined {
+  return isObject(value) && Object.hasOwn(value, name) ? [value[name]] : undefined;
 }
 
 function childrenOf(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
   return isObject(value) ? Object.values(value) : [];
+}
+
+/** The value and all below it, as far as they are objects, lists or strings, and not empty. */
+function withDescendants(value: unknown, found: unknown[]): readonly unknown[] {
+  const children = childrenOf(value);
+  if (children.length > 0 || (typeof value === 'string' && value !== '')) found.push(value);
+  for (const child of children) withDescendants(child, found);
+  return found;
+}
+
+/** Scripts rely on the failure of `{.items[0]}` for an empty list. */
+function itemsOf(list: unknown, selection: StepOf<'index' | 'slice'>): readonly unknown[] {
+  if (list === null) return [];
+  if (!Array.isArray(list)) throw new JsonPathError(`${goTypeOf(list)} is not array or slice`);
+  const { length } = list;
+  const fromStart = (index: number): number => (index < 0 ? index + length : index);
+  const start = fromStart(selection.kind === 'index' ? selection.index : selection.start);
+  const end = selection.kind === 'index' ? start + 1 : fromStart(selection.end ?? length);
+  const step = selection.kind === 'index' ? 1 : selection.step;
+  if (start === end) return [];
+  const outOfBounds = (index: number) =>
+    new JsonPathError(`array index out of bounds: index ${index}, length ${length}`);
+  if (start < 0 || start >= length) throw outOfBounds(start);
+  if (end < 0 || end > length) throw outOfBounds(end - 1);
+  if (start > end) throw new JsonPathError(`starting index ${start} is greater than ending index ${end}`);
+  if (step <= 0) throw new JsonPathError('step must be > 0');
+  return list.slice(start, end).filter((_, index) => index % step === 0);
+}
+
+function goTypeOf(value: unknown): string {
+  if (isObject(value)) return 'map[string]interface {}';
+  if (typeof value === 'string') return 'string';
+  if (typeof value === 'boolean') return 'bool';
+  return typeof value === 'bigint' || Number.isInteger(value) ? 'int64' : 'float64';
+}
+
+function filterable(value: unknown): readonly unknown[] {
+  if (!Array.isArray(value)) throw new JsonPathError(`${goText(value)} is not array or slice and cannot be filtered`);
+  return value;
+}
+
+/** A path that cannot be applied to the item does not exist in it. */
+function exists(path: JsonPath, item: unknown, meter: Meter): boolean {
+  meter(1);
+  try {
+    return walk(path, [item], meter).length > 0;
+  } catch (error) {
+    if (error instanceof JsonPathError && !(error instanceof JsonPathLimitError)) return false;
+    throw error;
+  }
+}
+
+function matches({ left, operator, right }: StepOf<'comparison'>, item: unknown, meter: Meter): boolean {
+  meter(1);
+  const operands: unknown[] = [];
+  for (const path of [left, right]) {
+    const values = walk(path, [item], meter);
+    if (values.length === 0) return false;
+    if (values.length > 1) throw new JsonPathError('can only compare one element at a time');
+    operands.push(values[0]);
+  }
+  const order = (isEquality: boolean): number => compare(operands[0], operands[1], isEquality);
+  switch (operator) {
+    case '==':
+      return order(true) === 0;
+    case '!=':
+      return order(true) !== 0;
+    case '<':
+      return order(false) < 0;
+    case '<=':
+      return order(false) <= 0;
+    case '>':
+      return order(false) > 0;
+    case '>=':
+      return order(false) >= 0;
+    default:
+      throw new JsonPathError(`unrecognized filter operator ${operator}`);
+  }
+}
+
+/** Unlike upstream, this compares an integer with a fraction: parsed JSON does not tell 1 from 1.0. */
+function compare(left: unknown, right: unknown, isEquality: boolean): number {
+  if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
+  if (typeof left === 'string' && typeof right === 'string') return byBytes(left, right);
+  const areBooleans = typeof left === 'boolean' && typeof right === 'boolean';
+  if (areBooleans && isEquality) return Number(left) - Number(right);
+  const isInvalid = areBooleans || typeof left === 'object' || typeof right === 'object';
+  throw new JsonPathError(`${isInvalid ? 'invalid type' : 'incompatible types'} for comparison`);
 }

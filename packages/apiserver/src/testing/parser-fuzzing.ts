@@ -4,7 +4,7 @@ import {
   applyJsonPatch,
   applyStrategicMerge,
   canonicalQuantity,
-  JsonPathSyntaxError,
+  JsonPathError,
   PATTERN_SIZE_MAX,
   PatchError,
   type PatchMeta,
@@ -128,7 +128,7 @@ export function fuzzParsers(numRuns: number): void {
   });
 
   fuzz('JSONPath', fc.tuple(textOf('.a .. . [ ] [0,0] [*] [?(@ )] == < \' " : -1 0 \\ @'), anyJson), ([text, value]) =>
-    unlessRefused(JsonPathSyntaxError, () => valuesAtPath(parseJsonPath(text), value)),
+    unlessRefused(JsonPathError, () => valuesAtPath(parseJsonPath(text), value)),
   );
 
   fuzz(

@@ -68,7 +68,7 @@ function parseColumns(text: string) {
   if (text === '') throw new CommandError('custom-columns format specified but no custom columns given');
   return text.split(',').map((column) => {
     const colon = column.indexOf(':');
-    if (colon < 1)
+    if (colon === -1)
       throw new CommandError(`unexpected custom-columns spec: ${column}, expected <header>:<json-path-expr>`);
     return { heading: column.slice(0, colon), path: column.slice(colon + 1) };
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fillTemplate, JsonPathError, valuesAt } from './json-path.ts';
+import { fillTemplate, valuesAt } from './json-path.ts';
 
 const list = {
   kind: 'List',
@@ -29,11 +29,39 @@ describe('fillTemplate', () => {
     ['{.items[0].status}', '{"phase":"Running","restarts":3}'],
     ['name={.items[1].metadata.name}!', 'name=b!'],
     ['{.nothing.here}', ''],
+    ['{.items[].metadata.name}', 'a'],
+    ['{ $.items[-1] .metadata .name }', 'b'],
+    ["{.items[*]['metadata.name', 'status.phase']}", 'a b Running Pending'],
+    ['{.items[::2].metadata.name}{.items[1:1]}', 'a'],
+    ['{.items[?(@.status.phase != "())(")].metadata.name}', 'a b'],
+    ['{.items[?(@..restarts >= 0.5)].metadata.name}', 'a'],
+    ['{...name}', 'a b'],
+    ['{range .items[*]}{.metadata.name};', 'a;b;;'],
+    ['{range .items[*].status.restarts}{}{@}{end}', '3300'],
+    ['{"{\\033\\u00e4\\xc3\\xa4\\U0001F6A4"}{1.5}{true}', '{\x1bää🚤1.5true'],
+    ['{.nothing}{.}', ''],
   ])('%s', (template, text) => expect(fillTemplate(template, list)).toBe(text));
 
-  it.each([['{.items[*'], ['{range .items[*]}x'], ['{end}'], ['{.items[x]}']])('refuses %s', (template) => {
-    expect(() => fillTemplate(template, list)).toThrow(JsonPathError);
-  });
+  it('prints null', () => expect(fillTemplate('{.a}', { a: null })).toBe('null'));
+
+  it.each([
+    ['{.kind', 'unclosed action'],
+    ['{.items[*', 'unterminated array'],
+    ['{.items[?(@.a]}', 'unterminated filter'],
+    ['{*}', "unrecognized character in action: U+002A '*'"],
+    ['{+1.2.3}', 'cannot parse number +1.2.3'],
+    ['{....a}', 'invalid multiple recursive descent'],
+    ['{end}', 'not in range, nothing to end'],
+    ['{kind}', 'unrecognized identifier kind'],
+    ['{.items[x]}', 'invalid array index x'],
+    ['{.kind[0]}', 'string is not array or slice'],
+    ['{.items[0:3]}', 'array index out of bounds: index 2, length 2'],
+    ['{.items[-1:0]}', 'starting index 1 is greater than ending index 0'],
+    ['{.items[::0]}', 'step must be > 0'],
+    ['{.items[?(@.status.restarts<>1)]}', 'unrecognized filter operator <>'],
+    ['{.items[?(@.status.restarts=="3")]}', 'incompatible types for comparison'],
+    ['{.items[?(@.status.*==3)]}', 'can only compare one element at a time'],
+  ])('refuses %s', (template, message) => expect(() => fillTemplate(template, list)).toThrow(message));
 });
 
 describe('valuesAt', () => {
@@ -41,5 +69,6 @@ describe('valuesAt', () => {
     expect(valuesAt('.kind', list)).toEqual(['List']);
     expect(valuesAt('{.items[*].metadata.name}', list)).toEqual(['a', 'b']);
     expect(valuesAt('kind', list)).toEqual(['List']);
+    expect(valuesAt('{kind}', list)).toEqual(['List']);
   });
 });

@@ -1,123 +1,85 @@
-// The templates of -o jsonpath and custom-columns: text with {expressions} and {range}…{end}.
-// Upstream: k8s.io/client-go/util/jsonpath/parser.go.
-import { type JsonPath, JsonPathSyntaxError, parseJsonPath, unquoted, valuesAtPath } from '@wherry/api';
+// The templates of -o jsonpath, and the single paths of custom columns, --sort-by and `wait`.
+// Upstream: k8s.io/client-go/util/jsonpath/jsonpath.go; k8s.io/kubectl/pkg/cmd/get/customcolumn.go.
+import { type JsonPath, JsonPathError, parseJsonPath, parseJsonPathActions, valuesAtPath } from '@wherry/api';
 import { goJson } from '@wherry/formats';
 import { CommandError } from '../errors/command-error.ts';
 
-/** An invalid template. The message quotes the text that could not be parsed. */
-export class JsonPathError extends CommandError {}
+/** An action or a text. With a body it is a `{range}`. */
+interface Part {
+  readonly path: JsonPath;
+  readonly body?: readonly Part[];
+}
 
-type Part =
-  | { readonly kind: 'text'; readonly text: string }
-  | { readonly kind: 'path'; readonly steps: JsonPath }
-  | { readonly kind: 'range'; readonly steps: JsonPath; readonly body: readonly Part[] };
+const RANGE_DEPTH_MAX = 16;
 
 /** Evaluates a template against an object. Missing fields print nothing. */
 export function fillTemplate(template: string, object: unknown): string {
-  return fill(parse(template), object);
+  return templateResults(template, object)
+    .map((values) => values.map(valueText).join(' '))
+    .join('');
 }
 
-function parse(template: string): readonly Part[] {
-  try {
-    return parseParts(tokenize(template), false);
-  } catch (error) {
-    if (!(error instanceof JsonPathError)) throw error;
-    throw new JsonPathError(`error parsing jsonpath ${template}, ${error.message}`);
+/** The values of each action and text of a template, in the order in which they are printed. */
+export function templateResults(template: string, object: unknown): readonly (readonly unknown[])[] {
+  const parts = reported(`error parsing jsonpath ${template}, `, () =>
+    nest(parseJsonPathActions(template).values(), 0),
+  );
+  return reported(`error executing jsonpath ${JSON.stringify(template)}: `, () => resultsOf(parts.parts, object));
+}
+
+/** Parses `a.b`, `.a.b`, `{a.b}` or `{.a.b}`. */
+export function parseRelaxedPath(text: string): JsonPath {
+  const [match, braced, bare = ''] = /^\{\.?([^{}]+)\}$|^\.?([^{}]*)$/.exec(text) ?? [];
+  if (match === undefined) {
+    throw new CommandError(
+      "unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'",
+    );
   }
+  return reported('', () => parseJsonPath(`.${braced ?? bare}`));
 }
 
-/** All values at a path such as `.items[*].metadata.name`, with or without braces. */
+/** All values at a path that `parseRelaxedPath` accepts. */
 export function valuesAt(path: string, object: unknown): readonly unknown[] {
-  const bare = path.replace(/^\{(.*)\}$/s, '$1');
-  const rooted = bare.startsWith('.') || bare.startsWith('[') || bare.startsWith('$') ? bare : `.${bare}`;
-  return valuesAtPath(parsePath(rooted), object);
-}
-
-function parsePath(text: string): JsonPath {
-  try {
-    return parseJsonPath(text);
-  } catch (error) {
-    throw error instanceof JsonPathSyntaxError ? new JsonPathError(error.message) : error;
-  }
+  return reported('', () => valuesAtPath(parseRelaxedPath(path), object));
 }
 
 /** Formats a value as kubectl does in a template. */
 export function valueText(value: unknown): string {
-  if (value === null || value === undefined) return '';
   return typeof value === 'object' ? goJson(value) : String(value);
 }
 
-function fill(parts: readonly Part[], object: unknown): string {
-  return parts
-    .map((part) => {
-      if (part.kind === 'text') return part.text;
-      checkIndexes(part.steps, object);
-      const values = valuesAtPath(part.steps, object);
-      return part.kind === 'path'
-        ? values.map(valueText).join(' ')
-        : values.map((value) => fill(part.body, value)).join('');
-    })
-    .join('');
-}
-
-/** Scripts rely on the failure of `{.items[0]}` for an empty list. */
-function checkIndexes(steps: JsonPath, object: unknown): void {
-  for (const [at, step] of steps.entries()) {
-    if (step.kind !== 'index') continue;
-    for (const list of valuesAtPath(steps.slice(0, at), object).filter(Array.isArray)) {
-      const index = step.indexes.find((one) => one >= list.length || one < -list.length);
-      if (index !== undefined)
-        throw new CommandError(
-          `error executing jsonpath: array index out of bounds: index ${index}, length ${list.length}`,
-        );
-    }
+function reported<T>(prefix: string, work: () => T): T {
+  try {
+    return work();
+  } catch (cause) {
+    throw cause instanceof JsonPathError ? new CommandError(prefix + cause.message, { cause }) : cause;
   }
 }
 
-/** Splits a template into literal text and the contents of braces. */
-function tokenize(template: string): { readonly inside: boolean; readonly text: string }[] {
-  const tokens: { inside: boolean; text: string }[] = [];
-  let rest = template;
-  while (rest !== '') {
-    const open = rest.indexOf('{');
-    if (open === -1) {
-      tokens.push({ inside: false, text: rest });
-      break;
-    }
-    if (open > 0) tokens.push({ inside: false, text: rest.slice(0, open) });
-    const close = closingBrace(rest, open);
-    tokens.push({ inside: true, text: rest.slice(open + 1, close).trim() });
-    rest = rest.slice(close + 1);
-  }
-  return tokens;
+function resultsOf(parts: readonly Part[], object: unknown): readonly (readonly unknown[])[] {
+  return parts.flatMap(({ path, body }) => {
+    const values = valuesAtPath(path, object);
+    return body === undefined ? [values] : values.flatMap((value) => resultsOf(body, value));
+  });
 }
 
-function closingBrace(text: string, open: number): number {
-  let quote = '';
-  for (let at = open + 1; at < text.length; at++) {
-    const character = text[at] ?? '';
-    if (quote !== '') {
-      if (character === '\\') at++;
-      else if (character === quote) quote = '';
-    } else if (character === '"' || character === "'") quote = character;
-    else if (character === '}') return at;
-  }
-  throw new JsonPathError('unclosed action');
-}
-
-function parseParts(tokens: { readonly inside: boolean; readonly text: string }[], inRange: boolean): readonly Part[] {
+/** Takes actions up to the `{end}` of the range at this depth, or all that are left. */
+function nest(actions: Iterator<JsonPath, undefined>, depth: number): { parts: readonly Part[]; hasEnd: boolean } {
+  if (depth > RANGE_DEPTH_MAX) throw new JsonPathError(`ranges are nested more than ${RANGE_DEPTH_MAX} deep`);
   const parts: Part[] = [];
-  for (let token = tokens.shift(); token !== undefined; token = tokens.shift()) {
-    if (!token.inside) parts.push({ kind: 'text', text: token.text });
-    else if (token.text === 'end') {
-      if (!inRange) throw new JsonPathError('not in range, nothing to end');
-      return parts;
-    } else if (/^range\b/.test(token.text)) {
-      const steps = parsePath(token.text.slice('range'.length).trim());
-      parts.push({ kind: 'range', steps, body: parseParts(tokens, true) });
-    } else if (/^["']/.test(token.text)) parts.push({ kind: 'text', text: unquoted(token.text) });
-    else parts.push({ kind: 'path', steps: parsePath(token.text) });
+  for (let action = actions.next().value; action !== undefined; action = actions.next().value) {
+    const [first, ...path] = action;
+    const keyword = first?.kind === 'identifier' ? first.name : undefined;
+    if (keyword === 'end' && depth === 0) throw new JsonPathError('not in range, nothing to end');
+    if (keyword === 'end') return { parts, hasEnd: true };
+    if (keyword !== 'range') {
+      parts.push({ path: action });
+      continue;
+    }
+    const { parts: body, hasEnd } = nest(actions, depth + 1);
+    parts.push({ path, body });
+    // After a range without its end, kubectl evaluates the body once more, against the value outside the range.
+    if (!hasEnd) parts.push(...body.slice(body.findLastIndex((part) => part.body !== undefined) + 1));
   }
-  if (inRange) throw new JsonPathError('unclosed range');
-  return parts;
+  return { parts, hasEnd: false };
 }

@@ -5,7 +5,7 @@ import type { OutputFormat } from '../command-line/output-format.ts';
 import type { DiscoveredResource } from '../session/discovery.ts';
 import { escapeControls } from '../terminal/escape.ts';
 import { alignColumns } from './columns.ts';
-import { fillTemplate, valuesAt } from './json-path.ts';
+import { fillTemplate, templateResults, valuesAt } from './json-path.ts';
 
 export { type OutputFormat, parseOutput } from '../command-line/output-format.ts';
 export { toYaml };
@@ -69,6 +69,8 @@ export function printDocument(
     case 'jsonpath':
       return fillTemplate(format.template, document);
     case 'jsonpath-as-json':
-      return `${goJson(valuesAt(format.template, document), 4)}\n`;
+      return templateResults(format.template, document)
+        .map((values) => `${goJson(values, 4)}\n`)
+        .join('');
   }
 }

@@ -5,9 +5,9 @@ import { valuesAt, valueText } from './json-path.ts';
 
 /** Sorts in place by a JSONPath into each item's object. Numbers and quantities are compared by value. */
 export function sortBy<T>(items: T[], path: string, objectOf: (item: T) => unknown): void {
-  const value = (item: T) => valuesAt(path, objectOf(item))[0];
+  const values = new Map(items.map((item) => [item, valuesAt(path, objectOf(item))[0] ?? undefined]));
   items.sort((a, b) => {
-    const [left, right] = [value(a), value(b)];
+    const [left, right] = [values.get(a), values.get(b)];
     if (left === undefined || right === undefined) return Number(left !== undefined) - Number(right !== undefined);
     const order = compare(left, right);
     return order !== 0 ? order : byBytes(objectKey(objectOf(a) as ApiObject), objectKey(objectOf(b) as ApiObject));

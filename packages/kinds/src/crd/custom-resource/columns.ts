@@ -4,25 +4,25 @@ import {
   type ApiObject,
   type CustomResourceColumnDefinition,
   type JsonPath,
-  JsonPathLimitError,
-  JsonPathSyntaxError,
+  JsonPathError,
   parseJsonPath,
   valuesAtPath,
 } from '@wherry/api';
-import { isJsonNumber, since } from '@wherry/formats';
+import { goJson, isJsonNumber, parseRfc3339, since } from '@wherry/formats';
 import { nameColumn } from '../../strategy/columns.ts';
 import type { CellValue, Column } from '../../strategy/strategy.ts';
 
 const age: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };
 
-/** If any JSONPath does not parse, only the name column is shown, as upstream. */
+/** The first JSONPath that does not parse ends the columns, as upstream. */
 export function customColumns(definitions: readonly CustomResourceColumnDefinition[] = [age]): readonly Column[] {
+  const columns: Column[] = [nameColumn];
   try {
-    return [nameColumn, ...definitions.map(customColumn)];
+    for (const definition of definitions) columns.push(customColumn(definition));
   } catch (error) {
-    if (error instanceof JsonPathSyntaxError) return [nameColumn];
-    throw error;
+    if (!(error instanceof JsonPathError)) throw error;
   }
+  return columns;
 }
 
 function customColumn(definition: CustomResourceColumnDefinition): Column {
@@ -63,16 +63,16 @@ function firstValue(path: JsonPath, object: ApiObject): unknown {
   try {
     return valuesAtPath(path, object, VISITS_MAX)[0];
   } catch (error) {
-    if (error instanceof JsonPathLimitError) return undefined;
+    if (error instanceof JsonPathError) return undefined;
     throw error;
   }
 }
 
 function dateCell(value: string, nowMs: number): string {
-  return value !== '' && Number.isNaN(Date.parse(value)) ? '<invalid>' : since(value, nowMs);
+  return value !== '' && value !== 'null' && parseRfc3339(value) === undefined ? '<invalid>' : since(value, nowMs);
 }
 
 function stringCell(value: unknown): string {
-  if (value === null) return '';
-  return typeof value === 'object' ? JSON.stringify(value) : String(value);
+  if (value === null) return '<no value>';
+  return typeof value === 'object' ? goJson(value) : String(value);
 }

@@ -1,14 +1,7 @@
 // The strategy of one version of a custom resource, derived from its schema.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/registry/customresource/strategy.go;
 // k8s.io/apiextensions-apiserver/pkg/registry/customresource/status_strategy.go.
-import {
-  type ApiObject,
-  type CustomResourceDefinitionVersion,
-  type FieldError,
-  type JsonPath,
-  parseJsonPath,
-  valuesAtPath,
-} from '@wherry/api';
+import { type ApiObject, type CustomResourceDefinitionVersion, type FieldError, valuesAtPath } from '@wherry/api';
 import type { JsonObject } from '@wherry/formats';
 import { withAllOldMetadata } from '../../strategy/old-metadata.ts';
 import type { Strategy, UpdateStrategy } from '../../strategy/strategy.ts';
@@ -153,13 +146,13 @@ function asJson(object: ApiObject): JsonObject {
 export function selectableFields(
   version: CustomResourceDefinitionVersion,
 ): Record<string, (object: ApiObject) => string> {
-  const read = (path: JsonPath) => (object: ApiObject) => {
+  const read = (jsonPath: string) => (object: ApiObject) => {
+    // Validation admits only the names of fields between dots.
+    const names = jsonPath.split('.').slice(1);
+    const path = names.map((name) => ({ kind: 'field', name }) as const);
     const [value] = valuesAtPath(path, object);
     return value === undefined || value === null ? '' : String(value);
   };
-  const fields = (version.selectableFields ?? []).map(({ jsonPath }) => [
-    jsonPath.replace(/^\./, ''),
-    read(parseJsonPath(jsonPath)),
-  ]);
+  const fields = (version.selectableFields ?? []).map(({ jsonPath }) => [jsonPath.replace(/^\./, ''), read(jsonPath)]);
   return Object.fromEntries(fields);
 }

@@ -10,6 +10,7 @@ describe('parseCondition', () => {
     ['jsonpath={.status.phase}=Running', { kind: 'jsonpath', path: '{.status.phase}', value: 'Running' }],
     ['jsonpath={.spec.x}', { kind: 'jsonpath', path: '{.spec.x}', value: undefined }],
     [`jsonpath='{.a[?(@.b=="c")].d}'=e`, { kind: 'jsonpath', path: '{.a[?(@.b=="c")].d}', value: 'e' }],
+    ['jsonpath=.a[?(@.b=="c")].d=e', { kind: 'jsonpath', path: '.a[?(@.b=="c")].d', value: 'e' }],
     ['jsonpath=.status.phase="Running"', { kind: 'jsonpath', path: '.status.phase', value: 'Running' }],
   ])('%s', (text, condition) => expect(parseCondition(text)).toEqual(condition));
 
@@ -17,6 +18,8 @@ describe('parseCondition', () => {
     ['', /unrecognized condition: ""/],
     ['ready', /unrecognized/],
     ['condition=', /unrecognized/],
+    ['jsonpath={.a}==b', /unexpected path string/],
+    ['jsonpath={.a[}=b', /unterminated array/],
     ['jsonpath={.a}=', /has to have a value/],
   ])('refuses "%s"', (text, message) => expect(() => parseCondition(text)).toThrow(message));
 });

@@ -1,6 +1,7 @@
 import type { ApiObject } from '@wherry/api';
+import { goText } from '@wherry/formats';
 import { CommandError } from '../../errors/command-error.ts';
-import { valuesAt, valueText } from '../../printers/json-path.ts';
+import { parseRelaxedPath, valuesAt } from '../../printers/json-path.ts';
 
 /** What `wherry wait --for` waits for. */
 export type WaitCondition =
@@ -14,8 +15,9 @@ export function parseCondition(text: string): WaitCondition {
   const lower = text.toLowerCase();
   if (lower === 'create' || lower === 'delete') return { kind: lower };
   if (text.startsWith('condition=')) {
-    const [name = '', value = 'true', ...more] = text.slice('condition='.length).split('=');
-    if (name === '' || more.length > 0) throw new CommandError(`unrecognized condition: "${text}"`);
+    const [name = '', ...parts] = text.slice('condition='.length).split('=');
+    const value = parts.length === 0 ? 'true' : parts.join('=');
+    if (name === '') throw new CommandError(`unrecognized condition: "${text}"`);
     return { kind: 'condition', name, value };
   }
   if (text.startsWith('jsonpath=')) return jsonPathCondition(text.slice('jsonpath='.length));
@@ -24,16 +26,13 @@ export function parseCondition(text: string): WaitCondition {
 
 function jsonPathCondition(text: string): WaitCondition {
   const unquoted = text.replace(/^'(.*?)'/s, '$1');
-  const braced = /^(\{[\s\S]*\})(?:=([\s\S]*))?$/.exec(unquoted);
-  const [path = '', value] = braced === null ? splitPlain(unquoted) : [braced[1], braced[2]];
+  // The value follows the first "=" that is outside braces, and no part of an operator.
+  const [, path = unquoted, value] = /^(\{[^{}]*\}|[^{]*?)(?<![!<>=])=(?!=)(.*)$/s.exec(unquoted) ?? [];
   if (path === '') throw new CommandError('jsonpath expression cannot be empty');
-  if (value === '') throw new CommandError('jsonpath wait has to have a value after the "="');
-  return { kind: 'jsonpath', path, value: value?.replace(/^(['"])(.*)\1$/s, '$2') };
-}
-
-function splitPlain(text: string): readonly [string, string | undefined] {
-  const equals = text.indexOf('=');
-  return equals === -1 ? [text, undefined] : [text.slice(0, equals), text.slice(equals + 1)];
+  parseRelaxedPath(path);
+  const bare = value?.replace(/^['"]+|['"]+$/g, '');
+  if (bare === '') throw new CommandError('jsonpath wait has to have a value after the "="');
+  return { kind: 'jsonpath', path, value: bare };
 }
 
 interface WithConditions extends ApiObject {
@@ -63,11 +62,11 @@ export function isMet(condition: WaitCondition, object: ApiObject | undefined): 
     return found.status?.toLowerCase() === condition.value.toLowerCase();
   }
   const values = valuesAt(condition.path, object);
-  if (condition.value === undefined) return values.length > 0;
   if (values.length > 1) throw new CommandError('given jsonpath expression matches more than one value');
+  if (condition.value === undefined) return values.length > 0;
   const [value] = values;
   if (typeof value === 'object' && value !== null) {
     throw new CommandError('jsonpath leads to a nested object or list which is not supported');
   }
-  return value !== undefined && valueText(value) === condition.value;
+  return value !== undefined && goText(value).trim() === condition.value.trim();
 }
