@@ -1,5 +1,6 @@
 import type { Command, Option } from 'commander';
 import { CommandError } from '../errors/command-error.ts';
+import { booleanOf } from './booleans.ts';
 
 /** Flags that kubectl accepts before the command name, as in `wherry -n web get pods`. Each takes a value. */
 const globalFlags = new Set([
@@ -115,11 +116,11 @@ function takeArgument(args: string[], command: Command): readonly string[] {
   return chosen === undefined ? [] : [chosen === option ? name : (chosen.long ?? '')];
 }
 
-/** Go's strconv.ParseBool. */
 function parseBoolean(flag: string, text: string): boolean {
-  if (['1', 't', 'T', 'true', 'True', 'TRUE'].includes(text)) return true;
-  if (['0', 'f', 'F', 'false', 'False', 'FALSE'].includes(text)) return false;
-  throw new CommandError(`invalid argument "${text}" for "${flag}" flag: must be true or false`);
+  const value = booleanOf(text);
+  if (value === undefined)
+    throw new CommandError(`invalid argument "${text}" for "${flag}" flag: must be true or false`);
+  return value;
 }
 
 function findOption(command: Command, flag: string): Option | undefined {

@@ -174,6 +174,15 @@ it('prints the changed object in a client dry run, and writes nothing', async ()
   expect([printed, sent.filter(({ message }) => message.method !== 'GET')]).toEqual(['web:2', []]);
 });
 
+it.each([
+  ['create namespace web --dry-run=true', []],
+  ['create namespace web --dry-run=False --validate=0', ['POST']],
+  ['delete pod web --dry-run=1', []],
+  ['delete pod web --cascade=True --wait=false', ['DELETE']],
+])('%s takes a boolean for a strategy', async (line, writes) => {
+  expect((await run(line)).map(({ message }) => message.method).filter((method) => method !== 'GET')).toEqual(writes);
+});
+
 it('fails on an index beyond a list', async () => {
   await expect(run('get pods -o jsonpath={.items[0].kind}')).rejects.toThrow('index 0, length 0');
 });

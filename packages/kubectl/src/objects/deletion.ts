@@ -3,6 +3,7 @@ import { type ApiObject, isForbidden } from '@wherry/api';
 import type { DeleteOptions, PropagationPolicy } from '@wherry/client';
 import { unlessNotFound } from '@wherry/client';
 import { ownValue } from '@wherry/formats';
+import { booleanOf } from '../command-line/booleans.ts';
 import type { DeletionFlags } from '../command-line/flags.ts';
 import { parseInteger } from '../command-line/integers.ts';
 import { CommandError } from '../errors/command-error.ts';
@@ -21,7 +22,7 @@ const PROPAGATION: Readonly<Record<string, PropagationPolicy>> = {
 };
 
 export function deleteOptions(flags: DeletionFlags & { readonly now?: boolean }): DeleteOptions {
-  const propagationPolicy = ownValue(PROPAGATION, flags.cascade);
+  const propagationPolicy = ownValue(PROPAGATION, String(booleanOf(flags.cascade) ?? flags.cascade));
   if (propagationPolicy === undefined) {
     throw new CommandError(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`);
   }
