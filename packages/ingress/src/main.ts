@@ -1,5 +1,5 @@
 import { type Ingress, resources, serviceKeyOf } from '@wherry/api';
-import { createClient, InformerFactory, readConnection } from '@wherry/client';
+import { createClient, EventRecorder, InformerFactory, readConnection } from '@wherry/client';
 import {
   type FlagSpec,
   type FlagValues,
@@ -17,6 +17,8 @@ import { createRequestMetrics } from './server/request-metrics.ts';
 import { RequestRouter } from './server/request-router.ts';
 import { StatusPublisher } from './status/status-publisher.ts';
 import { Certificates, type ListenerCertificate, planCertificates } from './tls/certificates.ts';
+import { SecretWarnings } from './tls/secret-warnings.ts';
+import { newSelfSigned } from './tls/self-signed.ts';
 
 /** How long requests in progress may continue after a stop signal. */
 const GRACE_MS = 8_000;
@@ -37,7 +39,7 @@ const flags = {
   'default-ssl-certificate': {
     kind: 'string',
     optional: true,
-    help: 'Secret namespace/name for clients that ask for a host without a certificate; without it they are refused',
+    help: 'Secret namespace/name for clients that ask for a host without a certificate; without it they get a self-signed one',
   },
   'proxy-read-timeout': {
     kind: 'duration',
@@ -68,7 +70,14 @@ async function start(options: Flags, host: Host): Promise<void> {
   const secrets = factory.informer(resources.secrets, { fieldSelector: 'type=kubernetes.io/tls' });
   const withoutClass = options['watch-ingress-without-class'];
   const view = new ClusterView({ ingresses, classes, services, slices, withoutClass });
-  const certificates = new Certificates((key) => secrets.get(key), options['default-ssl-certificate'], logger);
+  const certificates = new Certificates(
+    (key) => secrets.get(key),
+    options['default-ssl-certificate'],
+    newSelfSigned(clock.now(), random),
+    logger,
+  );
+  const recorder = new EventRecorder({ client, clock, logger, scope, component: 'ingress-controller' });
+  const warnings = new SecretWarnings(recorder, (secret) => certificates.has(secret));
   const connections = openConnections(options['proxy-read-timeout']);
   scope.onClose(() => connections.destroy());
   const router = new RequestRouter({
@@ -101,7 +110,9 @@ async function start(options: Flags, host: Host): Promise<void> {
   let listenerCertificates: readonly ListenerCertificate[] = [];
   const replan = () => {
     certificates.table = planCertificates(view.ingresses, listenerCertificates);
+    warnings.check(view.ingresses);
   };
+  secrets.onChange(() => warnings.check(view.ingresses));
   ingresses.onChange(replan);
   classes.onChange(() => {
     replan();

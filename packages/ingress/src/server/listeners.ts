@@ -20,9 +20,9 @@ export interface ListenersOptions {
   readonly httpsPort: number;
   /** For all listeners together. Further connections are closed at once. */
   readonly connectionsMax: number;
-  readonly certificateFor: (serverName: string) => SecureContext | undefined;
+  readonly certificateFor: (serverName: string) => SecureContext;
   /** The certificate for clients without SNI. */
-  readonly unnamedCertificate: () => CertificatePair | undefined;
+  readonly unnamedCertificate: () => CertificatePair;
   readonly router: RequestRouter;
   readonly clock: Clock;
   /** @default 5 minutes */
@@ -83,11 +83,7 @@ export class Listeners {
       ALPNProtocols: ['http/1.1'],
       ...HTTP_OPTIONS,
       ...withoutRenegotiation(),
-      SNICallback: (name, done) => {
-        const context = this.#options.certificateFor(name.toLowerCase());
-        if (context === undefined) done(new Error(`no certificate for ${name}`));
-        else done(null, context);
-      },
+      SNICallback: (name, done) => done(null, this.#options.certificateFor(name.toLowerCase())),
     });
     // SNICallback is not called without SNI, so the server's default context is refreshed on each connection.
     let shown: CertificatePair | undefined;

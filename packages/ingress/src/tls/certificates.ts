@@ -56,23 +56,32 @@ export class Certificates {
   readonly #secretOf: (key: string) => Secret | undefined;
   /** `namespace/name` of the Secret for clients without SNI or with an unknown host. */
   readonly #defaultSecret: string | undefined;
+  /** For those clients if that Secret is not set or cannot be used. */
+  readonly #selfSigned: Usable;
   readonly #logger: Logger;
   readonly #read = new WeakMap<Secret, Usable | 'invalid'>();
   table: CertificateTable = planCertificates([]);
 
-  constructor(secretOf: (key: string) => Secret | undefined, defaultSecret: string | undefined, logger: Logger) {
+  constructor(
+    secretOf: (key: string) => Secret | undefined,
+    defaultSecret: string | undefined,
+    selfSigned: { readonly cert: string; readonly key: string },
+    logger: Logger,
+  ) {
     this.#secretOf = secretOf;
     this.#defaultSecret = defaultSecret;
+    const pair = contextOptions(selfSigned);
+    this.#selfSigned = { context: createSecureContext(pair), pair };
     this.#logger = logger;
   }
 
-  for(host: string): SecureContext | undefined {
-    return this.#usableFor(host)?.context;
+  for(host: string): SecureContext {
+    return this.#usableFor(host).context;
   }
 
   /** The certificate for clients without SNI. It is the same object until the Secret changes. */
-  get unnamed(): CertificatePair | undefined {
-    return this.#usableFor('')?.pair;
+  get unnamed(): CertificatePair {
+    return this.#usableFor('').pair;
   }
 
   /** Whether the Secret exists and holds a valid certificate and key. */
@@ -80,8 +89,8 @@ export class Certificates {
     return this.#usable(secret) !== undefined;
   }
 
-  #usableFor(host: string): Usable | undefined {
-    return this.#usable(ofHost(this.table, host)) ?? this.#usable(this.#defaultSecret);
+  #usableFor(host: string): Usable {
+    return this.#usable(ofHost(this.table, host)) ?? this.#usable(this.#defaultSecret) ?? this.#selfSigned;
   }
 
   #usable(key: string | undefined): Usable | undefined {

@@ -4,12 +4,13 @@ import { Agent, request } from 'node:https';
 import type { TLSSocket } from 'node:tls';
 import * as x509 from '@peculiar/x509';
 import type { Secret } from '@wherry/api';
-import { silentLogger, systemClock } from '@wherry/daemon';
+import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { renegotiation } from '@wherry/daemon/testing';
 import { afterEach, expect, it } from 'vitest';
 import { Listeners } from '../server/listeners.ts';
 import type { RequestRouter } from '../server/request-router.ts';
 import { Certificates, planCertificates } from './certificates.ts';
+import { newSelfSigned } from './self-signed.ts';
 
 async function secretFor(name: string): Promise<Secret> {
   const keys = await webcrypto.subtle.generateKey({ name: 'ECDSA', namedCurve: 'P-256' }, true, ['sign', 'verify']);
@@ -28,7 +29,12 @@ let listeners: Listeners;
 async function serve(defaultSecret: string | undefined): Promise<void> {
   secrets.set('ns/a', await secretFor('first'));
   secrets.set('ns/default', await secretFor('default'));
-  const certificates = new Certificates((key) => secrets.get(key), defaultSecret, silentLogger);
+  const certificates = new Certificates(
+    (key) => secrets.get(key),
+    defaultSecret,
+    newSelfSigned(0, seededRandom(1)),
+    silentLogger,
+  );
   certificates.table = planCertificates([{ metadata: { namespace: 'ns' }, spec }]);
   const addresses = ['127.0.0.1'];
   const options = { addresses, httpPort: 0, httpsPort: 0, connectionsMax: 10, router, clock: systemClock };
@@ -69,16 +75,22 @@ it('clients without SNI get the default certificate, and its replacement after a
   expect(await shown('')).toBe('renewed');
 });
 
-it('without a default certificate only known hosts are served', async () => {
+it('without a default certificate, a host whose Secret is not named, invalid or missing gets a self-signed one', async () => {
   await serve(undefined);
-  expect(await shown('a.test')).toBe('first');
-  for (const name of ['b.test', '']) await expect(shown(name)).rejects.toThrow();
+  const seen = [await shown('a.test'), await shown('b.test'), await shown('')];
+  secrets.set('ns/a', { data: { 'tls.crt': btoa('no'), 'tls.key': btoa('no') } });
+  seen.push(await shown('a.test'));
+  secrets.delete('ns/a');
+  seen.push(await shown('a.test'));
+  expect(seen).toEqual(['first', ...Array(4).fill('Wherry Ingress Default Certificate')]);
 });
 
 it.each([
   ['a.test', undefined],
   ['a.test', 'ns/default'],
   ['', 'ns/default'],
+  ['b.test', undefined],
+  ['', undefined],
 ])('a client of "%s" cannot renegotiate, with the default certificate %s', async (servername, defaultSecret) => {
   await serve(defaultSecret);
   expect(await renegotiation(listeners.ports[1], servername)).toBe('ERR_SSL_NO_RENEGOTIATION');
