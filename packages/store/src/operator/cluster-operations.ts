@@ -67,13 +67,14 @@ export async function changeMembers(client: Channel, operation: MemberOperation)
 
 /** Lists the active alarms, and disarms them if `disarm` is set. */
 export async function alarms(client: Channel, disarm: boolean): Promise<object> {
-  const call = (request: AlarmRequest) => client.unary('Maintenance/Alarm', alarmRequest, request, alarmResponse);
+  const call = (request: AlarmMember & Pick<AlarmRequest, 'action'>) =>
+    client.unary('Maintenance/Alarm', alarmRequest, request, alarmResponse);
   const [{ alarms: raised }, members] = await Promise.all([
     call({ action: 'get', memberId: 0, alarm: 'NONE' }),
     listMembers(client),
   ]);
   if (disarm) for (const alarm of raised) await call({ action: 'deactivate', ...alarm });
-  const nameOf = (id: number) => members.find((member) => member.id === id)?.name ?? id.toString(16);
+  const nameOf = (id: MemberId) => members.find((member) => member.id === id)?.name ?? hex(id);
   return { alarms: raised.map(({ memberId, alarm }: AlarmMember) => ({ member: nameOf(memberId), alarm })) };
 }
 

@@ -180,12 +180,12 @@ export const alarmRequest = message<AlarmRequest>(
 );
 
 export interface AlarmMember {
-  readonly memberId: number;
+  readonly memberId: MemberId;
   readonly alarm: AlarmName;
 }
 
 const alarmMember = message<AlarmMember>(
-  { memberId: [1, int()], alarm: [2, alarmName] },
+  { memberId: [1, memberId], alarm: [2, alarmName] },
   { memberId: 0, alarm: 'NONE' },
 );
 
