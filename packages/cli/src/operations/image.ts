@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { createReadStream, existsSync } from 'node:fs';
+import { createReadStream, existsSync, statSync } from 'node:fs';
 import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { ensureImages, type ImageSource, type LayerEntry, readProgress } from '@wherry/images';
@@ -32,9 +32,11 @@ export async function makeSamples(context: Context, cluster: string): Promise<vo
  * @param source a file path or, if there is no such file, an image name
  */
 export async function loadImage(context: Context, cluster: string, source: string): Promise<void> {
+  // An image is often named like the folder that it was built from.
+  const isArchive = existsSync(source) && !statSync(source).isDirectory();
   const own = containerdCluster(context, cluster);
   if (own !== undefined) {
-    const archive = existsSync(source)
+    const archive = isArchive
       ? createReadStream(source)
       : await (await engineImage(findEndpoint(context), source)).get();
     const names = await importArchive(context, own.layout, own.nodes, archive).catch((cause: unknown) => {
@@ -43,7 +45,7 @@ export async function loadImage(context: Context, cluster: string, source: strin
     return context.terminal.out(`Loaded ${names.join(', ') || source} on ${own.nodes.join(', ')}`);
   }
   const engine = await clusterEngine(context, cluster);
-  const archive = existsSync(source) ? createReadStream(source) : await savedImage(context, cluster, source);
+  const archive = isArchive ? createReadStream(source) : await savedImage(context, cluster, source);
   if (archive === undefined)
     return context.terminal.out(
       `${source} is there already for clusters on this host, whose nodes use the same engine`,
