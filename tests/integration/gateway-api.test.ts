@@ -211,7 +211,7 @@ test.skipIf(ownAddress === undefined)('Gateways are served once their CRDs are i
   expect((await ask('web.test', '/never')).status).toBe(504);
   expect((await ask('a.b.secure.test', '/x', {}, true)).status).toBe(200);
   // The listener for HTTPS has other hosts.
-  await expect(ask('web.test', '/x', {}, true)).rejects.toThrow();
+  expect((await ask('web.test', '/x', {}, true)).status).toBe(404);
 });
 
 test.skipIf(ownAddress === undefined)('the status reports every condition', async () => {
