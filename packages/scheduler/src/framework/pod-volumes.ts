@@ -84,14 +84,12 @@ export interface VolumeChoice {
 
 export type VolumeFit =
   | { readonly fits: true; readonly choice: VolumeChoice }
-  | { readonly fits: false; readonly reason: string };
+  | { readonly fits: false; readonly reasons: readonly string[] };
 
-const NODE_CONFLICT = 'node(s) had volume node affinity conflict';
+const NODE_CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
 const NOTHING_TO_BIND = "node(s) didn't find available persistent volumes to bind";
 const NO_SPACE = 'node(s) did not have enough free storage';
 const NO_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
-
-const refuse = (reason: string): VolumeFit => ({ fits: false, reason });
 
 /** Checks that the node can reach the bound volumes, and chooses volumes for the delayed claims. */
 export function volumesAt(
@@ -99,34 +97,50 @@ export function volumesAt(
   node: Stored<Node>,
   storage: StorageView,
 ): VolumeFit {
+  const unreachable = whyUnreachable(bound, node, storage);
+  const choice = chooseVolumes(delayed, node, storage);
+  if (unreachable === undefined && typeof choice !== 'string') return { fits: true, choice };
+  return { fits: false, reasons: [unreachable, choice].filter((reason) => typeof reason === 'string') };
+}
+
+function whyUnreachable(
+  bound: readonly Stored<PersistentVolumeClaim>[],
+  node: Stored<Node>,
+  storage: StorageView,
+): string | undefined {
   for (const claim of bound) {
     const volume = storage.volume(claim.spec?.volumeName ?? '');
-    if (volume === undefined) return refuse(NO_VOLUME);
-    if (!volumeSuitsNode(volume, node)) return refuse(NODE_CONFLICT);
+    if (volume === undefined) return NO_VOLUME;
+    if (!volumeSuitsNode(volume, node)) return NODE_CONFLICT;
   }
+  return undefined;
+}
+
+/** @returns the choice, or why there is none */
+function chooseVolumes(
+  delayed: readonly Stored<PersistentVolumeClaim>[],
+  node: Stored<Node>,
+  storage: StorageView,
+): VolumeChoice | string {
   const bindings: { claim: Stored<PersistentVolumeClaim>; volume: Stored<PersistentVolume> }[] = [];
   const provisions: Stored<PersistentVolumeClaim>[] = [];
   const taken = new Set(storage.reserved.volumes);
   // Smallest claims first, as upstream, so that each gets the smallest volume that fits.
   for (const claim of [...delayed].sort((a, b) => compareQuantities(sizeOf(a), sizeOf(b)))) {
     const selected = storage.reserved.nodeFor(claim) ?? claim.metadata.annotations?.[SELECTED_NODE];
-    if (selected !== undefined) {
-      if (selected !== node.metadata.name) return refuse(NOTHING_TO_BIND);
-      provisions.push(claim);
-      continue;
-    }
-    const volume = suitableVolume(claim, node, storage, taken);
+    if (selected !== undefined && selected !== node.metadata.name) return NOTHING_TO_BIND;
+    const volume = selected === undefined ? suitableVolume(claim, node, storage, taken) : undefined;
     if (volume !== undefined) {
       taken.add(volume.metadata.name);
       bindings.push({ claim, volume });
       continue;
     }
     const storageClass = storage.storageClass(claimClass(claim));
-    if (storageClass === undefined || !canProvisionOn(storageClass, node)) return refuse(NOTHING_TO_BIND);
-    if (!storage.hasCapacity(claim, storageClass, node)) return refuse(NO_SPACE);
+    if (storageClass === undefined || !canProvisionOn(storageClass, node)) return NOTHING_TO_BIND;
+    if (!storage.hasCapacity(claim, storageClass, node)) return NO_SPACE;
     provisions.push(claim);
   }
-  return { fits: true, choice: { bindings, provisions } };
+  return { bindings, provisions };
 }
 
 function suitableVolume(
@@ -151,5 +165,7 @@ function canProvisionOn({ provisioner, allowedTopologies = [] }: StorageClass, n
 
 function matchesTopology({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Stored<Node>): boolean {
   const labels = node.metadata.labels ?? {};
-  return matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? ''));
+  const matches = matchLabelExpressions.map(({ key, values }) => values.some((value) => value === labels[key]));
+  // An empty term matches no node.
+  return matches.length > 0 && matches.every(Boolean);
 }

@@ -21,7 +21,7 @@ export const volumeBinding: FilterPlugin = {
       check(row): Refusal | undefined {
         const node = table.nodes[row];
         const fit = node === undefined ? undefined : volumesAt(claims, node, storage);
-        return fit === undefined || fit.fits ? undefined : { plugin: NAME, reasons: [fit.reason], resolvable: false };
+        return fit === undefined || fit.fits ? undefined : { plugin: NAME, reasons: fit.reasons, resolvable: false };
       },
     };
   },

@@ -6,10 +6,10 @@ import { usesClaim } from './volume-binding.ts';
 
 const NAME = 'VolumeZone';
 
-/** The topology labels of volumes, each with its beta or GA equivalent, which a node may have instead. */
+/** The topology labels of volumes. A node may have the GA label in the place of a beta one. */
 const TOPOLOGY: Readonly<Record<string, string>> = {
-  'topology.kubernetes.io/zone': 'failure-domain.beta.kubernetes.io/zone',
-  'topology.kubernetes.io/region': 'failure-domain.beta.kubernetes.io/region',
+  'topology.kubernetes.io/zone': 'topology.kubernetes.io/zone',
+  'topology.kubernetes.io/region': 'topology.kubernetes.io/region',
   'failure-domain.beta.kubernetes.io/zone': 'topology.kubernetes.io/zone',
   'failure-domain.beta.kubernetes.io/region': 'topology.kubernetes.io/region',
 };
@@ -27,9 +27,15 @@ export const volumeZone: FilterPlugin = {
   prepare({ pod }, { table, storage }) {
     const claims = claimsOfPod(pod, storage);
     if (claims.kind !== 'claims') return SKIP;
-    const topologies = claims.bound.flatMap((claim) =>
-      topologiesOf(storage.volume(claim.spec?.volumeName ?? '')?.metadata.labels),
-    );
+    // The claims of ephemeral volumes are not checked, as upstream.
+    const named = new Set(pod.spec?.volumes?.map(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName));
+    const topologies: VolumeTopology[] = [];
+    for (const claim of claims.bound.filter(({ metadata }) => named.has(metadata.name))) {
+      const name = claim.spec?.volumeName ?? '';
+      const volume = storage.volume(name);
+      if (volume === undefined) return { kind: 'refuse', message: `persistentvolume "${name}" not found` };
+      topologies.push(...topologiesOf(volume.metadata.labels));
+    }
     if (topologies.length === 0) return SKIP;
     const check = (row: number): Refusal | undefined => {
       const labels = table.nodes[row]?.metadata.labels ?? {};

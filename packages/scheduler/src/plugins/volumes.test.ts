@@ -61,13 +61,35 @@ describe('a pod with claims', () => {
       'reports that no node can reach its volume',
       podWith('c'),
       { claims: [boundClaim('c', 'v')], volumes: [volume('v', 'elsewhere')] },
-      '0/2 nodes are available: 2 node(s) had volume node affinity conflict.',
+      "0/2 nodes are available: 2 node(s) didn't match PersistentVolume's node affinity.",
+    ],
+    [
+      'reports the problems of both its bound and its unbound claims',
+      podWith('c', 'd'),
+      { claims: [staticClaim, boundClaim('d', 'v')], classes, volumes: [volume('v', 'elsewhere')] },
+      "0/2 nodes are available: 2 node(s) didn't find available persistent volumes to bind, 2 node(s) didn't match PersistentVolume's node affinity.",
+    ],
+    [
+      'finds no node in an empty term of allowedTopologies',
+      podWith('c'),
+      { claims: [claim('c')], classes: [storageClass('late', { allowedTopologies: [{}] })] },
+      "0/2 nodes are available: 2 node(s) didn't find available persistent volumes to bind.",
+    ],
+    [
+      'needs free space also on the node that its claim has selected',
+      podWith('c'),
+      {
+        claims: [claim('c', {}, { annotations: { 'volume.kubernetes.io/selected-node': 'b' } })],
+        classes,
+        hasCapacity: false,
+      },
+      "0/2 nodes are available: 1 node(s) did not have enough free storage, 1 node(s) didn't find available persistent volumes to bind.",
     ],
     [
       'reports that its volume is gone',
       podWith('c'),
       { claims: [boundClaim('c', 'v')] },
-      '0/2 nodes are available: 2 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).',
+      '0/2 nodes are available: persistentvolume "v" not found.',
     ],
     [
       'goes where a volume can be had',
@@ -128,6 +150,16 @@ describe('a pod with claims', () => {
     expect(place(podWith('c'), storageOf({ claims: [boundClaim('c', 'v')], volumes: [asStored(elsewhere)] }))).toBe(
       'b',
     );
+  });
+
+  it.each([
+    ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone', 'placed'],
+    ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernetes.io/zone', 'refused'],
+  ])('whose volume has the label %s, where the node has %s, is %s', (ofVolume, ofNode, kind) => {
+    const zonal = asStored({ ...volume('v'), metadata: { name: 'v', labels: { [ofVolume]: 'z' } } });
+    const storage = storageOf({ claims: [boundClaim('c', 'v')], volumes: [zonal] });
+    const view = viewOf([node('a', { labels: { [ofNode]: 'z' } })], {}, { storage });
+    expect(new SchedulingCycle(defaultProfile, () => 0).attempt(newPodInfo(podWith('c')), view).kind).toBe(kind);
   });
 
   it('rejects a node at the volume limit of its driver', () => {

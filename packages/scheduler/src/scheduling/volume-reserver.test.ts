@@ -13,6 +13,7 @@ let volumes: InformerCache<Stored<PersistentVolume>>;
 let told: string[];
 let reserver: VolumeReserver;
 let isPlaced: boolean;
+let hasNode: boolean;
 
 async function* text(body: unknown): AsyncGenerator<Uint8Array> {
   yield Buffer.from(JSON.stringify(body));
@@ -24,6 +25,7 @@ beforeEach(() => {
   volumes = new InformerCache<Stored<PersistentVolume>>({}, (object) => object);
   told = [];
   isPlaced = true;
+  hasNode = true;
   const client = new ApiClient({
     request: async ({ path, body }) => {
       told.push(`${path.split('/').at(-1)} ${String(body)}`);
@@ -42,7 +44,7 @@ beforeEach(() => {
     client,
     storage,
     reservations,
-    node: (name) => node(name),
+    node: (name) => (hasNode ? node(name) : undefined),
     isPlaced: () => isPlaced,
     clock,
   });
@@ -106,6 +108,18 @@ it.each([
     },
     'binding volumes: pod does not exist any more',
   ],
+  [
+    'the node goes',
+    () => {
+      hasNode = false;
+    },
+    'binding volumes: failed to get node "n": node "n" not found',
+  ],
+  [
+    'the claim selects another node',
+    () => claims.upsert(claim('c', {}, { annotations: { 'volume.kubernetes.io/selected-node': 'm' } })),
+    'binding volumes: provisioning failed for PVC "c"',
+  ],
   ['no volume is provisioned', () => undefined, 'binding volumes: context deadline exceeded'],
 ])('gives up when %s', async (_, happen, message) => {
   claims.upsert(claim('c'));
@@ -115,6 +129,19 @@ it.each([
   claims.upsert(claim('c', {}, { annotations: { 'volume.kubernetes.io/selected-node': 'n' } }));
   await clock.advance(2_000);
   happen();
+  await clock.advance(limits.bindTimeoutMs);
+  await settled;
+});
+
+it('gives up when its volume loses the reference to the claim', async () => {
+  claims.upsert(claim('c'));
+  volumes.upsert(volume('v', 'n'));
+  const settled = expect(reserver.reserve(pod, 'n', limits)?.preBind(signal)).rejects.toThrow(
+    'binding volumes: ClaimRef got reset for pv "v"',
+  );
+  volumes.upsert(volume('v', 'n', { claimRef: { namespace: 'default', name: 'c', uid: 'uid-c' } }));
+  await clock.advance(2_000);
+  volumes.upsert(volume('v', 'n'));
   await clock.advance(limits.bindTimeoutMs);
   await settled;
 });

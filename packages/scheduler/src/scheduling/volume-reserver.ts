@@ -115,9 +115,14 @@ export class VolumeReserver {
     ]);
     const claims = [...choice.bindings.map(({ claim }) => claim), ...choice.provisions];
     const endMs = clock.monotonicMs() + timeoutMs;
-    // The cache may not show the selected-node annotation yet, so its absence is a failure only after it was seen.
+    // The cache may not show these writes yet, so the absence of one is a failure only after it was seen.
     const seen = new Set<string>();
-    while (!claims.every((claim) => isClaimReady(claim, node, storage, seen))) {
+    for (;;) {
+      const current = this.#options.node(nodeName);
+      if (current === undefined)
+        throw new Error(`binding volumes: failed to get node "${nodeName}": node "${nodeName}" not found`);
+      for (const { volume } of choice.bindings) checkClaimRef(volume.metadata.name, storage, seen);
+      if (claims.every((claim) => isClaimReady(claim, current, storage, seen))) return;
       if (!isPlaced(pod)) throw new Error('binding volumes: pod does not exist any more');
       if (clock.monotonicMs() >= endMs) throw new Error('binding volumes: context deadline exceeded');
       await this.#changed(signal);
@@ -160,6 +165,12 @@ export class VolumeReserver {
   }
 }
 
+/** @throws if the volume's binding has been undone */
+function checkClaimRef(name: string, storage: StorageView, seen: Set<string>): void {
+  if (storage.volume(name)?.spec?.claimRef?.uid !== undefined) seen.add(`volume ${name}`);
+  else if (seen.has(`volume ${name}`)) throw new Error(`binding volumes: ClaimRef got reset for pv "${name}"`);
+}
+
 /**
  * Whether the claim is bound.
  * @throws if it cannot get a volume on this node
@@ -184,7 +195,7 @@ function isClaimReady(
   }
   if (isClaimBound(claim)) return volume !== undefined;
   // A provisioner that fails removes the annotation, to have the pod rescheduled.
-  if (claim.metadata.annotations?.[SELECTED_NODE] !== undefined) seen.add(name);
-  else if (seen.has(name)) throw new Error(`binding volumes: provisioning failed for PVC "${name}"`);
+  if (claim.metadata.annotations?.[SELECTED_NODE] === node.metadata.name) seen.add(`claim ${name}`);
+  else if (seen.has(`claim ${name}`)) throw new Error(`binding volumes: provisioning failed for PVC "${name}"`);
   return false;
 }
