@@ -36,10 +36,11 @@ export function workloadSelector(pod: PodInfo, informers: WorkloadInformers): La
   }
   const owner = controllerOf(pod.pod.metadata);
   const key = `${pod.namespace}/${owner?.name ?? ''}`;
-  if (owner?.kind === 'ReplicationController') {
+  // A custom resource may have the kind and the name of a built-in one.
+  if (owner?.apiVersion === 'v1' && owner.kind === 'ReplicationController') {
     const selector = informers.replicationControllers.get(key)?.spec?.selector;
     if (selector !== undefined) filters.push(filterOfLabels(selector));
-  } else if (owner?.kind === 'ReplicaSet' || owner?.kind === 'StatefulSet') {
+  } else if (owner?.apiVersion === 'apps/v1' && (owner.kind === 'ReplicaSet' || owner.kind === 'StatefulSet')) {
     const workload: Workload | undefined =
       owner.kind === 'ReplicaSet' ? informers.replicaSets.get(key) : informers.statefulSets.get(key);
     const selector = workload?.spec?.selector;

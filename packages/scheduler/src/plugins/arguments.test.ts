@@ -89,6 +89,37 @@ describe('arguments of plugins', () => {
       'a',
     ],
     [
+      'ignoredResources: only extended resources',
+      pod('p', { requests: { 'hugepages-2Mi': '2Mi' } }),
+      viewOf(two),
+      { NodeResourcesFit: { ignoredResources: ['hugepages-2Mi'] } },
+      undefined,
+      '0/2 nodes are available: 2 Insufficient hugepages-2Mi.',
+      '0/2 nodes are available: 2 Insufficient hugepages-2Mi.',
+    ],
+    [
+      'RequestedToCapacityRatio: a resource that a node lacks is not scored as full',
+      pod('p'),
+      viewOf([node('a', { allocatable: { 'ephemeral-storage': '1Gi' } }), node('b')]),
+      {
+        NodeResourcesFit: {
+          scoringStrategy: {
+            type: 'RequestedToCapacityRatio',
+            resources: [{ name: 'ephemeral-storage' }],
+            requestedToCapacityRatio: {
+              shape: [
+                { utilization: 0, score: 1 },
+                { utilization: 100, score: 10 },
+              ],
+            },
+          },
+        },
+      },
+      'NodeResourcesFit',
+      'a',
+      'a',
+    ],
+    [
       'ignoredResourceGroups',
       gpu,
       viewOf(two),

@@ -223,6 +223,13 @@ describe('filters, with upstream’s messages', () => {
       "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) didn't match pod topology spread constraints.",
     ],
     [
+      'spread: an empty selector counts no pod',
+      pod('p', { spec: spread('DoNotSchedule', { labelSelector: {}, minDomains: 2 }) }),
+      [zones[0] as Stored<Node>],
+      { a1: [pod('q'), pod('r')] },
+      'a1',
+    ],
+    [
       'spread: no label',
       pod('p', { labels: web, spec: spread('DoNotSchedule') }),
       [node('n')],

@@ -174,7 +174,7 @@ function normalize(scores: Float64Array): void {
   }
   const spread = max - min;
   for (let index = 0; index < scores.length; index++) {
-    scores[index] = spread > 0 ? Math.floor((SCORE_MAX * ((scores[index] ?? 0) - min)) / spread) : 0;
+    scores[index] = spread > 0 ? Math.floor(SCORE_MAX * (((scores[index] ?? 0) - min) / spread)) : 0;
   }
 }
 

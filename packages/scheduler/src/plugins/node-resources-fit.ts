@@ -43,7 +43,7 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
   const ignored = new Set(args.ignoredResources);
   const ignoredGroups = new Set(args.ignoredResourceGroups);
   const counts = ([name]: Extended[number]): boolean =>
-    !ignored.has(name) && !ignoredGroups.has(name.slice(0, Math.max(0, name.indexOf('/'))));
+    isNative(name) || (!ignored.has(name) && !ignoredGroups.has(name.slice(0, name.indexOf('/'))));
   const ignoresNothing = ignored.size + ignoredGroups.size === 0;
   return {
     name: NAME,
@@ -84,6 +84,11 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
     },
     mayHelp: helpsToFit,
   };
+}
+
+/** Resources of Kubernetes itself, such as huge pages, cannot be ignored. */
+function isNative(name: string): boolean {
+  return !name.includes('/') || name.includes('kubernetes.io/');
 }
 
 type Visit = (...shortage: Shortage) => void;

@@ -248,9 +248,11 @@ function compile(
   const { table } = view;
   const { namespace } = pod;
   const key = `spread ${namespace} ${filterKey(filter)}`;
+  // An empty selector counts no pod on a node, although it matches the incoming pod.
+  const isEmpty = filter.requirements.length === 0;
   const counts = table.counts.of(
     key,
-    (other) => other.namespace === namespace && !other.terminating && labelsMatch(filter, other.labels),
+    (other) => !isEmpty && other.namespace === namespace && !other.terminating && labelsMatch(filter, other.labels),
   );
   const honorAffinity = (constraint.nodeAffinityPolicy ?? 'Honor') === 'Honor' && restrictsNodes(pod);
   const honorTaints = constraint.nodeTaintsPolicy === 'Honor';

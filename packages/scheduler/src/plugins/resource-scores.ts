@@ -34,7 +34,7 @@ export function resourceScore(strategy: ScoringStrategy = {}): ScorePlugin {
           let weights = 0;
           for (const { weight, total, used } of columns) {
             const all = total(row);
-            if (all === 0 && !isShape) continue;
+            if (all === 0) continue;
             const score = scoreResource(used(row), all);
             // RequestedToCapacityRatio omits resources that score 0, as upstream.
             if (isShape && score === 0) continue;
@@ -54,10 +54,11 @@ function resourceScorer({ type = 'LeastAllocated', requestedToCapacityRatio }: S
     case 'MostAllocated':
       return (used, total) => Math.floor((Math.min(used, total) * SCORE_MAX) / total);
     case 'RequestedToCapacityRatio': {
-      const shape = requestedToCapacityRatio?.shape ?? [];
-      return (used, total) =>
-        interpolate(shape, total === 0 || used > total ? 100 : Math.floor((used * 100) / total)) *
-        (SCORE_MAX / SHAPE_SCORE_MAX);
+      const shape = (requestedToCapacityRatio?.shape ?? []).map(({ utilization, score }) => ({
+        utilization,
+        score: score * (SCORE_MAX / SHAPE_SCORE_MAX),
+      }));
+      return (used, total) => interpolate(shape, used > total ? 100 : Math.floor((used * 100) / total));
     }
     case 'LeastAllocated':
       return (used, total) => (used > total ? 0 : Math.floor(((total - used) * SCORE_MAX) / total));
@@ -71,8 +72,8 @@ function interpolate(shape: readonly UtilizationPoint[], utilization: number): n
   if (right === undefined) return shape.at(-1)?.score ?? 0;
   const left = shape[next - 1];
   if (left === undefined) return right.score;
-  const share = (utilization - left.utilization) / (right.utilization - left.utilization);
-  return left.score + (right.score - left.score) * share;
+  const rise = (right.score - left.score) * (utilization - left.utilization);
+  return left.score + Math.trunc(rise / (right.utilization - left.utilization));
 }
 
 /** Prefers nodes whose resources are evenly utilized. Skipped for pods that request none of them. */
