@@ -127,6 +127,8 @@ export class Cluster implements ClusterView {
       if (this.#isOurs(object)) this.#gated.add(key);
       this.#options.queue.remove(key);
       this.#clearNomination(key);
+      // An assumed pod that is being deleted cannot be bound any more.
+      if (placed !== undefined) this.#leave(placed);
     }
   }
 
@@ -181,8 +183,8 @@ export class Cluster implements ClusterView {
     }
     const info = newPodInfo(pod);
     const nominatedNode = pod.status?.nominatedNodeName ?? '';
-    if (nominatedNode === '') this.#clearNomination(info.key);
-    else this.nominations.set(info, nominatedNode);
+    if (nominatedNode !== this.nominations.nodeOf(info.key)) this.#clearNomination(info.key);
+    if (nominatedNode !== '') this.nominations.set(info, nominatedNode);
     queue.update(info, clock.monotonicMs());
     wake();
   }

@@ -18,6 +18,10 @@ export class Nominations {
     this.#byNode.set(nodeName, pods.set(pod.key, pod));
   }
 
+  nodeOf(key: string): string | undefined {
+    return this.#nodeOf.get(key);
+  }
+
   /** @returns the pod, if it was nominated */
   delete(key: string): PodInfo | undefined {
     const nodeName = this.#nodeOf.get(key);

@@ -85,7 +85,8 @@ export class Binder {
       if (signal.aborted) return;
       queue.failed(queued, clock.monotonicMs());
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
-      failures.report(info, 'SchedulerError', bindingErrorMessage(error), []);
+      // A nomination that stayed would send the pod to the same node again.
+      failures.report(info, 'SchedulerError', messageOf(error), [], '');
       return;
     } finally {
       for (const reservation of reservations) reservation.release();
@@ -125,11 +126,30 @@ export class Binder {
       metadata: { name, namespace, uid },
       target: { kind: 'Node', name: nodeName },
     };
-    const extender = this.#options.extenders.find((each) => each.binds && each.isInterested(queued.info));
-    if (extender !== undefined) {
+    if (await this.#bindByExtender(queued.info, binding, signal)) return {};
+    return this.#post(queued, binding, signal).catch((cause: unknown) => {
+      throw new Error(`running Bind plugin "DefaultBinder": ${messageOf(cause)}`, { cause });
+    });
+  }
+
+  /** @returns whether an extender has bound the pod */
+  async #bindByExtender(info: PodInfo, binding: Binding, signal: AbortSignal): Promise<boolean> {
+    const { extenders, logger } = this.#options;
+    const extender = extenders.find((each) => each.binds && each.isInterested(info));
+    if (extender === undefined) return false;
+    try {
       await extender.bind(binding, signal);
-      return {};
+      return true;
+    } catch (error) {
+      if (!extender.isIgnorable || signal.aborted) throw error;
+      logger.warn({ err: error, extender: extender.name }, 'skipping an ignorable extender that failed to bind');
+      return false;
     }
+  }
+
+  async #post(queued: QueuedPod, binding: Binding, signal: AbortSignal): Promise<ApiObject> {
+    const { namespace, uid, pod } = queued.info;
+    const name = pod.metadata.name;
     const pods: Resource = resources.pods;
     try {
       return await this.#options.client.create(pods, binding, { namespace, name, subresource: 'binding', signal });
@@ -137,7 +157,7 @@ export class Binder {
       if (isRejection(error)) throw error;
       // The outcome is unknown. If the pod was bound, its resources must not be given to another pod.
       const found = await this.#lookUp(queued, signal);
-      if (found?.metadata.uid !== uid || found.spec?.nodeName !== nodeName) throw error;
+      if (found?.metadata.uid !== uid || found.spec?.nodeName !== binding.target.name) throw error;
       return found;
     }
   }
@@ -176,16 +196,10 @@ export function isRejection(error: unknown): boolean {
   return error instanceof StatusError && error.code < 500;
 }
 
-class PreBindError extends Error {}
-
 async function runPreBind(reservation: Reservation, signal: AbortSignal): Promise<void> {
   try {
     await reservation.preBind(signal);
   } catch (error) {
-    throw new PreBindError(`running PreBind plugin "${reservation.plugin}": ${messageOf(error)}`, { cause: error });
+    throw new Error(`running PreBind plugin "${reservation.plugin}": ${messageOf(error)}`, { cause: error });
   }
-}
-
-function bindingErrorMessage(error: unknown): string {
-  return error instanceof PreBindError ? error.message : `binding rejected: ${messageOf(error)}`;
 }

@@ -82,8 +82,9 @@ export class FailureReporter {
    * @returns the write to wait for, if one is in flight
    */
   withdraw(key: string): Promise<void> | undefined {
-    this.#waiting.delete(key);
-    return this.#writing.get(key);
+    // The binding may nominate a node, after which an equal report has to be written again.
+    this.forget(key);
+    return this.#writing.get(key)?.then(() => this.forget(key));
   }
 
   async #write(signal: AbortSignal): Promise<void> {
@@ -101,7 +102,7 @@ export class FailureReporter {
   async #patchStatus(report: Report, signal: AbortSignal): Promise<void> {
     const { client, logger } = this.#options;
     const { info, condition, nominatedNodeName } = report;
-    const text = `${info.uid} ${condition.reason} ${condition.message} ${nominatedNodeName ?? ''}`;
+    const text = `${info.uid} ${condition.observedGeneration} ${condition.reason} ${condition.message} ${nominatedNodeName ?? ''}`;
     // The cached pod may lag behind this process's own writes.
     const written = this.#written.get(info.key);
     if (written === text) return;
@@ -133,7 +134,12 @@ export class FailureReporter {
 
 function hasCondition(pod: Pod, condition: PodCondition): boolean {
   const known = getCondition(pod.status?.conditions, 'PodScheduled');
-  return known?.status === 'False' && known.reason === condition.reason && known.message === condition.message;
+  return (
+    known?.status === 'False' &&
+    known.reason === condition.reason &&
+    known.message === condition.message &&
+    known.observedGeneration === condition.observedGeneration
+  );
 }
 
 export function podReference({ info }: Pick<QueuedPod, 'info'>) {

@@ -39,6 +39,7 @@ describe('Scheduler', () => {
   /** A summary of the requests to the API server. */
   let told: string[];
   let conditions: PodCondition[];
+  let nominations: string[];
   let refuseBinding: boolean;
   /** This many requests take effect but lose their response, and the next read gets no response either. */
   let bindingsLost: number;
@@ -73,6 +74,7 @@ describe('Scheduler', () => {
     const condition = body.status?.conditions?.[0];
     if (condition !== undefined) conditions.push(condition);
     const nominated = body.status?.nominatedNodeName;
+    if (nominated !== undefined) nominations.push(nominated);
     if (request.path.endsWith('/binding')) told.push(`bind ${request.path.split('/').at(-2)} to ${body.target?.name}`);
     else if (condition !== undefined) told.push(`${condition.reason}: ${condition.message}`);
     else if (nominated !== undefined) told.push(`${request.path.split('/').at(-2)} is expected on ${nominated}`);
@@ -93,6 +95,7 @@ describe('Scheduler', () => {
     nodes = new InformerCache<Stored<Node>>({}, (object) => object);
     told = [];
     conditions = [];
+    nominations = [];
     refuseBinding = false;
     bindingsLost = 0;
     patchDelayMs = 0;
@@ -271,7 +274,7 @@ describe('Scheduler', () => {
     nodes.upsert(node('n'));
     pods.upsert(large('a'));
     await clock.advance(10);
-    expect(told.some((line) => line.startsWith('SchedulerError: binding rejected'))).toBe(true);
+    expect(told.some((line) => line.startsWith('SchedulerError: running Bind plugin "DefaultBinder": '))).toBe(true);
     refuseBinding = false;
     await clock.advance(900);
     expect(told.some((line) => line.startsWith('bind'))).toBe(false);
@@ -326,6 +329,68 @@ describe('Scheduler', () => {
     expect(released).toBe(1);
     await clock.advance(10_000);
     expect(told.filter((line) => line.startsWith('bind'))).toEqual(['bind other to n', 'bind held to n']);
+  });
+
+  it('clears the nominated node after each failed binding, so that other nodes are tried', async () => {
+    reserve = () => ({
+      plugin: 'Permission',
+      preBind: () => Promise.reject(new Error('no')),
+      release: () => undefined,
+    });
+    nodes.upsert(node('n'));
+    pods.upsert(pod('p'));
+    await clock.advance(1_500);
+    expect(nominations).toEqual(['n', '', 'n', '']);
+  });
+
+  it('frees the room of an assumed pod that is being deleted', async () => {
+    const preBind = (signal) => clock.sleep(60_000, signal);
+    reserve = ({ key }) =>
+      key === 'default/a' ? { plugin: 'Permission', preBind, release: () => undefined } : undefined;
+    nodes.upsert(node('n'));
+    pods.upsert(large('a'));
+    pods.upsert(large('b'));
+    await clock.advance(10);
+    pods.upsert({ ...large('a'), metadata: { ...large('a').metadata, deletionTimestamp: '2025-01-01T00:00:00Z' } });
+    await clock.advance(2_000);
+    expect(told).toContain('bind b to n');
+  });
+
+  it('tries a pod again when a nomination moves away from its node', async () => {
+    const elsewhere = pod('a', {
+      requests: { cpu: '3' },
+      spec: { nodeSelector: { is: 'none' }, preemptionPolicy: 'Never' },
+    });
+    nodes.upsert(node('n'));
+    pods.upsert({ ...elsewhere, status: { nominatedNodeName: 'n' } });
+    pods.upsert(large('b'));
+    await clock.advance(10);
+    expect(told).not.toContain('bind b to n');
+    pods.upsert({ ...elsewhere, status: { nominatedNodeName: 'm' } });
+    await clock.advance(2_000);
+    expect(told).toContain('bind b to n');
+  });
+
+  it('reports the same refusal again for a new generation of the pod', async () => {
+    const atGeneration = (generation: number) => {
+      const one = pod('p', { requests: { cpu: '9' }, spec: { tolerations: [{ key: `${generation}` }] } });
+      return { ...one, metadata: { ...one.metadata, generation } };
+    };
+    nodes.upsert(node('n'));
+    for (const generation of [1, 2]) {
+      pods.upsert(atGeneration(generation));
+      await clock.advance(2_000);
+    }
+    expect(conditions.map(({ observedGeneration }) => observedGeneration)).toEqual([1, 2]);
+  });
+
+  it('binds a pod itself when an ignorable extender fails to', async () => {
+    const bind = () => Promise.reject(new Error('no'));
+    extenders.push({ binds: true, isIgnorable: true, isInterested: () => true, name: 'e', bind });
+    nodes.upsert(node('n'));
+    pods.upsert(pod('p'));
+    await clock.advance(10);
+    expect(told).toContain('bind p to n');
   });
 
   it('ignores gated pods, pods of other schedulers and terminating pods', async () => {
