@@ -82,6 +82,8 @@ function statusOf(pod: Item, state: string): object {
       imageID: image,
       ready,
       restartCount: state === 'crashing' ? 3 : 0,
+      // The API server resizes only a pod whose kubelet reports resources.
+      resources: {},
       state: exitCode === undefined ? running : { terminated: { exitCode, startedAt: time, finishedAt: time } },
     })),
   };

@@ -3,7 +3,7 @@ import type { EnvFromSource, EnvVar, EnvVarSource, FileKeySelector, PodSpec } fr
 import { type ErrorList, invalid, notFound } from '../../validation/errors.ts';
 import { validateDnsLabel, validateDnsSubdomain, validateRequired, validateWith } from '../../validation/fields.ts';
 import { envVarName } from '../../validation/names.ts';
-import { validateNonReservedPath } from '../../validation/paths.ts';
+import { validateNoBacksteps } from '../../validation/paths.ts';
 import { validateKeySelector, validateObjectField, validateResourceField } from './value-selectors.ts';
 import { type AnyContainer, eachContainer, someContainer } from './visit-containers.ts';
 
@@ -107,6 +107,6 @@ function validateFileKey(errors: ErrorList, selector: FileKeySelector, path: str
     validateDnsLabel(errors, selector.volumeName, `${path}.volumeName`);
   }
   if (validateRequired(errors, selector.path, `${path}.path`)) {
-    validateNonReservedPath(errors, selector.path, `${path}.path`);
+    validateNoBacksteps(errors, selector.path, `${path}.path`);
   }
 }

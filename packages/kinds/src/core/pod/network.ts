@@ -1,11 +1,12 @@
 // Upstream: pkg/apis/core/validation/validation.go, validatePodDNSConfig, ValidateHostAliases,
 // validatePodHostNetworkDeps.
 import type { HostAlias, PodSpec } from '@wherry/api';
-import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
+import { type ErrorList, forbidden, invalid, required, tooLong } from '../../validation/errors.ts';
 import { validateDnsLabel, validateDnsSubdomain, validateWith } from '../../validation/fields.ts';
 import { validateIp } from '../../validation/ip.ts';
 import { searchDomain } from '../../validation/names.ts';
 
+const HOSTNAME_LENGTH_MAX = 64;
 const NAMESERVERS_MAX = 3;
 const SEARCHES_MAX = 32;
 const SEARCHES_LENGTH_MAX = 2048;
@@ -59,12 +60,12 @@ export function validateNames(errors: ErrorList, spec: PodSpec, path: string): v
 
 function validateHostnameOverride(errors: ErrorList, spec: PodSpec, name: string, path: string): void {
   const at = `${path}.hostnameOverride`;
-  if (spec.hostNetwork === true) errors.push(forbidden(at, 'may not be specified when hostNetwork is true'));
   if (spec.setHostnameAsFQDN === true) {
     errors.push(forbidden(at, 'may not be specified when setHostnameAsFQDN is true'));
   }
+  if (spec.hostNetwork === true) errors.push(forbidden(at, 'may not be specified when hostNetwork is true'));
+  if (name.length > HOSTNAME_LENGTH_MAX) errors.push(tooLong(at, HOSTNAME_LENGTH_MAX));
   validateDnsSubdomain(errors, name, at);
-  if (name.length > 64) errors.push(invalid(at, name, 'must be no more than 64 characters'));
 }
 
 export function validateHostAliases(errors: ErrorList, aliases: readonly HostAlias[], path: string): void {

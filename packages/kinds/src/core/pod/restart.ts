@@ -1,6 +1,6 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateContainerRestartPolicy.
 import type { Container, ContainerRestartRule } from '@wherry/api';
-import { type ErrorList, forbidden, required, tooMany } from '../../validation/errors.ts';
+import { type ErrorList, forbidden, required, tooLong } from '../../validation/errors.ts';
 import { validateSupported } from '../../validation/fields.ts';
 
 const policies = ['Always', 'Never', 'OnFailure'];
@@ -18,15 +18,17 @@ export function validateRestartPolicy(
   validateSupported(errors, restartPolicy, policies, `${path}.restartPolicy`);
   if (restartPolicyRules.length === 0) return;
   const at = `${path}.restartPolicyRules`;
-  if (role === 'init' && (restartPolicy === undefined || restartPolicy === 'Always')) {
+  if (role === 'init' && restartPolicy === 'Always') {
     const detail = 'restartPolicyRules are not allowed for init containers with restart policy Always';
-    if (restartPolicy !== undefined) errors.push(forbidden(at, detail));
+    errors.push(forbidden(at, detail));
     return;
   }
   if (restartPolicy === undefined) {
     errors.push(required(`${path}.restartPolicy`, 'must specify restartPolicy when restart rules are used'));
+    if (role === 'init') return;
   }
-  if (restartPolicyRules.length > RULES_MAX) errors.push(tooMany(at, restartPolicyRules.length, RULES_MAX));
+  // Upstream reports both limits as lengths in bytes.
+  if (restartPolicyRules.length > RULES_MAX) errors.push(tooLong(at, RULES_MAX));
   for (const [index, rule] of restartPolicyRules.entries()) validateRule(errors, rule, `${at}[${index}]`);
 }
 
@@ -39,5 +41,15 @@ function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: strin
   }
   validateSupported(errors, exitCodes.operator, ['In', 'NotIn'], `${path}.exitCodes.operator`);
   const count = exitCodes.values?.length ?? 0;
-  if (count > EXIT_CODES_MAX) errors.push(tooMany(`${path}.exitCodes.values`, count, EXIT_CODES_MAX));
+  if (count > EXIT_CODES_MAX) errors.push(tooLong(`${path}.exitCodes.values`, EXIT_CODES_MAX));
+}
+
+/** Upstream: pkg/api/v1/pod/util.go, ContainerShouldRestart. */
+export function mayRestart(container: Container | undefined, podPolicy: string | undefined, exitCode: number): boolean {
+  const hasMatchingRule = (container?.restartPolicyRules ?? []).some(({ exitCodes }) => {
+    const isListed = exitCodes?.values?.includes(exitCode) === true;
+    return exitCodes?.operator === (isListed ? 'In' : 'NotIn');
+  });
+  const policy = container?.restartPolicy ?? podPolicy;
+  return hasMatchingRule || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }

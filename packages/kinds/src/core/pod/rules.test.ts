@@ -374,3 +374,119 @@ describe('warnings', () => {
     expect(podStrategy.warnings?.(old, old)).toEqual([]);
   });
 });
+
+describe('restart rules', () => {
+  const rule = { action: 'Restart', exitCodes: { operator: 'In', values: [7] } };
+  refuses([
+    [
+      'an init container with rules and no policy',
+      pod({ initContainers: [{ ...container, name: 'setup', restartPolicyRules: [rule] }] }),
+      ['spec.initContainers[0].restartPolicy: Required value: must specify restartPolicy when restart rules are used'],
+    ],
+    [
+      'too many rules',
+      withContainer({ restartPolicy: 'Never', restartPolicyRules: Array(21).fill(rule) }),
+      ['spec.containers[0].restartPolicyRules: Too long: may not be more than 20 bytes'],
+    ],
+    [
+      'too many exit codes',
+      withContainer({
+        restartPolicy: 'Never',
+        restartPolicyRules: [{ ...rule, exitCodes: { operator: 'In', values: Array(256).fill(1) } }],
+      }),
+      ['spec.containers[0].restartPolicyRules[0].exitCodes.values: Too long: may not be more than 255 bytes'],
+    ],
+  ]);
+
+  const refused = ['status.containerStatuses[0].state: Forbidden: may not be transitioned to non-terminated state'];
+  test.each([
+    ['In', 7, []],
+    ['In', 8, refused],
+    ['NotIn', 7, refused],
+    ['NotIn', 8, []],
+  ])('a restart after the rule %s [7] and exit code %i', (operator, exitCode, expected) => {
+    const restartPolicyRules = [{ ...rule, exitCodes: { operator, values: [7] } }];
+    const stored = created(podStrategy, withContainer({ restartPolicy: 'Never', restartPolicyRules }));
+    const inState = (state) => ({ ...stored, status: { containerStatuses: [{ name: 'app', state }] } });
+    const old = inState({ terminated: { exitCode } });
+    expect(subresourceErrors(podStrategy, 'status', old, inState({ running: {} }))).toEqual(expected);
+  });
+});
+
+describe('fields that depend on others', () => {
+  const sysctl = (name) => pod({ hostIPC: true, securityContext: { sysctls: [{ name, value: '1' }] } });
+  refuses([
+    [
+      'a block device in a user namespace',
+      withContainer(
+        { volumeDevices: [{ name: 'data', devicePath: '/dev/data' }] },
+        { hostUsers: false, volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+      ),
+      ['spec.containers[0].volumeDevices: Forbidden: when `hostUsers` is false'],
+    ],
+    [
+      'a mirror pod with a resource claim',
+      pod(
+        { nodeName: 'node-1', resourceClaims: [{ name: 'gpu', resourceClaimName: 'gpu' }] },
+        { 'kubernetes.io/config.mirror': 'hash' },
+      ),
+      [': Forbidden: static pods do not support resource claims'],
+    ],
+    [
+      'a long hostnameOverride that is also the FQDN, on the host network',
+      pod({ hostnameOverride: `${'a'.repeat(60)}.example`, hostNetwork: true, setHostnameAsFQDN: true }),
+      [
+        'spec.hostnameOverride: Forbidden: may not be specified when setHostnameAsFQDN is true',
+        'spec.hostnameOverride: Forbidden: may not be specified when hostNetwork is true',
+        'spec.hostnameOverride: Too long: may not be more than 64 bytes',
+      ],
+    ],
+    [
+      'an env file with an absolute path',
+      withContainer(
+        { env: [{ name: 'A', valueFrom: { fileKeyRef: { volumeName: 'data', path: '/app.env', key: 'A' } } }] },
+        { volumes: [{ name: 'data', emptyDir: {} }] },
+      ),
+      [],
+    ],
+    [
+      'a toleration that compares',
+      pod({ tolerations: [{ key: 'a', operator: 'Gt', value: '1' }] }),
+      ['spec.tolerations[0].operator: Unsupported value: "Gt": supported values: "Equal", "Exists", "Lt", "Gt"'],
+    ],
+    [
+      'an image volume without a reference',
+      withVolume({ image: {} }),
+      ['spec.volumes[0].image.reference: Required value'],
+    ],
+    ['a sysctl that only begins like one of the IPC namespace', sysctl('kernel.msg_next_id'), []],
+    [
+      'a sysctl of the IPC namespace',
+      sysctl('kernel.msgmax'),
+      [
+        `spec.securityContext.sysctls[0].name: Invalid value: "kernel.msgmax": may not be specified when 'hostIPC' is true`,
+      ],
+    ],
+  ]);
+});
+
+describe('resize of a running pod', () => {
+  const running = { name: 'app', state: { running: {} } };
+  const storage = { 'ephemeral-storage': '1Gi' };
+  test.each([
+    ['a node that reports resources', { ...running, resources: {} }, {}, []],
+    ['a node that reports none', running, {}, ['spec: Forbidden: Pod running on node without support for resize']],
+    ['a container that waits', { name: 'app', state: { waiting: {} } }, {}, []],
+    [
+      'a first limit that is not CPU or memory',
+      { ...running, resources: {} },
+      { limits: storage },
+      ['spec: Forbidden: only cpu and memory resources are mutable'],
+    ],
+  ])('%s', (_name, status, more, expected) => {
+    const stored = created(podStrategy, withContainer({ resources: { requests: { ...storage, cpu: '1' } } }));
+    const old = { ...stored, status: { ...stored.status, containerStatuses: [status] } };
+    const next = created(podStrategy, withContainer({ resources: { requests: { ...storage, cpu: '2' }, ...more } }));
+    expect(subresourceErrors(podStrategy, 'resize', old, next)).toEqual(expected);
+  });
+});

@@ -6,6 +6,7 @@ import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from
 import { validateRange, validateRequired, validateSupported } from '../../validation/fields.ts';
 import { validateDescendingPath } from '../../validation/paths.ts';
 import { validateWindowsOptions } from './operating-system.ts';
+import { eachContainer } from './visit-containers.ts';
 
 const ID_MAX = 2_147_483_647;
 const profileTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];
@@ -13,6 +14,7 @@ const LOCALHOST_PROFILE_LENGTH_MAX = 4095;
 const SYSCTL_LENGTH_MAX = 253;
 const SYSCTL_PATTERN = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$';
 const sysctlName = new RegExp(SYSCTL_PATTERN);
+const ipcSysctl = /^kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)$|^fs\.mqueue\./;
 
 export function validatePodSecurity(errors: ErrorList, spec: PodSpec, path: string): void {
   const context = spec.securityContext;
@@ -124,16 +126,19 @@ function validateSysctls(errors: ErrorList, sysctls: readonly Sysctl[] | undefin
     const dotted = name.replaceAll('/', '.');
     if (spec.hostNetwork === true && dotted.startsWith('net.')) {
       errors.push(invalid(at, name, "may not be specified when 'hostNetwork' is true"));
-    } else if (spec.hostIPC === true && /^(kernel\.(shm|msg|sem)|fs\.mqueue\.)/.test(dotted)) {
+    } else if (spec.hostIPC === true && ipcSysctl.test(dotted)) {
       errors.push(invalid(at, name, "may not be specified when 'hostIPC' is true"));
     }
   }
 }
 
-/** A pod with its own user namespace (`hostUsers: false`) cannot join the host's other namespaces. */
+/** A pod with `hostUsers: false` cannot join the host's other namespaces or use block devices. */
 export function validateUserNamespace(errors: ErrorList, spec: PodSpec, path: string): void {
-  const detail = 'when `pod.Spec.HostUsers` is false';
+  const detail = 'when `hostUsers` is false';
   if (spec.hostNetwork === true) errors.push(forbidden(`${path}.hostNetwork`, detail));
   if (spec.hostPID === true) errors.push(forbidden(`${path}.HostPID`, detail));
   if (spec.hostIPC === true) errors.push(forbidden(`${path}.HostIPC`, detail));
+  eachContainer(spec, path, ({ volumeDevices = [] }, at) => {
+    if (volumeDevices.length > 0) errors.push(forbidden(`${at}.volumeDevices`, detail));
+  });
 }

@@ -1,4 +1,5 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
+
 import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
 import { isIpv6, ownValue, parseIp } from '@wherry/formats';
 import { duplicate, type ErrorList, forbidden, internal, invalid, required } from '../../validation/errors.ts';
@@ -14,8 +15,8 @@ import {
 import { validateIp } from '../../validation/ip.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
 import { dns1123Label } from '../../validation/names.ts';
+import { mayRestart } from './restart.ts';
 import { validateAnnotationUpdates } from './update.ts';
-import { isSidecar } from './visit-containers.ts';
 
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
 const ID_MAX = 2_147_483_647;
@@ -128,11 +129,7 @@ function validateTransitions(
   for (const [index, before] of (old ?? []).entries()) {
     const terminated = before.state?.terminated;
     if (terminated === undefined) continue;
-    const container = findContainer(spec, field, before.name);
-    if (field === 'initContainerStatuses' && isSidecar(container)) continue;
-    if ((container?.restartPolicyRules ?? []).length > 0) continue;
-    const policy = container?.restartPolicy ?? podPolicy;
-    if (policy === 'Always' || (policy === 'OnFailure' && terminated.exitCode !== 0)) continue;
+    if (mayRestart(findContainer(spec, field, before.name), podPolicy, terminated.exitCode)) continue;
     const after = (next ?? []).find((status) => status.name === before.name);
     if (after !== undefined && after.state?.terminated === undefined) {
       const detail = 'may not be transitioned to non-terminated state';
@@ -228,10 +225,5 @@ function validateIps(errors: ErrorList, ips: readonly { readonly ip: string }[] 
   const isDualStack = ips.some(({ ip }) => isIpv6(ip)) && ips.some(({ ip }) => !isIpv6(ip));
   if (!isDualStack || ips.length > 2) {
     errors.push(invalid(path, ips, 'may specify no more than one IP for each IP family'));
-  }
-  const seen = new Set<string>();
-  for (const [index, entry] of ips.entries()) {
-    if (seen.has(entry.ip)) errors.push(duplicate(`${path}[${index}]`, entry));
-    seen.add(entry.ip);
   }
 }

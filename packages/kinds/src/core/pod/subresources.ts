@@ -56,6 +56,7 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
     if (podQosClass(next) !== (old.status?.qosClass ?? podQosClass(old))) {
       errors.push(invalid('spec', next.status?.qosClass, 'Pod QOS Class may not change as a result of resizing'));
     }
+    if (!nodeSupportsResize(old)) errors.push(forbidden('spec', 'Pod running on node without support for resize'));
     if (!validateSameContainers(errors, next, old)) return;
     const sidecars = validateResized(errors, next, old, 'initContainers');
     const containers = validateResized(errors, next, old, 'containers');
@@ -72,6 +73,12 @@ function unresizableMessage(next: Pod, old: Pod): string | undefined {
   if (old.spec?.os?.name === 'windows') return 'windows pods cannot be resized';
   if (!hasPodLevelResources(old) && !hasPodLevelResources(next)) return undefined;
   return 'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled';
+}
+
+/** A kubelet that can resize reports the resources of a running container. Until one runs, support is assumed. */
+function nodeSupportsResize(pod: Pod): boolean {
+  const running = pod.status?.containerStatuses?.find(({ state }) => state?.running !== undefined);
+  return running === undefined || running.resources !== undefined;
 }
 
 /** Returns false if the containers cannot be compared by index. */
@@ -121,19 +128,13 @@ function validateNothingRemoved(errors: ErrorList, next: Container, old: Contain
 }
 
 function withOldComputeResources(container: Container, old: Container): Container {
-  const merged = (part: 'requests' | 'limits'): Record<string, string> | undefined => {
-    const previous = old.resources?.[part];
-    if (previous === undefined) return undefined;
+  const merged = (part: 'requests' | 'limits'): Record<string, string> => {
     const { cpu: _cpu, memory: _memory, ...others } = container.resources?.[part] ?? {};
-    return { ...others, ...pick(previous, 'cpu', 'memory') };
+    return { ...others, ...pick(old.resources?.[part] ?? {}, 'cpu', 'memory') };
   };
-  const [requests, limits] = [merged('requests'), merged('limits')];
-  const claims = container.resources?.claims;
-  const resources = {
-    ...(requests === undefined ? {} : { requests }),
-    ...(limits === undefined ? {} : { limits }),
-    ...(claims === undefined ? {} : { claims }),
-  };
+  const parts = Object.entries({ requests: merged('requests'), limits: merged('limits') });
+  const filled = parts.filter(([, amounts]) => Object.keys(amounts).length > 0);
+  const resources = { ...Object.fromEntries(filled), ...pick(container.resources ?? {}, 'claims') };
   return { ...container, resources };
 }
 

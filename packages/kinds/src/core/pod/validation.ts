@@ -10,7 +10,7 @@ import {
 } from '../../validation/fields.ts';
 import { validateAffinity } from '../scheduling/affinity.ts';
 import { validateGates, validateTolerations, validateTopologySpread } from '../scheduling/constraints.ts';
-import { validatePodAnnotations, validateProfilesAgree } from './annotations.ts';
+import { MIRROR_POD_ANNOTATION, validatePodAnnotations, validateProfilesAgree } from './annotations.ts';
 import {
   type PodScope,
   validateContainers,
@@ -37,6 +37,9 @@ export function validatePod(errors: ErrorList, pod: Pod): void {
   validatePodAnnotations(errors, pod.metadata, spec, 'metadata.annotations');
   validatePodSpec(errors, spec, 'spec', pod.metadata?.name ?? '');
   if (!spec.serviceAccountName) validateTokensHaveAccount(errors, spec);
+  if (pod.metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined && (spec.resourceClaims ?? []).length > 0) {
+    errors.push(forbidden('', 'static pods do not support resource claims'));
+  }
   validateImageWhitespace(errors, spec.containers, 'spec.containers');
   validateImageWhitespace(errors, spec.initContainers, 'spec.initContainers');
 }

@@ -123,6 +123,10 @@ function validateSource(errors: ErrorList, volume: Volume, podName: string | und
       errors.push(forbidden(`${path}.${secondSourcePaths[field] ?? field}`, 'may not specify more than 1 volume type'));
   }
   if (count === 0) errors.push(required(path, 'must specify a volume type'));
+  // A template may leave the reference to a webhook that completes its pods.
+  if (volume.image !== undefined && podName !== undefined && count === 1) {
+    validateRequired(errors, volume.image.reference, `${path}.image.reference`);
+  }
   const target = volume.iscsi;
   if (target?.initiatorName !== undefined && `${volume.name}:${target.targetPortal}`.length > ISCSI_NAME_LENGTH_MAX) {
     const detail =
@@ -180,7 +184,6 @@ function validateEphemeral(errors: ErrorList, source: EphemeralVolumeSource, pat
 }
 
 function validateImageVolume(errors: ErrorList, source: ImageVolumeSource, path: string): void {
-  validateRequired(errors, source.reference, `${path}.reference`);
   validateOneOf(errors, source.pullPolicy, pullPolicies, `${path}.pullPolicy`);
 }
 

@@ -111,6 +111,9 @@ function validateToleration(errors: ErrorList, toleration: Toleration, path: str
     if (value !== '') {
       errors.push(invalid(`${path}.operator`, value, "value must be empty when `operator` is 'Exists'"));
     }
+  } else if (operator === 'Lt' || operator === 'Gt') {
+    // Upstream refuses these alpha operators, and yet lists them as supported.
+    errors.push(notSupported(`${path}.operator`, operator, [...tolerationOperators, 'Lt', 'Gt']));
   } else {
     errors.push(notSupported(`${path}.operator`, operator, tolerationOperators));
   }
