@@ -46,7 +46,8 @@ export function validateAutoscaler(errors: ErrorList, spec: HorizontalPodAutosca
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'));
   }
   validateReference(errors, spec.scaleTargetRef, 'spec.scaleTargetRef');
-  validateTargetVersion(errors, spec.scaleTargetRef, 'spec.scaleTargetRef.apiVersion');
+  const needsGroup = spec.scaleTargetRef.kind !== 'ReplicationController';
+  validateApiVersion(errors, spec.scaleTargetRef, needsGroup, 'spec.scaleTargetRef.apiVersion');
   const metrics = spec.metrics ?? [];
   for (const [index, metric] of metrics.entries()) validateMetric(errors, metric, `spec.metrics[${index}]`);
   if (minReplicas === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External')) {
@@ -67,14 +68,15 @@ function validateReference(errors: ErrorList, reference: CrossVersionObjectRefer
 }
 
 /** ReplicationController is the only scalable kind in the core group. */
-function validateTargetVersion(
+function validateApiVersion(
   errors: ErrorList,
-  { apiVersion = '', kind }: CrossVersionObjectReference,
+  { apiVersion = '' }: CrossVersionObjectReference,
+  needsGroup: boolean,
   path: string,
 ): void {
   const parts = apiVersion.split('/');
   if (parts.length > 2) errors.push(invalid(path, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
-  else if ((parts.length === 1 || parts[0] === '') && kind !== 'ReplicationController') {
+  else if ((parts.length === 1 || parts[0] === '') && needsGroup) {
     errors.push(invalid(path, apiVersion, 'apiVersion must specify API group'));
   }
 }
@@ -126,6 +128,7 @@ function validateMetric(errors: ErrorList, metric: MetricSpec, path: string): vo
 function validateSource(errors: ErrorList, metric: MetricSpec, source: Source, path: string): void {
   if (metric.object !== undefined && source === 'object') {
     validateReference(errors, metric.object.describedObject, `${path}.describedObject`);
+    validateApiVersion(errors, metric.object.describedObject, false, `${path}.describedObject.apiVersion`);
     validateIdentifier(errors, metric.object.metric, `${path}.metric`);
     validateTarget(errors, metric.object.target, `${path}.target`);
     validateOneValue(errors, metric.object.target, 'must set either a target value or averageValue', path);

@@ -185,7 +185,7 @@ describe('the status of a Job', () => {
       { ...end, active: 1, terminating: 1, uncountedTerminatedPods: { failed: ['u'] }, conditions: good },
       [
         'status.active: Invalid value: 1: active>0 is invalid for finished job',
-        'status.uncountedTerminatedPods: Invalid value: {"failed":["u"]}: uncountedTerminatedPods needs to be empty for finished job',
+        'status.uncountedTerminatedPods: Invalid value: {"failed":["u"]}: must be empty for finished job',
         'status.terminating: Invalid value: 1: terminating>0 is invalid for finished job',
       ],
     ],
@@ -235,7 +235,7 @@ describe('the status of a Job', () => {
       `${refused} cannot disable the terminal Complete=True condition`,
       'status.failed: Invalid value: 0: cannot decrease the failed counter',
       'status.succeeded: Invalid value: 1: cannot decrease the succeeded counter',
-      'status.completionTime: Invalid value: "2026-01-01T00:00:01Z": completionTime cannot be mutated',
+      'status.completionTime: Invalid value: "2026-01-01T00:00:01Z": field is immutable',
       `${refused} cannot disable the SuccessCriteriaMet=True condition`,
     ]);
   });

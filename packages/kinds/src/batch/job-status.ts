@@ -81,7 +81,7 @@ function validateTimes(errors: ErrorList, status: JobStatus, isTrue: IsTrue, cha
   const isBefore =
     startTime !== undefined && completionTime !== undefined && Date.parse(completionTime) < Date.parse(startTime);
   if (isBefore && changed.field('startTime', 'completionTime')) {
-    errors.push(invalid(at, completionTime, 'completionTime cannot be set before startTime'));
+    errors.push(invalid(at, completionTime, 'must be equal to or after `startTime`'));
   }
   // An interim condition precedes each terminal one, so that the pods are terminated before the Job finishes.
   if (changed.condition('Failed', 'FailureTarget') && isTrue('Failed') && !isTrue('FailureTarget')) {
@@ -104,7 +104,7 @@ function validateFinished(errors: ErrorList, { spec, status = {} }: Job, changed
   const uncounted = status.uncountedTerminatedPods;
   const count = (uncounted?.failed ?? []).length + (uncounted?.succeeded ?? []).length;
   if ((isNewlyFinished || changed.field('uncountedTerminatedPods')) && count > 0) {
-    const detail = 'uncountedTerminatedPods needs to be empty for finished job';
+    const detail = 'must be empty for finished job';
     errors.push(invalid('status.uncountedTerminatedPods', uncounted, detail));
   }
   if ((isNewlyFinished || changed.field('terminating')) && (status.terminating ?? 0) > 0) {
@@ -171,7 +171,7 @@ function validateNoRegression(errors: ErrorList, next: Job, old: Job): void {
   const { completionTime, startTime } = status;
   const hasBothTimes = completionTime !== undefined && oldStatus.completionTime !== undefined;
   if (hasBothTimes && completionTime !== oldStatus.completionTime) {
-    errors.push(invalid('status.completionTime', completionTime, 'completionTime cannot be mutated'));
+    errors.push(invalid('status.completionTime', completionTime, 'field is immutable'));
   }
   const isResuming =
     isConditionTrue(oldStatus.conditions, 'Suspended') &&

@@ -1,12 +1,14 @@
 // Upstream: pkg/apis/certificates/validation/validation.go, ValidateClusterTrustBundle.
 
 import type { ClusterTrustBundle } from '@wherry/api';
-import { decodePem, type PemBlock, parseCertificate } from '@wherry/formats';
+import { decodePem, type PemBlock, parseCertificate, utf8Length } from '@wherry/formats';
 import { NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { type ErrorList, invalid } from '../validation/errors.ts';
+import { type ErrorList, invalid, tooLong } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
 import { trustBundleName, validateSignerName } from '../validation/signer-names.ts';
+
+const BUNDLE_SIZE_BYTES_MAX = 1024 * 1024;
 
 export const clusterTrustBundleStrategy = defineStrategy<ClusterTrustBundle>({
   // The valid names depend on the signer, so `validateObject` checks the name.
@@ -31,6 +33,10 @@ export const clusterTrustBundleStrategy = defineStrategy<ClusterTrustBundle>({
 
 /** A bundle holds CA certificates without duplicates, and no other PEM blocks. */
 export function validateTrustBundle(errors: ErrorList, bundle: string, path: string): void {
+  if (utf8Length(bundle) > BUNDLE_SIZE_BYTES_MAX) {
+    errors.push(tooLong(path, BUNDLE_SIZE_BYTES_MAX));
+    return;
+  }
   const entries = decodePem(bundle);
   const messages = entries.flatMap((block, index) => {
     const message = blockProblem(block);

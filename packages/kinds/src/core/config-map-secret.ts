@@ -122,7 +122,7 @@ function validateJsonEntry(errors: ErrorList, data: StringMap, key: string): voi
   try {
     json = decodeBase64(value);
     const parsed: unknown = JSON.parse(json);
-    if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return;
+    if (typeof parsed === 'object' && !Array.isArray(parsed)) return;
     errors.push(invalid(`data[${key}]`, '<secret contents redacted>', 'must be a JSON object'));
   } catch (error) {
     // The error has the parser's message but never the Secret's contents.
@@ -155,7 +155,8 @@ function validateKey(errors: ErrorList, key: string, path: string): void {
 }
 
 function sizeOfBase64(value: string): number {
-  return Math.floor((value.length * 3) / 4);
+  const padding = value.endsWith('==') ? 2 : Number(value.endsWith('='));
+  return Math.floor(((value.length - padding) * 3) / 4);
 }
 
 function decodeBase64(value: string): string {

@@ -23,13 +23,13 @@ const immutable = [
 ] as const;
 
 /** Applies to both API groups. An event with `eventTime` comes from the newer recorder, and needs its fields. */
-export function validateEvent(errors: ErrorList, event: Event): void {
+export function validateEvent(errors: ErrorList, event: Event, reporterPath: string): void {
   const namespace = event.metadata?.namespace ?? '';
   if (!hasValidNamespace(event, namespace)) {
     const involved = event.involvedObject?.namespace ?? '';
     errors.push(invalid('involvedObject.namespace', involved, 'does not match event.namespace'));
   }
-  if (event.eventTime) validateReportingFields(errors, event);
+  if (event.eventTime) validateReportingFields(errors, event, reporterPath);
   validateWith(errors, dns1123Subdomain, namespace, 'namespace');
 }
 
@@ -40,10 +40,10 @@ function hasValidNamespace(event: Event, namespace: string): boolean {
   return involved === '' ? namespace === '' || namespace === 'default' : namespace === involved;
 }
 
-function validateReportingFields(errors: ErrorList, event: Event): void {
+function validateReportingFields(errors: ErrorList, event: Event, reporterPath: string): void {
   const controller = event.reportingComponent ?? '';
-  validateRequired(errors, controller, 'reportingController');
-  validateQualifiedName(errors, controller, 'reportingController');
+  validateRequired(errors, controller, reporterPath);
+  validateQualifiedName(errors, controller, reporterPath);
   for (const field of ['reportingInstance', 'action', 'reason', 'message'] as const) {
     const value = event[field] ?? '';
     if (field !== 'message') validateRequired(errors, value, field);

@@ -30,7 +30,6 @@ for (const field of involvedFields) {
 const common: StrategyOptions<Event> = {
   allowCreateOnUpdate: true,
   defaultDeletion: 'always background',
-  validateObject: validateEvent,
   fieldSelectors,
   columns: [
     text('Last Seen', lastSeen),
@@ -51,11 +50,13 @@ export const eventStrategy = defineStrategy<Event>({
   ...common,
   validateName: asPrefix(pathSegment),
   allowUnqualifiedFinalizers: true,
+  validateObject: (errors, event) => validateEvent(errors, event, 'reportingComponent'),
 });
 
 /** For events.k8s.io/v1: the same stored objects, with stricter validation. */
 export const strictEventStrategy = defineStrategy<Event>({
   ...common,
+  validateObject: (errors, event) => validateEvent(errors, event, 'reportingController'),
   validateCreate: validateStrictCreate,
   validateChange: validateStrictUpdate,
 });

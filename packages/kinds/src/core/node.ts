@@ -1,10 +1,12 @@
 // Upstream: pkg/registry/core/node/strategy.go; pkg/apis/core/validation/validation.go, ValidateNode.
+
 import type { Node } from '@wherry/api';
 import { isIpv6, parseCidr } from '@wherry/formats';
 import { ageColumn, NONE, nameColumn, text, wide } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, internal, invalid } from '../validation/errors.ts';
+import { NOT_POSITIVE } from '../validation/fields.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
 import { validateResourceQuantity } from '../validation/resource-names.ts';
@@ -21,6 +23,10 @@ export const nodeStrategy = defineStrategy<Node>({
   validateCreate: (errors, node) => {
     validateTaints(errors, node.spec?.taints, 'metadata.taints');
     validateNodeResources(errors, node);
+    const swapBytes = node.status?.nodeInfo?.swap?.capacity;
+    if (swapBytes !== undefined && swapBytes <= 0) {
+      errors.push(invalid('metadata.nodeSwapStatus.capacity', swapBytes, NOT_POSITIVE));
+    }
     validatePodCidrs(errors, node.spec?.podCIDRs ?? []);
   },
   validateChange: validateNodeUpdate,

@@ -133,7 +133,7 @@ function isScopeValidFor(scope: string, name: string): boolean {
     case 'NotBestEffort':
     case 'PriorityClass':
     case 'CrossNamespacePodAffinity':
-      return podResources.has(name) || name.endsWith('ephemeral-storage') || name.includes('hugepages-');
+      return podResources.has(name);
     default:
       return true;
   }

@@ -120,9 +120,9 @@ describe('an Event', () => {
     expect(createErrors(eventStrategy, reported)).toEqual([]);
     const { action: _action, reportingComponent: _component, ...rest } = reported;
     expect(createErrors(eventStrategy, { ...rest, reportingInstance: 'x'.repeat(129) })).toEqual([
-      'reportingController: Required value',
-      expect.stringMatching(/^reportingController: Invalid value: "": name part must be non-empty/),
-      expect.stringMatching(/^reportingController: Invalid value: "": name part must consist of/),
+      'reportingComponent: Required value',
+      expect.stringMatching(/^reportingComponent: Invalid value: "": name part must be non-empty/),
+      expect.stringMatching(/^reportingComponent: Invalid value: "": name part must consist of/),
       'reportingInstance: Invalid value: "": can have at most 128 characters',
       'action: Required value',
     ]);

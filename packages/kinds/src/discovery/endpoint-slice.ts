@@ -146,6 +146,10 @@ function validateDomain(errors: ErrorList, address: string, path: string): void 
   if (!validateDnsSubdomain(errors, name, path)) return;
   if (!name.includes('.')) {
     errors.push(invalid(path, name, 'should be a domain with at least two segments separated by dots'));
+    return;
+  }
+  for (const label of name.split('.')) {
+    if (!validateDnsLabel(errors, label, path)) return;
   }
 }
 

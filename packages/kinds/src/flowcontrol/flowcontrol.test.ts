@@ -91,7 +91,7 @@ describe('a PriorityLevelConfiguration', () => {
     [
       'no limit',
       { type: 'Exempt' },
-      ["spec.type: Invalid value: \"Exempt\": type must be 'Exempt' if and only if `name` is 'exempt'"],
+      ["spec.type: Invalid value: \"Exempt\": must be 'Exempt' if and only if `name` is 'exempt'"],
     ],
     [
       'a limit that is missing',

@@ -1,10 +1,14 @@
 // Upstream: pkg/registry/flowcontrol/flowschema/strategy.go;
 // pkg/registry/flowcontrol/prioritylevelconfiguration/strategy.go.
+
 import type { FlowSchema, PriorityLevelConfiguration } from '@wherry/api';
 import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { withAllOldMetadata } from '../strategy/old-metadata.ts';
+import { forbidden } from '../validation/errors.ts';
 import { validateConditionTypes, validateFlowSchema, validatePriorityLevel } from './validation.ts';
+
+const ZERO_SHARES_ANNOTATION = 'flowcontrol.k8s.io/v1beta3-preserve-zero-concurrency-shares';
 
 export const flowSchemaStrategy = defineStrategy<FlowSchema>({
   generation: true,
@@ -25,7 +29,12 @@ export const flowSchemaStrategy = defineStrategy<FlowSchema>({
 
 export const priorityLevelStrategy = defineStrategy<PriorityLevelConfiguration>({
   generation: true,
-  validateObject: (errors, { metadata, spec }) => validatePriorityLevel(errors, spec, metadata?.name ?? ''),
+  validateObject: (errors, { metadata, spec }) => {
+    if (metadata?.annotations?.[ZERO_SHARES_ANNOTATION] !== undefined) {
+      errors.push(forbidden('metadata.annotations', `annotation '${ZERO_SHARES_ANNOTATION}' is forbidden`));
+    }
+    validatePriorityLevel(errors, spec, metadata?.name ?? '');
+  },
   prepareForStatus: withAllOldMetadata,
   validateStatus: (errors, { status }) => validateConditionTypes(errors, status?.conditions),
   columns: [

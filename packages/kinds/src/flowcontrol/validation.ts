@@ -65,7 +65,7 @@ export function validatePriorityLevel(
 ): void {
   const type = spec?.type ?? '';
   if ((name === EXEMPT) !== (type === 'Exempt')) {
-    errors.push(invalid('spec.type', type, "type must be 'Exempt' if and only if `name` is 'exempt'"));
+    errors.push(invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"));
   }
   if (type === 'Exempt') {
     if (spec?.limited !== undefined) {
@@ -84,7 +84,7 @@ export function validatePriorityLevel(
   const isSame =
     name === EXEMPT ? semanticEqual({ ...spec, exempt: mandatory.exempt }, mandatory) : semanticEqual(spec, mandatory);
   if (isSame) return;
-  const exception = name === EXEMPT ? ' except the spec.exempt field' : '';
+  const exception = name === EXEMPT ? " except the 'spec.exempt' field" : '';
   errors.push(invalid('spec', spec, `spec of '${name}'${exception} must equal the fixed value`));
 }
 

@@ -5,7 +5,7 @@ import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
-import { FIELD_IS_IMMUTABLE, validateRequired, validateWith } from '../validation/fields.ts';
+import { FIELD_IS_IMMUTABLE, validateDnsSubdomain, validateRequired, validateWith } from '../validation/fields.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { nonCanonicalCidrMessage, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { pathSegment } from '../validation/names.ts';
@@ -24,7 +24,8 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
       errors.push(required('spec.parentRef'));
       return;
     }
-    for (const field of ['group', 'resource', 'name', 'namespace'] as const) {
+    if (parent.group) validateDnsSubdomain(errors, parent.group, 'spec.parentRef.group');
+    for (const field of ['resource', 'name', 'namespace'] as const) {
       const at = `spec.parentRef.${field}`;
       const isRequired = field === 'resource' || field === 'name';
       if (isRequired && !validateRequired(errors, parent[field], at)) continue;
@@ -78,7 +79,10 @@ export const serviceCidrStrategy = defineStrategy<ServiceCIDR>({
 
 function validateCidrs(errors: ErrorList, cidrs: readonly string[]): void {
   if (cidrs.length === 0) errors.push(required('spec.cidrs', 'at least one CIDR required'));
-  if (cidrs.length > 2) errors.push(invalid('spec', cidrs, 'may only hold up to 2 values'));
+  if (cidrs.length > 2) {
+    errors.push(invalid('spec.cidrs', { cidrs }, 'may only hold up to 2 values'));
+    return;
+  }
   for (const [index, cidr] of cidrs.entries()) {
     const at = `spec.cidrs[${index}]`;
     const problem = validateCidr(errors, cidr, at) ? nonCanonicalCidrMessage(cidr) : undefined;

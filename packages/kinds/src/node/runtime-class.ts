@@ -18,14 +18,14 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
     validateOverhead(errors, runtimeClass.overhead?.podFixed, 'overhead');
     validateLabels(errors, runtimeClass.scheduling?.nodeSelector, 'scheduling.nodeSelector');
     const { tolerations = [] } = runtimeClass.scheduling ?? {};
+    validateTolerations(errors, tolerations, 'scheduling.tolerations');
     const seen = new Set<string>();
     for (const [index, toleration] of tolerations.entries()) {
-      const { key = '', operator = '', value = '', effect = '', tolerationSeconds } = toleration;
-      const identity = JSON.stringify([key, operator, value, effect, tolerationSeconds]);
+      const { key = '', operator = '', value = '', effect = '' } = toleration;
+      const identity = JSON.stringify([key, operator, value, effect]);
       if (seen.has(identity)) errors.push(duplicate(`scheduling.tolerations[${index}]`, toleration));
       seen.add(identity);
     }
-    validateTolerations(errors, tolerations, 'scheduling.tolerations.tolerations');
   },
   validateChange: (errors, next, old) => {
     validateImmutable(errors, next.handler, old.handler, 'handler');

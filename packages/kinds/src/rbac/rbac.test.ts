@@ -113,12 +113,13 @@ describe('a binding', () => {
       { kind: 'User', apiGroup, name: 'u' },
       { kind: 'Group', apiGroup, name: 'g' },
       { kind: 'ServiceAccount', namespace: 'a', name: 'b' },
+      { kind: 'ServiceAccount', name: 'c' },
     ];
     expect(row(roleBindingStrategy, binding({}, ...subjects))).toMatchObject({
       Role: 'Role/r',
       Users: 'u',
       Groups: 'g',
-      ServiceAccounts: 'a/b',
+      ServiceAccounts: 'a/b, /c',
     });
   });
 });

@@ -43,6 +43,6 @@ function bindingColumns<T extends RoleBinding | ClusterRoleBinding>(): readonly 
 function subjectNames(subjects: readonly Subject[] | undefined, kind: string): string {
   return (subjects ?? [])
     .filter((subject) => subject.kind === kind)
-    .map(({ name, namespace }) => (kind === 'ServiceAccount' && namespace ? `${namespace}/${name}` : name))
+    .map(({ name, namespace }) => (kind === 'ServiceAccount' ? `${namespace ?? ''}/${name}` : name))
     .join(', ');
 }

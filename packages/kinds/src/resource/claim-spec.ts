@@ -7,6 +7,7 @@ import type {
   DeviceConstraint,
   DeviceRequest,
   DeviceSelector,
+  DeviceSubRequest,
   DeviceToleration,
   ExactDeviceRequest,
 } from '@wherry/api';
@@ -33,7 +34,7 @@ const SUBREQUESTS_MAX = 8;
 const SELECTORS_MAX = 32;
 const EXPRESSION_LENGTH_MAX = 10 * 1024;
 const PARAMETERS_LENGTH_MAX = 10 * 1024;
-export const taintEffects = ['NoExecute', 'NoSchedule'];
+export const taintEffects = ['NoExecute', 'NoSchedule', 'None'];
 
 /** Each request's name, with the names of its subrequests (`firstAvailable`). */
 export type RequestNames = ReadonlyMap<string, ReadonlySet<string>>;
@@ -49,7 +50,7 @@ export function collectRequestNames(claim: DeviceClaim | undefined): RequestName
 
 export function validateDeviceClaim(errors: ErrorList, claim: DeviceClaim | undefined, path: string): void {
   const names = collectRequestNames(claim);
-  validateSet(errors, claim?.requests, REQUESTS_MAX, `${path}.requests`, validateRequest, ({ name }) => name, 'name');
+  validateSet(errors, claim?.requests, REQUESTS_MAX, `${path}.requests`, validateRequest, ({ name }) => name);
   validateList(errors, claim?.constraints, CONSTRAINTS_MAX, `${path}.constraints`, (_errors, constraint, at) =>
     validateConstraint(errors, constraint, names, at),
   );
@@ -160,28 +161,22 @@ function validateToleration(errors: ErrorList, toleration: DeviceToleration, pat
 function validateRequest(errors: ErrorList, request: DeviceRequest, path: string): void {
   validateDnsLabel(errors, request.name, `${path}.name`);
   const { exactly, firstAvailable = [] } = request;
-  if (exactly !== undefined) validateAllocation(errors, exactly, `${path}.exactly`);
-  if (firstAvailable.length > 0) {
-    const validate: typeof validateRequest = (_errors, subrequest, at) => {
-      validateDnsLabel(errors, subrequest.name, `${at}.name`);
-      validateAllocation(errors, subrequest as unknown as ExactDeviceRequest, at);
-    };
-    validateSet(
-      errors,
-      firstAvailable as readonly DeviceRequest[],
-      SUBREQUESTS_MAX,
-      `${path}.firstAvailable`,
-      validate,
-      ({ name }) => name,
-      'name',
-    );
-  }
   const rule = 'exactly one of `exactly` or `firstAvailable` is required';
   if (exactly === undefined && firstAvailable.length === 0) {
     errors.push(required(path, rule));
-  } else if (exactly !== undefined && firstAvailable.length > 0) {
+  } else if (exactly === undefined) {
+    const at = `${path}.firstAvailable`;
+    validateSet(errors, firstAvailable, SUBREQUESTS_MAX, at, validateSubrequest, ({ name }) => name);
+  } else if (firstAvailable.length === 0) {
+    validateAllocation(errors, exactly, `${path}.exactly`);
+  } else {
     errors.push(invalid(path, null, `${rule}, but multiple fields are set`));
   }
+}
+
+function validateSubrequest(errors: ErrorList, subrequest: DeviceSubRequest, path: string): void {
+  validateDnsLabel(errors, subrequest.name, `${path}.name`);
+  validateAllocation(errors, subrequest, path);
 }
 
 function validateAllocation(errors: ErrorList, request: ExactDeviceRequest, path: string): void {
@@ -209,7 +204,6 @@ function validateConstraint(errors: ErrorList, constraint: DeviceConstraint, nam
     validateFullAttributeName(errors, distinctAttribute, `${path}.distinctAttribute`);
   } else {
     // This is upstream's message, although no field is set.
-    const rule = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
-    errors.push(required(path, rule));
+    errors.push(required(`${path}.matchAttribute`));
   }
 }

@@ -40,7 +40,7 @@ describe('a ResourceClaim', () => {
       { requests: [{ name: 'gpu' }] },
       [`${request}: Required value: exactly one of \`exactly\` or \`firstAvailable\` is required`],
     ],
-    ['a name twice', { requests: [gpu, gpu] }, ['spec.devices.requests[1].name: Duplicate value: "gpu"']],
+    ['a name twice', { requests: [gpu, gpu] }, ['spec.devices.requests[1]: Duplicate value: "gpu"']],
     [
       'a bad count',
       { requests: [{ name: 'gpu', exactly: { ...exactly, allocationMode: 'All', count: 2 } }] },
@@ -76,7 +76,9 @@ describe('a ResourceClaim', () => {
     [
       'a constraint on a name without a domain',
       { requests: [gpu], constraints: [{ matchAttribute: 'numa' }] },
-      ['spec.devices.constraints[0].matchAttribute: Invalid value: "numa": must include a domain'],
+      [
+        'spec.devices.constraints[0].matchAttribute: Invalid value: "numa": a fully qualified name must be a domain and a name separated by a slash',
+      ],
     ],
     [
       'a configuration without opaque',
@@ -185,7 +187,7 @@ describe('a ResourceSlice', () => {
       'odd attributes',
       { devices: [{ name: 'gpu-0', attributes: { a: {}, b: { version: '1' }, '/c': { bool: true } } }] },
       [
-        `${at}.attributes[a]: Required value: exactly one value must be specified`,
+        `${at}.attributes[a]: Invalid value: "": exactly one value must be specified`,
         `${at}.attributes[b].version: Invalid value: "1": must be a string compatible with semver.org spec 2.0.0`,
         `${at}.attributes[/c]: Invalid value: "": the domain must not be empty`,
       ],
@@ -259,6 +261,6 @@ it('a taint of devices has a key, an effect and the time when it was added', () 
   );
   expect(createErrors(deviceTaintRuleStrategy, rule({ key: 'worn', effect: 'Never' }, 'a.b'))).toEqual([
     expect.stringContaining('spec.deviceSelector.device: Invalid value: "a.b": '),
-    'spec.taint.effect: Unsupported value: "Never": supported values: "NoExecute", "NoSchedule"',
+    'spec.taint.effect: Unsupported value: "Never": supported values: "NoExecute", "NoSchedule", "None"',
   ]);
 });

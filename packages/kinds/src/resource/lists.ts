@@ -20,7 +20,7 @@ export function validateList<T>(
   return true;
 }
 
-/** As {@link validateList}, with unique keys. `keyField` is undefined if an item is its own key. */
+/** As {@link validateList}, with unique keys. */
 export function validateSet<T>(
   errors: ErrorList,
   items: readonly T[] | undefined,
@@ -28,13 +28,12 @@ export function validateSet<T>(
   path: string,
   validate: Validator<T>,
   keyOf: (item: T) => string,
-  keyField?: string,
 ): void {
   if (!validateList(errors, items, itemsMax, path, validate)) return;
   const keys = new Set<string>();
   for (const [index, item] of (items ?? []).entries()) {
     const key = keyOf(item);
-    if (keys.has(key)) errors.push(duplicate(`${path}[${index}]${keyField === undefined ? '' : `.${keyField}`}`, key));
+    if (keys.has(key)) errors.push(duplicate(`${path}[${index}]`, key));
     keys.add(key);
   }
 }

@@ -22,9 +22,9 @@ export function validatePoolName(errors: ErrorList, name: string, path: string):
 /** `name`, or `domain/name`. */
 export function validateAttributeName(errors: ErrorList, name: string, path: string): void {
   const [first = '', second, ...more] = name.split('/');
-  if (more.length > 0) {
-    errors.push(invalid(path, name, 'must not contain more than one slash'));
-  } else if (second === undefined) {
+  // Upstream accepts any name with more than one slash, by mistake.
+  if (more.length > 0) return;
+  if (second === undefined) {
     validateIdentifier(errors, first, path);
   } else {
     if (first === '') errors.push(invalid(path, '', 'the domain must not be empty'));
@@ -36,7 +36,8 @@ export function validateAttributeName(errors: ErrorList, name: string, path: str
 
 export function validateFullAttributeName(errors: ErrorList, name: string, path: string): void {
   validateAttributeName(errors, name, path);
-  if (name !== '' && !name.includes('/')) errors.push(invalid(path, name, 'must include a domain'));
+  if (name.includes('/')) return;
+  errors.push(invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash'));
 }
 
 export function validateShareId(errors: ErrorList, id: string | undefined, path: string): void {
@@ -47,7 +48,6 @@ export function validateShareId(errors: ErrorList, id: string | undefined, path:
 }
 
 function validateIdentifier(errors: ErrorList, name: string, path: string): void {
-  if (!validateRequired(errors, name, path, 'name required')) return;
   if (name.length > IDENTIFIER_LENGTH_MAX) errors.push(tooLong(path, IDENTIFIER_LENGTH_MAX));
   if (!identifier.test(name)) errors.push(invalid(path, name, invalidIdentifierMessage));
 }

@@ -24,7 +24,7 @@ import { validateTaint } from './taints.ts';
 const DEVICES_MAX = 128;
 const PROPERTIES_MAX = 32;
 const ATTRIBUTE_LENGTH_MAX = 64;
-const TAINTS_MAX = 4;
+const TAINTS_MAX = 16;
 const SHARED_COUNTERS_MAX = 32;
 const DEVICE_COUNTERS_MAX = 32;
 const SLICE_COUNTERS_MAX = 1024;
@@ -43,7 +43,7 @@ export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: 
     validateDevice(errors, device, at);
     validateDeviceNodeSelection(errors, device, spec.perDeviceNodeSelection === true, at);
   };
-  validateSet(errors, devices, DEVICES_MAX, 'spec.devices', validate, ({ name }) => name, 'name');
+  validateSet(errors, devices, DEVICES_MAX, 'spec.devices', validate, ({ name }) => name);
   const used = sum(devices.map((device) => countCounters(device.consumesCounters)));
   if (used > SLICE_COUNTERS_MAX) {
     const detail = `the total number of counters in devices must not exceed ${SLICE_COUNTERS_MAX}`;
@@ -186,7 +186,7 @@ function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: 
   }
   const values = [attribute.bool, attribute.int, string, version].filter((value) => value !== undefined);
   const rule = 'exactly one value must be specified';
-  if (values.length === 0) errors.push(required(path, rule));
+  if (values.length === 0) errors.push(invalid(path, '', rule));
   if (values.length > 1) errors.push(invalid(path, attribute, rule));
 }
 

@@ -57,6 +57,10 @@ export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
   prepareForUpdate: (next, _old, context) => withTaintTimes(next, context),
   validateCreate: (errors, { spec }) => validateSlice(errors, spec),
   validateChange: (errors, next, old) => validateSlice(errors, next.spec, old.spec),
+  warnings: ({ spec: { driver } }) =>
+    driver === driver.toLowerCase()
+      ? []
+      : [`spec.driver: driver names should be lowercase; "${driver}" contains uppercase characters`],
   fieldSelectors: {
     'spec.nodeName': ({ spec }) => spec.nodeName ?? '',
     'spec.driver': ({ spec }) => spec.driver,

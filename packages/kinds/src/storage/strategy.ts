@@ -107,6 +107,10 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
     if (volume !== undefined) validateDnsSubdomain(errors, volume, 'spec.source.persistentVolumeName');
   },
   validateStatus: (errors, { status }) => {
+    const texts = Object.entries(status?.attachmentMetadata ?? {}).flat();
+    if (utf8Length(texts.join('')) > PARAMETERS_SIZE_BYTES_MAX) {
+      errors.push(tooLong('status.attachmentMetadata', PARAMETERS_SIZE_BYTES_MAX));
+    }
     for (const field of ['attachError', 'detachError'] as const) {
       // Upstream's message names the limit for attachment metadata, not the one that it applies.
       if (utf8Length(status?.[field]?.message ?? '') > ERROR_LENGTH_MAX) {

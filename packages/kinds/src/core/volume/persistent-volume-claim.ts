@@ -145,7 +145,7 @@ function validateAttributesClass(
   old: string | undefined,
   isApplied: boolean,
 ): void {
-  if (!isApplied || old === undefined || next === old || next) return;
+  if (!isApplied || next === old || next) return;
   const emptyValue = next === undefined ? 'nil' : 'empty string';
   const detail = `update to ${emptyValue} is forbidden when status.currentVolumeAttributesClassName is not nil`;
   errors.push(forbidden('spec.volumeAttributesClassName', detail));

@@ -1,5 +1,6 @@
 // Upstream: pkg/registry/core/persistentvolume/strategy.go; pkg/apis/core/validation/validation.go,
 // ValidatePersistentVolumeSpec.
+
 import {
   type ISCSIPersistentVolumeSource,
   type PersistentVolume,
@@ -8,6 +9,7 @@ import {
   type SecretReference,
   type VolumeNodeAffinity,
 } from '@wherry/api';
+import { omit } from '@wherry/formats';
 import { ageColumn, nameColumn, text, UNSET, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
 import { describeDifference, semanticEqual } from '../../validation/equality.ts';
@@ -153,7 +155,9 @@ function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly str
       if (advice !== undefined) warnings.push(`${at}: ${key} is ${advice}`);
     }
   }
-  return [...warnings, ...deprecatedSourceWarnings(spec, 'spec')];
+  // Upstream warns of these two only in pods.
+  const sources = omit(spec, 'flocker', 'quobyte');
+  return [...warnings, ...deprecatedSourceWarnings(sources, 'spec')];
 }
 
 function validateVolume(errors: ErrorList, spec: PersistentVolumeSpec): void {
@@ -235,7 +239,7 @@ function validateSources(errors: ErrorList, spec: PersistentVolumeSpec): void {
   if (count === 1 && spec.local !== undefined && spec.nodeAffinity === undefined) {
     errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
   }
-  if (spec.hostPath?.path === '/' && spec.persistentVolumeReclaimPolicy === 'Recycle') {
+  if (isRootDirectory(spec.hostPath?.path ?? '') && spec.persistentVolumeReclaimPolicy === 'Recycle') {
     const detail = "may not be 'recycle' for a hostPath mount of '/'";
     errors.push(forbidden('spec.persistentVolumeReclaimPolicy', detail));
   }
@@ -296,6 +300,10 @@ function withStableKeys(old: VolumeNodeAffinity, next: PersistentVolumeSpec): Vo
       })),
     },
   };
+}
+
+function isRootDirectory(path: string): boolean {
+  return path.startsWith('/') && path.split('/').every((segment) => segment === '' || segment === '.');
 }
 
 function storageClass(volume: PersistentVolume): string {
