@@ -1,4 +1,5 @@
 // The strategy of each built-in resource.
+
 import type { ApiObject } from '@wherry/api';
 import * as webhooks from './admissionregistration/webhooks.ts';
 import { apiServiceStrategy } from './apiregistration/api-service.ts';
@@ -41,6 +42,7 @@ import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from '
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './storage/strategy.ts';
 import { storageVersionMigrationStrategy, storageVersionStrategy } from './storageversion/strategy.ts';
 import { defaultStrategy } from './strategy/define.ts';
+import { withRatcheting } from './strategy/ratcheting.ts';
 import type { Strategy } from './strategy/strategy.ts';
 
 /** A strategy receives objects in their storage version, whichever version the client uses. */
@@ -131,5 +133,15 @@ function keyOf(group: string, resource: string): string {
 
 /** The registry passes a strategy only objects of its own kind, which the type of the map cannot express. */
 function entry<T extends ApiObject>(group: string, resource: string, strategy: Strategy<T>): [string, Strategy] {
-  return [keyOf(group, resource), strategy as unknown as Strategy];
+  const rules = isRatcheted(group, resource) ? withRatcheting(strategy) : strategy;
+  return [keyOf(group, resource), rules as unknown as Strategy];
+}
+
+/**
+ * Admission configurations and CRDs decide for each rule what an update may keep. A Service's validation ends at an
+ * error in its IP families, so dropping that error would let it pass without the other rules.
+ */
+function isRatcheted(group: string, resource: string): boolean {
+  if (group === '') return resource !== 'services';
+  return group !== 'admissionregistration.k8s.io' && group !== 'apiextensions.k8s.io';
 }

@@ -97,7 +97,12 @@ describe('a status update', () => {
   const claimed = (...requestMappings: object[]) => ({
     extendedResourceClaimStatus: { resourceClaimName: 'claim', requestMappings },
   });
-  const spec = { nodeName: 'n1', containers: [{ name: 'c', resources: { requests: { cpu: '1' } } }] };
+  const spec = {
+    nodeName: 'n1',
+    attacher: 'a',
+    source: {},
+    containers: [{ name: 'c', resources: { requests: { cpu: '1' } } }],
+  };
 
   it.each([
     ['pods', {}, { nominatedNodeName: 'n2' }, 'may not be set on pods that are already bound to a node'],
