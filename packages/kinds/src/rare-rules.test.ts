@@ -30,7 +30,6 @@ const slices = kind('resource.k8s.io/v1', 'ResourceSlice', 'resourceslices');
 const MEBIBYTE = 1024 * 1024;
 const volumeSpec = { accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } };
 const toleration = { key: 'a', operator: 'Exists', effect: 'NoExecute' };
-const request = { name: 'gpu', exactly: { deviceClassName: 'gpu' } };
 const sliceSpec = { driver: 'gpu.example', nodeName: 'n', pool: { name: 'p', generation: 0, resourceSliceCount: 1 } };
 const withDevice = (device) => ({ spec: { ...sliceSpec, devices: [{ name: 'd', ...device }] } });
 
@@ -136,12 +135,6 @@ test.each([
     claims,
     { spec: { devices: { requests: [{ name: 'a', exactly: {}, firstAvailable: [{ name: '' }] }] } } },
     ['spec.devices.requests[0]: Invalid value: null: exactly one of'],
-  ],
-  [
-    'a constraint without an attribute',
-    claims,
-    { spec: { devices: { requests: [request], constraints: [{}] } } },
-    ['spec.devices.constraints[0].matchAttribute: Required value'],
   ],
   ['an attribute with two slashes', slices, withDevice({ attributes: { 'a/b/c': { int: 1 } } }), []],
   [

@@ -204,6 +204,7 @@ function validateConstraint(errors: ErrorList, constraint: DeviceConstraint, nam
     validateFullAttributeName(errors, distinctAttribute, `${path}.distinctAttribute`);
   } else {
     // This is upstream's message, although no field is set.
-    errors.push(required(`${path}.matchAttribute`));
+    const rule = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
+    errors.push(required(path, rule));
   }
 }

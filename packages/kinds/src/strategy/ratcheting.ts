@@ -6,7 +6,7 @@ import type { Strategy, UpdateStrategy } from './strategy.ts';
 
 /** Drops the errors of an update, also of a subresource, that a create of the stored object has too. */
 export function withRatcheting<T extends ApiObject>(strategy: Strategy<T>): Strategy<T> {
-  const ratcheted = (rules: UpdateStrategy<T>): UpdateStrategy<T>['validateUpdate'] => {
+  const ratcheted = (rules: Pick<UpdateStrategy<T>, 'validateUpdate'>): UpdateStrategy<T>['validateUpdate'] => {
     return (next, old, context) => {
       const errors = rules.validateUpdate(next, old, context);
       if (errors.length === 0) return errors;
