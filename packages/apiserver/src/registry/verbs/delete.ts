@@ -8,9 +8,9 @@ import { success, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { awaitConversion, strategyObject } from '../../resources/custom-conversion.ts';
 import type { Change, Updated } from '../../resources/object-store.ts';
-import { afterRemoval } from '../after-removal.ts';
 import { requestAttributes, type StoredContext } from '../context.ts';
 import { entryResponse } from '../responses/object-response.ts';
+import { afterRemoval } from './after-removal.ts';
 import { type Deletion, readDeletion } from './delete-options.ts';
 import { isFinished, planDeletion } from './deletion-plan.ts';
 

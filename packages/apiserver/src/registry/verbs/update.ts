@@ -14,7 +14,6 @@ import {
   type Updated,
   withoutManagedFields,
 } from '../../resources/object-store.ts';
-import { afterRemoval } from '../after-removal.ts';
 import type { Allocated } from '../allocation/service-allocation.ts';
 import { allocatorOf, type StoredContext, strategyContext } from '../context.ts';
 import { entriesAfter, type FieldManager, fieldManagerOf, repairAdmittedMetadata } from '../field-tracking.ts';
@@ -24,6 +23,7 @@ import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { checkStoredUid, preconditionFailed } from '../preconditions.ts';
 import { entryResponse } from '../responses/object-response.ts';
+import { afterRemoval } from './after-removal.ts';
 import { createObject, type KnownManagers } from './create.ts';
 import { isFinished } from './deletion-plan.ts';
 

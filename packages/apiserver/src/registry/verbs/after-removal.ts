@@ -1,11 +1,11 @@
 // Upstream: pkg/registry/core/service/storage/storage.go, afterDelete.
 
 import { isNotFound } from '@wherry/api';
-import type { Entry } from '../cache/entry.ts';
-import type { Change } from '../resources/object-store.ts';
-import type { StoredKind } from '../resources/served-kind.ts';
-import { allocatorOf, type Registry } from './context.ts';
-import { planDeletion } from './verbs/deletion-plan.ts';
+import type { Entry } from '../../cache/entry.ts';
+import type { Change } from '../../resources/object-store.ts';
+import type { StoredKind } from '../../resources/served-kind.ts';
+import { allocatorOf, type Registry } from '../context.ts';
+import { planDeletion } from './deletion-plan.ts';
 
 /** Deletes the Endpoints of a Service that has left the store, and frees its addresses and ports. */
 export async function afterRemoval(registry: Registry, storedKind: StoredKind, removed: Entry): Promise<void> {
