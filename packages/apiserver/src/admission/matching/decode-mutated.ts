@@ -20,7 +20,7 @@ export async function decodeMutated(
   // Kinds without a schema, such as PodExecOptions, are taken as they are.
   if (expected === undefined) return after as unknown as ApiObject;
   const { group, version, kind } = expected;
-  const decoded = decodeValue(after, expected, fieldValidation, internalError).object;
+  const decoded = decodeValue(after, expected, fieldValidation, (reason) => internalError(reason)).object;
   return fromTargetVersion(target, request, applyDefaults(group, version, kind, decoded), object);
 }
 

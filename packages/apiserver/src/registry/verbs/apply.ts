@@ -89,5 +89,5 @@ export function decodedObject({ object }: Applied, expected: ExpectedKind): ApiO
   const { metadata, ...rest } = object as ApiObject & Fields;
   const { managedFields: _managed, ...meta } = metadata ?? {};
   const copy = privateCopy({ ...rest, metadata: meta } as unknown as Json);
-  return decodeValue(copy, expected, 'Ignore', badRequest).object;
+  return decodeValue(copy, expected, 'Ignore', (reason) => badRequest(reason)).object;
 }

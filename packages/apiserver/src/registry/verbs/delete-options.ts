@@ -54,7 +54,8 @@ export function deletionOf(options: DeleteOptions, isDryRun: boolean): Deletion 
 function decodeDeleteOptions(value: Json): DeleteOptions {
   // DeleteOptions is the same in every group, so any apiVersion is accepted.
   const plain = isObject(value) ? { ...value, apiVersion: 'v1' } : value;
-  return decodeValue(plain, builtInKind('', 'v1', 'DeleteOptions'), 'Ignore', badRequest).object as DeleteOptions;
+  return decodeValue(plain, builtInKind('', 'v1', 'DeleteOptions'), 'Ignore', (reason) => badRequest(reason))
+    .object as DeleteOptions;
 }
 
 function fromQuery(query: URLSearchParams): DeleteOptions {
