@@ -76,7 +76,7 @@ export function startEviction(
     observe: () => observe(rootDirectory, runtime),
     pods: () => workers.active(),
     usage,
-    evict: (uid, termination, graceMs) => workers.evict(uid, termination, graceMs),
+    evict: (uid, termination, graceMs) => workers.evict(uid, { ...termination, isEviction: true }, graceMs),
     isTerminated: (uid) => workers.isOver(uid),
     reclaimDisk: async () => {
       // Containers first, because a container keeps its image in use.

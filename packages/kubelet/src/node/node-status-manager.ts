@@ -176,6 +176,7 @@ export class NodeStatusManager {
       .slice(0, IMAGES_MAX);
     return {
       ...withDevices(this.#base, this.#options.devices?.() ?? {}),
+      features: { supplementalGroupsPolicy: this.#options.runtime.hasGroupsPolicy ?? true },
       conditions: nodeConditions(this.node?.status?.conditions ?? this.#conditions, await health(), nowMs),
       images: images.map(({ names, sizeBytes }) => ({ names: names.slice(0, 5), sizeBytes })),
       ...this.#volumesInUse(),

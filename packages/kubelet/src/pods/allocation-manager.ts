@@ -1,11 +1,11 @@
 // Allocates the node's resources to pods: admission, in-place resize, and preemption for critical pods.
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
-import { type BoundPod, isPodActive } from '@wherry/api';
+import { type BoundPod, isPodActive, type Node } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { isCriticalPod } from '../podspec/pod-kind.ts';
-import { type Reservation, reservationOf } from './plan/admission.ts';
+import { type Rejection, type Reservation, reservationOf } from './plan/admission.ts';
 import { rejectedStatus, type TerminationReason } from './plan/pod-status.ts';
-import { podsToPreempt } from './plan/preemption.ts';
+import { podsToPreempt, preemptionFailure } from './plan/preemption.ts';
 import {
   allocatedPod,
   byPrecedence,
@@ -23,6 +23,7 @@ export interface AllocationHooks {
 
 const preempted: TerminationReason = {
   reason: 'Preempting',
+  isEviction: true,
   message: 'Preempted in order to admit critical pod',
   disruption: {
     reason: 'TerminationByKubelet',
@@ -54,8 +55,11 @@ export class AllocationManager {
     return this.#environment.admission === undefined ? noReservation : reservationOf(pod);
   }
 
+  /** A pod that is gone from the API counts no longer, even while it runs: the scheduler has given its room away. */
   #reservations(except?: PodState): readonly Reservation[] {
-    const here = [...this.#states.values()].filter((state) => state !== except && state.phase !== 'terminated');
+    const here = [...this.#states.values()].filter(
+      (state) => state !== except && state.phase !== 'terminated' && !state.removed,
+    );
     return here.flatMap(({ reservation }) => reservation ?? []);
   }
 
@@ -66,12 +70,12 @@ export class AllocationManager {
     return state.allocation === undefined ? pod : allocatedPod(pod, state.allocation);
   }
 
-  /** Retries the deferred resizes in upstream's order, after a pod has terminated or shrunk. */
+  /** Retries the deferred resizes in upstream's order, after a pod has terminated, shrunk or been removed. */
   retryDeferredResizes(): void {
     const deferred = [...this.#states.values()]
       .flatMap((state) => {
-        const { phase, pod, pendingResize: pending } = state;
-        return phase === 'running' && pod !== undefined && pending?.reason === 'Deferred'
+        const { phase, pod, removed, pendingResize: pending } = state;
+        return phase === 'running' && !removed && pod !== undefined && pending?.reason === 'Deferred'
           ? { state, pod, pending }
           : [];
       })
@@ -116,9 +120,11 @@ export class AllocationManager {
       state.reservation = reservation;
     };
     if (admission === undefined) take(this.#reservationOf(pod));
-    const rejection = await admission?.admit(pod, () => this.#reservations(), take);
-    if (rejection === undefined) return 'admitted';
-    if (rejection.reason.startsWith('OutOf') && isCriticalPod(pod) && this.#preemptFor(pod)) return 'preempting';
+    const found = await admission?.admit(pod, () => this.#reservations(), take);
+    if (admission === undefined || found === undefined) return 'admitted';
+    const mayPreempt = found.reason.startsWith('OutOf') && isCriticalPod(pod);
+    const rejection = mayPreempt ? this.#preemptFor(pod, admission.node) : found;
+    if (rejection === undefined) return 'preempting';
     logger.info({ pod: state.identity, ...rejection }, 'the node rejected a pod');
     events.pod(pod, 'Warning', rejection.reason, rejection.message);
     status.set(pod, rejectedStatus(pod, rejection, clock.now()));
@@ -127,14 +133,13 @@ export class AllocationManager {
 
   /**
    * Preempts other pods for a critical pod.
-   * @returns whether it will fit afterwards
+   * @returns undefined if it will fit afterwards
    */
-  #preemptFor(critical: BoundPod): boolean {
-    const { admission } = this.#environment;
-    if (admission === undefined) return false;
+  #preemptFor(critical: BoundPod, node: Node): Rejection | undefined {
     // Pods that are terminating anyway do not count.
-    const admitted = [...this.#states.values()].flatMap(({ phase, pod, reservation, termination }) =>
+    const admitted = [...this.#states.values()].flatMap(({ phase, pod, removed, reservation, termination }) =>
       phase === 'running' &&
+      !removed &&
       pod !== undefined &&
       reservation !== undefined &&
       termination === undefined &&
@@ -142,8 +147,9 @@ export class AllocationManager {
         ? [{ pod, reservation }]
         : [],
     );
-    const victims = podsToPreempt(reservationOf(critical), admitted, admission.node);
-    for (const victim of victims ?? []) this.#hooks.evict(victim.metadata.uid, preempted);
-    return victims !== undefined;
+    const outcome = podsToPreempt({ pod: critical, reservation: reservationOf(critical) }, admitted, node);
+    if ('unmet' in outcome) return preemptionFailure(outcome.unmet);
+    for (const victim of outcome.victims) this.#hooks.evict(victim.metadata.uid, preempted);
+    return undefined;
   }
 }

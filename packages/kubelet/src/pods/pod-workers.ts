@@ -18,7 +18,7 @@
 
 import { type BoundPod, getCondition, isPodActive } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
-import { assert, jsonEqual } from '@wherry/formats';
+import { assert, jsonEqual, parseApiTime } from '@wherry/formats';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import { isStaticPod } from '../podspec/pod-kind.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
@@ -148,9 +148,9 @@ export class PodWorkers {
     );
   }
 
-  /** Pods of this node as last known from the API. */
+  /** The pods that the API has on this node. One that was deleted by force may still run, and its name be in use again. */
   list(): readonly BoundPod[] {
-    return [...this.#states.values()].flatMap((state) => (state.pod === undefined ? [] : [state.pod]));
+    return [...this.#states.values()].flatMap((state) => (state.pod === undefined || state.removed ? [] : [state.pod]));
   }
 
   find(namespace: string, name: string): BoundPod | undefined {
@@ -183,6 +183,8 @@ export class PodWorkers {
       // The next change of a node or a host port writes all rules again.
       this.#environment.logger.warn({ err: error }, 'cannot renew the rules of the pod network');
     }
+    // Where not all pods fit, the older ones are admitted.
+    for (const pod of pods.list().toSorted(byCreation)) this.#updated(pod);
     pods.onChange(follow);
     this.#hasPodList = true;
     for (const pod of found) this.wake(pod.uid);
@@ -230,6 +232,7 @@ export class PodWorkers {
     state.removed = true;
     this.#deleting(state);
     this.wake(state.identity.uid);
+    this.#allocations.retryDeferredResizes();
   }
 
   #deleting(state: PodState): void {
@@ -323,7 +326,11 @@ export class PodWorkers {
     this.#allocations.retryDeferredResizes();
     const { uid } = state.identity;
     const deleting = state.pod?.metadata.deletionTimestamp !== undefined;
-    if (!state.removed && !deleting) return releaseVolumes(state, this.#environment);
+    if (!state.removed && !deleting) {
+      await releaseVolumes(state, this.#environment);
+      if (state.termination?.isEviction === true) await removeContainers(state, this.#environment);
+      return;
+    }
     await removePod(state, this.#environment);
     // While finalizers keep the object, its state is kept too, so that the pod is not started again.
     if (!state.removed) return;
@@ -334,6 +341,11 @@ export class PodWorkers {
     const present = this.#options.pods.get(`${namespace}/${name}`);
     if (present?.metadata.uid === uid) this.#updated(present);
   }
+}
+
+function byCreation(left: BoundPod, right: BoundPod): number {
+  const createdAtMs = ({ metadata }: BoundPod) => parseApiTime(metadata.creationTimestamp ?? '') ?? 0;
+  return createdAtMs(left) - createdAtMs(right);
 }
 
 /** Whether an update matters to the kubelet: spec, projected metadata, readiness gates, claims or termination. */

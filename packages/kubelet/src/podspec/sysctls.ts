@@ -39,10 +39,10 @@ export function normalSysctl(name: string): string {
 export function forbiddenSysctl(pod: Pod, allowedUnsafe: readonly string[]): string | undefined {
   for (const { name: given } of pod.spec?.securityContext?.sysctls ?? []) {
     const name = normalSysctl(given);
-    if (!isAllowed(name, [...safeSysctls, ...allowedUnsafe])) return `"${given}" not allowlisted`;
+    if (!isAllowed(name, [...safeSysctls, ...allowedUnsafe])) return `"${name}" not allowlisted`;
     const namespace = namespaceOf(name);
     const isShared = namespace === 'ipc' ? pod.spec?.hostIPC === true : pod.spec?.hostNetwork === true;
-    if (isShared) return `"${given}" not allowed with host ${namespace} enabled`;
+    if (isShared) return `"${name}" not allowed with host ${namespace} enabled`;
   }
   return undefined;
 }

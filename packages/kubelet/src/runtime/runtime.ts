@@ -185,6 +185,11 @@ export type RuntimeHint =
 export interface Runtime {
   /** The prefix of container IDs: `docker`, `hollow`, or the name that a CRI runtime reports. */
   readonly name: string;
+  /**
+   * Whether it knows `supplementalGroupsPolicy: Strict`.
+   * @default true
+   */
+  readonly hasGroupsPolicy?: boolean;
   /** Why the runtime cannot start sandboxes with a network; shown in the node's Ready condition. */
   readonly networkProblem?: string | undefined;
   /**

@@ -106,7 +106,7 @@ export function nodeResources(description: NodeDescription): Required<Pick<NodeS
   return { capacity: amounts(description, false), allocatable: amounts(description, true) };
 }
 
-/** The node's status without conditions and images. */
+/** The node's status without features, conditions and images. */
 export function nodeStatusBase(description: NodeDescription, nodeInfo: NodeSystemInfo): NodeStatus {
   return {
     addresses: [
@@ -116,7 +116,6 @@ export function nodeStatusBase(description: NodeDescription, nodeInfo: NodeSyste
     ...nodeResources(description),
     daemonEndpoints: { kubeletEndpoint: { Port: description.kubeletPort } },
     nodeInfo,
-    features: { supplementalGroupsPolicy: true },
   };
 }
 

@@ -45,6 +45,31 @@ const cases: readonly Case[] = [
     reason: 'NodeAffinity',
     message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
   },
+  {
+    name: 'huge pages of a size that the node lacks',
+    pod: asks({ 'hugepages-32Mi': '32Mi' }),
+    reason: 'OutOfhugepages-32Mi',
+  },
+  {
+    name: 'a NoExecute taint',
+    pod: pod(),
+    room: { node: { ...node, spec: { taints: [{ key: 'k', effect: 'NoExecute' }] } } },
+    reason: 'TaintToleration',
+    message: "Predicate TaintToleration failed: node(s) had taints that the pod didn't tolerate",
+  },
+  {
+    name: 'a sysctl with slashes is named with dots',
+    pod: sysctl('kernel/msgmax'),
+    reason: 'SysctlForbidden',
+    message: 'forbidden sysctl: "kernel.msgmax" not allowlisted',
+  },
+  {
+    name: 'strict groups on a runtime without them',
+    pod: pod({ securityContext: { supplementalGroupsPolicy: 'Strict' } }),
+    room: { node: { status: { ...node.status, features: { supplementalGroupsPolicy: false } } } },
+    reason: 'SupplementalGroupsPolicyNotSupported',
+    message: 'SupplementalGroupsPolicy=Strict is not supported in this node',
+  },
   { name: 'a host port that is taken', pod: serves(8080), others: [serves(8080, '10.0.0.1')], reason: 'NodePorts' },
   {
     name: 'the same port on another address',

@@ -72,28 +72,29 @@ export interface InsufficientResource {
   readonly capacity: number;
 }
 
-/** The first resource that is insufficient; undefined if the requests fit. */
-export function findShortage(
+/** The resources that are insufficient, in upstream's order. */
+export function findShortages(
   requests: ResourceAmounts,
   others: readonly Reservation[],
   node: Node,
-): InsufficientResource | undefined {
+): readonly InsufficientResource[] {
   const capacities = amounts(node.status?.allocatable);
+  const shortages: InsufficientResource[] = [];
   const podsMax = capacities['pods'];
   if (podsMax !== undefined && others.length + 1 > podsMax) {
-    return { resource: 'pods', requested: 1, used: others.length, capacity: podsMax };
+    shortages.push({ resource: 'pods', requested: 1, used: others.length, capacity: podsMax });
   }
   const first = ['cpu', 'memory', 'ephemeral-storage'];
   const names = [...first, ...Object.keys(requests).filter((name) => !first.includes(name))];
   for (const resource of names) {
     const requested = requests[resource] ?? 0;
-    const capacity = capacities[resource];
+    const capacity = capacities[resource] ?? (resource.startsWith('hugepages-') ? 0 : undefined);
     // An extended resource that the node does not advertise is a cluster-level resource.
     if (requested === 0 || capacity === undefined) continue;
     const used = others.reduce((sum, other) => sum + (other.requests[resource] ?? 0), 0);
-    if (requested > capacity - used) return { resource, requested, used, capacity };
+    if (requested > capacity - used) shortages.push({ resource, requested, used, capacity });
   }
-  return undefined;
+  return shortages;
 }
 
 export function shortageMessage({ resource, requested, used, capacity }: InsufficientResource): string {
@@ -113,7 +114,7 @@ function wantsAppArmor(pod: Pod): boolean {
 }
 
 /** Rejections that no preemption could resolve. */
-function unsupported(pod: Pod, { hasAppArmor, allowedUnsafeSysctls }: AdmissionContext): Rejection | undefined {
+function unsupported(pod: Pod, { node, hasAppArmor, allowedUnsafeSysctls }: AdmissionContext): Rejection | undefined {
   const sysctl = forbiddenSysctl(pod, allowedUnsafeSysctls);
   if (sysctl !== undefined) return { reason: 'SysctlForbidden', message: `forbidden sysctl: ${sysctl}` };
   if (wantsAppArmor(pod) && !hasAppArmor) {
@@ -126,6 +127,11 @@ function unsupported(pod: Pod, { hasAppArmor, allowedUnsafeSysctls }: AdmissionC
   }
   if (pod.spec?.os !== undefined && pod.spec.os.name !== 'linux') {
     return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
+  }
+  const hasStrictGroups = pod.spec?.securityContext?.supplementalGroupsPolicy === 'Strict';
+  if (hasStrictGroups && node.status?.features?.supplementalGroupsPolicy === false) {
+    const message = 'SupplementalGroupsPolicy=Strict is not supported in this node';
+    return { reason: 'SupplementalGroupsPolicyNotSupported', message };
   }
   return undefined;
 }
@@ -149,8 +155,18 @@ export function admissionRejection(
   const { node, others } = context;
   const rejection = pressureRejection(pod, context.pressures) ?? unsupported(pod, context);
   if (rejection !== undefined) return rejection;
-  const shortage = findShortage(reservation.requests, others, node);
-  if (shortage !== undefined) return { reason: `OutOf${shortage.resource}`, message: shortageMessage(shortage) };
+  const [shortage] = findShortages(reservation.requests, others, node);
+  const outOf = shortage && { reason: `OutOf${shortage.resource}`, message: shortageMessage(shortage) };
+  const failed = failedPredicate(pod, reservation, context);
+  // A shortage makes a critical pod preempt others, so it counts only if nothing else is in the way.
+  return isCriticalPod(pod) ? (failed ?? outOf) : (outOf ?? failed);
+}
+
+function failedPredicate(
+  pod: Pod,
+  reservation: Reservation,
+  { node, others }: AdmissionContext,
+): Rejection | undefined {
   if (!nodeSuitsPod(pod, node)) {
     return predicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
   }
@@ -161,7 +177,7 @@ export function admissionRejection(
   }
   const tolerations: readonly Toleration[] = pod.spec?.tolerations ?? [];
   if (!isStaticPod(pod) && untoleratedTaint(node.spec?.taints, tolerations, ['NoExecute']) !== undefined) {
-    return predicate('TaintToleration', 'node(s) had untolerated taint(s)');
+    return predicate('TaintToleration', "node(s) had taints that the pod didn't tolerate");
   }
   return undefined;
 }

@@ -16,6 +16,8 @@ import { containerResize, type PendingResize, type ResizeInProgress } from './re
 export interface TerminationReason {
   readonly reason: string;
   readonly message: string;
+  /** The pod's containers are removed once they have stopped, which frees their disk space. */
+  readonly isEviction?: boolean;
   /** The pod's `DisruptionTarget` condition, if the node is the cause. */
   readonly disruption?: { readonly reason: string; readonly message: string };
 }

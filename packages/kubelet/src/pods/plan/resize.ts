@@ -15,7 +15,7 @@ import { goEscaped, jsonEqual, withSortedKeys } from '@wherry/formats';
 import { type CgroupSettings, cgroupSettings, isSameQuota } from '../../cgroups/plan/container-cgroup.ts';
 import { everyStatus, longRunningContainers } from '../../podspec/pod-containers.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
-import { findShortage, type Reservation, reservationOf, shortageMessage } from './admission.ts';
+import { findShortages, type Reservation, reservationOf, shortageMessage } from './admission.ts';
 
 /** Allocated resources by container name. */
 export type Allocation = ReadonlyMap<string, ResourceRequirements>;
@@ -116,7 +116,7 @@ export function decideResize(
   const never = infeasible(pod, node);
   if (never !== undefined) return { ...kept, pending: never };
   const reservation = reservationOf(pod);
-  const shortage = findShortage(reservation.requests, others(), node);
+  const [shortage] = findShortages(reservation.requests, others(), node);
   if (shortage !== undefined) {
     return { ...kept, pending: { reason: 'Deferred', message: shortageMessage(shortage) } };
   }

@@ -69,6 +69,7 @@ const OUTPUT_BYTES_MAX = 10 * 1024;
 export class CriRuntime extends CriImages implements Runtime {
   readonly name: string;
   readonly ownsMachine: boolean;
+  readonly hasGroupsPolicy: boolean;
   networkProblem: string | undefined;
   readonly #options: CriRuntimeOptions;
   readonly #statuses: Statuses;
@@ -85,6 +86,7 @@ export class CriRuntime extends CriImages implements Runtime {
     this.#groups = new ContainerCgroups(options.timeCgroups);
     this.name = options.name;
     this.ownsMachine = options.ownsMachine;
+    this.hasGroupsPolicy = options.hasGroupsPolicy;
     this.#statuses = new Statuses(options.client);
     this.#groups.open(Promise.resolve(options.groups));
   }
