@@ -121,11 +121,13 @@ const description = { name: 'n1', cpuMillis: 1000, memoryBytes: 1000, ...nowhere
 /** Knows one token, which may read metrics and health. The API server and superusers may do everything. */
 const access: Access = {
   async authenticate(token) {
-    if (token === 'outage') throw new Error('connect ECONNREFUSED');
-    if (token === 'bug') throw new TypeError('undefined is not a function');
+    if (token === 'unreviewed') throw new Error('connect ECONNREFUSED');
+    if (token === 'outage' || token === 'bug') return { name: token, groups: [] };
     return token === 'scrape' ? { name: 'scraper', groups: [] } : undefined;
   },
   permit: ({ name, groups }, { resourceAttributes }) => {
+    if (name === 'outage') throw new Error('connect ECONNREFUSED');
+    if (name === 'bug') throw new TypeError('undefined is not a function');
     const isAllowed =
       name === 'kube-apiserver-kubelet-client' ||
       groups.includes('system:masters') ||
@@ -506,6 +508,12 @@ describe('KubeletServer', () => {
     (await connect()).sendBytes(Buffer.alloc(16, 0xff));
     await expect.poll(() => logger.debug).toHaveBeenCalledWith(expect.anything(), 'a SPDY connection broke');
     expect(logger.error).not.toHaveBeenCalled();
+  });
+
+  it('answers with 401 when a token cannot be reviewed, and logs why', async () => {
+    const answer = await get('/metrics', { cert: '', key: '' }, { authorization: 'Bearer unreviewed' });
+    expect(answer).toMatchObject({ status: 401, body: 'Unauthorized' });
+    expect(logger.warn).toHaveBeenCalledWith(expect.anything(), 'cannot authenticate a request');
   });
 
   it.each([

@@ -148,9 +148,12 @@ export class KubeletServer {
 
   /** @throws HttpError 401, 403 or 405 */
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
-    const { tls, access } = this.#options;
+    const { tls, access, logger } = this.#options;
     const served = servedNode(this.#options, dialledAddress(request.socket));
-    await authorize(request, await callerOf(request, { clients: tls.clientCa }, access), served.nodeName, access);
+    const caller = await callerOf(request, { clients: tls.clientCa }, access).catch((error: unknown): undefined => {
+      logger[levelOfFailure(error)]({ err: error }, 'cannot authenticate a request');
+    });
+    await authorize(request, caller, served.nodeName, access);
     return served;
   }
 
