@@ -10,6 +10,7 @@ import {
   type CgroupPaths,
   cgroupMounts,
   cgroupPaths,
+  oomKillsOf,
   ownContainerCgroups,
   parseCpuNanosV2,
   parseMemoryV1,
@@ -47,9 +48,8 @@ export function pageBytes(): number {
   throw new Error('/proc/self/auxv names no page size');
 }
 
-function processesIn(folder: string): number {
-  const text = read(folder, 'cgroup.procs');
-  return text === '' ? 0 : text.split('\n').length - 1;
+function linesOf(text: string): number {
+  return text.split('\n').length - 1;
 }
 
 /** Empty if the file cannot be read, as where the kernel lacks its controller. */
@@ -71,7 +71,9 @@ export function usageAt(place: CgroupPaths): Omit<ResourceUsage, 'atMs'> {
         read(memory, 'memory.limit_in_bytes'),
         read(memory, 'memory.stat'),
       ),
-      processes: processesIn(cpu),
+      processes: linesOf(read(cpu, 'cgroup.procs')),
+      threads: linesOf(optional(cpu, 'tasks')),
+      oomKills: oomKillsOf(optional(memory, 'memory.oom_control')),
       throttling: parseThrottling(optional(quota, 'cpu.cfs_quota_us'), optional(quota, 'cpu.stat')),
       disks: parseDisksV1(
         optional(blkio, 'blkio.throttle.io_serviced_recursive'),
@@ -89,7 +91,9 @@ export function usageAt(place: CgroupPaths): Omit<ResourceUsage, 'atMs'> {
       read(path, 'memory.stat'),
       optional(path, 'memory.swap.current'),
     ),
-    processes: processesIn(path),
+    processes: linesOf(read(path, 'cgroup.procs')),
+    threads: linesOf(optional(path, 'cgroup.threads')),
+    oomKills: oomKillsOf(optional(path, 'memory.events')),
     throttling: parseThrottling(optional(path, 'cpu.max'), cpuStat),
     disks: parseDisksV2(optional(path, 'io.stat')),
   };

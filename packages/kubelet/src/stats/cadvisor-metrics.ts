@@ -1,12 +1,14 @@
 // GET /metrics/cadvisor: those of cAdvisor's metrics that common dashboards and rules use and this kubelet can measure.
 
 import type { BoundPod } from '@wherry/api';
+import { SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
+import { type CgroupLimits, PERIOD_MICROS } from '../cgroups/plan/container-cgroup.ts';
 import { podCgroupPath } from '../cgroups/plan/pod-cgroup.ts';
 import type { InterfaceCounters, ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
 import { qosClass } from '../podspec/qos.ts';
 import { counter, type Family, gauge, type Sample, single } from '../prometheus/exposition.ts';
-import { readySandbox } from '../runtime/plan/runtime-state.ts';
+import { type RuntimeSandbox, readySandbox } from '../runtime/plan/runtime-state.ts';
 import type { Machine } from './machine.ts';
 import type { Measured, MeasuredNode, MeasuredPod } from './node-meter.ts';
 
@@ -16,6 +18,7 @@ interface Group {
   readonly labels: Sample['labels'];
   readonly measured: Measured;
   readonly startedAtMs: number;
+  readonly limits?: CgroupLimits | undefined;
 }
 
 /** Undefined where a group has no such series. */
@@ -32,6 +35,16 @@ const memoryMetrics: readonly (readonly [name: string, help: string, read: Reade
   ['container_memory_cache', 'Number of bytes of page cache memory.', ({ memory }) => memory.cacheBytes],
   ['container_memory_swap', 'Container swap usage in bytes.', ({ memory }) => memory.swapBytes],
   ['container_spec_memory_limit_bytes', 'Memory limit for the container.', ({ memory }) => memory.limitBytes ?? 0],
+];
+
+const cpuLimitMetrics: readonly (readonly [
+  name: string,
+  help: string,
+  read: (limits: CgroupLimits) => number | undefined,
+])[] = [
+  ['period', 'CPU period of the container.', () => PERIOD_MICROS],
+  ['quota', 'CPU quota of the container.', ({ cpuQuotaMicros }) => (cpuQuotaMicros > 0 ? cpuQuotaMicros : undefined)],
+  ['shares', 'CPU share of the container.', ({ cpuShares }) => cpuShares],
 ];
 
 const throttlingMetrics = [
@@ -69,7 +82,12 @@ function labelsOf(id: string, container = '', image = '', name = '', namespace =
 /** Upstream's cgroup path, whatever the real path is on this node. */
 const groupOf = (pod: BoundPod): string => `/${podCgroupPath(qosClass(pod), pod.metadata.uid)}`;
 
-function groupsOf(node: MeasuredNode): readonly Group[] {
+function sandboxOf({ metadata }: BoundPod, directory: PodDirectory): RuntimeSandbox | undefined {
+  const runtime = directory.runtimePod(metadata.uid);
+  return runtime && readySandbox(runtime);
+}
+
+function groupsOf(node: MeasuredNode, directory: PodDirectory): readonly Group[] {
   return [
     { labels: labelsOf('/'), measured: node.total, startedAtMs: node.startedAtMs },
     ...node.pods.flatMap(({ pod, containers, total }) => {
@@ -81,11 +99,16 @@ function groupsOf(node: MeasuredNode): readonly Group[] {
           labels: labelsOf(`${group}/${container.id}`, container.name, container.image, container.id, namespace, name),
           measured,
           startedAtMs: container.startedAtMs ?? container.createdAtMs,
+          limits: container.cgroup,
         };
       });
       if (total === undefined) return inside;
       const startedAtMs = Math.min(...inside.map((item) => item.startedAtMs));
-      return [{ labels: labelsOf(group, '', '', '', namespace, name), measured: total, startedAtMs }, ...inside];
+      const limits = sandboxOf(pod, directory)?.cgroup;
+      return [
+        { labels: labelsOf(group, '', '', '', namespace, name), measured: total, startedAtMs, limits },
+        ...inside,
+      ];
     }),
   ];
 }
@@ -96,10 +119,9 @@ function networkSamples(node: MeasuredNode, directory: PodDirectory, field: Coun
   const samplesOf = (labels: Sample['labels'], interfaces: readonly InterfaceCounters[]): readonly Sample[] =>
     interfaces.map((item) => ({ labels: { ...labels, interface: item.name }, value: item[field], atMs }));
   const sandboxLabels = ({ pod }: MeasuredPod) => {
-    const { name, namespace, uid } = pod.metadata;
-    const runtime = directory.runtimePod(uid);
-    const sandbox = runtime === undefined ? undefined : readySandbox(runtime);
-    return labelsOf(`${groupOf(pod)}/${sandbox?.id ?? ''}`, 'POD', '', sandbox?.id, namespace, name);
+    const { name, namespace } = pod.metadata;
+    const id = sandboxOf(pod, directory)?.id ?? '';
+    return labelsOf(`${groupOf(pod)}/${id}`, '', SANDBOX_IMAGE_REFERENCE, id, namespace, name);
   };
   return [
     ...samplesOf(labelsOf('/'), node.interfaces),
@@ -127,11 +149,16 @@ export function cadvisorMetrics(
   cpus: number,
   disks: Disks,
 ): readonly Family[] {
-  const groups = groupsOf(node);
+  const groups = groupsOf(node, directory);
   const each = (read: Reader, more: Sample['labels'] = {}): readonly Sample[] =>
     groups.flatMap(({ labels, measured: { usage } }) => {
       const value = read(usage);
       return value === undefined ? [] : [{ labels: { ...labels, ...more }, value, atMs: usage.atMs }];
+    });
+  const eachLimit = (read: (limits: CgroupLimits) => number | undefined): readonly Sample[] =>
+    groups.flatMap(({ labels, limits, measured: { usage } }) => {
+      const value = limits && read(limits);
+      return value === undefined ? [] : [{ labels, value, atMs: usage.atMs }];
     });
   const cpu = each(({ cpuNanos }) => cpuNanos / NANOS_PER_SECOND, { cpu: 'total' });
   const failures = groups.flatMap(({ labels, measured: { usage } }) =>
@@ -155,6 +182,7 @@ export function cadvisorMetrics(
         each(({ throttling }) => throttling?.[field]),
       ),
     ),
+    ...cpuLimitMetrics.map(([name, help, read]) => gauge(`container_spec_cpu_${name}`, help, eachLimit(read))),
     ...diskMetrics.map(([name, what, field]) =>
       counter(`container_fs_${name}_total`, `Cumulative count of ${what}`, diskSamples(groups, disks, field)),
     ),
@@ -162,6 +190,16 @@ export function cadvisorMetrics(
     counter('container_memory_failures_total', 'Cumulative count of memory allocation failures.', failures),
     ...networkMetrics.map(([name, what, field]) =>
       counter(`container_network_${name}_total`, `Cumulative count of ${what}`, networkSamples(node, directory, field)),
+    ),
+    counter(
+      'container_oom_events_total',
+      'Count of out of memory events observed for the container',
+      each(({ oomKills }) => oomKills),
+    ),
+    gauge(
+      'container_threads',
+      'Number of threads running inside the container',
+      each(({ threads }) => threads),
     ),
     gauge('container_processes', 'Number of processes running inside the container.', processes),
     gauge('container_start_time_seconds', 'Start time of the container since unix epoch in seconds.', starts),

@@ -203,8 +203,23 @@ describe('NodeStats', () => {
     const text = await answer('/metrics/cadvisor');
     const labels = 'container="a",id="/kubepods/besteffort/podu/a",image="i",name="a",namespace="default",pod="web"';
     expect(text).toContain(`\ncontainer_cpu_usage_seconds_total{${labels},cpu="total"} 5 2000\n`);
-    expect(text).toMatch(/\ncontainer_network_receive_bytes_total{container="POD",.*interface="eth0"} 5 /);
+    expect(text).toMatch(
+      /\ncontainer_network_receive_bytes_total{container="",.*image="[^"]+",name="s".*interface="eth0"} 5 /,
+    );
     expect(text).toContain('\nmachine_cpu_cores 2\n');
+  });
+
+  it('serves the limits of containers, and their OOM kills', async () => {
+    containers = [{ ...container('a'), cgroup: { cpuShares: 102, cpuQuotaMicros: 10_000, memoryBytes: 0 } }];
+    runtime.told.set('a', { ...usage(2_000, 5, 100), oomKills: 2, threads: 7 });
+    const lines = (await answer('/metrics/cadvisor')).match(/^container_(spec_cpu|oom|threads)\w*{container="a".*/gm);
+    expect(lines.map((line) => line.replace(/{.*}/, '')).sort()).toEqual([
+      'container_oom_events_total 2 2000',
+      'container_spec_cpu_period 100000 2000',
+      'container_spec_cpu_quota 10000 2000',
+      'container_spec_cpu_shares 102 2000',
+      'container_threads 7 2000',
+    ]);
   });
 
   it('serves throttling only of containers with a limit, and disks by their names', async () => {

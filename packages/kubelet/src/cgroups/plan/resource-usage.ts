@@ -23,6 +23,9 @@ export interface ResourceUsage {
   readonly cpuNanos: number;
   readonly memory: MemoryUsage;
   readonly processes: number;
+  /** Absent where they are not measured. */
+  readonly threads?: number;
+  readonly oomKills?: number;
   /** Undefined without a CPU limit. */
   readonly throttling?: Throttling | undefined;
   readonly disks?: readonly DiskCounters[];
@@ -182,7 +185,7 @@ export function parseThrottling(quota: string, stat: string): Throttling | undef
   return { periods, throttledPeriods, throttledSeconds: nanos / 1e9 };
 }
 
-/** @param events `memory.events` or `memory.events.local` of version 2 */
+/** @param events `memory.events` or `memory.events.local` of version 2, or `memory.oom_control` of version 1 */
 export function oomKillsOf(events: string): number {
   return parseFlatKeyed(events).get('oom_kill') ?? 0;
 }
