@@ -42,6 +42,13 @@ import { isOwned, type Labels, podOf } from './labels.ts';
 import { readLogs } from './logs.ts';
 import { PodReader } from './pod-reader.ts';
 import { execToEnd, openAttach, openExec } from './sessions.ts';
+import {
+  cleanStartError,
+  foreseenStartError,
+  START_ERROR_LABEL,
+  startErrorOfRefusal,
+  unstartable,
+} from './start-errors.ts';
 
 export interface DockerRuntimeOptions extends NodeSettings {
   readonly timeCgroups?: CgroupTimer | undefined;
@@ -139,9 +146,27 @@ export class DockerRuntime implements Runtime {
     if ('problem' in user) throw new RuntimeError('refused', user.problem);
     const security = { ...spec.security, seLinux: await this.#withSandboxLevel(spec) };
     const options = containerOptions(this.#options, { ...spec, cgroup, security, user }, group);
-    const id = await this.#create(options, spec.pod, signal);
+    const id = await this.#createForStart(options, spec, signal);
     this.#groups.note(id, group);
     return id;
+  }
+
+  /** Creates a container that fails at its start, where containerd's would. */
+  async #createForStart(
+    options: ContainerCreateOptions,
+    spec: ContainerSpec,
+    signal: AbortSignal | undefined,
+  ): Promise<string> {
+    const foreseen = foreseenStartError(spec);
+    if (foreseen !== undefined) return this.#create(unstartable(options, foreseen), spec.pod, signal);
+    try {
+      return await this.#create(options, spec.pod, signal);
+    } catch (error) {
+      const startError =
+        error instanceof RuntimeError ? startErrorOfRefusal(error.message, spec.workingDir) : undefined;
+      if (startError === undefined) throw error;
+      return await this.#create(unstartable(options, startError), spec.pod, signal);
+    }
   }
 
   /**
@@ -173,7 +198,13 @@ export class DockerRuntime implements Runtime {
 
   async startContainer(id: string, signal?: AbortSignal): Promise<void> {
     this.#reader.trackOomKills(id);
-    await this.#engine.start(id, signal);
+    try {
+      await this.#engine.start(id, signal);
+    } catch (cause) {
+      if (!(cause instanceof RuntimeError) || cause.failure !== 'start') throw cause;
+      const labelled = (await this.#engine.inspect(id))?.Config.Labels[START_ERROR_LABEL];
+      throw new RuntimeError('start', labelled ?? cleanStartError(cause.message), { cause });
+    }
     await this.#reader.enforceOomGroup(id);
   }
 

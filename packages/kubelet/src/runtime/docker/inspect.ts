@@ -3,6 +3,7 @@ import type { ContainerInspectInfo } from 'dockerode';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
 import { containerFromLabels, sandboxFromLabels } from './labels.ts';
+import { cleanStartError, START_ERROR_LABEL } from './start-errors.ts';
 
 /** Docker writes year 1 for "never". */
 function time(text: string): number | undefined {
@@ -19,11 +20,6 @@ export function readSandbox(info: ContainerInspectInfo): RuntimeSandbox {
     createdAtMs: time(info.Created) ?? 0,
     ...(running && { pid: info.State.Pid }),
   };
-}
-
-/** Rewords Docker's start error as containerd has it. */
-function cleanStartError(message: string): string {
-  return message.replace(/^OCI runtime create failed: /, 'failed to create containerd task: ');
 }
 
 function limitsOf({ HostConfig: host }: ContainerInspectInfo): CgroupLimits {
@@ -57,7 +53,7 @@ export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
   if (startedAtMs === undefined) {
     // The container never started. Exit code and reason are containerd's, which users of upstream see.
     const at = { startedAtMs: createdAtMs, finishedAtMs: createdAtMs };
-    const message = cleanStartError(state.Error);
+    const message = info.Config.Labels[START_ERROR_LABEL] ?? cleanStartError(state.Error);
     return { ...base, ...at, phase: 'exited', exitCode: 128, reason: 'StartError', message };
   }
   const reason = state.OOMKilled ? 'OOMKilled' : state.ExitCode === 0 ? 'Completed' : 'Error';
