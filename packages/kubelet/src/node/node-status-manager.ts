@@ -24,6 +24,7 @@ import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
 import { withExtendedResources } from './plan/extended-resources.ts';
 import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
 import {
+  CONTROLLER_ATTACHES_ANNOTATION,
   type NodeDescription,
   newNode,
   nodeLabels,
@@ -78,6 +79,8 @@ export class NodeStatusManager {
   #images: { readonly list: readonly ImageInfo[]; readonly atMs: number } | undefined;
   #registered: Node | undefined;
   #base: NodeStatus | undefined;
+  #isUnschedulable = false;
+  #hasReportedReboot = false;
   #wake = Promise.withResolvers<void>();
   readonly #registration = Promise.withResolvers<void>();
 
@@ -161,8 +164,10 @@ export class NodeStatusManager {
     const present = this.#options.nodes.get(description.name) ?? (await client.get(resources.nodes, description.name));
     const labels = nodeLabels(description);
     const missing = Object.entries(labels).filter(([key, value]) => present.metadata?.labels?.[key] !== value);
-    if (missing.length === 0) return present;
-    const patch = { metadata: { labels: Object.fromEntries(missing) } };
+    if (missing.length === 0 && present.metadata?.annotations?.[CONTROLLER_ATTACHES_ANNOTATION] === 'true')
+      return present;
+    const annotations = { [CONTROLLER_ATTACHES_ANNOTATION]: 'true' };
+    const patch = { metadata: { labels: Object.fromEntries(missing), annotations } };
     return client.patch(resources.nodes, description.name, patch, { type: 'strategic' });
   }
 
@@ -209,6 +214,7 @@ export class NodeStatusManager {
     const { client, clock, description, reportMs = REPORT_MS_DEFAULT } = this.#options;
     const known = this.node;
     const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
+    this.#recordChanges(known, next);
     const due = clock.monotonicMs() - this.#reportedAtMs >= reportMs;
     const conditions = next.conditions ?? [];
     // As upstream, these two are restored whenever they are removed or changed.
@@ -246,6 +252,23 @@ export class NodeStatusManager {
       this.#registered = await client.create(resources.nodes, newNode(description, next));
     }
     this.#reported(next);
+  }
+
+  /** Records the events for a cordon, its end, and a boot ID other than the one that the Node shows. */
+  #recordChanges(known: Node | undefined, next: NodeStatus): void {
+    const { description, events } = this.#options;
+    const isUnschedulable = known?.spec?.unschedulable === true;
+    if (isUnschedulable !== this.#isUnschedulable) {
+      const reason = isUnschedulable ? 'NodeNotSchedulable' : 'NodeSchedulable';
+      this.#recordEvent(reason, `Node ${description.name} status is now: ${reason}`);
+      this.#isUnschedulable = isUnschedulable;
+    }
+    const shown = known?.status?.nodeInfo?.bootID;
+    const own = next.nodeInfo?.bootID;
+    if (this.#hasReportedReboot || !shown || shown === own) return;
+    this.#hasReportedReboot = true;
+    const message = `Node ${description.name} has been rebooted, boot id: ${own}`;
+    events.event(nodeReference(description.name), 'Warning', 'Rebooted', message);
   }
 
   #reported({ conditions = [] }: NodeStatus): void {

@@ -38,7 +38,7 @@ async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger)
   const timeline = () => calls.map(([what, atMs]) => `${Math.round((atMs - (calls[0]?.[1] ?? 0)) / 1000)}s ${what}`);
   const reasons = () => api.list('events').map(({ reason }) => reason);
   putPod(api, { name: 'a', ...options });
-  return { api, clock, runtime, advanceUntil, timeline, reasons };
+  return { api, clock, runtime, kubelet, advanceUntil, timeline, reasons };
 }
 
 const preStop = (name: string) => ({ preStop: { exec: { command: ['preStop', name] } } });
@@ -185,4 +185,22 @@ it('an engine that goes down while a pod terminates causes warnings, not errors'
   );
   expect(logger.error).not.toHaveBeenCalled();
   expect(warnings()).toContain('cannot report a terminating pod');
+});
+
+it.each([
+  ['True', true],
+  ['False', false],
+])('after a restart of the kubelet with Ready %s, a container with a readiness probe is ready: %s', async (status, ready) => {
+  const readinessProbe = { exec: { command: ['x'] } };
+  const { api, clock, runtime, kubelet, advanceUntil } = await run({ container: { readinessProbe } });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  await Promise.all([kubelet.stop(), clock.advance(1_000)]);
+  const pod = podOf(api, 'a');
+  const conditions = pod.status.conditions.map((one) => (one.type === 'Ready' ? { ...one, status } : one));
+  api.put('pods', { ...pod, metadata: { ...pod.metadata, generation: 2 }, status: { ...pod.status, conditions } });
+  const prober = (_probe, _target, signal) => clock.sleep(3_600_000, signal);
+  const second = await startTestKubelet({ runtime, api, adapters: { clock, prober } });
+  await advanceUntil(() => statusOf(api, 'a').observedGeneration === 2);
+  expect(containerOf(api, 'a').ready).toBe(ready);
+  await Promise.all([second[Symbol.asyncDispose](), clock.advance(1_000)]);
 });

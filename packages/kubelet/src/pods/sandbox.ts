@@ -3,6 +3,7 @@
 
 import { allContainers, type BoundPod } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
+import { podDescription } from '../apiclient/pod-events.ts';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
 import { requestedHostPorts } from '../network/plan/cni.ts';
 import {
@@ -12,6 +13,7 @@ import {
   podHostsFile,
   podResolver,
   truncateResolver,
+  wantsClusterDns,
 } from '../network/plan/dns.ts';
 import { normalSysctl } from '../podspec/sysctls.ts';
 import { identityOf, type SandboxSpec } from '../runtime/runtime.ts';
@@ -38,7 +40,7 @@ function sandboxSpec(
 ): SandboxSpec {
   const { hostname, domain } = podHostname(pod, clusterDomain);
   const fqdn = domain === '' ? hostname : `${hostname}.${domain}`;
-  const usesFqdn = pod.spec?.setHostnameAsFQDN === true;
+  const usesFqdn = pod.spec?.setHostnameAsFQDN === true && pod.spec.hostNetwork !== true;
   if (usesFqdn && fqdn.length > HOSTNAME_CHARS_MAX) {
     const length = `${HOSTNAME_CHARS_MAX} characters is the max, ${fqdn.length} characters requested`;
     throw new Error(
@@ -153,6 +155,11 @@ async function writeDnsFiles(pod: BoundPod, podIps: readonly string[], environme
   if (files === undefined) return;
   await files.prepare(pod.metadata.uid);
   const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
+  if (dns.nameservers.length === 0 && wantsClusterDns(pod)) {
+    const why = 'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy.';
+    const message = `pod: "${podDescription(pod)}". ${why} Falling back to "Default" policy.`;
+    events.pod(pod, 'Warning', 'MissingClusterDNS', message);
+  }
   for (const problem of problems) events.pod(pod, 'Warning', 'DNSConfigForming', problem);
   await Promise.all([
     writeHostsFile(pod, podIps, environment),

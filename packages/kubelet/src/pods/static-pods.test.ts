@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, systemClock } from '@wherry/daemon';
@@ -15,10 +15,12 @@ it('StaticPods reports every change, and skips an invalid manifest', async () =>
   await write('a.yaml', pod('a'));
   await write('b.json', pod('b'));
   await write('broken.yaml', '{');
-  await write('notes.txt', pod('c'));
+  await write('b.old', pod('c'));
+  await write('.hidden.yaml', pod('e'));
+  await mkdir(join(path, 'folder.yaml'));
   await pods.read();
   await pods.read();
-  expect(seen.splice(0)).toEqual(['updated a-n', 'updated b-n']);
+  expect(seen.splice(0)).toEqual(['updated a-n', 'updated b-n', 'updated c-n']);
   await write('a.yaml', pod('d'));
   await rm(join(path, 'b.json'));
   await pods.read();

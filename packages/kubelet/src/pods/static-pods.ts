@@ -115,9 +115,11 @@ export class StaticPods {
     const stats = await stat(path).catch(unlessMissing);
     if (stats === undefined) return [];
     if (!stats.isDirectory()) return [path];
-    const names = (await readdir(path)).filter(
-      (name) => !name.startsWith('.') && /\.(ya?ml|json|manifest)$/.test(name),
-    );
+    // As upstream, any extension will do, so a backup copy of a manifest counts too.
+    const entries = await readdir(path, { withFileTypes: true });
+    const names = entries
+      .filter((entry) => !entry.name.startsWith('.') && (entry.isFile() || entry.isSymbolicLink()))
+      .map(({ name }) => name);
     if (names.length > MANIFESTS_MAX)
       logger.warn({ path, manifestsMax: MANIFESTS_MAX }, 'too many manifests, some are ignored');
     return names

@@ -1,6 +1,6 @@
 // Runs one worker for each probe of each running container, and keeps their statuses.
 // Upstream: pkg/kubelet/prober/prober_manager.go.
-import { allContainers, type BoundPod, type Container, type Probe } from '@wherry/api';
+import { allContainers, type BoundPod, type Container, isConditionTrue, type Probe } from '@wherry/api';
 import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
@@ -250,7 +250,9 @@ export class ProbeManager implements ProbeStatuses {
 /** The status that the API shows for this container. A restarted kubelet keeps it until the probe has run. */
 function reportedStatus(pod: BoundPod, kind: ProbeKind, containerId: string): ProbeStatus | undefined {
   const status = everyStatus(pod).find((candidate) => candidate.containerID?.endsWith(`://${containerId}`) === true);
-  if (kind === 'readiness' && status?.ready === true) return 'success';
+  // The node controller marks only the pod as not ready while its kubelet is silent.
+  const isReady = status?.ready === true && isConditionTrue(pod.status?.conditions, 'Ready');
+  if (kind === 'readiness' && isReady) return 'success';
   if (kind === 'startup' && status?.started === true) return 'success';
   return undefined;
 }

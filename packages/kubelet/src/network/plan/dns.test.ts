@@ -103,3 +103,17 @@ it('podHostname is exactly hostnameOverride when that is set', () => {
   const spec = { hostname: 'a', subdomain: 'b', hostnameOverride: 'c.d', containers: [] };
   expect(podHostname({ metadata: { name: 'p' }, spec }, 'cluster.local')).toEqual({ hostname: 'c.d', domain: '' });
 });
+
+it('leaves out a search path that is longer than a domain name, with a warning', () => {
+  const { resolver, problems } = truncateResolver({ nameservers: [], searches: ['a'.repeat(254), 'b'], options: [] });
+  expect(resolver.searches).toEqual(['b']);
+  expect(problems).toEqual([expect.stringMatching(/^Search Line limits were exceeded.*: b$/)]);
+});
+
+it('takes no search path from the keyword domain', () => {
+  expect(parseResolvConf('domain corp.example\n').searches).toEqual([]);
+});
+
+it('cuts a hostnameOverride of 64 characters', () => {
+  expect(podHostname(pod({ hostnameOverride: `${'a'.repeat(62)}.b` }), 'x').hostname).toBe('a'.repeat(62));
+});

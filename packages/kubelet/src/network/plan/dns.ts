@@ -16,6 +16,7 @@ export interface ClusterDns {
 /** Limits of resolvers, with upstream's values. */
 const SEARCHES_MAX = 32;
 const SEARCH_CHARS_MAX = 2048;
+const DOMAIN_CHARS_MAX = 253;
 const NAMESERVERS_MAX = 3;
 
 /** Loopback resolvers belong to another network namespace (Docker's 127.0.0.11, systemd's 127.0.0.53), as do link-local ones. */
@@ -34,7 +35,6 @@ export function parseResolvConf(text: string): ResolverConfig {
       .split(/\s+/);
     if (keyword === 'nameserver' && values[0] !== undefined) nameservers.push(values[0]);
     if (keyword === 'search') searches = values;
-    if (keyword === 'domain' && searches.length === 0) searches = values;
     if (keyword === 'options') options = [...options, ...values];
   }
   const domains = searches.map((name) => name.replace(/\.$/, '')).filter((name) => name !== '');
@@ -54,28 +54,28 @@ export interface TruncatedResolver {
 /** Truncates the configuration to the limits of resolvers. */
 export function truncateResolver({ nameservers: given, searches: all, options }: ResolverConfig): TruncatedResolver {
   const nameservers = given.slice(0, NAMESERVERS_MAX);
-  const fits = (count: number) => all.slice(0, count).join(' ').length <= SEARCH_CHARS_MAX;
-  let count = Math.min(all.length, SEARCHES_MAX);
-  while (!fits(count)) count--;
-  const searches = all.slice(0, count);
+  const searches = all.slice(0, SEARCHES_MAX).filter((name) => name.length <= DOMAIN_CHARS_MAX);
+  while (searches.join(' ').length > SEARCH_CHARS_MAX) searches.pop();
   const problem = (limit: string, omitted: string, line: string, applied: readonly string[]) =>
     `${limit} limits were exceeded, some ${omitted} have been omitted, the applied ${line} line is: ${applied.join(' ')}`;
   const problems = [
     ...(nameservers.length < given.length ? [problem('Nameserver', 'nameservers', 'nameserver', nameservers)] : []),
-    ...(count < all.length ? [problem('Search Line', 'search paths', 'search', searches)] : []),
+    ...(searches.length < all.length ? [problem('Search Line', 'search paths', 'search', searches)] : []),
   ];
   return { resolver: { nameservers, searches, options }, problems };
+}
+
+export function wantsClusterDns({ spec }: BoundPod): boolean {
+  const policy = spec?.dnsPolicy ?? 'ClusterFirst';
+  return policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && spec?.hostNetwork !== true);
 }
 
 /** The pod's resolver configuration from its dnsPolicy and dnsConfig, before truncation. */
 export function podResolver(pod: BoundPod, cluster: ClusterDns, host: ResolverConfig): ResolverConfig {
   const spec = pod.spec;
-  let policy = spec?.dnsPolicy ?? 'ClusterFirst';
-  if (policy === 'ClusterFirst' && spec?.hostNetwork === true) policy = 'Default';
-  if (policy !== 'None' && cluster.nameservers.length === 0) policy = 'Default';
   let base: ResolverConfig;
-  if (policy === 'None') base = { nameservers: [], searches: [], options: [] };
-  else if (policy === 'Default') {
+  if (spec?.dnsPolicy === 'None') base = { nameservers: [], searches: [], options: [] };
+  else if (!wantsClusterDns(pod) || cluster.nameservers.length === 0) {
     // The cluster's DNS runs beside the host's loopback resolver, and forwards to it.
     base = host.nameservers.length > 0 ? host : { ...host, nameservers: cluster.nameservers };
   } else {
@@ -101,6 +101,11 @@ export function formatResolvConf(config: ResolverConfig): string {
   return `${lines.join('\n')}\n`;
 }
 
+/** 63 is the longest name that the kernel's and DNS' labels allow. */
+function cutHostname(name: string): string {
+  return name.slice(0, 63).replace(/[-.]+$/, '');
+}
+
 /** The pod's host name, and its domain if it has a subdomain. */
 export function podHostname(
   pod: BoundPod,
@@ -108,10 +113,9 @@ export function podHostname(
 ): { readonly hostname: string; readonly domain: string } {
   const spec = pod.spec;
   // The override replaces hostname, subdomain and pod name (KEP-4762).
-  if (spec?.hostnameOverride !== undefined) return { hostname: spec.hostnameOverride, domain: '' };
+  if (spec?.hostnameOverride !== undefined) return { hostname: cutHostname(spec.hostnameOverride), domain: '' };
   const { name, namespace } = pod.metadata;
-  // 63 is the longest name that the kernel's and DNS' labels allow.
-  const hostname = spec?.hostname || name.slice(0, 63).replace(/[-.]+$/, '');
+  const hostname = spec?.hostname || cutHostname(name);
   const subdomain = spec?.subdomain;
   return { hostname, domain: subdomain ? `${subdomain}.${namespace}.svc.${clusterDomain}` : '' };
 }

@@ -56,3 +56,8 @@ describe('nodeConditions', () => {
     ]);
   });
 });
+
+it('has no NodeNotReady event for a node that has never been ready', () => {
+  const events = conditionEvents(undefined, nodeConditions(undefined, { pressures: [], problems: ['no network'] }, 0));
+  expect(events).toEqual(['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID']);
+});

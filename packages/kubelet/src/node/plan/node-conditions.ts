@@ -71,6 +71,7 @@ export function conditionEvents(
   return next.flatMap((condition) => {
     const old = getCondition(previous, condition.type);
     if (old?.status === condition.status) return [];
+    if (condition.type === 'Ready' && old === undefined && condition.status !== 'True') return [];
     if (condition.type === 'Ready') return [condition.status === 'True' ? 'NodeReady' : 'NodeNotReady'];
     return [(condition.reason ?? '').replace('Kubelet', 'Node')];
   });

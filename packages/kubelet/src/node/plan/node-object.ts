@@ -82,6 +82,9 @@ export function nodeLabels(description: NodeDescription): Record<string, string>
 export const providedIps = ({ hasCloudProvider, ips }: NodeDescription): string | undefined =>
   hasCloudProvider ? ips.join() : undefined;
 
+/** Without it the attach-detach controller leaves the node's volumes alone. */
+export const CONTROLLER_ATTACHES_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
+
 export function newNode(description: NodeDescription, status: NodeStatus): Node {
   const { providerId: providerID } = description;
   const provided = providedIps(description);
@@ -94,7 +97,7 @@ export function newNode(description: NodeDescription, status: NodeStatus): Node 
       labels: nodeLabels(description),
       annotations: {
         ...(provided && { [PROVIDED_NODE_IP]: provided }),
-        'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
+        [CONTROLLER_ATTACHES_ANNOTATION]: 'true',
       },
     },
     spec: { ...(providerID && { providerID }), ...(taints.length > 0 && { taints }) },

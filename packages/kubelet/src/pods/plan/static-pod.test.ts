@@ -42,6 +42,32 @@ describe('staticPod', () => {
     expect(() => staticPod(undefined, origin)).toThrow('holds no Pod');
   });
 
+  const container = (fields) => ({ containers: [{ name: 'c', image: 'x:1', ...fields }] });
+  const volume = (source) => ({ volumes: [{ name: 'v', ...source }] });
+
+  it.each([
+    [{ serviceAccountName: 'a' }, 'serviceaccounts'],
+    [{ imagePullSecrets: [{ name: 'a' }] }, 'secrets'],
+    [container({ envFrom: [{ secretRef: { name: 'a' } }] }), 'secrets'],
+    [container({ env: [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'a', key: 'k' } } }] }), 'configmaps'],
+    [{ resourceClaims: [{ name: 'a' }] }, 'resourceclaims'],
+    [volume({ configMap: { name: 'a' } }), 'configmaps'],
+    [volume({ persistentVolumeClaim: { claimName: 'a' } }), 'persistentvolumeclaims'],
+    [volume({ csi: { driver: 'a' } }), 'csidrivers (via CSI volumes)'],
+    [volume({ projected: { sources: [{ serviceAccountToken: {} }] } }), 'serviceaccounts (via projected volumes)'],
+  ])('may not have %j', (fields, resource) => {
+    const refers = { ...manifest('x:1'), spec: { ...container({}), ...fields } };
+    expect(() => staticPod(refers, origin)).toThrow(`static pods may not reference ${resource}`);
+  });
+
+  it('may have volumes that need no API object, and gets the toleration only once', () => {
+    const tolerations = [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 }];
+    const spec = { ...container({}), ...volume({ projected: { sources: [{ downwardAPI: {} }] } }), tolerations };
+    expect(staticPod({ ...manifest('x:1'), spec }, origin).spec.tolerations).toEqual([
+      { operator: 'Exists', effect: 'NoExecute' },
+    ]);
+  });
+
   it('is mirrored without its uid, and takes its status from the mirror pod', () => {
     const node = { metadata: { name: 'Node-1', uid: 'n' } };
     const mirror: Pod = { ...mirrorOf(pod, node), status: { phase: 'Running' } };

@@ -8,6 +8,7 @@ import {
   CONFIG_SEEN_ANNOTATION,
   CONFIG_SOURCE_ANNOTATION,
 } from '../../podspec/pod-kind.ts';
+import { referencedResource } from './api-references.ts';
 
 export interface ManifestOrigin {
   readonly file: string;
@@ -27,9 +28,14 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
   if (!isPodManifest(manifest)) throw new Error(`Cannot run ${file}: it holds no Pod`);
   const { name, namespace, uid: given, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
   if (name === undefined) throw new Error(`Cannot run ${file}: its pod has no name`);
+  const resource = referencedResource(manifest);
+  if (resource !== undefined) throw new Error(`Cannot run ${file}: static pods may not reference ${resource}`);
   const text = `${nodeName} ${file} ${JSON.stringify(manifest)}`;
   const uid = given ?? fnv1a64(text) + fnv1a64(`again ${text}`);
   const anyTaint = { operator: 'Exists', effect: 'NoExecute' };
+  const otherTolerations = (manifest.spec?.tolerations ?? []).filter(
+    ({ key, operator, effect }) => key || operator !== anyTaint.operator || effect !== anyTaint.effect,
+  );
   return applyDefaults('', 'v1', 'Pod', {
     ...manifest,
     metadata: {
@@ -49,7 +55,7 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
       ...manifest.spec,
       nodeName,
       // A static pod cannot be rescheduled, so it tolerates all NoExecute taints.
-      tolerations: [...(manifest.spec?.tolerations ?? []), anyTaint],
+      tolerations: [...otherTolerations, anyTaint],
     },
     status: { phase: 'Pending' },
   });
