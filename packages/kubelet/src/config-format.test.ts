@@ -38,6 +38,11 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     'serializeImagePulls: false',
     'authentication: { x509: { clientCAFile: ca.crt }, anonymous: { enabled: true } }',
     'registerWithTaints: [{ key: a, effect: NoSchedule }]',
+    'crashLoopBackOff: { maxContainerRestartPeriod: 5s }',
+    'imageMaximumGCAge: 1h',
+    'imagePullCredentialsVerificationPolicy: NeverVerifyAllowlistedImages',
+    'preloadedImagesVerificationAllowlist: [a.test/*]',
+    'seccompDefault: true',
     'kubeReserved: { pid: "100" }',
   ];
   writeFileSync(join(folder, 'config.yaml'), lines.join('\n'));

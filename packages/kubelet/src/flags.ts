@@ -2,6 +2,7 @@
 import type { FlagSpec } from '@wherry/daemon';
 import { healthzFlags } from './config/healthz.ts';
 import { cniFlags, criFlags } from './config/runtime-flags.ts';
+import { defaultVerification, verificationPolicies } from './images/plan/pull-verification.ts';
 
 export const kubeletFlags = {
   config: { kind: 'string', optional: true, help: 'KubeletConfiguration file; flags override its fields' },
@@ -58,6 +59,11 @@ export const kubeletFlags = {
     kind: 'string',
     default: '/var/lib/wherry/kubelet',
     help: 'directory for volumes and other files of pods',
+  },
+  'node-log-dir': {
+    kind: 'string',
+    default: '/var/log',
+    help: 'directory that hostPath volumes and /logs show as /var/log, for nodes that share a machine',
   },
   'resolv-conf': {
     kind: 'string',
@@ -181,6 +187,32 @@ export const kubeletFlags = {
     kind: 'duration',
     default: 120_000,
     help: 'minimum age of an unused image before it is removed',
+  },
+  'image-maximum-gc-age': {
+    kind: 'duration',
+    default: 0,
+    help: 'how long any image of the engine may be unused before it is removed; 0 disables this, for shared engines',
+  },
+  'image-pull-credentials-verification-policy': {
+    kind: 'string',
+    default: defaultVerification.policy,
+    choices: verificationPolicies,
+    help: 'which images on the node a pod may use without credentials that can pull them',
+  },
+  'preloaded-images-verification-allowlist': {
+    kind: 'list',
+    default: [],
+    help: 'images that NeverVerifyAllowlistedImages exempts: full names without a tag, or prefixes that end in /*',
+  },
+  'max-container-restart-period': {
+    kind: 'duration',
+    default: 300_000,
+    help: 'longest back-off before a container is restarted, from 1s to 5m',
+  },
+  'seccomp-default': {
+    kind: 'boolean',
+    default: false,
+    help: 'use RuntimeDefault for containers that name no seccomp profile',
   },
   'eviction-hard': {
     kind: 'list',

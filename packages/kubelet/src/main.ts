@@ -1,6 +1,7 @@
 // The kubelet's entry point: reads the flags and builds the real adapters.
 
 import { mkdir, readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandRunner, type Host, pause, runDaemon } from '@wherry/daemon';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -21,6 +22,7 @@ import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
 import { machineInfo } from './host/machine-info.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
+import { ignoreUserSettings } from './host/user-settings.ts';
 import { Cni } from './network/cni.ts';
 import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
 import { NodeFirewall } from './network/node-firewall.ts';
@@ -125,7 +127,15 @@ function certificateDirectory(flags: Flags): string {
 }
 
 async function start(flags: Flags, host: Host): Promise<void> {
-  const config = { ...configOf(flags), rootDirectory: resolve(flags['root-dir']) };
+  ignoreUserSettings(process);
+  const rootDirectory = resolve(flags['root-dir']);
+  const { podLogsDirectory, logLimits } = criOptions(flags);
+  const config: KubeletConfig = {
+    ...configOf(flags),
+    rootDirectory,
+    credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
+    logs: { directories: { node: resolve(flags['node-log-dir']), pods: podLogsDirectory }, limits: logLimits },
+  };
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
   const adapters = await createAdapters(flags, config, host);

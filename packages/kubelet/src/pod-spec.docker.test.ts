@@ -379,7 +379,21 @@ it('a secret that cannot be an environment variable appears in no status and no 
   api.put('secrets', { metadata: { name: 'binary', namespace: 'default' }, data: { KEY: btoa('hunter2\0hunter3') } });
   const container = { ...shell(idle), envFrom: [{ secretRef: { name: 'binary' } }] };
   putPod(api, { name: 'binary', spec: { restartPolicy: 'Never' }, container });
-  const waiting = { reason: 'CreateContainerConfigError', message: 'environment variable "KEY" contains a nul byte' };
-  await expect.poll(() => containerOf(api, 'binary')?.state, { timeout: 30_000 }).toEqual({ waiting });
+  await expect
+    .poll(() => containerOf(api, 'binary')?.state?.terminated?.reason, { timeout: 30_000 })
+    .toBe('StartError');
+  expect(containerOf(api, 'binary')?.state?.terminated?.message).not.toContain('hunter');
   expect(api.list('events').filter(({ message }) => String(message).includes('hunter'))).toEqual([]);
+});
+
+it.each([
+  ['relative', { workingDir: 'tmp' }, 'Cwd must be an absolute path'],
+  ['file', { workingDir: '/busybox' }, 'not a directory'],
+  ['empty', { command: [''] }, 'executable file not found'],
+])('a container that cannot start (%s) fails its pod', async (name, fields, cause) => {
+  const { api } = test;
+  putPod(api, { name, spec: { restartPolicy: 'Never' }, container: { ...shell(idle), ...fields } });
+  await expect
+    .poll(() => containerOf(api, name)?.state?.terminated, { timeout: 30_000 })
+    .toMatchObject({ reason: 'StartError', exitCode: 128, message: expect.stringContaining(cause) });
 });

@@ -17,8 +17,6 @@ import type { Serving } from './server/routes.ts';
 
 export type Flags = FlagValues<typeof kubeletFlags>;
 
-const LOG_FOLDER = '/var/log';
-
 /** @param serve serves the kubelet's port and its health checks */
 export async function runKubelet(
   flags: Flags,
@@ -31,7 +29,7 @@ export async function runKubelet(
   const { directory, stats, health } = await startKubelet(config, adapters);
   const configuration = { ...configz(config), ...configurationOf(kubeletConfigFormat, kubeletFlags, flags) };
   const isHollow = flags.runtime === 'hollow';
-  const logFolder = isHollow ? undefined : LOG_FOLDER;
+  const logFolder = isHollow ? undefined : flags['node-log-dir'];
   const servedAt = () => ({ nodeName, directory, runtime, stats, configuration, logFolder, isHollow });
   await serve({ servedAt, access: kubeletAccess(client, clock), health, metrics, clock, logger });
   logger.info({ node: nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
@@ -83,7 +81,14 @@ export function configOf(flags: Flags): KubeletConfig {
       high: flags['image-gc-high-threshold'] / 100,
       low: flags['image-gc-low-threshold'] / 100,
       ageMsMin: flags['minimum-image-ttl-duration'],
+      ageMsMax: flags['image-maximum-gc-age'],
     },
+    pullVerification: {
+      policy: flags['image-pull-credentials-verification-policy'],
+      allowlist: flags['preloaded-images-verification-allowlist'],
+    },
+    restartBackoffMsMax: flags['max-container-restart-period'],
+    hasSeccompDefault: flags['seccomp-default'],
     eviction: {
       thresholds: [...hardThresholds, ...parseThresholds(flags['eviction-soft'], flags['eviction-soft-grace-period'])],
       transitionMs: flags['eviction-pressure-transition-period'],

@@ -70,7 +70,9 @@ export async function startDaemon(
   const path = logPath(layout, spec.name);
   await rotateLargeLog(path);
   const env = { ...daemonEnvironment(context), WHERRY_LOG_FILE: path };
-  const options = { cwd: layout.folder, env, gid: groupOf(context, spec) };
+  // containerd makes the root directories of containers with its umask.
+  const umask = spec.kind === 'containerd' ? 0o022 : undefined;
+  const options = { cwd: layout.folder, env, gid: groupOf(context, spec), umask };
   const child = await spawnDetached(command, options, { path, flags: 'a' }).catch((cause: unknown) => {
     throw new Failure(`Cannot start ${spec.name}`, { cause });
   });

@@ -9,21 +9,30 @@ import { requireProgram } from '@wherry/daemon';
  */
 export async function spawnDetached(
   [program = '', ...args]: readonly string[],
-  options: Pick<SpawnOptions, 'cwd' | 'env' | 'gid'>,
+  { umask, ...options }: Pick<SpawnOptions, 'cwd' | 'env' | 'gid'> & { readonly umask?: number | undefined },
   log: { readonly path: string; readonly flags: 'a' | 'w' },
 ): Promise<ChildProcess> {
   const file = await open(log.path, log.flags, 0o600);
   try {
-    const child = spawn(requireProgram(program, options.env), args, {
-      ...options,
-      argv0: program,
-      detached: true,
-      stdio: ['ignore', file.fd, file.fd],
-    });
+    const path = requireProgram(program, options.env);
+    const child = withUmask(umask, () =>
+      spawn(path, args, { ...options, argv0: program, detached: true, stdio: ['ignore', file.fd, file.fd] }),
+    );
     await once(child, 'spawn');
     child.unref();
     return child;
   } finally {
     await file.close();
+  }
+}
+
+/** A child inherits the umask, and `spawn` has no option for it. */
+function withUmask(umask: number | undefined, start: () => ChildProcess): ChildProcess {
+  if (umask === undefined) return start();
+  const own = process.umask(umask);
+  try {
+    return start();
+  } finally {
+    process.umask(own);
   }
 }

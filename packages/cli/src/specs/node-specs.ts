@@ -86,11 +86,12 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
       `--node-ip=${node.addresses.join()}`,
       `--root-dir=${join(layout.data, node.name)}`,
       `--runtime=${isCri ? 'cri' : config.runtime}`,
-      ...(isCri ? [`--pod-logs-dir=${join(layout.data, node.name, 'pod-logs')}`] : []),
       ...(isCri || host.isInContainer ? ['--suggest-image-load=true'] : []),
       ...(node.isVirtual
         ? [
             `--container-runtime-endpoint=${isCri ? `unix://${containerdFiles(layout, node.name).socket}` : host.dockerHost}`,
+            `--node-log-dir=${join(layout.data, node.name, 'log')}`,
+            `--pod-logs-dir=${join(layout.data, node.name, 'log', 'pods')}`,
             `--cni-conf-dir=${layout.cni}`,
             `--node-container=${anchorName(config.name, node.name)}`,
             `--cluster-cidr=${clusterCidrFlag(config)}`,

@@ -60,7 +60,7 @@ export interface ServiceParts {
 export interface ContainerServices
   extends Pick<
     PodEnvironment,
-    'runtimeHandler' | 'volumes' | 'claims' | 'files' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
+    'runtimeHandler' | 'volumes' | 'claims' | 'files' | 'logs' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
   > {
   /** Absent for a runtime that never loses an event. */
   readonly relistMs?: number;

@@ -92,8 +92,11 @@ export async function assemble(
     logger,
     dns: { nameservers: config.clusterDns, domain: config.clusterDomain },
     drainMs: config.drainMs,
+    restartBackoffMsMax: config.restartBackoffMsMax,
     admission: shared.admission,
   };
+  const { logs } = containerServices;
+  if (logs !== undefined) scope.run('pod logs', (signal) => logs.run(() => cache.list(), signal));
   const workers: PodWorkers = new PodWorkers({ ...shared, scope, podsMax: config.podsMax }, environment);
   return { workers, cache, network, probes, devices, volumes: environment.volumes };
 }

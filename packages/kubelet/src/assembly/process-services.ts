@@ -1,7 +1,7 @@
 // What the containers of a node get from the API when they run programs, on a real machine or a simulated one.
 import { apiReferences } from '../apiclient/object-cache.ts';
 import type { StateFile } from '../host/state-file.ts';
-import { ImagePuller } from '../images/image-puller.ts';
+import { ImagePuller, type ImagePullerOptions } from '../images/image-puller.ts';
 import { PullRecords } from '../images/pull-records.ts';
 import { nodeAllocatable } from '../node/plan/node-object.ts';
 import { type ContainerFiles, type ContainerInputs, containerSpec } from '../pods/container-spec.ts';
@@ -14,7 +14,10 @@ export function processServices(
   { client, runtime, clock, random }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'>,
   { description, events, services }: ServiceParts,
   files: ContainerFiles,
-  images: { readonly keys?: StateFile; readonly suggestsLoad?: boolean | undefined } = {},
+  images: { readonly keys?: StateFile } & Pick<
+    ImagePullerOptions,
+    'suggestsLoad' | 'verification' | 'nodeCredentials'
+  > = {},
 ) {
   const references = apiReferences(client, clock);
   const runtimeHandler = runtimeHandlers(client, clock);

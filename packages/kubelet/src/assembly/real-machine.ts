@@ -10,6 +10,9 @@ import type { KubeletConfig } from '../config/kubelet-config.ts';
 import { DeviceManager } from '../devices/device-manager.ts';
 import type { RunCommand } from '../host/commands.ts';
 import { stateFile } from '../host/files.ts';
+import { nodeCredentials } from '../images/node-credentials.ts';
+import { realLogPath } from '../logs/plan/log-layout.ts';
+import { PodLogs } from '../logs/pod-logs.ts';
 import { diskContainerFiles, diskPodFiles } from '../pods/disk-files.ts';
 import { nodeSockets } from '../probes/node-sockets.ts';
 import { realProber } from '../probes/prober.ts';
@@ -68,10 +71,24 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     devices: (pod, container) => devices.allocate(pod, container),
     claimedDevices: (pod, container) => claimedDevices(claims.cdiDevices(pod, container), cdi),
   });
-  const images = { keys: stateFile(join(rootDirectory, 'image-keys.json')), suggestsLoad: config.suggestsImageLoad };
-  const { sources, ...services } = processServices(base, parts, files, images);
+  const places = config.credentialPlaces;
+  const images = {
+    keys: stateFile(join(rootDirectory, 'image-keys.json')),
+    suggestsLoad: config.suggestsImageLoad,
+    verification: config.pullVerification,
+    nodeCredentials: places && (() => nodeCredentials(places, logger)),
+  };
+  const { sources, ...services } = processServices(
+    base,
+    parts,
+    { ...files, hasSeccompDefault: config.hasSeccompDefault },
+    images,
+  );
+  const logs = config.logs && new PodLogs({ ...config.logs, runtime, clock, logger });
+  await logs?.prepare();
   return {
     ...services,
+    logs,
     volumes: await diskVolumes(config, base, sources, drivers, scope),
     claims,
     devices,
@@ -100,6 +117,7 @@ async function diskVolumes(
   const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
   const volumes = new DiskVolumes({
     rootDirectory,
+    logPath: (path) => (config.logs === undefined ? path : realLogPath(path, config.logs.directories)),
     sources,
     csi,
     persistentVolumes,

@@ -4,7 +4,10 @@ import { milliValue, quantityToNumber, type Taint } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import type { Threshold } from '../eviction/plan/eviction.ts';
 import type { HostCapacity, MachineInfo } from '../host/plan/machine.ts';
+import type { CredentialPlaces } from '../images/node-credentials.ts';
 import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
+import type { PullVerification } from '../images/plan/pull-verification.ts';
+import type { PodLogsSettings } from '../logs/pod-logs.ts';
 import type { NodeAmounts, NodeDescription } from '../node/plan/node-object.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
 import { allocatableOf } from './reservation.ts';
@@ -40,6 +43,14 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   /** File or folder with manifests of static pods. */
   readonly manifestPath: string | undefined;
   readonly suggestsImageLoad?: boolean;
+  readonly pullVerification?: PullVerification;
+  /** Where the node's own registry credentials may be. Absent on a node without a disk. */
+  readonly credentialPlaces?: CredentialPlaces;
+  /** The longest crash back-off; by default upstream's. */
+  readonly restartBackoffMsMax?: number;
+  readonly hasSeccompDefault?: boolean;
+  /** Absent on a node without a disk. */
+  readonly logs?: PodLogsSettings;
   readonly imageGc: ImageGcPolicy;
   readonly eviction: {
     readonly thresholds: readonly Threshold[];

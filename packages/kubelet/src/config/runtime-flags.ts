@@ -16,23 +16,23 @@ export const criFlags = {
   'pod-logs-dir': {
     kind: 'string',
     default: '/var/log/pods',
-    help: 'directory for the container logs of a CRI runtime',
+    help: 'directory for the logs of containers',
   },
   'container-log-max-size': {
     kind: 'string',
     default: '10Mi',
-    help: 'size at which the log of a CRI container is rotated',
+    help: 'size at which a log in --pod-logs-dir is rotated',
   },
   'container-log-max-files': {
     kind: 'integer',
     default: 5,
     min: 2,
-    help: 'maximum number of log files of a CRI container',
+    help: 'maximum number of files of a container in --pod-logs-dir',
   },
   'container-log-monitor-interval': {
     kind: 'duration',
     default: 10_000,
-    help: 'how often the sizes of these logs are checked',
+    help: 'how often the sizes of the logs of a CRI runtime are checked',
   },
 } as const satisfies FlagSpec;
 

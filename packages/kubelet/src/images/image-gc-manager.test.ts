@@ -41,3 +41,25 @@ it('ImageGcManager removes unused images when the disk is full, and only where i
   stop.abort();
   await running;
 });
+
+it('ImageGcManager removes an image that was unused for the maximum age, also on an empty disk', async () => {
+  const clock = new VirtualClock();
+  const runtime = new HollowRuntime({ clock, random: seededRandom(1) });
+  await runtime.pullImage('a:1');
+  const collector = new ImageGcManager({
+    limits: { high: 1, low: 0.8, ageMsMin: 0, ageMsMax: 3_600_000 },
+    runtime,
+    disk: async () => ({ usedBytes: 0, capacityBytes: 100 }),
+    events: { event: () => undefined },
+    nodeName: 'n1',
+    clock,
+    logger: silentLogger,
+  });
+  const left = [];
+  for (const minutes of [0, 60, 1]) {
+    await clock.advance(minutes * 60_000);
+    await collector.collect();
+    left.push((await runtime.images()).length);
+  }
+  expect(left).toEqual([1, 1, 0]);
+});

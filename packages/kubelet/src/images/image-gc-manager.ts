@@ -1,11 +1,11 @@
 // Removes unused images when the disk fills up. The engine may be shared with other users, so this is off unless
-// --image-gc-high-threshold enables it.
+// --image-gc-high-threshold or --image-maximum-gc-age enables it.
 // Upstream: pkg/kubelet/images/image_gc_manager.go.
 
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
-import { bytesToFree, type ImageGcPolicy, type ImageRecord, imagesToRemove } from './plan/image-gc.ts';
+import { bytesToFree, type ImageGcPolicy, type ImageRecord, imagesToRemove, isExpired } from './plan/image-gc.ts';
 
 export interface ImageGcManagerOptions {
   readonly limits: ImageGcPolicy;
@@ -34,8 +34,8 @@ export class ImageGcManager {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger } = this.#options;
-    if (!this.isEnabled) return;
+    const { clock, logger, limits } = this.#options;
+    if (!this.isEnabled && !limits.ageMsMax) return;
     // At once, as upstream: an image's age counts from the first pass that sees it.
     do {
       try {
@@ -68,7 +68,12 @@ export class ImageGcManager {
   async #free(wantedBytes: number): Promise<number> {
     const { runtime, limits, clock, logger } = this.#options;
     const isUsed = await this.#detectImages();
-    const chosen = imagesToRemove([...this.#records.values()], isUsed, wantedBytes, clock.now(), limits.ageMsMin);
+    const nowMs = clock.now();
+    const records = [...this.#records.values()];
+    const expired = records.filter((record) => isExpired(record, nowMs, limits)).map(({ image }) => image);
+    const leftBytes = wantedBytes - expired.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    const others = records.filter(({ image }) => !expired.includes(image));
+    const chosen = [...expired, ...imagesToRemove(others, isUsed, leftBytes, nowMs, limits.ageMsMin)];
     let freed = 0;
     for (const image of chosen) {
       try {

@@ -1,12 +1,13 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Pod, Secret } from '@wherry/api';
-import { VirtualClock } from '@wherry/daemon';
+import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { stateFile } from '../host/files.ts';
 import { type ImageInfo, type RegistryAuth, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { ImagePuller } from './image-puller.ts';
+import { nodeCredentials } from './node-credentials.ts';
 import { PullRecords } from './pull-records.ts';
 
 const own = 'registry.test/private:1';
@@ -41,7 +42,7 @@ beforeEach(async () => {
 afterEach(() => rm(folder, { recursive: true }));
 
 /** A node whose registry requires a password for one of its images. */
-function puller(): ImagePuller {
+function puller(options = {}): ImagePuller {
   const runtime = {
     image: async (name: string) => images.get(name),
     pullImage: async (name: string, auth: RegistryAuth | undefined) => {
@@ -58,6 +59,7 @@ function puller(): ImagePuller {
     events,
     clock: new VirtualClock(),
     keys: new PullRecords(stateFile(join(folder, 'keys'))),
+    ...options,
   });
 }
 
@@ -117,4 +119,40 @@ it.each([
   });
   secrets.set('typed', { metadata: { uid: '4' }, type, data: Object.fromEntries(data) });
   expect(await wants(puller(), own, 'IfNotPresent', 'typed')).toBe(expected);
+});
+
+it.each([
+  ['NeverVerify', [], [own, open, loaded]],
+  ['NeverVerifyPreloadedImages', [], [open, loaded]],
+  ['NeverVerifyAllowlistedImages', ['registry.test/loaded'], [open, loaded]],
+  ['NeverVerifyAllowlistedImages', ['registry.test/*'], [own, open, loaded]],
+  ['NeverVerifyAllowlistedImages', ['other.test/*'], [open]],
+  ['AlwaysVerify', [], [open]],
+])('under %s %j, a pod without secrets may use %j', async (policy, allowlist, usable) => {
+  const node = puller({ verification: { policy, allowlist } });
+  await wants(node, own, 'Always', 'first');
+  await wants(node, open, 'Always');
+  const found = [];
+  for (const image of [own, open, loaded]) {
+    if ((await wants(node, image, 'Never')) !== 'ErrImageNeverPull') found.push(image);
+  }
+  expect(found).toEqual(usable);
+});
+
+const entries = (password) => ({ 'registry.test': { username: 'u', password } });
+
+it.each([
+  [{ 'root/config.json': { auths: entries('right') }, 'home/.docker/config.json': { auths: entries('wrong') } }, true],
+  [{ 'root/config.json': '{', 'work/config.json': {}, 'home/.docker/config.json': { auths: entries('right') } }, true],
+  [{ 'root/.dockercfg': entries('right'), 'home/.docker/config.json': { auths: entries('wrong') } }, false],
+  [{ 'home/.dockercfg': entries('right') }, true],
+  [{}, false],
+])('the node’s files %j pull a private image for all pods: %s', async (files, isPulled) => {
+  for (const name of ['root', 'work', 'home/.docker']) await mkdir(join(folder, name), { recursive: true });
+  for (const [name, content] of Object.entries(files))
+    await writeFile(join(folder, name), typeof content === 'string' ? content : JSON.stringify(content));
+  const places = { root: join(folder, 'root'), working: join(folder, 'work'), homes: [join(folder, 'home')] };
+  await wants(puller({ nodeCredentials: () => nodeCredentials(places, silentLogger) }), own, 'Always', 'wrong');
+  expect(images.has(own)).toBe(isPulled);
+  expect((await wants(puller(), own, 'Never')) !== 'ErrImageNeverPull').toBe(isPulled);
 });

@@ -12,7 +12,8 @@ import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import { type ImageInfo, identityOf, type RegistryAuth, type Runtime } from '../runtime/runtime.ts';
 import { imageAdvice } from './plan/image-advice.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from './plan/image-reference.ts';
-import { credentialsIn, dockerConfigOf, lookUp, serverAddress } from './plan/keyring.ts';
+import { credentialsIn, dockerConfigOf, lookUp, type PullCredential, serverAddress } from './plan/keyring.ts';
+import { defaultVerification, needsVerification, type PullVerification } from './plan/pull-verification.ts';
 import { accessKeys, type PullRecords } from './pull-records.ts';
 
 /** An image that a container or an image volume needs. */
@@ -42,6 +43,9 @@ export interface ImagePullerOptions {
   readonly clock: Clock;
   /** Whether to mention `wherry image load` when an image is missing. */
   readonly suggestsLoad?: boolean | undefined;
+  readonly verification?: PullVerification | undefined;
+  /** Tried after the pod's pull secrets. */
+  readonly nodeCredentials?: (() => Promise<readonly PullCredential[]>) | undefined;
 }
 
 /** Concurrent pulls; more would only share the same bandwidth. */
@@ -89,10 +93,14 @@ export class ImagePuller {
     return this.#pull(pod, request, reference, signal);
   }
 
-  #mayUse(pod: BoundPod, image: ImageInfo, reference: ImageReference): Promise<boolean> {
-    return this.#options.keys.isAccessible(recordKey(image, reference), async () =>
-      (await this.#credentials(pod, reference)).flatMap(({ keys }) => keys),
-    );
+  async #mayUse(pod: BoundPod, image: ImageInfo, reference: ImageReference): Promise<boolean> {
+    const { keys: records, verification = defaultVerification } = this.#options;
+    const allowed = await records.keysOf(recordKey(image, reference));
+    if (!needsVerification(verification, reference, allowed !== undefined)) return true;
+    if (allowed === undefined) return false;
+    if (allowed.length === 0) return true;
+    const own = (await this.#credentials(pod, reference)).flatMap(({ keys }) => keys);
+    return own.some((key) => allowed.includes(key));
   }
 
   async #pull(
@@ -118,7 +126,11 @@ export class ImagePuller {
     this.#recordEvent(pod, request, 'Normal', 'Pulling', `Pulling image "${name}"`);
     const askedAtMs = clock.monotonicMs();
     try {
-      const candidates = await this.#credentials(pod, reference);
+      const ofNode = lookUp((await this.#options.nodeCredentials?.()) ?? [], reference);
+      const candidates = [
+        ...(await this.#credentials(pod, reference)),
+        ...ofNode.map((found) => ({ auth: authOf(found, reference), keys: [] })),
+      ];
       const { keys, pullMs } = await this.#semaphore.run(async () => {
         const startedAtMs = clock.monotonicMs();
         const keys = await pullWithAny(candidates, signal, (auth) =>
@@ -196,10 +208,14 @@ export class ImagePuller {
       return credentials.map((credential) => ({ ...credential, secret }));
     });
     return lookUp(all, reference).map((found) => ({
-      auth: { username: found.username, password: found.password, serveraddress: serverAddress(reference) },
+      auth: authOf(found, reference),
       keys: accessKeys(found.secret, found),
     }));
   }
+}
+
+function authOf({ username, password }: PullCredential, reference: ImageReference): RegistryAuth {
+  return { username, password, serveraddress: serverAddress(reference) };
 }
 
 /**

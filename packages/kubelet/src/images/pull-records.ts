@@ -1,5 +1,5 @@
 // Records the credentials with which each image was pulled (KEP-2535). Only pods with matching credentials may use such
-// an image. Images that this kubelet never pulled are open to all pods.
+// an image. The verification policy decides about images that this kubelet never pulled.
 // Upstream: pkg/kubelet/images/pullmanager/image_pull_manager.go.
 
 import type { Secret } from '@wherry/api';
@@ -8,7 +8,7 @@ import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
-/** More images than a disk holds. Beyond it the oldest record is dropped, which opens that image to all pods. */
+/** More images than a disk holds. Beyond it the oldest record is dropped, and its image counts as never pulled. */
 const IMAGES_MAX = 10_000;
 
 /**
@@ -29,19 +29,19 @@ export class PullRecords {
     this.#file = file;
   }
 
-  /** @param keys returns the pod's keys; called only for a restricted image */
-  async isAccessible(image: string, keys: () => Promise<readonly string[]>): Promise<boolean> {
-    const allowed = (await this.#read()).get(image);
-    return allowed === undefined || (await keys()).some((key) => allowed.includes(key));
+  /** The keys that grant access to the image. Empty if all pods have access, and undefined if it was never pulled. */
+  async keysOf(image: string): Promise<readonly string[] | undefined> {
+    return (await this.#read()).get(image);
   }
 
-  /** @param keys the keys of the credentials that pulled it; empty for an anonymous pull, which opens it to all pods */
+  /** @param keys the keys of the pull secret that pulled it; empty without one, which opens it to all pods for good */
   async recordPull(image: string, keys: readonly string[]): Promise<void> {
     const images = await this.#read();
     const before = images.get(image);
-    if (keys.length === 0 ? before === undefined : keys.every((key) => before?.includes(key) === true)) return;
-    if (keys.length === 0) images.delete(image);
-    else images.set(image, [...new Set([...(before ?? []), ...keys])]);
+    const isOpen = keys.length === 0 || before?.length === 0;
+    const after = isOpen ? [] : [...new Set([...(before ?? []), ...keys])];
+    if (after.length === before?.length) return;
+    images.set(image, after);
     const [oldest] = images.keys();
     if (images.size > IMAGES_MAX && oldest !== undefined) images.delete(oldest);
     await this.#mutex.run('write', () => this.#write(images));

@@ -36,6 +36,8 @@ export interface SpecSources extends ContainerFiles {
 
 /** The parts of a spec that come from the node's files and devices. */
 export interface ContainerFiles {
+  /** Whether a container that names no seccomp profile gets the runtime's. */
+  readonly hasSeccompDefault?: boolean | undefined;
   /** Reads the values of `fileKeyRef` variables. */
   fileValues(inputs: ContainerInputs): Promise<(source: FileKeySelector) => string | undefined>;
   /** @returns the environment with the variables of devices added */
@@ -110,11 +112,19 @@ export function containerIdentity({
   return { pod: identityOf(pod), sandboxId, graceSeconds: podGraceSeconds(pod), ...run, ...ofImage };
 }
 
+/**
+ * runc fails to start a container with a nul byte in a variable, and quotes the value, which may be a Secret's, in the
+ * status and in events. So only that byte is passed on.
+ */
+function withoutRefusedValues(environment: ContainerSpec['environment']): ContainerSpec['environment'] {
+  return new Map([...environment].map(([name, value]) => [name, value.includes('\0') ? '\0' : value]));
+}
+
 /** @throws ContainerConfigError when a reference cannot be resolved now */
 export async function containerSpec(inputs: ContainerInputs, sources: SpecSources): Promise<ContainerSpec> {
   const { pod, container, image } = inputs;
   const volumeGroups = [...inputs.volumes.values()].flatMap(({ group }) => group ?? []);
-  const security = effectiveSecurity(pod, container, volumeGroups);
+  const security = effectiveSecurity(pod, container, volumeGroups, sources.hasSeccompDefault);
   const violation = nonRootViolation(security, image.user);
   if (violation !== undefined)
     throw new ContainerConfigError(`${violation} (pod: "${podDescription(pod)}", container: ${container.name})`);
@@ -129,10 +139,6 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     fileValue: await sources.fileValues(inputs),
     services: sources.services(),
   });
-  for (const [name, value] of environment) {
-    // runc refuses it too, but quotes the value, which may be a Secret's, in events and logs.
-    if (value.includes('\0')) throw new ContainerConfigError(`environment variable "${name}" contains a nul byte`);
-  }
   const lookUp = (name: string) => environment.get(name);
   const attachments = await sources.attachments(inputs, environment, security);
   const given = (list: readonly string[] | undefined) =>
@@ -142,6 +148,7 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
     command: given(container.command),
     args: given(container.args),
     ...attachments,
+    environment: withoutRefusedValues(attachments.environment),
     workingDir: container.workingDir,
     cgroup: cgroupSettings(pod, container, sources.memoryCapacityBytes),
     security,

@@ -94,7 +94,8 @@ export async function startContainer(
   const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
   const image = await puller.ensure(pod, request, signal);
   if (image.kind === 'failed') return imageFailed(image);
-  const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs).backoffMs;
+  const backoffMs =
+    exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, environment.restartBackoffMsMax).backoffMs;
   const attempt = nextAttempt(pod, name, previous);
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
   let created: string;
@@ -117,7 +118,7 @@ export async function startContainer(
   } catch (error) {
     if (signal.aborted) await environment.runtime.remove(created);
     if (!(error instanceof RuntimeError)) throw error;
-    events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message}`);
+    events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message.replaceAll(created, name)}`);
     return fail(state, name, { reason: 'RunContainerError', message: error.message }, START_RETRY_MS);
   }
   events.container(pod, name, 'Normal', 'Started', 'Container started');

@@ -1,7 +1,7 @@
 // The files and devices of pods and their containers, on the node's disk.
 
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { BoundPod, Container, FileKeySelector } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import type { AllocatedDevices } from '../devices/device-manager.ts';
@@ -12,7 +12,7 @@ import { readHostResolver } from '../network/host-resolver.ts';
 import { envFileValue } from '../podspec/env-file.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import type { EffectiveSecurity } from '../podspec/security.ts';
-import type { ContainerSpec, Mount } from '../runtime/runtime.ts';
+import { type ContainerSpec, type Mount, RuntimeError } from '../runtime/runtime.ts';
 import { visibleMounts } from '../volumes/mount/mount-points.ts';
 import { podPaths } from '../volumes/mount/paths.ts';
 import { readVolumeFile } from '../volumes/mount/volume-file.ts';
@@ -69,10 +69,12 @@ async function fileValues({ container, volumes }: ContainerInputs): ReturnType<C
   const values = new Map<FileKeySelector, string | undefined>();
   for (const { valueFrom } of container.env ?? []) {
     const source = valueFrom?.fileKeyRef;
-    const volume = source === undefined ? undefined : volumes.get(source.volumeName);
-    if (source === undefined || volume === undefined) continue;
-    const text = await readVolumeFile(volume.path, source.path);
-    values.set(source, text === undefined ? undefined : envFileValue(text, source.key));
+    if (source === undefined) continue;
+    const volume = volumes.get(source.volumeName);
+    const text = volume && (await readVolumeFile(volume.path, source.path));
+    // As upstream, `optional` excuses only a missing key.
+    if (text === undefined) throw new ContainerConfigError(`couldn't parse env file: ${source.path} does not exist`);
+    values.set(source, envFileValue(text, source.key));
   }
   return (source) => values.get(source);
 }
@@ -95,7 +97,7 @@ async function kubeletMounts(rootDirectory: string, inputs: ContainerInputs): Pr
   return [
     bind(paths.etcHosts, '/etc/hosts'),
     bind(paths.resolvConf, '/etc/resolv.conf', container.securityContext?.readOnlyRootFilesystem === true),
-    bind(log, container.terminationMessagePath ?? '/dev/termination-log'),
+    bind(log, resolve('/', container.terminationMessagePath ?? '/dev/termination-log')),
   ];
 }
 
@@ -109,6 +111,7 @@ async function seccompProfile(
   try {
     return { seccompProfile: await readFile(path, 'utf8'), seccompPath: path };
   } catch (cause) {
-    throw new ContainerConfigError(`cannot load seccomp profile "${path}": ${messageOf(cause)}`);
+    // Upstream leaves reading it to the runtime.
+    throw new RuntimeError('refused', `cannot load seccomp profile "${path}": ${messageOf(cause)}`, { cause });
   }
 }

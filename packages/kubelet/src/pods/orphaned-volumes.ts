@@ -1,4 +1,4 @@
-// Cleans up the directories, mounts and ResourceClaims of pods that were deleted while the kubelet was down.
+// Cleans up the directories, mounts, logs and ResourceClaims of pods that were deleted while the kubelet was down.
 // Upstream: pkg/kubelet/kubelet_volumes.go, cleanupOrphanedPodDirs.
 import { pause } from '@wherry/daemon';
 import type { PodEnvironment } from './pod-environment.ts';
@@ -12,7 +12,7 @@ const RETRY_MS = 10_000;
  */
 export async function removeOrphanedVolumes(
   isKnown: (podUid: string) => boolean,
-  { volumes, claims, clock, logger }: Pick<PodEnvironment, 'volumes' | 'claims' | 'clock' | 'logger'>,
+  { volumes, claims, logs, clock, logger }: Pick<PodEnvironment, 'volumes' | 'claims' | 'logs' | 'clock' | 'logger'>,
   signal: AbortSignal,
 ): Promise<void> {
   let remaining = [...new Set([...(await volumes.pods()), ...(await claims.pods())])];
@@ -21,6 +21,8 @@ export async function removeOrphanedVolumes(
     for (const uid of remaining) {
       if (isKnown(uid)) continue;
       try {
+        // First, since only the pod's directory shows that these logs are this kubelet's.
+        await logs?.removePod(uid);
         await volumes.tearDown(uid);
         await claims.tearDown(uid);
       } catch (error) {

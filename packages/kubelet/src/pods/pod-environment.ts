@@ -5,6 +5,7 @@ import type { Clock, Logger } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ClaimManager } from '../claims/claim-manager.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
+import type { PodLogs } from '../logs/pod-logs.ts';
 import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
@@ -37,6 +38,8 @@ export interface PodEnvironment {
   readonly hostIps: readonly string[];
   /** Undefined on hollow nodes, which have no files. */
   readonly files: PodFiles | undefined;
+  /** Absent on nodes without a disk. */
+  readonly logs?: PodLogs | undefined;
   /** @throws ContainerConfigError when a reference cannot be resolved now */
   readonly makeSpec: (inputs: ContainerInputs) => Promise<ContainerSpec>;
   readonly runtimeHandler: RuntimeHandlerOf;
@@ -52,6 +55,8 @@ export interface PodEnvironment {
   readonly admission: PodAdmission | undefined;
   /** How long SIGTERM may be delayed for pods behind a Service. */
   readonly drainMs: number;
+  /** The longest crash back-off; undefined for upstream's default. */
+  readonly restartBackoffMsMax: number | undefined;
 }
 
 /** The files that the kubelet and a pod's containers share. */

@@ -220,6 +220,7 @@ export async function removePod(state: PodState, environment: PodEnvironment): P
   status.finish(uid);
   const { sandboxes } = cache.get(uid) ?? (await cache.refresh(state.identity));
   await removeContainers(state, environment);
+  await environment.logs?.removePod(uid);
   // Only now is the address certainly unused.
   await network.release(uid, sandboxes);
   state.cleaned = true;
@@ -229,10 +230,11 @@ export async function removePod(state: PodState, environment: PodEnvironment): P
  * Removes the pod's containers and sandboxes.
  * @returns whether it had any
  */
-export async function removeContainers(state: PodState, { cache, runtime }: PodEnvironment): Promise<boolean> {
+export async function removeContainers(state: PodState, { cache, runtime, logs }: PodEnvironment): Promise<boolean> {
   const { containers, sandboxes } = cache.get(state.identity.uid) ?? (await cache.refresh(state.identity));
   const left = [...containers, ...sandboxes];
   await Promise.all(left.map(({ id }) => runtime.remove(id)));
+  for (const container of containers) await logs?.removeContainer(state.identity, container);
   await cache.refresh(state.identity);
   return left.length > 0;
 }

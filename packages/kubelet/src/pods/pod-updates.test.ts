@@ -182,3 +182,58 @@ it('the labels of the system and architecture are restored on the Node, and no o
   await until('they are back', () => labels()['kubernetes.io/os'] === 'linux', 30_000);
   expect(Object.keys(labels()).sort()).toEqual(['kubernetes.io/arch', 'kubernetes.io/os']);
 });
+
+describe.runIf(process.platform === 'linux')('the files of a pod', () => {
+  const withFiles = { hasDisk: true, run: async () => '' };
+
+  it('include a termination log at a relative path', async () => {
+    const { run, specsOf } = await start(withFiles);
+    await run({ name: 'a', container: { terminationMessagePath: 'end' } });
+    expect(specsOf('c')[0].mounts.map(({ containerPath }) => containerPath)).toContain('/end');
+  });
+
+  it('come with a warning when the kubelet knows no cluster DNS', async () => {
+    const { run, events } = await start({ ...withFiles, config: { clusterDns: [] } });
+    await run({ name: 'a', spec: { dnsPolicy: 'Default' } });
+    await run({ name: 'b' });
+    await until('the event is written', () => events(/MissingClusterDNS/).length > 0);
+    expect(events(/MissingClusterDNS/)).toEqual([
+      expect.stringMatching(/^pod: "b_default.*Falling back to "Default" policy/),
+    ]);
+  });
+
+  it('do not include an environment file that nobody wrote, even if it is optional', async () => {
+    const { api } = await start(withFiles);
+    const env = [{ name: 'X', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'X', optional: true } } }];
+    const container = { env, volumeMounts: [{ name: 'v', mountPath: '/v' }] };
+    putPod(api, { name: 'a', container, spec: { volumes: [{ name: 'v', emptyDir: {} }] } });
+    await until('it is refused or runs', () => containerOf(api, 'a')?.state?.waiting?.message ?? isReady(api, 'a'));
+    expect(containerOf(api, 'a').state.waiting).toEqual({
+      reason: 'CreateContainerConfigError',
+      message: "couldn't parse env file: f does not exist",
+    });
+  });
+});
+
+it('a pod on the host network runs although its FQDN would be too long', async () => {
+  const { api, run } = await start();
+  await run({ name: 'a', spec: { hostNetwork: true, setHostnameAsFQDN: true, subdomain: 'x'.repeat(60) } });
+  expect(statusOf(api, 'a').phase).toBe('Running');
+});
+
+it('an event names a container where the runtime has its ID', async () => {
+  const { api, runtime, events } = await start();
+  vi.spyOn(runtime, 'startContainer').mockImplementation(async (id) => {
+    throw new RuntimeError('start', `cannot start ${id}`);
+  });
+  putPod(api, { name: 'a' });
+  await until('the event is written', () => events(/^Failed$/).length > 0);
+  expect(events(/^Failed$/)[0]).toBe('Error: cannot start c');
+});
+
+it.runIf(process.platform === 'linux')('seccompDefault confines the containers that name no profile', async () => {
+  const { run, specsOf } = await start({ hasDisk: true, run: async () => '', config: { hasSeccompDefault: true } });
+  await run({ name: 'a' });
+  await run({ name: 'b', spec: { securityContext: { seccompProfile: { type: 'Unconfined' } } } });
+  expect(specsOf('c').map(({ security }) => security.seccomp)).toEqual(['runtime', 'unconfined']);
+});

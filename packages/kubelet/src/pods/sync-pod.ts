@@ -414,4 +414,5 @@ async function pruneContainers(runtime: RuntimePod, environment: PodEnvironment)
     .filter((container) => container.phase !== 'running');
   const sandboxes = runtime.sandboxes.slice(1).filter((sandbox) => !sandbox.ready);
   await Promise.all([...excess, ...sandboxes].map(({ id }) => environment.runtime.remove(id)));
+  for (const container of excess) await environment.logs?.removeContainer(runtime, container);
 }

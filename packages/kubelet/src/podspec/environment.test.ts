@@ -40,7 +40,7 @@ const inputs: EnvironmentInputs = {
     name === 'top'
       ? { metadata: { name, namespace: 'ns' }, data: { pass: Buffer.from('wört').toString('base64') } }
       : undefined,
-  fileValue: ({ key }) => (key === 'left' ? 'behind' : undefined),
+  fileValue: ({ key }) => ({ left: 'behind', empty: '' })[key],
   services: [
     service('my-db', 'ns', '10.96.0.9'),
     service('other', 'elsewhere', '10.96.0.8'),
@@ -64,6 +64,7 @@ describe('containerEnvironment', () => {
         { name: 'PASS', valueFrom: { secretKeyRef: { name: 'top', key: 'pass' } } },
         { name: 'NONE', valueFrom: { secretKeyRef: { name: 'gone', key: 'x', optional: true } } },
         { name: 'LEFT', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'left' } } },
+        { name: 'BLANK', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'empty', optional: true } } },
         { name: 'NONE', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'x', optional: true } } },
       ],
     });
@@ -176,6 +177,10 @@ describe('containerEnvironment', () => {
     [
       { env: [{ name: 'X', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'k' } } }] },
       'environment variable key "k" not found in file "f"',
+    ],
+    [
+      { env: [{ name: 'X', valueFrom: { fileKeyRef: { volumeName: 'v', path: 'f', key: 'empty' } } }] },
+      'environment variable key "empty" not found in file "f"',
     ],
   ])('reports the missing reference (%#)', (container, message) => {
     expect(() => of(container)).toThrow(new ContainerConfigError(message));

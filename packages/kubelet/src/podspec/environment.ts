@@ -27,7 +27,7 @@ export interface EnvironmentInputs {
   /** undefined: the object does not exist. */
   readonly configMap: (name: string) => ConfigMap | undefined;
   readonly secret: (name: string) => Secret | undefined;
-  /** Resolves a `fileKeyRef`; undefined if the file or the variable does not exist. */
+  /** Resolves a `fileKeyRef`; undefined if the variable does not exist. */
   readonly fileValue: (source: FileKeySelector) => string | undefined;
   readonly services: readonly Service[];
 }
@@ -68,7 +68,8 @@ function keyValue(of: KeyedKind, source: ConfigMapKeySelector, inputs: Environme
 }
 
 function fileValue(source: FileKeySelector, inputs: EnvironmentInputs): string | undefined {
-  const value = inputs.fileValue(source);
+  // As upstream, an empty value counts as none.
+  const value = inputs.fileValue(source) || undefined;
   if (value === undefined && source.optional !== true) {
     throw new ContainerConfigError(`environment variable key "${source.key}" not found in file "${source.path}"`);
   }

@@ -51,10 +51,12 @@ export function effectiveSecurity(
   pod: Pod,
   container: Container,
   volumeGroups: readonly number[] = [],
+  hasSeccompDefault = false,
 ): EffectiveSecurity {
   const ofPod = pod.spec?.securityContext;
   const own = container.securityContext;
-  const profile = own?.seccompProfile ?? ofPod?.seccompProfile;
+  const profile =
+    own?.seccompProfile ?? ofPod?.seccompProfile ?? (hasSeccompDefault ? { type: 'RuntimeDefault' } : undefined);
   const groups = [...(ofPod?.supplementalGroups ?? []), ...(ofPod?.fsGroup !== undefined ? [ofPod.fsGroup] : [])];
   return {
     user: own?.runAsUser ?? ofPod?.runAsUser,

@@ -169,6 +169,8 @@ export interface ContainerDisk {
   /** The layer's directory or, if the runtime exposes none, a slow call that returns its size in bytes. */
   readonly writableLayer?: string | (() => Promise<number>);
   readonly log?: string;
+  /** CRI's, or that of Docker's driver `local`. */
+  readonly logFormat?: 'cri' | 'local';
 }
 
 /** Something happened to a pod of this node. A hint only: read the state to learn what. */

@@ -57,6 +57,8 @@ export interface DiskVolumesOptions {
   readonly rootDirectory: string;
   readonly sources: PayloadSources;
   readonly csi: CsiVolumes;
+  /** Maps a hostPath in /var/log to this node's own logs. */
+  readonly logPath?: (path: string) => string;
   readonly persistentVolumes: PersistentVolumes;
   readonly runtime: Pick<Runtime, 'holdImage' | 'releaseImages'>;
   readonly run: RunCommand;
@@ -150,7 +152,8 @@ export class DiskVolumes implements PodVolumes {
     const { uid } = pod.metadata;
     if (volume.hostPath !== undefined) {
       // Maps /var/lib/kubelet, which plugin manifests assume, to this node's root directory.
-      const path = realPath(volume.hostPath.path, rootDirectory);
+      const asked = realPath(volume.hostPath.path, rootDirectory);
+      const path = this.#options.logPath?.(asked) ?? asked;
       await assertResponsive(run, [path]);
       return files(await hostPath({ ...volume.hostPath, path }));
     }

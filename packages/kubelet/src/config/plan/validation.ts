@@ -1,19 +1,23 @@
 // Rules between settings. Upstream: pkg/kubelet/apis/config/validation/validation.go.
 import { formatDuration } from '@wherry/formats';
+import { allowlistProblem, defaultVerification } from '../../images/plan/pull-verification.ts';
 import type { KubeletConfig } from '../kubelet-config.ts';
 
 /** The feature gates that the kubelet acts on. As upstream, a setting that needs one is refused when it is off. */
 export const kubeletGates = ['GracefulNodeShutdown', 'RotateKubeletServerCertificate'] as const;
 
-export interface Settings extends Pick<KubeletConfig, 'imageGc' | 'shutdown'> {
+export interface Settings
+  extends Pick<KubeletConfig, 'imageGc' | 'shutdown' | 'pullVerification' | 'restartBackoffMsMax'> {
   readonly rotatesServerCertificates: boolean;
-  /** Without a file only the gates are checked, since earlier releases accepted any combination of flags. */
+  /** Without a file the image thresholds and shutdown periods are not compared, since earlier releases accepted any. */
   readonly hasFile: boolean;
 }
 
 /** @returns upstream's messages */
 export function configurationProblems(settings: Settings, disabledGates: ReadonlySet<string> | undefined): string[] {
-  const { imageGc, shutdown, hasFile } = settings;
+  const { imageGc, shutdown, hasFile, restartBackoffMsMax } = settings;
+  const { ageMsMin, ageMsMax = 0 } = imageGc;
+  const { policy, allowlist } = settings.pullVerification ?? defaultVerification;
   const isOff = (gate: (typeof kubeletGates)[number]) => disabledGates?.has(gate) === true;
   const rules = [
     hasFile &&
@@ -22,6 +26,18 @@ export function configurationProblems(settings: Settings, disabledGates: Readonl
     hasFile &&
       shutdown.criticalMs > shutdown.allMs &&
       `shutdownGracePeriodCriticalPods {${formatDuration(shutdown.criticalMs)}} must be <= shutdownGracePeriod {${formatDuration(shutdown.allMs)}}`,
+    ageMsMax > 0 &&
+      ageMsMax <= ageMsMin &&
+      `imageMaximumGCAge ${formatDuration(ageMsMax)} must be greater than imageMinimumGCAge ${formatDuration(ageMsMin)}`,
+    restartBackoffMsMax !== undefined &&
+      (restartBackoffMsMax < 1_000 || restartBackoffMsMax > 300_000) &&
+      `CrashLoopBackOff.MaxContainerRestartPeriod (got: ${restartBackoffMsMax / 1000} seconds) must be set between 1s and 300s`,
+    allowlist.length > 0 &&
+      policy !== 'NeverVerifyAllowlistedImages' &&
+      'can\'t set `preloadedImagesVerificationAllowlist` if `imagePullCredentialsVerificationPolicy` is not "NeverVerifyAllowlistedImages"',
+    ...allowlist
+      .flatMap((pattern) => allowlistProblem(pattern) ?? [])
+      .map((problem) => `invalid image pattern in \`preloadedImagesVerificationAllowlist\`: ${problem}`),
     isOff('GracefulNodeShutdown') &&
       shutdown.allMs + shutdown.criticalMs > 0 &&
       'specifying shutdownGracePeriod or shutdownGracePeriodCriticalPods requires feature gate GracefulNodeShutdown',

@@ -13,6 +13,8 @@ export interface ImageGcPolicy {
   /** Disk usage at which collection stops. */
   readonly low: number;
   readonly ageMsMin: number;
+  /** An image that is unused for longer is removed whatever the disk usage. 0 or absent disables that. */
+  readonly ageMsMax?: number;
 }
 
 /** Bytes to free; 0 below the high threshold. */
@@ -40,4 +42,13 @@ export function imagesToRemove(
     freed += image.sizeBytes;
   }
   return chosen;
+}
+
+/** Whether the image has not been used for the maximum age, counted at the earliest from when it was first seen. */
+export function isExpired(
+  { firstSeenMs, lastUsedMs }: ImageRecord,
+  nowMs: number,
+  { ageMsMax = 0 }: ImageGcPolicy,
+): boolean {
+  return ageMsMax > 0 && nowMs - Math.max(firstSeenMs, lastUsedMs) > ageMsMax;
 }

@@ -30,7 +30,7 @@ function signalNumber(name = ''): number {
   return (base === 'RTMAX' ? signals.length + 30 : signals.indexOf(base) + 1) + Number(offset);
 }
 
-export function podLogDirectory({ podLogsDirectory }: CriSettings, { namespace, name, uid }: PodIdentity): string {
+function podLogDirectory({ podLogsDirectory }: CriSettings, { namespace, name, uid }: PodIdentity): string {
   return join(podLogsDirectory, `${namespace}_${name}_${uid}`);
 }
 

@@ -30,14 +30,7 @@ import {
   type SandboxSpec,
   type Session,
 } from '../runtime.ts';
-import {
-  type CriSettings,
-  containerConfig,
-  podLogDirectory,
-  resourcesOf,
-  sandboxConfig,
-  sandboxConfigFor,
-} from './configs.ts';
+import { type CriSettings, containerConfig, resourcesOf, sandboxConfig, sandboxConfigFor } from './configs.ts';
 import { type CriClient, unlessNotFound } from './cri-client.ts';
 import { CriImages } from './cri-images.ts';
 import { Hints } from './hints.ts';
@@ -254,7 +247,7 @@ export class CriRuntime extends CriImages implements Runtime {
         if ((await this.client.call('ListContainers', { filter: { sandboxId: id } })).items.length > 0) return;
         await this.client.call('RemovePodSandbox', { id }).catch(unlessNotFound);
         if ((await this.#statuses.list(ownedLabels(this.#options.owner, entry.pod.uid))).length === 0)
-          await rm(podLogDirectory(this.#options, entry.pod), { recursive: true, force: true });
+          await rm(entry.config.logDirectory, { recursive: true, force: true });
       }
       await this.#forget(id);
       this.#hints.note(id, entry.pod.uid, 'destroy');
@@ -311,6 +304,6 @@ export class CriRuntime extends CriImages implements Runtime {
     const entry = this.#statuses.known.get(id);
     if (entry === undefined || !('container' in entry)) return {};
     const writableLayer = upperFolder(id, entry.pid);
-    return { log: entry.logPath, ...(writableLayer !== undefined && { writableLayer }) };
+    return { log: entry.logPath, logFormat: 'cri', ...(writableLayer !== undefined && { writableLayer }) };
   }
 }

@@ -15,7 +15,8 @@ export function diskOf(docker: Docker, info: ContainerInspectInfo, dataRoot: str
   const driver: { readonly Data?: Readonly<Record<string, string>> | null } | undefined = info.GraphDriver;
   const writableLayer =
     driver?.Data?.['UpperDir'] ?? upperFolder(info.Id, info.State.Pid) ?? (() => writtenBytes(docker, info.Id));
-  return { writableLayer, log: logFile(info, dataRoot) };
+  // Containers of earlier releases have the driver `json-file`.
+  return { writableLayer, log: logFile(info, dataRoot), ...(!info.LogPath && { logFormat: 'local' }) };
 }
 
 /** The upper directory of a running container's root overlay, if this process can see the engine's files. */

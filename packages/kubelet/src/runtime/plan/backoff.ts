@@ -2,8 +2,9 @@
 // survives a kubelet restart.
 // Upstream: staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 
-/** Crash and image pull back-off: 10 s, doubling, at most 5 min; forgotten after twice that without failure. */
+/** Crash and image pull back-off: 10 s, doubling, at most 5 min; forgotten after 10 min without failure. */
 export const defaultBackoff = { initialMs: 10_000, maxMs: 300_000 };
+const FORGOTTEN_AFTER_MS = 600_000;
 
 export interface BackoffEntry {
   readonly backoffMs: number;
@@ -11,7 +12,7 @@ export interface BackoffEntry {
 }
 
 function isInForce(entry: BackoffEntry | undefined, eventAtMs: number): entry is BackoffEntry {
-  return entry !== undefined && entry.backoffMs !== 0 && eventAtMs - entry.updatedAtMs <= 2 * defaultBackoff.maxMs;
+  return entry !== undefined && entry.backoffMs !== 0 && eventAtMs - entry.updatedAtMs <= FORGOTTEN_AFTER_MS;
 }
 
 /** Milliseconds that still have to pass after the failure at `eventAtMs`; 0 if another try may start now. */
@@ -20,8 +21,12 @@ export function backoffLeftMs(entry: BackoffEntry | undefined, eventAtMs: number
 }
 
 /** The entry to keep once another try starts now after the failure at `eventAtMs`. */
-export function nextBackoff(entry: BackoffEntry | undefined, eventAtMs: number, nowMs: number): BackoffEntry {
-  const { initialMs, maxMs } = defaultBackoff;
-  const backoffMs = isInForce(entry, eventAtMs) ? Math.min(entry.backoffMs * 2, maxMs) : initialMs;
-  return { backoffMs, updatedAtMs: nowMs };
+export function nextBackoff(
+  entry: BackoffEntry | undefined,
+  eventAtMs: number,
+  nowMs: number,
+  maxMs = defaultBackoff.maxMs,
+): BackoffEntry {
+  const backoffMs = isInForce(entry, eventAtMs) ? entry.backoffMs * 2 : defaultBackoff.initialMs;
+  return { backoffMs: Math.min(backoffMs, maxMs), updatedAtMs: nowMs };
 }

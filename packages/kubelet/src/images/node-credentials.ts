@@ -1,0 +1,37 @@
+// The registry credentials in the node's own files, as `docker login` writes them. They serve all pods.
+// Upstream: pkg/credentialprovider/config.go.
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Logger } from '@wherry/daemon';
+import { hasCode } from '../host/errors.ts';
+import { credentialsIn, type PullCredential } from './plan/keyring.ts';
+
+/** The directories that are searched, in this order. */
+export interface CredentialPlaces {
+  /** The kubelet's root directory. */
+  readonly root: string;
+  readonly working: string;
+  /** Each may have a `.docker` directory. */
+  readonly homes: readonly string[];
+}
+
+/** The credentials of the first file that has any. Any config.json comes before any .dockercfg. */
+export async function nodeCredentials(
+  { root, working, homes }: CredentialPlaces,
+  logger: Logger,
+): Promise<readonly PullCredential[]> {
+  const paths = [
+    ...[root, working, ...homes.map((home) => join(home, '.docker'))].map((folder) => join(folder, 'config.json')),
+    ...[root, working, ...homes].map((folder) => join(folder, '.dockercfg')),
+  ];
+  for (const path of paths) {
+    const base64 = await readFile(path, 'base64').catch((error: unknown): undefined => {
+      if (!hasCode(error, 'ENOENT', 'ENOTDIR')) logger.warn({ err: error, path }, 'cannot read a Docker configuration');
+    });
+    if (base64 === undefined) continue;
+    const { credentials, isMalformed } = credentialsIn(base64);
+    if (isMalformed) logger.warn({ path }, 'a Docker configuration is not valid');
+    if (credentials.length > 0) return credentials;
+  }
+  return [];
+}

@@ -1,0 +1,44 @@
+// Which images on the node a pod may use without proving that it could pull them (KEP-2535).
+// Upstream: pkg/kubelet/images/pullmanager/image_pull_policies.go.
+import { type ImageReference, parseImageReference } from './image-reference.ts';
+
+export const verificationPolicies = [
+  'NeverVerify',
+  'NeverVerifyPreloadedImages',
+  'NeverVerifyAllowlistedImages',
+  'AlwaysVerify',
+] as const;
+
+export interface PullVerification {
+  readonly policy: (typeof verificationPolicies)[number];
+  /** Full names without a tag, or prefixes that end in `/*`. */
+  readonly allowlist: readonly string[];
+}
+
+export const defaultVerification: PullVerification = { policy: 'NeverVerifyPreloadedImages', allowlist: [] };
+
+/** @param wasPulled whether this kubelet has pulled the image */
+export function needsVerification(
+  { policy, allowlist }: PullVerification,
+  image: ImageReference,
+  wasPulled: boolean,
+): boolean {
+  if (policy === 'NeverVerifyPreloadedImages') return wasPulled;
+  if (policy !== 'NeverVerifyAllowlistedImages') return policy === 'AlwaysVerify';
+  const name = `${image.registry}/${image.repository}`;
+  return !allowlist.some((pattern) =>
+    pattern.endsWith('/*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern,
+  );
+}
+
+/** Upstream's message for an invalid entry of the allowlist; undefined for a valid one. */
+export function allowlistProblem(pattern: string): string | undefined {
+  const prefix = pattern.replace(/\/\*$/, '/');
+  if (prefix.includes('*'))
+    return `not a valid wildcard pattern, only patterns ending with '/*' are allowed: ${pattern}`;
+  if (prefix !== pattern) return prefix === '/' ? 'at least registry hostname is required' : undefined;
+  const image = parseImageReference(pattern);
+  if (image === undefined) return `failed to parse as an image name: ${pattern}`;
+  if (pattern === `${image.registry}/${image.repository}`) return undefined;
+  return `neither tag nor digest is accepted in an image reference: ${pattern}`;
+}

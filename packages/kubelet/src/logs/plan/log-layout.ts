@@ -1,0 +1,34 @@
+// Where a node keeps its containers' logs, as collectors expect it.
+// Upstream: pkg/kubelet/kuberuntime/helpers.go and legacy.go.
+import type { PodIdentity } from '../../runtime/runtime.ts';
+
+export interface LogDirectories {
+  /** What pods and the kubelet's /logs see as /var/log. It has the directory `containers`. */
+  readonly node: string;
+  /** Has a directory for each pod. */
+  readonly pods: string;
+}
+
+const VAR_LOG = '/var/log';
+const FILE_NAME_CHARS_MAX = 255;
+
+export function podLogsName({ namespace, name, uid }: PodIdentity): string {
+  return `${namespace}_${name}_${uid}`;
+}
+
+/** The name of a container's link in /var/log/containers. */
+export function linkName(pod: PodIdentity, container: { readonly name: string; readonly id: string }): string {
+  const name = `${pod.name}_${pod.namespace}_${container.name}-${container.id}`;
+  return `${name.slice(0, FILE_NAME_CHARS_MAX - '.log'.length)}.log`;
+}
+
+/** The path on this machine for a hostPath. Others than these three, such as /var/log/journal, stay the machine's. */
+export function realLogPath(path: string, { node }: LogDirectories): string {
+  const isMapped = /^\/var\/log(\/?$|\/(pods|containers)(\/|$))/.test(path);
+  return isMapped ? node + path.slice(VAR_LOG.length) : path;
+}
+
+/** A path on this machine as the node's pods see it. */
+export function logPathForPods(path: string, { node }: LogDirectories): string {
+  return path.startsWith(`${node}/`) ? VAR_LOG + path.slice(node.length) : path;
+}

@@ -1,0 +1,156 @@
+// Keeps the logs of the node's containers in /var/log/pods, and links to them in /var/log/containers. A CRI runtime
+// writes the logs there itself; Docker's are copied. Other programs may share both directories, so only the files of
+// a pod that this kubelet names are ever removed.
+// Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go and kuberuntime_gc.go.
+import { mkdir, readlink, rm, symlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
+import { hasCode, unlessSystemError } from '../host/errors.ts';
+import { namesIn } from '../host/files.ts';
+import { type LogLimits, removeLog } from '../runtime/cri/log-rotation.ts';
+import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
+import type { PodIdentity, Runtime } from '../runtime/runtime.ts';
+import { LogCopy } from './log-copy.ts';
+import { type LogDirectories, linkName, logPathForPods, podLogsName } from './plan/log-layout.ts';
+
+export interface PodLogsSettings {
+  readonly directories: LogDirectories;
+  readonly limits: LogLimits;
+}
+
+export interface PodLogsOptions extends PodLogsSettings {
+  readonly runtime: Pick<Runtime, 'disk'>;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+interface Tracked {
+  readonly podUid: string;
+  /** Undefined if the runtime writes the log itself. */
+  readonly copy: LogCopy | undefined;
+  readonly path: string;
+  isLinked: boolean;
+  /** The container has exited and its log is complete, or it is being removed. */
+  isDone: boolean;
+  hasFailed: boolean;
+}
+
+const COPY_MS = 1_000;
+
+export class PodLogs {
+  readonly #options: PodLogsOptions;
+  readonly #links: string;
+  /** By container ID, for as long as the runtime has the container. */
+  readonly #tracked = new Map<string, Tracked>();
+  /** By pod UID. */
+  readonly #mutex = new KeyedMutex();
+
+  constructor(options: PodLogsOptions) {
+    this.#options = options;
+    this.#links = join(options.directories.node, 'containers');
+  }
+
+  /** Makes both directories, which collectors mount before any container has written. */
+  async prepare(): Promise<void> {
+    const { directories, logger } = this.#options;
+    for (const path of [directories.pods, this.#links]) {
+      await mkdir(path, { recursive: true, mode: 0o755 }).catch((error: unknown) =>
+        logger.warn({ err: error, path }, 'cannot make a directory for the logs of pods'),
+      );
+    }
+  }
+
+  async run(pods: () => readonly RuntimePod[], signal: AbortSignal): Promise<void> {
+    while (await pause(this.#options.clock, COPY_MS, signal)) await this.sync(pods());
+    await this.sync([]);
+  }
+
+  /** Copies what these pods have written since the last call, and links their new logs. */
+  async sync(pods: readonly RuntimePod[]): Promise<void> {
+    for (const pod of pods) {
+      for (const container of pod.containers) {
+        if (container.phase === 'created' || this.#tracked.get(container.id)?.isDone === true) continue;
+        await this.#mutex.run(pod.uid, () => this.#syncContainer(pod, container));
+      }
+    }
+    const present = new Set(pods.flatMap(({ containers }) => containers.map(({ id }) => id)));
+    for (const [id, { podUid, copy }] of this.#tracked) {
+      if (present.has(id)) continue;
+      await this.#mutex.run(podUid, async () => {
+        this.#tracked.delete(id);
+        await copy?.close();
+      });
+    }
+  }
+
+  async #syncContainer(pod: PodIdentity, container: RuntimeContainer): Promise<void> {
+    const { clock, logger, directories } = this.#options;
+    const tracked = this.#tracked.get(container.id) ?? this.#track(pod, container);
+    if (tracked === undefined || tracked.isDone) return;
+    try {
+      const progress = (await tracked.copy?.advance(clock.now())) ?? 'current';
+      if (progress !== 'absent' && !tracked.isLinked) {
+        await symlink(logPathForPods(tracked.path, directories), join(this.#links, linkName(pod, container))).catch(
+          unlessExists,
+        );
+        tracked.isLinked = true;
+      }
+      tracked.isDone = progress !== 'behind' && container.phase === 'exited';
+      if (tracked.isDone) await tracked.copy?.close();
+    } catch (error) {
+      if (!tracked.hasFailed) logger.warn({ err: error, path: tracked.path }, 'cannot write the log of a container');
+      tracked.hasFailed = true;
+    }
+  }
+
+  #track(pod: PodIdentity, container: RuntimeContainer): Tracked | undefined {
+    const { runtime, limits } = this.#options;
+    const { log, logFormat } = runtime.disk(container.id);
+    if (log === undefined || logFormat === undefined) return undefined;
+    const path = logFormat === 'cri' ? log : this.#pathOf(pod, container);
+    const copy = logFormat === 'cri' ? undefined : new LogCopy(log, path, limits);
+    const tracked = { podUid: pod.uid, copy, path, isLinked: false, isDone: false, hasFailed: false };
+    this.#tracked.set(container.id, tracked);
+    return tracked;
+  }
+
+  #pathOf(pod: PodIdentity, { name, attempt }: RuntimeContainer): string {
+    return join(this.#options.directories.pods, podLogsName(pod), name, `${attempt}.log`);
+  }
+
+  /** Call after the runtime has removed the container. A collector that has the file open still gets its last lines. */
+  removeContainer(pod: PodIdentity, container: RuntimeContainer): Promise<void> {
+    return this.#mutex.run(pod.uid, async () => {
+      const tracked = this.#tracked.get(container.id);
+      if (tracked !== undefined) {
+        await this.#syncContainer(pod, container);
+        tracked.isDone = true;
+        await tracked.copy?.close();
+      }
+      await rm(join(this.#links, linkName(pod, container)), { force: true });
+      await removeLog(this.#pathOf(pod, container));
+    });
+  }
+
+  /** Call after the runtime has removed the pod's containers. */
+  removePod(podUid: string): Promise<void> {
+    const { pods } = this.#options.directories;
+    return this.#mutex.run(podUid, async () => {
+      const folder = (await namesIn(pods)).find((name) => name.split('_')[2] === podUid);
+      if (folder === undefined) return;
+      const [namespace, podName] = folder.split('_');
+      for (const name of await namesIn(this.#links)) {
+        // The name of a link may have been cut short.
+        if (!name.startsWith(`${podName}_${namespace}_`.slice(0, 200))) continue;
+        const target = await readlink(join(this.#links, name)).catch(unlessSystemError);
+        if (target?.includes(`/${folder}/`) === true) await rm(join(this.#links, name), { force: true });
+      }
+      await rm(join(pods, folder), { recursive: true, force: true });
+    });
+  }
+}
+
+function unlessExists(error: unknown): void {
+  if (!hasCode(error, 'EEXIST')) throw error;
+}
