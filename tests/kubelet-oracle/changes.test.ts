@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { testSeed } from '../harness/seed.ts';
-import { unaccepted } from './accepted.ts';
+import { problemsOf } from './accepted.ts';
 import { changes } from './cases/changes.ts';
 import { seeded } from './cases/seeded.ts';
-import { differencesOf } from './differences.ts';
 import { canRun, withNodes } from './nodes.ts';
 import { inTurns, observe } from './observe.ts';
 
@@ -16,7 +15,7 @@ test.skipIf(!canRun)(
     await withNodes({ official: true }, ({ official, wherry }) =>
       inTurns(cases, async ({ name, podCase }) => {
         const [theirs, ours] = await Promise.all([official, wherry].map((side) => observe(side, name, podCase)));
-        found.push(...unaccepted(name, differencesOf(theirs, ours)).map((difference) => `${name}: ${difference}`));
+        found.push(...problemsOf(name, theirs, ours).map((difference) => `${name}: ${difference}`));
       }),
     );
     expect(found, 'repeat one with: npm run oracle:kubelet -- <case>').toEqual([]);

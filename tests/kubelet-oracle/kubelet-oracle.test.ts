@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { unaccepted } from './accepted.ts';
+import { problemsOf } from './accepted.ts';
 import { groups } from './cases/index.ts';
-import { differencesOf } from './differences.ts';
 import { canRun, withNodes } from './nodes.ts';
 import { observe } from './observe.ts';
 import { place } from './official-node.ts';
@@ -15,6 +14,8 @@ const share = [
   'mount-nested',
   'env-references',
   'log-bytes',
+  'node-logs',
+  'node-file-modes',
 ];
 const cases = Object.assign({}, ...Object.values(groups));
 
@@ -27,7 +28,7 @@ test.skipIf(!canRun)(
       const compared = share.map(async (name) => {
         const [theirs, ours] = await Promise.all([seen(official, name), seen(wherry, name)]);
         expect(theirs.status.phase, name).toBe('Succeeded');
-        return unaccepted(name, differencesOf(theirs, ours)).map((difference) => `${name}: ${difference}`);
+        return problemsOf(name, theirs, ours).map((difference) => `${name}: ${difference}`);
       });
       expect((await Promise.all(compared)).flat()).toEqual([]);
       const sharesOf = (cgroup) => readFileSync(`/sys/fs/cgroup/cpu/${cgroup}/cpu.shares`, 'utf8');

@@ -3,10 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { classesOf, reportText } from '../oracle/report.ts';
-import { unaccepted } from './accepted.ts';
+import { problemsOf } from './accepted.ts';
 import { groups } from './cases/index.ts';
 import { seeded } from './cases/seeded.ts';
-import { differencesOf } from './differences.ts';
 import { withNodes } from './nodes.ts';
 import { folder, keep, kept, type NamedCase, type SideName } from './observations.ts';
 import { inTurns, observe, type Side } from './observe.ts';
@@ -36,7 +35,7 @@ const chosen = all.filter(
 function differences(named: NamedCase): readonly string[] {
   const [official, wherry] = [kept('official', named), kept('wherry', named)];
   if (official === undefined || wherry === undefined) return ['not observed on both nodes'];
-  return unaccepted(named.name, differencesOf(official, wherry));
+  return problemsOf(named.name, official, wherry);
 }
 
 const observeAll = (sideName: SideName, side: Side, cases: readonly NamedCase[]): Promise<void> =>

@@ -48,7 +48,7 @@ export async function withNodes(
   const registry = createServer((_, response) => response.writeHead(404).end()).listen(registryPort, '127.0.0.1');
   let stopDrivers = (): void => {};
   try {
-    await Promise.all([once(registry, 'listening'), cluster.up()]);
+    await Promise.all([once(registry, 'listening'), upWithStrictUmask()]);
     await makeImages(scratch);
     if (onContainerd) for (const image of images) await cluster.wherryOk(['image', 'load', image]);
     const api = new ApiClient(cluster.credentials().server, cluster.credentials());
@@ -73,6 +73,12 @@ export async function withNodes(
     stopDrivers();
     await removeNodes();
   }
+}
+
+/** The modes that pods see must not depend on the umask of the user who starts their node. */
+async function upWithStrictUmask(): Promise<void> {
+  const own = process.umask(0o077);
+  await cluster.up().finally(() => process.umask(own));
 }
 
 async function removeNodes(): Promise<void> {

@@ -11,6 +11,7 @@ import { parseReserved } from './config/reservation.ts';
 import { kubeletConfigFormat } from './config-format.ts';
 import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
+import { verificationPolicyOf } from './images/plan/pull-verification.ts';
 import { startKubelet } from './kubelet.ts';
 import { kubeletAccess } from './server/authorize.ts';
 import type { Serving } from './server/routes.ts';
@@ -84,7 +85,7 @@ export function configOf(flags: Flags): KubeletConfig {
       ageMsMax: flags['image-maximum-gc-age'],
     },
     pullVerification: {
-      policy: flags['image-pull-credentials-verification-policy'],
+      policy: verificationPolicyOf(flags['image-pull-credentials-verification-policy']),
       allowlist: flags['preloaded-images-verification-allowlist'],
     },
     restartBackoffMsMax: flags['max-container-restart-period'],

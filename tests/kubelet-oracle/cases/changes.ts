@@ -293,7 +293,11 @@ const ends: Cases = {
   'change-disruption-then-delete': pod(serve, {}, {}, [ready, up, setCondition('DisruptionTarget', 'True'), deleted]),
 };
 
-const required = { envFrom: [{ prefix: 'X_', configMapRef: { name: 'map' } }] };
+// Without the volume, whose mount upstream may still be backing off from when the ConfigMap is back.
+const required = {
+  envFrom: [{ prefix: 'X_', configMapRef: { name: 'map' } }],
+  volumeMounts: [{ name: 'ask', mountPath: '/ask' }],
+};
 const subPath = { name: 'map', mountPath: '/v/one', subPath: 'a' };
 
 const neighbours: Cases = {

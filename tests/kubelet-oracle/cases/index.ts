@@ -1,6 +1,7 @@
 import type { Cases } from '../pod-case.ts';
 import { changes } from './changes.ts';
 import { deletion, exits, hooks, restarts } from './life.ts';
+import { node } from './node.ts';
 import { admission, image, network, resources } from './placement.ts';
 import { probes, streams } from './probes.ts';
 import { command, env, security } from './process.ts';
@@ -24,6 +25,7 @@ export const groups: Readonly<Record<string, Cases>> = {
   csi,
   'image-volumes': imageVolumes,
   runtime,
+  node,
   network,
   resources,
   admission,

@@ -17,6 +17,13 @@ export interface PullVerification {
 
 export const defaultVerification: PullVerification = { policy: 'NeverVerifyPreloadedImages', allowlist: [] };
 
+/** @throws Error for an unknown name */
+export function verificationPolicyOf(name: string): PullVerification['policy'] {
+  const policy = verificationPolicies.find((known) => known === name);
+  if (policy === undefined) throw new Error(`unknown image pull credential verification policy: ${name}`);
+  return policy;
+}
+
 /** @param wasPulled whether this kubelet has pulled the image */
 export function needsVerification(
   { policy, allowlist }: PullVerification,
