@@ -85,7 +85,7 @@ it.each([
 });
 
 it('reports a translation that its witness no longer needs', () => {
-  expect(problemsWith(() => undefined, 'log-bytes')).toEqual([
+  expect(problemsWith(() => undefined, 'node-logs')).toEqual([
     expect.stringMatching(/^no longer occurs: .*carriage return/),
   ]);
 });

@@ -4,7 +4,7 @@ import { isNewEvent, type Pair, type Translation, translations } from './transla
 
 /** Values that always differ between two nodes: names, addresses, ids and times. */
 const variable: readonly (readonly [RegExp, string])[] = [
-  [/(node|pods)-[12]\b/g, '$1-N'],
+  [/(node|pods)-[12](?![\da-z])/g, '$1-N'],
   [/[\w./-]*\/kubelet-oracle\/data\/node-N/g, '/var/lib/kubelet'],
   [/[\w./-]*kubelet-oracle-files/g, 'SCRATCH'],
   [/(?<![\da-f])[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g, 'UID'],

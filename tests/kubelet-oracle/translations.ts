@@ -103,7 +103,7 @@ export const translations: readonly Translation[] = [
   },
   {
     reason: 'containerd drops a carriage return at the end of a line of the log, and Wherry keeps every byte',
-    witness: 'log-bytes',
+    witness: 'node-logs',
     apply: withOutput('wherry', (text) => text.replaceAll('\r\n', '\n')),
   },
   {
