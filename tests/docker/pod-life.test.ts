@@ -137,8 +137,9 @@ describe('pod lifecycle', () => {
     await mkdir(folder, { recursive: true });
     const { metadata: _, ...pod } = podOf('', { containers: [{ name: 'main', ...node(untilTold) }] });
     // The kubelet would report a half-written manifest as an error.
-    await writeFile(`${file}.new`, JSON.stringify({ ...pod, metadata: { name: 'static', namespace } }));
-    await rename(`${file}.new`, file);
+    const draft = join(folder, '.static.json');
+    await writeFile(draft, JSON.stringify({ ...pod, metadata: { name: 'static', namespace } }));
+    await rename(draft, file);
     const isReady = () =>
       cluster.kubectlOk(['wait', '--for=condition=Ready', 'pod/static-node-1', '-n', namespace, '--timeout=5s']);
     await eventually('it is shown and ready', isReady);

@@ -35,13 +35,13 @@ export function problemsOf(
   name: string,
   official: Observation,
   wherry: Observation,
-  list = accepted,
+  { list = accepted, runtime = testRuntime } = {},
 ): readonly string[] {
   const found = differencesOf(official, wherry);
   const expected = list.filter(({ cases }) => cases.includes(name)).map(({ difference }) => difference);
   const unexpected = found.filter((difference) => !expected.includes(difference));
   // The list describes Wherry on Docker. On containerd it differs less.
-  if (testRuntime === 'containerd') return unexpected;
+  if (runtime === 'containerd') return unexpected;
   const unused = translations
     .filter(({ witness }) => witness === name)
     .filter((one) => differencesOf(official, wherry, one).length === found.length)

@@ -8,6 +8,7 @@ const exceptions = {
   'apiserver/src/audit/audit-log.ts': 'a log',
   'cli/src/host/spawn-detached.ts': 'a log',
   'cli/src/supervisor/keep-logs.ts': 'copies of logs',
+  'kubelet/src/logs/log-copy.ts': "containers' logs",
   'kubelet/src/runtime/cri/log-rotation.ts': "containers' logs",
   'store/src/wal': "the store's log and snapshots, which are simulated with a disk of their own",
   'cli/src/bundles': 'caches and build output, made before the other packages can be loaded',

@@ -165,7 +165,7 @@ const refused: readonly Refused[] = [
     spec: { securityContext: { seccompProfile: { type: 'Localhost', localhostProfile: 'none.json' } } },
     event: 'Failed',
     words: 'cannot load seccomp profile',
-    waiting: 'CreateContainerConfigError',
+    waiting: 'CreateContainerError',
   },
   {
     name: 'a folder over a file',
