@@ -6,7 +6,7 @@ import { controllerReference, type Owner } from '../pods/ownership.ts';
 import { canonicalJson, hashedName, safeHash } from '../pods/template-hash.ts';
 
 /** The default of revisionHistoryLimit. */
-const HISTORY_LIMIT_DEFAULT = 10;
+export const HISTORY_LIMIT_DEFAULT = 10;
 
 /** A strategic merge patch that restores the template on the owner; `kubectl rollout` reads it. */
 interface RevisionData {
@@ -88,12 +88,13 @@ export function templateOf(revision: ControllerRevision): PodTemplateSpec {
   return template;
 }
 
-/** The oldest unused revisions beyond the limit. */
+/** The oldest unused revisions beyond the limit. A negative limit keeps all. */
 export function surplusRevisions<R extends ControllerRevision>(
   existing: readonly R[],
   isLive: (revision: R) => boolean,
   limit = HISTORY_LIMIT_DEFAULT,
 ): readonly R[] {
+  if (limit < 0) return [];
   const unused = existing.filter((revision) => !isLive(revision)).sort(byRevisionNumber);
   return unused.slice(0, Math.max(0, unused.length - limit));
 }

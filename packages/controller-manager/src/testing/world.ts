@@ -35,6 +35,7 @@ export const testOptions: Options = {
   localMachines: '/machines',
   configureCloudRoutes: true,
   loadBalancerCidrs: ['192.0.2.8/30'],
+  hasMaxUnavailableStatefulSet: false,
   autoscaling: {
     syncPeriodMs: 15_000,
     downscaleStabilizationMs: 300_000,
@@ -149,6 +150,11 @@ export class World {
     const closing = this.#scope.close();
     await this.clock.advance(0);
     await closing;
+  }
+
+  /** The recorded events, each as `reason: message`. */
+  events(): readonly string[] {
+    return this.api.list(resources.events).map(({ reason, message }) => `${reason}: ${message}`);
   }
 
   async addNode(name: string): Promise<void> {

@@ -6,7 +6,6 @@ import {
   isPodActive,
   type Node,
   objectKey,
-  type Pod,
   resources,
   type Stored,
 } from '@wherry/api';
@@ -19,15 +18,8 @@ import { batchMs, forEachConcurrently, throwIfFailed } from '../../runtime/batch
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
-import type { Sync } from '../../runtime/sync.ts';
-import { targetNode } from './placement.ts';
+import { Backoffs } from './backoffs.ts';
 import { type DaemonSetPlan, planDaemonSet } from './plan.ts';
-
-/** Back-off for replacing a terminated daemon pod on one node. */
-const TERMINATED_BACKOFF = { baseMs: 1_000, maxMs: 15 * 60_000 };
-
-/** By DaemonSet and node: when a pod may next be replaced (monotonic clock), and the last delay. */
-type Backoffs = Map<string, { readonly untilMs: number; readonly waitMs: number }>;
 
 const podControl = new PodControl();
 
@@ -38,7 +30,7 @@ export function startDaemonSets(context: ControllerContext): void {
   const revisions = caches.of(resources.controllerrevisions);
   const controller = new Controller(context, 'daemonset-controller');
   const recorder = context.recorder('daemonset-controller');
-  const backoffs: Backoffs = new Map();
+  const backoffs = new Backoffs();
   // Each reconcile reads all nodes. Pods that must be replaced, and changes of the spec, do not wait.
   controller.watch(
     sets,
@@ -69,53 +61,33 @@ async function reconcile(workload: Workload<DaemonSet>, backoffs: Backoffs): Pro
   const { caches, clock } = sync.context;
   const owned = await claimPodsAndRevisions(workload, set.spec.selector, workload.candidates(resources.pods));
   if (owned === undefined) return undefined;
-  const plan = planDaemonSet({ set, owner, ...owned, nodes: caches.of(resources.nodes).list(), nowMs: clock.now() });
-  const waits = await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
-  if (plan.requeueAfterMs !== undefined) waits.push(plan.requeueAfterMs);
-  return waits.length === 0 ? undefined : { requeueAfterMs: Math.min(...waits) };
+  const plan = planDaemonSet({
+    set,
+    owner,
+    ...owned,
+    nodes: caches.of(resources.nodes).list(),
+    backoffLeftMs: (node) => backoffs.leftMs(set, node, clock.monotonicMs()),
+    nowMs: clock.now(),
+  });
+  await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
+  return { requeueAfterMs: plan.requeueAfterMs };
 }
 
-/** @returns the remaining back-off of each terminated pod that was not deleted yet */
-async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs: Backoffs): Promise<number[]> {
-  const { sync } = workload;
+async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs: Backoffs): Promise<void> {
+  const { sync, object: set } = workload;
   if (!(await ensureRevision(sync, plan.revision))) {
-    const status = workload.object.status ?? EMPTY_STATUS;
-    await workload.writeStatus({ ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
-    return [];
+    const status = set.status ?? EMPTY_STATUS;
+    return workload.writeStatus({ ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
   }
   const created = await podControl.createAll(workload, plan.create);
-  const waits: number[] = [];
-  await forEachConcurrently(plan.delete, async ({ pod, terminated, event }) => {
-    const leftMs = terminated ? backoffLeftMs(backoffs, sync, pod) : 0;
-    if (leftMs > 0) {
-      waits.push(leftMs);
-      return;
-    }
+  await forEachConcurrently(plan.delete, ({ pod, backoffNode, event }) => {
+    if (backoffNode !== undefined) backoffs.extend(set, backoffNode, sync.context.clock.monotonicMs());
     if (event !== undefined) workload.events([event]);
-    await podControl.delete(workload, pod);
+    return podControl.delete(workload, pod);
   });
   if (plan.status !== undefined) await workload.writeStatus(plan.status);
   await pruneRevisions(sync, plan.deleteRevisions);
   throwIfFailed(created);
-  return waits;
-}
-
-/**
- * Applies the back-off, which resets after twice its maximum without a failure.
- * @returns 0 if the pod may be deleted now
- */
-function backoffLeftMs(backoffs: Backoffs, { key, context }: Sync, pod: Stored<Pod>): number {
-  const { baseMs, maxMs } = TERMINATED_BACKOFF;
-  const backoffKey = `${key} ${targetNode(pod) ?? ''}`;
-  const nowMs = context.clock.monotonicMs();
-  const untilMs = backoffs.get(backoffKey)?.untilMs ?? nowMs;
-  if (untilMs > nowMs) return untilMs - nowMs;
-  // Expired entries are dropped here, or those of deleted nodes and DaemonSets would stay.
-  for (const [other, backoff] of backoffs) if (nowMs - backoff.untilMs > 2 * maxMs) backoffs.delete(other);
-  const known = backoffs.get(backoffKey);
-  const waitMs = known === undefined ? baseMs : Math.min(known.waitMs * 2, maxMs);
-  backoffs.set(backoffKey, { untilMs: nowMs + waitMs, waitMs });
-  return 0;
 }
 
 const EMPTY_STATUS: DaemonSetStatus = {

@@ -33,7 +33,8 @@ const plan = (
   nodes: readonly Stored<Node>[],
   pods: readonly Stored<Pod>[] = [],
   revisions: readonly Stored<ControllerRevision>[] = [],
-): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, nowMs: 0 });
+  backoffLeftMs = (_node: string) => 0,
+): DaemonSetPlan => planDaemonSet({ set, owner, nodes, pods, revisions, backoffLeftMs, nowMs: 0 });
 const v1 = asStored(plan(setOf(), []).revision.of);
 const v2 = asStored({ ...plan(setOf('v2'), []).revision.of, revision: 2 });
 
@@ -144,9 +145,34 @@ describe('planDaemonSet, update', () => {
       ['-on-a'],
     ],
     ['with surge: then the old one goes', rolling(0, 1), [...all, fresh('a')], ['-on-a']],
+    [
+      'with surge: a terminating pod is replaced at once',
+      rolling(0, 1),
+      [podOf('a', { revision: v2, deleting: true }), fresh('b'), fresh('c')],
+      ['+a'],
+    ],
   ];
   it.each(cases)('%s', (_, set, pods, expected) => {
     expect(told(plan(set, three, pods, [v1, v2]))).toEqual(expected);
+  });
+  it.each([
+    ['a failed pod waits', setOf(), podOf('a', { phase: 'Failed', ready: false }), []],
+    ['a succeeded pod does not', setOf(), podOf('a', { phase: 'Succeeded', ready: false }), ['-on-a']],
+    ['nor does one of an old template', rolling(1), podOf('a', { phase: 'Failed', ready: false }), ['-on-a']],
+    ['the other nodes go on', rolling(2), podOf('a', { phase: 'Failed', ready: false, revision: v2 }), ['-on-b']],
+  ])('during the back-off of a node, %s', (_, set, pod, expected) => {
+    const result = plan(set, three, [pod, podOf('b'), podOf('c')], [v1, v2], (node) => (node === 'a' ? 8_000 : 0));
+    expect(told(result)).toEqual(expected);
+    expect(result.requeueAfterMs).toBe(pod.status.phase === 'Failed' ? 8_000 : undefined);
+  });
+  it('with surge, keeps an old pod on a tainted node until enough others are available', () => {
+    const nodes = [nodeOf('a', [{ key: 'x', effect: 'NoSchedule' }]), nodeOf('b')];
+    expect(told(plan(rolling(0, 1), nodes, [podOf('a'), fresh('b', false)], [v1, v2]))).toEqual([]);
+    expect(told(plan(rolling(0, 1), nodes, [podOf('a'), fresh('b')], [v1, v2]))).toEqual(['-on-a']);
+  });
+  it('counts the revisions that pods still use against revisionHistoryLimit', () => {
+    const result = plan(setOf('v3', { revisionHistoryLimit: 1 }), three, all, [v1, v2]);
+    expect(result.deleteRevisions).toEqual([v2]);
   });
   it.each([0, 1])('removes an old pod from a node that takes no new one, with a surge of %d', (surge) => {
     const tainted = [nodeOf('a', [{ key: 'x', effect: 'NoSchedule' }])];
@@ -181,7 +207,7 @@ it('tolerates a node that is not ready for ever, regardless of the template', ()
 });
 
 it('cuts a long name to fit the hash of a revision', () => {
-  const input = { set: setOf(), nodes: three, pods: [], revisions: [], nowMs: 0 };
+  const input = { set: setOf(), nodes: three, pods: [], revisions: [], backoffLeftMs: () => 0, nowMs: 0 };
   const { revision, create } = planDaemonSet({ ...input, owner: { ...owner, name: 'a'.repeat(253) } });
   expect(revision.of.metadata?.name).toHaveLength(253);
   expect(create[0]?.metadata?.generateName).toBe(`${'a'.repeat(253)}-`);

@@ -11,10 +11,15 @@ import {
   type Stored,
   scaledValue,
 } from '@wherry/api';
-import { parseApiTime } from '@wherry/formats';
+import { byBytes, parseApiTime } from '@wherry/formats';
 import type { Owner } from '../../pods/ownership.ts';
 import { nextAvailabilityMs } from '../../pods/readiness.ts';
-import { type CurrentRevision, findCurrentRevision, surplusRevisions } from '../../revisions/revisions.ts';
+import {
+  type CurrentRevision,
+  findCurrentRevision,
+  HISTORY_LIMIT_DEFAULT,
+  surplusRevisions,
+} from '../../revisions/revisions.ts';
 import type { PlannedEvent } from '../../status/events.ts';
 import { omitZeros, sameStatus } from '../../status/zeros.ts';
 import { daemonPod, isPodUpdated, REVISION_LABEL } from './new-pods.ts';
@@ -32,14 +37,16 @@ export interface DaemonSetInput {
   /** The pods that the DaemonSet owns. */
   readonly pods: readonly Stored<Pod>[];
   readonly revisions: readonly Stored<ControllerRevision>[];
+  /** How long a failed pod on this node must still be kept. */
+  readonly backoffLeftMs: (node: string) => number;
   readonly nowMs: number;
 }
 
 export interface DaemonDeletion {
   readonly pod: Stored<Pod>;
-  /** The pod failed or succeeded, so it is replaced with a per-node back-off. */
-  readonly terminated: boolean;
-  readonly event: PlannedEvent | undefined;
+  /** The node whose back-off this deletion of a failed pod doubles. */
+  readonly backoffNode?: string;
+  readonly event?: PlannedEvent;
 }
 
 export interface DaemonSetPlan {
@@ -83,21 +90,37 @@ export function planDaemonSet(input: DaemonSetInput): DaemonSetPlan {
   const updated = idle && !owner.deleting ? update(view) : NOTHING;
   const create = [...managed.create, ...updated.create].slice(0, BURST_PODS_MAX);
   const status = computeStatus(view);
-  const inUse = new Set(input.pods.map(hashOf));
-  const isLive = (revision: ControllerRevision) => inUse.has(revision.metadata?.labels?.[REVISION_LABEL] ?? '');
   return {
     revision: { ...found.step, of: found.revision },
-    deleteRevisions: surplusRevisions(
-      revisions.filter(({ metadata }) => metadata?.name !== found.revision.metadata?.name),
-      isLive,
-      set.spec?.revisionHistoryLimit,
-    ),
+    deleteRevisions: owner.deleting ? [] : revisionsToDelete(input, found.revision),
     create: create.map((node) => daemonPod(set, owner, hash, node)),
     delete: [...managed.delete, ...updated.delete].slice(0, BURST_PODS_MAX),
     status: owner.deleting || sameStatus(status, set.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
-    requeueAfterMs: nextAvailabilityMs(input.pods, view.minReadySeconds, input.nowMs),
+    requeueAfterMs: requeueAfterMs(view),
     why: `${view.nodePods.filter(({ shouldRun }) => shouldRun).length} nodes are eligible, ${input.pods.length} pods exist`,
   };
+}
+
+/** Old revisions that pods still use are kept, but count against revisionHistoryLimit. */
+function revisionsToDelete(
+  { set, pods, revisions }: DaemonSetInput,
+  current: ControllerRevision,
+): readonly Stored<ControllerRevision>[] {
+  const inUse = new Set(pods.map(hashOf));
+  const isLive = (revision: ControllerRevision) => inUse.has(revision.metadata?.labels?.[REVISION_LABEL] ?? '');
+  const old = revisions.filter(({ metadata }) => metadata.name !== current.metadata?.name);
+  const limit = set.spec?.revisionHistoryLimit ?? HISTORY_LIMIT_DEFAULT;
+  return surplusRevisions(old, isLive, Math.max(0, limit - old.filter(isLive).length));
+}
+
+/** The time until a pod becomes available, or the back-off of a failed one ends. */
+function requeueAfterMs(view: View): number | undefined {
+  const backoffs = view.nodePods
+    .filter(({ pods }) => pods.some((pod) => pod.status?.phase === 'Failed'))
+    .map(({ node }) => view.backoffLeftMs(node));
+  const available = nextAvailabilityMs(view.pods, view.minReadySeconds, view.nowMs) ?? 0;
+  const waits = [...backoffs, available].filter((ms) => ms > 0);
+  return waits.length === 0 ? undefined : Math.min(...waits);
 }
 
 interface Changes {
@@ -133,26 +156,25 @@ function manage(view: View): Changes {
   const remove: DaemonDeletion[] = [];
   for (const { node, shouldRun, shouldContinueRunning, pods } of view.nodePods) {
     const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
-    if (shouldRun && pods.length === 0) create.push(node);
+    const running = alive.filter((pod) => !isPodTerminal(pod));
+    // With maxSurge two pods may share a node, so the new one does not wait until its predecessor is gone.
+    if (shouldRun && (view.surge > 0 ? running : pods).length === 0) create.push(node);
     if (!shouldContinueRunning) {
-      remove.push(...alive.map((pod) => ({ pod, terminated: false, event: undefined })));
+      remove.push(...alive.map((pod) => ({ pod })));
       continue;
     }
-    const terminated = alive.filter(isPodTerminal);
-    remove.push(...terminated.map((pod) => ({ pod, terminated: true, event: terminatedEvent(pod, node) })));
-    remove.push(
-      ...surplus(
-        view,
-        alive.filter((pod) => !terminated.includes(pod)),
-      ),
-    );
+    for (const pod of alive.filter(isPodTerminal)) {
+      const event = terminatedEvent(pod, node);
+      if (pod.status?.phase === 'Succeeded') remove.push({ pod, event });
+      else if (view.backoffLeftMs(node) === 0) remove.push({ pod, event, backoffNode: node });
+    }
+    remove.push(...surplus(view, running));
   }
   const known = new Set(view.nodePods.map(({ node }) => node));
   for (const pod of view.pods) {
     // A pod pinned to a deleted node would stay pending forever. Bound pods are left to the pod garbage collector.
     const isNodeGone = (pod.spec?.nodeName ?? '') === '' && !known.has(targetNode(pod) ?? '');
-    if (isNodeGone && pod.metadata.deletionTimestamp === undefined)
-      remove.push({ pod, terminated: false, event: undefined });
+    if (isNodeGone && pod.metadata.deletionTimestamp === undefined) remove.push({ pod });
   }
   return { create, delete: remove };
 }
@@ -175,7 +197,7 @@ function terminatedEvent(pod: Stored<Pod>, node: string): PlannedEvent {
 /** Duplicate pods on one node. The oldest is kept; with maxSurge, one old and one new pod are. */
 function surplus(view: View, alive: readonly Stored<Pod>[]): readonly DaemonDeletion[] {
   if (alive.length <= 1) return [];
-  const sorted = [...alive].sort((left, right) => sortKey(left) - sortKey(right));
+  const sorted = [...alive].sort(byAge);
   const keep = new Set<Stored<Pod>>();
   if (view.surge > 0) {
     const updatedPod = sorted.find((pod) => isUpdated(view, pod));
@@ -188,13 +210,18 @@ function surplus(view: View, alive: readonly Stored<Pod>[]): readonly DaemonDele
     const [oldest] = sorted;
     if (oldest !== undefined) keep.add(oldest);
   }
-  return sorted.filter((pod) => !keep.has(pod)).map((pod) => ({ pod, terminated: false, event: undefined }));
+  return sorted.filter((pod) => !keep.has(pod)).map((pod) => ({ pod }));
 }
 
-function sortKey(pod: Stored<Pod>): number {
-  // Bound pods sort before unbound ones.
-  const bound = (pod.spec?.nodeName ?? '') === '' ? 1e15 : 0;
-  return bound + (parseApiTime(pod.metadata.creationTimestamp) ?? 0);
+/** Bound pods come first, then the oldest. */
+function byAge(left: Stored<Pod>, right: Stored<Pod>): number {
+  const isUnbound = (pod: Stored<Pod>) => Number(!pod.spec?.nodeName);
+  const createdMs = (pod: Stored<Pod>) => parseApiTime(pod.metadata.creationTimestamp) ?? 0;
+  return (
+    isUnbound(left) - isUnbound(right) ||
+    createdMs(left) - createdMs(right) ||
+    byBytes(left.metadata.name, right.metadata.name)
+  );
 }
 
 function update(view: View): Changes {
@@ -209,8 +236,8 @@ function updateWithoutSurge(view: View): Changes {
   const healthy: Stored<Pod>[] = [];
   for (const { shouldRun, pods } of view.nodePods) {
     if (!shouldRun && pods.length === 0) continue;
-    const { updatedPod, old } = versions(view, pods);
-    if ((updatedPod === undefined) === (old === undefined)) unavailable++;
+    const { updatedPod, old, hasDuplicates } = versions(view, pods);
+    if (hasDuplicates || (updatedPod === undefined) === (old === undefined)) unavailable++;
     else if (updatedPod !== undefined) unavailable += Number(!isAvailable(view, updatedPod));
     else if (old !== undefined) {
       if (isAvailable(view, old)) healthy.push(old);
@@ -222,36 +249,50 @@ function updateWithoutSurge(view: View): Changes {
   }
   const count = Math.max(0, view.unavailable - unavailable);
   const pods = [...unhealthy, ...healthy.slice(0, count)];
-  return { create: [], delete: pods.map((pod) => ({ pod, terminated: false, event: undefined })) };
+  return { create: [], delete: pods.map((pod) => ({ pod })) };
 }
 
 /** Creates new pods beside old ones within maxSurge, and deletes an old pod once its replacement is available. */
 function updateWithSurge(view: View): Changes {
   let surging = 0;
+  let available = 0;
   const urgent: string[] = [];
   const candidates: string[] = [];
-  const remove: DaemonDeletion[] = [];
+  const remove: Stored<Pod>[] = [];
+  // Available old pods on nodes that take no new one.
+  const stranded: Stored<Pod>[] = [];
   for (const { node, shouldRun, pods } of view.nodePods) {
-    const { updatedPod, old } = versions(view, pods);
+    const { updatedPod, old, hasDuplicates } = versions(view, pods);
+    if (hasDuplicates) {
+      surging++;
+      continue;
+    }
+    const serving = old ?? updatedPod;
+    if (serving !== undefined && isAvailable(view, serving)) available++;
     if (old === undefined) continue;
-    if (updatedPod === undefined && !shouldRun) remove.push({ pod: old, terminated: false, event: undefined });
+    if (updatedPod === undefined && !shouldRun) (isAvailable(view, old) ? stranded : remove).push(old);
     else if (updatedPod === undefined) (isAvailable(view, old) ? candidates : urgent).push(node);
-    else if (isAvailable(view, updatedPod)) remove.push({ pod: old, terminated: false, event: undefined });
+    else if (isAvailable(view, updatedPod)) remove.push(old);
     else surging++;
   }
+  const spare = available - view.nodePods.filter(({ shouldRun }) => shouldRun).length;
+  remove.push(...stranded.slice(0, Math.max(0, spare)));
   const count = Math.max(0, view.surge - surging);
-  return { create: [...urgent, ...candidates.slice(0, count)], delete: remove };
+  return { create: [...urgent, ...candidates.slice(0, count)], delete: remove.map((pod) => ({ pod })) };
 }
 
-function versions(
-  view: View,
-  pods: readonly Stored<Pod>[],
-): { readonly updatedPod: Stored<Pod> | undefined; readonly old: Stored<Pod> | undefined } {
+interface Versions {
+  readonly updatedPod: Stored<Pod> | undefined;
+  readonly old: Stored<Pod> | undefined;
+  /** The node has several new or several old pods, so the update leaves it alone. */
+  readonly hasDuplicates: boolean;
+}
+
+function versions(view: View, pods: readonly Stored<Pod>[]): Versions {
   const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
-  return {
-    updatedPod: alive.find((pod) => isUpdated(view, pod)),
-    old: alive.find((pod) => !isUpdated(view, pod)),
-  };
+  const updated = alive.filter((pod) => isUpdated(view, pod));
+  const old = alive.filter((pod) => !isUpdated(view, pod));
+  return { updatedPod: updated[0], old: old[0], hasDuplicates: updated.length > 1 || old.length > 1 };
 }
 
 function isAvailable(view: View, pod: Stored<Pod>): boolean {
@@ -269,7 +310,7 @@ function hashOf(pod: Stored<Pod>): string {
 function computeStatus(view: View): DaemonSetStatus {
   const counts = { desired: 0, current: 0, misscheduled: 0, ready: 0, available: 0, updated: 0 };
   for (const { shouldRun, pods } of view.nodePods) {
-    const [oldest] = [...pods].sort((left, right) => sortKey(left) - sortKey(right));
+    const [oldest] = [...pods].sort(byAge);
     if (!shouldRun) {
       counts.misscheduled += Number(oldest !== undefined);
       continue;
