@@ -65,3 +65,11 @@ test('a machine that goes long after its node has failed is noticed', async () =
     await outcome({ spec: own, status: readiness('Unknown') }, () => (++calls < 8 ? [machine] : [])),
   ).toBeUndefined();
 });
+
+test('a node whose provided IP its machine does not have yet is tried again', async () => {
+  let calls = 0;
+  const metadata = { annotations: { [PROVIDED_NODE_IP]: '10.0.0.1' } };
+  const machines = () => [++calls < 5 ? { ...machine, addresses: [] } : machine];
+  const node = await outcome({ metadata, spec: { taints: [uninitializedTaint] } }, machines);
+  expect(node.spec).toEqual({ ...own, taints: [] });
+});

@@ -39,7 +39,10 @@ export interface Initialization {
   readonly spec: { readonly providerID: string; readonly taints: readonly Taint[] };
 }
 
-/** @returns undefined if no machine has the node's name or ID, and the addresses that its kubelet was given */
+/**
+ * @returns undefined if no machine has the node's name or ID
+ * @throws if the machine lacks an address that the kubelet was given
+ */
 export function planInitialization(
   node: Node,
   cluster: string,
@@ -47,7 +50,13 @@ export function planInitialization(
 ): Initialization | undefined {
   const machine = machineOf(node, cluster, machines);
   const ips = node.metadata?.annotations?.[PROVIDED_NODE_IP]?.split(',') ?? machine?.addresses ?? [];
-  if (machine === undefined || !ips.every((ip) => machine.addresses.includes(ip))) return undefined;
+  if (machine === undefined) return undefined;
+  const foreign = ips.find((ip) => !machine.addresses.includes(ip));
+  if (foreign !== undefined) {
+    throw new Error(
+      `Cannot initialize node ${node.metadata?.name}: its --node-ip ${foreign} is not among its machine's addresses [${machine.addresses.join(', ')}]`,
+    );
+  }
   return {
     addresses: [
       ...ips.map((address) => ({ type: 'InternalIP', address })),
