@@ -41,8 +41,9 @@ it.each([1, 2])('a pod gets one claim from its template, also after a crash at w
     generateName: 'p-gpu-',
     labels: { a: 'b' },
     annotations: { 'resource.kubernetes.io/pod-claim-name': 'gpu' },
-    ownerReferences: [{ uid: pod.metadata.uid, controller: true, blockOwnerDeletion: true }],
   };
+  const owner = { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: pod.metadata.uid, controller: true };
+  expect(claims()[0].metadata.ownerReferences).toEqual([owner]);
   expect(claims()).toMatchObject([{ metadata, spec }]);
   expect(world.api.list(resources.pods)[0].status.resourceClaimStatuses).toEqual([
     { name: 'gpu', resourceClaimName: claims()[0].metadata.name },

@@ -2,7 +2,6 @@ import {
   claimOwnerProblem,
   claimReferences,
   controllerOf,
-  controllerReference,
   hasFinalizer,
   isBeingDeleted,
   isPodTerminal,
@@ -13,7 +12,6 @@ import {
   type ResourceClaimConsumerReference,
   type ResourceClaimStatus,
   type ResourceClaimTemplate,
-  resources,
   type Stored,
 } from '@wherry/api';
 
@@ -65,14 +63,15 @@ export function planPod(pod: Stored<Pod>, listers: ClaimListers): readonly PodSt
 }
 
 function claimFrom({ spec }: ResourceClaimTemplate, pod: Stored<Pod>, entry: string): ResourceClaim {
-  const { name, namespace = '' } = pod.metadata;
+  const { name, namespace = '', uid } = pod.metadata;
   const whole = `${name}-${entry}-`;
   // Both parts are shortened in proportion, so that a long pod name does not displace the entry's name.
   const cut = (part: string) => part.slice(0, Math.floor((part.length * PREFIX_LENGTH_MAX) / whole.length));
   const metadata = {
     namespace,
     generateName: whole.length > PREFIX_LENGTH_MAX ? `${cut(name)}-${cut(entry)}` : whole,
-    ownerReferences: [controllerReference(resources.pods, pod)],
+    // Without blockOwnerDeletion, which would need the permission to update the pod's finalizers.
+    ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name, uid, controller: true }],
     annotations: { ...spec.metadata?.annotations, [ENTRY_ANNOTATION]: entry },
     ...(spec.metadata?.labels !== undefined && { labels: spec.metadata.labels }),
   };
