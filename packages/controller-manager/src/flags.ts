@@ -188,8 +188,11 @@ export interface Files {
   readonly clusterSigning: Options['clusterSigning'];
 }
 
-/** @throws Error that lists every invalid setting */
-export function parseOptions(values: Flags, files: Files): Options {
+/**
+ * @param disabledGates without it, every feature gate has its default
+ * @throws Error that lists every invalid setting
+ */
+export function parseOptions(values: Flags, files: Files, disabledGates?: ReadonlySet<string>): Options {
   const problems: string[] = [];
   const rate = (
     name:
@@ -250,6 +253,7 @@ export function parseOptions(values: Flags, files: Files): Options {
     clusterName: values['cluster-name'],
     localMachines: (isLocal && machines) || undefined,
     loadBalancerCidrs: isLocal ? values['load-balancer-cidrs'] : [],
+    hasMaxUnavailableStatefulSet: disabledGates?.has('MaxUnavailableStatefulSet') === false,
     autoscaling: {
       syncPeriodMs: values['horizontal-pod-autoscaler-sync-period'],
       downscaleStabilizationMs: values['horizontal-pod-autoscaler-downscale-stabilization'],

@@ -9,7 +9,7 @@ import { listMachines } from './runtime/node-machines.ts';
 runDaemon({
   name: NAME,
   flags,
-  featureGates: ['DynamicResourceAllocation'],
+  featureGates: ['DynamicResourceAllocation', 'MaxUnavailableStatefulSet'],
   cachesPods: true,
   hasBuildInfo: true,
   start: (values, host) =>

@@ -18,7 +18,7 @@ export async function runControllerManager(
 ): Promise<void> {
   const { metrics } = host;
   const { runHostCommand, cryptography, listMachines } = platform;
-  const options = parseOptions(values, readFiles(values, platform));
+  const options = parseOptions(values, readFiles(values, platform), host.disabledGates);
   const parts = bugParts(bugs, values.bug, host.faults);
   const client = platform.connect(values.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);

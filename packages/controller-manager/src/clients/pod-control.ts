@@ -2,6 +2,7 @@
 
 import {
   ignoreErrors,
+  isAlreadyExists,
   isConflict,
   isInvalid,
   isNamespaceTerminating,
@@ -51,8 +52,8 @@ export class PodControl {
       const { metadata } = await sync.create(resources.pods, pod);
       workload.event('Normal', 'SuccessfulCreate', this.#messages.created(metadata.name, owner.name));
     } catch (error) {
-      // A terminating namespace rejects all creations; upstream records no event for that.
-      if (!isNamespaceTerminating(error)) {
+      // A terminating namespace rejects all creations; upstream records no event for that, nor for a name that is taken.
+      if (!isNamespaceTerminating(error) && !isAlreadyExists(error)) {
         const message = this.#messages.notCreated(pod.metadata?.name ?? '', owner.name, messageOf(error));
         workload.event('Warning', 'FailedCreate', message);
       }

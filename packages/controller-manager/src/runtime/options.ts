@@ -33,6 +33,8 @@ export interface Options {
   readonly configureCloudRoutes: boolean;
   /** CIDRs for Services of type LoadBalancer; empty disables the built-in provider. */
   readonly loadBalancerCidrs: readonly string[];
+  /** The feature gate MaxUnavailableStatefulSet is on. */
+  readonly hasMaxUnavailableStatefulSet: boolean;
   readonly autoscaling: Autoscaling;
   readonly concurrent: ConcurrentSyncs;
 }

@@ -6,6 +6,7 @@ import {
   isNamespaceTerminating,
   isNotFound,
   objectKey,
+  type PersistentVolumeClaim,
   resources,
   type StatefulSet,
   type StatefulSetStatus,
@@ -15,7 +16,7 @@ import { messageOf } from '@wherry/formats';
 import { PodControl, type PodEventMessages } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
-import { type BatchResult, forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
+import { type BatchResult, forEachConcurrently, slowStart, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
@@ -24,10 +25,10 @@ import { ordinalOf } from './identity.ts';
 import { planStatefulSet, type StatefulSetPlan } from './plan.ts';
 
 const POD_EVENT_MESSAGES: PodEventMessages = {
-  created: (pod, set) => `create Pod ${pod} in StatefulSet ${set} successful`,
-  notCreated: (pod, set, error) => `create Pod ${pod} in StatefulSet ${set} failed error: ${error}`,
-  deleted: (pod, set) => `delete Pod ${pod} in StatefulSet ${set} successful`,
-  notDeleted: (pod, set, error) => `delete Pod ${pod} in StatefulSet ${set} failed error: ${error}`,
+  created: (pod, set) => `Create Pod ${pod} in StatefulSet ${set} successful`,
+  notCreated: (pod, set, error) => `Create Pod ${pod} in StatefulSet ${set} failed error: ${error}`,
+  deleted: (pod, set) => `Delete Pod ${pod} in StatefulSet ${set} successful`,
+  notDeleted: (pod, set, error) => `Delete Pod ${pod} in StatefulSet ${set} failed error: ${error}`,
 };
 
 const podControl = new PodControl(POD_EVENT_MESSAGES);
@@ -54,12 +55,13 @@ export function startStatefulSets(context: ControllerContext): void {
 
 async function reconcile(workload: Workload<StatefulSet>): Promise<Outcome | undefined> {
   const { sync, object: set, owner } = workload;
-  const { caches, clock } = sync.context;
+  const { caches, clock, options } = sync.context;
   const candidates = workload.candidates(resources.pods).filter((pod) => ordinalOf(set, pod) !== undefined);
   const owned = await claimPodsAndRevisions(workload, set.spec.selector, candidates);
   if (owned === undefined) return undefined;
   const claimOf = (name: string) => caches.of(resources.persistentvolumeclaims).get(`${owner.namespace}/${name}`);
-  const plan = planStatefulSet({ set, owner, ...owned, claimOf, nowMs: clock.now() });
+  const hasMaxUnavailable = options.hasMaxUnavailableStatefulSet;
+  const plan = planStatefulSet({ set, owner, ...owned, claimOf, hasMaxUnavailable, nowMs: clock.now() });
   await act(workload, plan).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
   return { requeueAfterMs: plan.requeueAfterMs };
 }
@@ -81,7 +83,7 @@ async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Prom
   }
   await forEachConcurrently(plan.relabel, async ({ pod, labels }) => {
     await podControl.patch(sync, pod, 'relabel', { metadata: { labels } });
-    const message = `update Pod ${pod.metadata.name} in StatefulSet ${owner.name} successful`;
+    const message = `Update Pod ${pod.metadata.name} in StatefulSet ${owner.name} successful`;
     workload.event('Normal', 'SuccessfulUpdate', message);
   });
   for (const { pod, error } of plan.failures) {
@@ -96,22 +98,34 @@ async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Prom
 
 /** Creates the claims before the pods that mount them. */
 async function createClaimsAndPods(workload: Workload, plan: StatefulSetPlan): Promise<BatchResult> {
-  const { sync, owner } = workload;
+  const { createClaims } = plan;
+  const claimed = await slowStart(createClaims.length, (index) =>
+    createClaim(workload, createClaims[index] as PersistentVolumeClaim),
+  );
+  return claimed.failed ? claimed : podControl.createAll(workload, plan.create);
+}
+
+async function createClaim(workload: Workload, claim: PersistentVolumeClaim): Promise<void> {
+  const set = workload.owner.name;
+  const name = claim.metadata?.name ?? '';
+  const pod = `${set}${name.slice(name.lastIndexOf('-'))}`;
   try {
-    await forEachConcurrently(plan.createClaims, async (claim) => {
-      const created = await sync.create(resources.persistentvolumeclaims, claim).catch(ignoreErrors(isAlreadyExists));
-      if (created === undefined) return;
-      const { name } = created.metadata;
-      const pod = plan.create.find(({ spec }) =>
-        spec?.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === name),
-      );
-      const message = `create Claim ${name} Pod ${pod?.metadata?.name ?? ''} in StatefulSet ${owner.name} success`;
-      workload.event('Normal', 'SuccessfulCreate', message);
-    });
+    await workload.sync.create(resources.persistentvolumeclaims, claim);
+    workload.event('Normal', 'SuccessfulCreate', `Create Claim ${name} Pod ${pod} in StatefulSet ${set} success`);
   } catch (error) {
-    const message = `create Claim for StatefulSet ${owner.name} failed error: ${messageOf(error)}`;
-    if (!isNamespaceTerminating(error)) workload.event('Warning', 'FailedCreate', message);
-    return { succeeded: 0, failed: true, failure: error };
+    if (isAlreadyExists(error)) return;
+    if (isNamespaceTerminating(error)) throw error;
+    const why = messageOf(error);
+    workload.event(
+      'Warning',
+      'FailedCreate',
+      `Create Claim ${name} for Pod ${pod} in StatefulSet ${set} failed error: ${why}`,
+    );
+    workload.event(
+      'Warning',
+      'FailedCreate',
+      POD_EVENT_MESSAGES.notCreated(pod, set, `failed to create PVC ${name}: ${why}`),
+    );
+    throw error;
   }
-  return podControl.createAll(workload, plan.create);
 }

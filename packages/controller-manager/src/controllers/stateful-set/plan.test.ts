@@ -39,6 +39,7 @@ const plan = (
   pods: readonly Stored<Pod>[] = [],
   revisions: readonly Stored<ControllerRevision>[] = [],
   claims: readonly PersistentVolumeClaim[] = [],
+  hasMaxUnavailable = false,
 ): StatefulSetPlan =>
   planStatefulSet({
     set,
@@ -46,6 +47,7 @@ const plan = (
     pods,
     revisions,
     claimOf: (name) => claims.find(({ metadata }) => metadata?.name === name),
+    hasMaxUnavailable,
     nowMs: 0,
   });
 
@@ -108,6 +110,9 @@ describe('planStatefulSet, scaling', () => {
 describe('planStatefulSet, update', () => {
   const all = [podOf(0), podOf(1), podOf(2)];
   const status = { replicas: 3, currentRevision: v1.metadata?.name ?? '' };
+  const unavailable = (maxUnavailable: number | string) => ({
+    updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable } },
+  });
   const cases: readonly (readonly [string, Partial<StatefulSetSpec>, readonly Stored<Pod>[], readonly string[]])[] = [
     ['from the top', {}, all, ['-db-2']],
     ['not while one is unwell', {}, [podOf(0), podOf(1), podOf(2, 'starting', v2)], []],
@@ -118,28 +123,58 @@ describe('planStatefulSet, update', () => {
       [podOf(0), podOf(1), podOf(2, 'ready', v2)],
       [],
     ],
+    ['one at a time despite a stored maxUnavailable', unavailable(2), all, ['-db-2']],
     [
-      'two at once',
-      { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 2 } } },
-      all,
-      ['-db-2', '-db-1'],
-    ],
-    [
-      'a share of them, rounded down',
-      { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '50%' } } },
-      all,
+      'in parallel: from the top, despite broken ones below',
+      parallel,
+      [podOf(0, 'starting'), podOf(1), podOf(2)],
       ['-db-2'],
     ],
+    ['in parallel: a broken one on top', parallel, [podOf(0), podOf(1, 'starting'), podOf(2, 'starting')], ['-db-2']],
     [
-      'in parallel: broken ones first and at once',
+      'in parallel: none below a new broken one',
       parallel,
-      [podOf(0, 'starting'), podOf(1, 'starting'), podOf(2)],
-      ['-db-1', '-db-0'],
+      [podOf(0, 'starting'), podOf(1), podOf(2, 'starting', v2)],
+      [],
     ],
+    ['in parallel: none below a terminating one', parallel, [podOf(0), podOf(1), podOf(2, 'ending')], []],
     ['only on deletion with OnDelete', { updateStrategy: { type: 'OnDelete' } }, all, []],
   ];
   it.each(cases)('%s', (_, spec, pods, expected) => {
     expect(told(plan(setOf({ image: 'v2', ...spec }, status), pods, [v1, v2]))).toEqual(expected);
+  });
+
+  it.each([
+    ['two at once', unavailable(2), all, ['-db-2', '-db-1']],
+    ['a share of them, rounded down', unavailable('50%'), all, ['-db-2']],
+    [
+      'fewer while one is broken',
+      { ...parallel, ...unavailable(2) },
+      [podOf(0, 'starting'), podOf(1), podOf(2)],
+      ['-db-2'],
+    ],
+    ['none while too many are', parallel, [podOf(0, 'starting'), podOf(1), podOf(2)], []],
+  ])('with MaxUnavailableStatefulSet: %s', (_, spec, pods, expected) => {
+    expect(told(plan(setOf({ image: 'v2', ...spec }, status), pods, [v1, v2], [], true))).toEqual(expected);
+  });
+
+  it('without rollingUpdate, pods below status.currentReplicas are recreated at the old revision', () => {
+    const set = setOf(
+      { image: 'v2', ...parallel, updateStrategy: { type: 'RollingUpdate' } },
+      { ...status, currentReplicas: 1 },
+    );
+    const { create } = plan(set, [podOf(2, 'ready', v2)], [v1, v2]);
+    expect(create.map(({ spec }) => spec?.containers[0]?.image)).toEqual(['v1', 'v2']);
+  });
+
+  it('no longer counts a pod as current that it deletes for the update', () => {
+    expect(plan(setOf({ image: 'v2' }, status), all, [v1, v2]).status?.currentReplicas).toBe(2);
+  });
+
+  it('keeps all revisions if the limit is negative', () => {
+    expect(
+      plan(setOf({ revisionHistoryLimit: -1 }, status), all, [v2, { ...v1, revision: 3 }]).deleteRevisions,
+    ).toEqual([]);
   });
 
   it('pods below the partition are recreated at the old revision', () => {

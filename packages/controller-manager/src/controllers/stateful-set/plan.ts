@@ -28,6 +28,8 @@ export interface StatefulSetInput {
   readonly pods: readonly Stored<Pod>[];
   readonly revisions: readonly Stored<ControllerRevision>[];
   readonly claimOf: (name: string) => PersistentVolumeClaim | undefined;
+  /** The feature gate MaxUnavailableStatefulSet is on. */
+  readonly hasMaxUnavailable: boolean;
   readonly nowMs: number;
 }
 
@@ -102,7 +104,7 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
     return blocking === undefined;
   });
   const needed = new Set(create.map((pod) => ordinalOf(set, pod) ?? 0));
-  const status = computeStatus(view);
+  const status = computeStatus(view, steps.delete);
   // A set that is being deleted must not re-adopt claims that the garbage collector has orphaned.
   const owners = owner.deleting
     ? { changes: [], conflicts: [] }
@@ -166,38 +168,47 @@ function ensurePod(view: View, ordinal: number, steps: { create: Pod[]; delete: 
   return isAvailable(view, pod) ? undefined : `pod ${ordinal} is not available`;
 }
 
-/** Pods below the partition are recreated at the current revision, the others at the update revision. */
+/**
+ * Pods below the partition are recreated at the current revision, the others at the update revision. A RollingUpdate
+ * strategy without `rollingUpdate` takes status.currentReplicas as its partition.
+ */
 function newPod(view: View, ordinal: number): Pod {
   const { set, owner, current, update, first } = view;
-  const strategy = set.spec?.updateStrategy;
-  const rolling = (strategy?.type ?? 'RollingUpdate') === 'RollingUpdate';
-  const partition = strategy?.rollingUpdate?.partition ?? 0;
-  const old = rolling && ordinal < first + partition;
-  const revision = old ? current : update;
+  const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
+  const partition =
+    type === 'RollingUpdate' && rollingUpdate === undefined ? set.status?.currentReplicas : rollingUpdate?.partition;
+  const revision = ordinal < first + (partition ?? 0) ? current : update;
   return buildPod(set, owner, templateOf(revision), revision.metadata?.name ?? '', ordinal);
 }
 
-/** Deletes outdated pods from the highest ordinal down, within maxUnavailable. Unavailable ones are always deleted. */
+/** Deletes outdated pods from the highest ordinal down to the partition. */
 function rollingUpdate(view: View): Steps {
-  const { set, update, first, replicas } = view;
+  const { set, update, first } = view;
   const strategy = set.spec?.updateStrategy;
   const steps = { create: [], delete: [] };
   if ((strategy?.type ?? 'RollingUpdate') !== 'RollingUpdate')
     return { ...steps, why: 'pods are updated when deleted' };
-  const { partition = 0, maxUnavailable = 1 } = strategy?.rollingUpdate ?? {};
-  // Upstream rounds down, although the field's documentation says up.
-  const unavailableMax = Math.max(1, scaledValue(maxUnavailable, replicas, 'down') ?? 1);
   const members = [...view.byOrdinal]
-    .filter(([ordinal]) => ordinal >= first && ordinal < first + replicas)
+    .filter(([ordinal]) => !isCondemned(view, ordinal))
     .sort(([left], [right]) => right - left);
-  const unavailable = members.filter(([, pod]) => !isAvailable(view, pod)).length;
-  const old = members
-    .filter(([ordinal, pod]) => ordinal >= first + partition && revisionOf(pod) !== update.metadata?.name)
-    .map(([, pod]) => pod)
-    .filter((pod) => pod.metadata.deletionTimestamp === undefined);
-  const healthy = old.filter((pod) => isAvailable(view, pod));
-  const unhealthy = old.filter((pod) => !healthy.includes(pod));
-  const replaced = [...unhealthy, ...healthy.slice(0, Math.max(0, unavailableMax - unavailable))];
+  const partition = strategy?.rollingUpdate?.partition ?? 0;
+  const candidates = members.filter(([ordinal]) => ordinal >= first + partition).map(([, pod]) => pod);
+  const isOutdated = (pod: Stored<Pod>) =>
+    revisionOf(pod) !== update.metadata?.name && pod.metadata.deletionTimestamp === undefined;
+  let replaced: Stored<Pod>[];
+  if (view.hasMaxUnavailable) {
+    // Upstream rounds down, although the field's documentation says up.
+    const unavailableMax = Math.max(
+      1,
+      scaledValue(strategy?.rollingUpdate?.maxUnavailable ?? 1, view.replicas, 'down') ?? 1,
+    );
+    const unavailable = members.filter(([, pod]) => !isAvailable(view, pod)).length;
+    replaced = candidates.filter(isOutdated).slice(0, Math.max(0, unavailableMax - unavailable));
+  } else {
+    // One at a time, and only when all pods above it are updated and available.
+    const next = candidates.find((pod) => isOutdated(pod) || !isAvailable(view, pod));
+    replaced = next !== undefined && isOutdated(next) ? [next] : [];
+  }
   const why = replaced.length > 0 ? `pods are not at revision ${update.metadata?.name}` : 'status changed';
   return { ...steps, delete: replaced, why };
 }
@@ -244,10 +255,11 @@ function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   });
 }
 
-function computeStatus(view: View): StatefulSetStatus {
+/** @param deleted these count for no revision, which `newPod` relies on if they are gone before the next plan */
+function computeStatus(view: View, deleted: readonly Stored<Pod>[]): StatefulSetStatus {
   const { set, update, current, replicas } = view;
   const pods = [...view.byOrdinal.values()];
-  const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
+  const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined && !deleted.includes(pod));
   const running = pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod));
   const [currentName = '', updateName = ''] = [current.metadata?.name, update.metadata?.name];
   const ofRevision = (name: string) => alive.filter((pod) => revisionOf(pod) === name).length;
