@@ -6,7 +6,12 @@ import { startApiserver } from './boot/start.ts';
 runDaemon({
   name: 'kube-apiserver',
   flags,
-  featureGates: ['APIResponseCompression', 'AuthorizePodWebsocketUpgradeCreatePermission', 'WatchList'],
+  featureGates: [
+    'APIResponseCompression',
+    'AuthorizePodWebsocketUpgradeCreatePermission',
+    'MaxUnavailableStatefulSet',
+    'WatchList',
+  ],
   faultKinds: ['cache', 'watch', 'field'],
   cachesPods: 'serving',
   start: async (values, host) => void (await startApiserver(values, host, nodePlatform(host))),

@@ -163,6 +163,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     faults,
     consistency: { ...consistencyRules, ...options.bugs },
     watchMetrics: new WatchMetrics(metrics),
+    disabledGates: options.disabledGates,
   };
   const bookmarks = new Bookmarks(watchCache, clock);
   const seats = options.inflight.readOnly + options.inflight.mutating;

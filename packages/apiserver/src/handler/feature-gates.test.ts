@@ -22,3 +22,28 @@ it('with WatchList off, a watch may not ask for initial events', async () => {
   expect((await watch.next())?.type).toBe('ADDED');
   watch.close();
 });
+
+const sets = '/apis/apps/v1/namespaces/default/statefulsets';
+
+function statefulSet(name: string, rollingUpdate: object) {
+  const labels = { app: 'web' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } };
+  return {
+    metadata: { name },
+    spec: { selector: { matchLabels: labels }, template, updateStrategy: { rollingUpdate } },
+  };
+}
+
+it.each([
+  [undefined, undefined, undefined],
+  [['MaxUnavailableStatefulSet'], undefined, undefined],
+  [[], 1, 2],
+])('with %j off, the maxUnavailable of a StatefulSet defaults to %s, and 2 becomes %s', async (gates, unset, set) => {
+  await using api = await startTestServer(gates === undefined ? {} : { disabledGates: new Set(gates) });
+  const first = await api.request('POST', sets, { body: statefulSet('unset', {}) });
+  const second = await api.request('POST', sets, { body: statefulSet('set', { maxUnavailable: 2 }) });
+  const changed = await api.request('PUT', `${sets}/unset`, { body: statefulSet('unset', { maxUnavailable: 2 }) });
+  expect([first, second, changed].map(({ json }) => json.spec.updateStrategy.rollingUpdate)).toEqual(
+    [unset, set, set].map((maxUnavailable) => ({ partition: 0, maxUnavailable })),
+  );
+});

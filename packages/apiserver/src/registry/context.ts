@@ -32,6 +32,7 @@ export interface Registry {
   readonly faults: FaultRegistry | undefined;
   readonly consistency: ConsistencyRules;
   readonly watchMetrics: WatchMetrics;
+  readonly disabledGates: ReadonlySet<string> | undefined;
 }
 
 /** An authorized request on a resource. */
@@ -58,6 +59,7 @@ export function strategyContext(registry: Registry, user: UserInfo): StrategyCon
     user,
     serviceFamilies: registry.allocation.families,
     checkSignature: registry.checkSignature,
+    disabledGates: registry.disabledGates,
   };
 }
 

@@ -5,6 +5,7 @@ import { validateClaimSpec } from '../core/volume/claim-spec.ts';
 import { claimWarnings } from '../core/volume/warnings.ts';
 import { ageColumn, nameColumn, podColumns, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import type { StrategyContext } from '../strategy/strategy.ts';
 import { semanticEqual } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import {
@@ -35,6 +36,8 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
   // The name becomes part of the pods' hostnames, so it must be a DNS label.
   validateName: asPrefix(dns1123Label),
   generation: true,
+  prepareForCreate: (set, context) => gateMaxUnavailable(set, undefined, context),
+  prepareForUpdate: gateMaxUnavailable,
   validateCreate: (errors, { spec }) => validateStatefulSetSpec(errors, spec, true),
   validateChange: (errors, next, old) => {
     validateStatefulSetSpec(errors, next.spec, false);
@@ -55,6 +58,17 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
     ...podColumns<StatefulSet>((set) => set.spec?.template.spec?.containers),
   ],
 });
+
+/** With MaxUnavailableStatefulSet the field has a default. Without it, only a set that already has the field keeps it. */
+function gateMaxUnavailable(next: StatefulSet, old: StatefulSet | undefined, context: StrategyContext): StatefulSet {
+  const { spec } = next;
+  if (spec?.updateStrategy?.rollingUpdate === undefined) return next;
+  const isOn = context.disabledGates?.has('MaxUnavailableStatefulSet') === false;
+  if (!isOn && old?.spec?.updateStrategy?.rollingUpdate?.maxUnavailable !== undefined) return next;
+  const { maxUnavailable = 1, ...others } = spec.updateStrategy.rollingUpdate;
+  const rollingUpdate = isOn ? { ...others, maxUnavailable } : others;
+  return { ...next, spec: { ...spec, updateStrategy: { ...spec.updateStrategy, rollingUpdate } } };
+}
 
 function statefulSetWarnings(next: StatefulSet, old: StatefulSet | undefined): readonly string[] {
   const forTemplate = templateWarnings(next, old, next.spec?.template, 'spec.template');

@@ -114,6 +114,8 @@ export interface StrategyContext {
   /** The IP families of the cluster's Service ranges, the default first. */
   readonly serviceFamilies: readonly IpFamily[];
   readonly checkSignature: CheckSignature;
+  /** The API server's feature gates that are off. Without it, every gate has its default. */
+  readonly disabledGates?: ReadonlySet<string> | undefined;
 }
 
 export interface StrategyUser {
