@@ -1,7 +1,6 @@
 // Upstream: pkg/controller/disruption/disruption.go, finders.
 import {
   controllerOf,
-  ignoreErrors,
   isNotFound,
   type OwnerReference,
   type Pod,
@@ -11,6 +10,7 @@ import {
   type Scale,
   type Stored,
 } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import type { ControllerContext } from '../runtime/context.ts';
 import { findScalable } from '../runtime/discovery.ts';
 
@@ -36,7 +36,7 @@ export class OwnerScales {
     this.#context = context;
   }
 
-  /** @throws UnknownScale if a controller is gone or has no scale subresource */
+  /** @throws UnknownScale if a controller is gone, or its scale cannot be read */
   async of(pods: readonly Stored<Pod>[], signal: AbortSignal): Promise<(pod: Stored<Pod>) => OwnerScale | undefined> {
     const scales = new Map<string, OwnerScale>();
     for (const { metadata } of pods) {
@@ -76,7 +76,11 @@ export class OwnerScales {
     const { client } = this.#context;
     const resource = await this.#resourceOf(owner, signal);
     const options = { namespace, subresource: 'scale', signal };
-    return scaleIfSameUid(await client.get(resource, owner.name, options).catch(ignoreErrors(isNotFound)), owner);
+    const scale = await client.get(resource, owner.name, options).catch((error: unknown) => {
+      if (isNotFound(error)) return undefined;
+      throw signal.aborted ? error : new UnknownScale(messageOf(error));
+    });
+    return scaleIfSameUid(scale, owner);
   }
 
   async #resourceOf(owner: OwnerReference, signal: AbortSignal): Promise<Resource<Scale>> {

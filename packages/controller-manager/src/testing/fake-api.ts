@@ -54,7 +54,7 @@ export class FakeApi implements Transport {
   readonly #history: RecordedEvent[] = [];
   /** The write requests, for example `POST pods ns`. */
   readonly writes: string[] = [];
-  /** Returns the error with which a write fails, if any. */
+  /** Returns the error with which a write or the read of a scale fails, if any. */
   fail: ((request: string) => StatusError | undefined) | undefined;
   /** Handlers of aggregated APIs, by path. */
   readonly extensions = new Map<string, (query: URLSearchParams) => object>();
@@ -93,7 +93,11 @@ export class FakeApi implements Transport {
         if (url.searchParams.get('watch') === 'true') {
           return this.#watch(target, Number(url.searchParams.get('resourceVersion')), request.signal);
         }
-        if (target.subresource === 'scale') return json(200, scaleOf(this.#get(target)));
+        if (target.subresource === 'scale') {
+          const failure = this.fail?.(`GET ${target.resource.resource}/scale ${target.name}`);
+          if (failure !== undefined) throw failure;
+          return json(200, scaleOf(this.#get(target)));
+        }
         return json(200, target.name === '' ? this.#listOf(target) : this.#get(target));
       }
       const summary = `${request.method} ${target.resource.resource}${target.subresource && `/${target.subresource}`} ${target.name}`;

@@ -1,4 +1,5 @@
-import { type Pod, resources } from '@wherry/api';
+import { internalError, type Pod, resources } from '@wherry/api';
+import { rfc3339 } from '@wherry/formats';
 import { afterEach, expect, it } from 'vitest';
 import { World } from '../../testing/world.ts';
 
@@ -45,4 +46,45 @@ it('allows no disruptions when the owner is gone', async () => {
   world = new World('disruption-controller');
   const status = await statusWith({ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'gone', uid: 'r' });
   expect(status?.conditions).toMatchObject([{ reason: 'SyncFailed', message: 'found no controllers for pod "a"' }]);
+});
+
+it('allows no disruptions when the scale of the owner cannot be read', async () => {
+  world = new World('disruption-controller');
+  world.api.fail = (call) => (call.startsWith('GET deployments') ? internalError('broken') : undefined);
+  const status = await statusWith({ apiVersion: 'apps/v1', kind: 'Deployment', name: 'web', uid: 'd' });
+  const conditions = [{ reason: 'SyncFailed', message: expect.stringContaining('broken') }];
+  expect(status).toMatchObject({ disruptionsAllowed: 0, conditions });
+});
+
+it('reports unmanaged pods with the selector, and an evicted pod that is not deleted', async () => {
+  world = new World('disruption-controller');
+  const metadata = { name: 'a', namespace: 'ns', labels: { app: 'a' } };
+  await world.client.create(resources.pods, { metadata, spec: { containers: [] } });
+  const spec = { maxUnavailable: 1, selector: { matchLabels: { app: 'a' } } };
+  const budget = await world.client.create(resources.poddisruptionbudgets, { metadata, spec });
+  const counts = { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 };
+  const status = { ...counts, disruptedPods: { a: rfc3339(world.clock.now()) } };
+  await world.client.update(resources.poddisruptionbudgets, { ...budget, status }, { subresource: 'status' });
+  await world.run(121_000, 1_000);
+  expect(world.events()).toContain("NotDeleted: Pod was expected by PDB ns/ns to be deleted but it wasn't");
+  expect(world.events()[0]).toContain('(selector: &LabelSelector{MatchLabels:map[string]string{app: a,},');
+});
+
+it.each([
+  ['EvictionByEvictionAPI', 'Running', 'False'],
+  ['TerminationByKubelet', 'Running', 'True'],
+  ['EvictionByEvictionAPI', 'Failed', 'True'],
+])('two minutes after %s, DisruptionTarget of a %s pod that is not deleted is %s', async (reason, phase, expected) => {
+  world = new World('disruption-controller');
+  const metadata = { name: 'a', namespace: 'ns' };
+  const pod = await world.client.create(resources.pods, { metadata, spec: { containers: [] } });
+  const target = { type: 'DisruptionTarget', status: 'True', reason, lastTransitionTime: rfc3339(world.clock.now()) };
+  const status = { phase, conditions: [{ type: 'Ready', status: 'True' }, target] };
+  await world.client.update(resources.pods, { ...pod, status }, { subresource: 'status' });
+  const conditions = () => world.api.list(resources.pods)[0]?.status?.conditions;
+  await world.run(118_000, 1_000);
+  expect(conditions()).toEqual(status.conditions);
+  await world.run(4_000, 1_000);
+  expect(conditions()?.map((one) => one.status)).toEqual(['True', expected]);
+  expect(conditions()?.[1]?.reason).toBe(expected === 'True' ? reason : undefined);
 });

@@ -1,6 +1,8 @@
-// Upstream: pkg/controller/disruption/disruption.go, trySync.
+// Upstream: pkg/controller/disruption/disruption.go, trySync and syncStalePodDisruption.
 
 import {
+  ignoreErrors,
+  isNotFound,
   objectKey,
   type Pod,
   type PodDisruptionBudget,
@@ -16,7 +18,8 @@ import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { sameStatus } from '../../status/zeros.ts';
-import { failSafe, needsScales, planDisruption, protectedPods } from './plan.ts';
+import { selectorText } from '../horizontal-pod-autoscaler/metric-proposals.ts';
+import { failSafe, needsScales, planDisruption, protectedPods, staleTargetInMs, withoutTarget } from './plan.ts';
 
 /** Polling interval after a scale lookup fails: custom owner kinds are not watched. */
 const UNKNOWN_SCALE_RETRY_MS = 30_000;
@@ -53,6 +56,24 @@ export function startDisruption(context: ControllerContext): void {
     const budget = budgets.get(key);
     return budget === undefined ? undefined : reconcile(sync, budget, scales, recorder);
   });
+  startStaleTargets(context);
+}
+
+/** Withdraws the DisruptionTarget condition of a pod whose preemption or eviction did not happen. */
+function startStaleTargets(context: ControllerContext): void {
+  const { caches, clock } = context;
+  const controller = new Controller(context, 'stale-pod-disruption');
+  controller.watch(caches.pods, ({ key, object }) => (staleTargetInMs(object, clock.now()) === undefined ? [] : [key]));
+  controller.run(1, [caches.pods], async (key, sync) => {
+    const pod = caches.pods.get(key);
+    const leftMs = pod && staleTargetInMs(pod, clock.now());
+    if (pod === undefined || leftMs !== 0) return { requeueAfterMs: leftMs };
+    const conditions = withoutTarget(pod, rfc3339(clock.now()));
+    const patch = { metadata: { resourceVersion: pod.metadata.resourceVersion }, status: { conditions } };
+    await sync.patch(resources.pods, pod, 'update', patch, { subresource: 'status' }).catch(ignoreErrors(isNotFound));
+    sync.logPlan([pod], 'the pod was not deleted after it became the target of a disruption');
+    return undefined;
+  });
 }
 
 async function reconcile(
@@ -74,9 +95,14 @@ async function reconcile(
     const scaleOf = needsScales(budget) ? await scales.of(pods, sync.signal) : () => undefined;
     const plan = planDisruption({ budget, pods, scaleOf, nowMs: clock.now(), now });
     if (plan.unmanaged.length > 0) {
-      const message =
-        'Pods selected by this PodDisruptionBudget were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
+      const message = `Pods selected by this PodDisruptionBudget (selector: ${selectorText(budget.spec?.selector)}) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.`;
       recorder.event(regarding, 'Warning', 'UnmanagedPods', message);
+    }
+    for (const pod of plan.notDeleted) {
+      // Upstream's message has the namespace in place of the name, too.
+      const { namespace } = budget.metadata;
+      const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
+      recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NotDeleted', message);
     }
     if (plan.status !== undefined) await write(plan.status);
     return { requeueAfterMs: plan.requeueAfterMs };

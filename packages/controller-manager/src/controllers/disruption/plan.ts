@@ -1,9 +1,11 @@
 import {
   type Condition,
   isBeingDeleted,
+  isPodActive,
   isPodReady,
   labelSelectorMatches,
   type Pod,
+  type PodCondition,
   type PodDisruptionBudget,
   type PodDisruptionBudgetStatus,
   type Stored,
@@ -29,6 +31,8 @@ export interface DisruptionPlan {
   readonly status: PodDisruptionBudgetStatus | undefined;
   /** Pods without a scalable controller, which cannot be counted into expectedPods. */
   readonly unmanaged: readonly Stored<Pod>[];
+  /** Pods whose eviction was granted too long ago for their deletion to follow. */
+  readonly notDeleted: readonly Stored<Pod>[];
   /** Time until the first granted eviction expires. */
   readonly requeueAfterMs: number | undefined;
 }
@@ -43,6 +47,13 @@ export function protectedPods(budget: PodDisruptionBudget, pods: readonly Stored
 export function planDisruption(input: DisruptionInput): DisruptionPlan {
   const { budget, pods } = input;
   const { disruptedPods, requeueAfterMs } = pendingEvictions(input);
+  const granted = budget.status?.disruptedPods ?? {};
+  const notDeleted = pods.filter(
+    (pod) =>
+      !isBeingDeleted(pod) &&
+      Object.hasOwn(granted, pod.metadata.name) &&
+      !Object.hasOwn(disruptedPods, pod.metadata.name),
+  );
   const healthy = pods.filter(
     (pod) =>
       isPodReady(pod) &&
@@ -61,7 +72,7 @@ export function planDisruption(input: DisruptionInput): DisruptionPlan {
     conditions: withAllowed(budget.status?.conditions ?? [], disruptionsAllowed > 0, input),
   };
   const same = canonicalJson(status) === canonicalJson(budget.status ?? {});
-  return { status: same ? undefined : status, unmanaged, requeueAfterMs };
+  return { status: same ? undefined : status, unmanaged, notDeleted, requeueAfterMs };
 }
 
 /** The status when expectedPods cannot be computed: no disruptions are allowed. */
@@ -156,4 +167,25 @@ function withAllowed(
     observedGeneration: budget.metadata?.generation ?? 0,
   };
   return [...conditions.filter(({ type }) => type !== 'DisruptionAllowed'), next];
+}
+
+/**
+ * Time until the pod's DisruptionTarget condition is stale, because whoever set it has not deleted the pod. Undefined
+ * if it has none that can become stale: a kubelet may take any time to stop a pod.
+ */
+export function staleTargetInMs(pod: Stored<Pod>, nowMs: number): number | undefined {
+  const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  if (target?.status !== 'True' || target.reason === 'TerminationByKubelet' || !isPodActive(pod)) return undefined;
+  return Math.max(0, (parseApiTime(target.lastTransitionTime) ?? 0) + EVICTION_MS_MAX - nowMs);
+}
+
+/** The pod's conditions with DisruptionTarget withdrawn. */
+export function withoutTarget({ metadata, status }: Stored<Pod>, now: string): readonly PodCondition[] {
+  const withdrawn = {
+    type: 'DisruptionTarget',
+    status: 'False',
+    lastTransitionTime: now,
+    ...(metadata.generation !== undefined && { observedGeneration: metadata.generation }),
+  };
+  return (status?.conditions ?? []).map((condition) => (condition.type === withdrawn.type ? withdrawn : condition));
 }
