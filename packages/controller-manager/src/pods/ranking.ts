@@ -1,4 +1,4 @@
-// Upstream: pkg/controller/controller_utils.go, ActivePodsWithRanks.
+// Upstream: pkg/controller/controller_utils.go, ActivePodsWithRanks and ActivePods.
 
 import { type ContainerStatus, isPodReady, type Pod, type Stored } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
@@ -8,7 +8,7 @@ import { readySinceMs } from './readiness.ts';
 const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 
 /** A pod, with the number of related active pods on its node. */
-export interface RankedPod {
+interface RankedPod {
   readonly pod: Stored<Pod>;
   readonly rank: number;
 }
@@ -37,7 +37,7 @@ export function podsToDelete(
 }
 
 /** Negative if `left` should be deleted before `right`. */
-export function compareForDeletion(left: RankedPod, right: RankedPod, nowMs: number): number {
+function compareForDeletion(left: RankedPod, right: RankedPod, nowMs: number): number {
   const steps: readonly (() => number)[] = [
     () => Number(isAssigned(left.pod)) - Number(isAssigned(right.pod)),
     () => phaseOrder(left.pod) - phaseOrder(right.pod),
@@ -54,6 +54,21 @@ export function compareForDeletion(left: RankedPod, right: RankedPod, nowMs: num
     if (order !== 0) return order;
   }
   return 0;
+}
+
+/** The order in which a Job removes pods: without costs and ranks, and by exact ages. */
+export function compareActivePods(left: Stored<Pod>, right: Stored<Pod>): number {
+  const newerFirst = (timeOf: (pod: Stored<Pod>) => number | undefined): number =>
+    (timeOf(right) ?? Number.MAX_SAFE_INTEGER) - (timeOf(left) ?? Number.MAX_SAFE_INTEGER);
+  return (
+    Number(isAssigned(left)) - Number(isAssigned(right)) ||
+    phaseOrder(left) - phaseOrder(right) ||
+    Number(isPodReady(left)) - Number(isPodReady(right)) ||
+    (isPodReady(left) ? newerFirst(readySinceMs) : 0) ||
+    restarts(right, false) - restarts(left, false) ||
+    restarts(right, true) - restarts(left, true) ||
+    newerFirst(createdMs)
+  );
 }
 
 function compareReadyTime(left: Stored<Pod>, right: Stored<Pod>, nowMs: number): number {

@@ -3,6 +3,7 @@
 import {
   type CronJob,
   controllerOf,
+  ignoreErrors,
   isAlreadyExists,
   isNamespaceTerminating,
   isNotFound,
@@ -10,6 +11,7 @@ import {
   objectKey,
   resources,
   type Stored,
+  statusErrorOf,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
 import { messageOf, rfc3339 } from '@wherry/formats';
@@ -50,8 +52,12 @@ async function reconcile(workload: Workload<CronJob>): Promise<Outcome> {
   return { requeueAfterMs: plan.requeueAfterMs };
 }
 
+const isRefusal = (error: unknown): boolean => statusErrorOf(error) !== undefined;
+
 async function act(workload: Workload<CronJob>, plan: CronJobPlan): Promise<void> {
-  for (const job of [...plan.deleteFinished, ...plan.replace]) await deleteJob(workload, job);
+  // A finished Job that cannot be deleted has its event, and must not hold up the next run.
+  for (const job of plan.deleteFinished) await deleteJob(workload, job).catch(ignoreErrors(isRefusal));
+  for (const job of plan.replace) await deleteJob(workload, job);
   let { status } = plan;
   if (plan.create !== undefined && plan.scheduledMs !== undefined) {
     const created = await createJob(workload, plan.create);

@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/job/backoff_utils.go.
 
-import type { Job, Pod } from '@wherry/api';
+import { isSidecar, type Job, type Pod } from '@wherry/api';
 import { exponentialBackoffMs, parseApiTime } from '@wherry/formats';
 import { completionIndex } from './indexes.ts';
 import { matchFailurePolicy } from './policies.ts';
@@ -61,19 +61,19 @@ function leftMs(failures: number, lastMs: number, nowMs: number): number {
   return Math.max(0, lastMs + backoffMs - nowMs);
 }
 
-/** When the last container finished; otherwise when the pod was deleted, last changed readiness, or was created. */
+/** When the last container finished, if all have; otherwise when the pod became unready, was deleted, or was created. */
 function finishedMs(pod: Pod): number | undefined {
-  let latest: number | undefined;
-  for (const status of pod.status?.containerStatuses ?? []) {
-    const finished = parseApiTime(status.state?.terminated?.finishedAt);
-    if (finished !== undefined && (latest === undefined || finished > latest)) latest = finished;
-  }
-  if (latest !== undefined) return latest;
+  const { containerStatuses = [], initContainerStatuses = [], conditions = [] } = pod.status ?? {};
+  const sidecars = new Set(pod.spec?.initContainers?.filter(isSidecar).map(({ name }) => name));
+  const ends = [...containerStatuses, ...initContainerStatuses.filter(({ name }) => sidecars.has(name))].map(
+    ({ state }) => parseApiTime(state?.terminated?.finishedAt),
+  );
+  if (ends.length > 0 && ends.every((end) => end !== undefined)) return Math.max(...ends);
+  const unready = conditions.find(({ type, status }) => type === 'Ready' && status === 'False');
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata ?? {};
   const deleted = parseApiTime(deletionTimestamp);
-  if (deleted !== undefined) return deleted - Number(deletionGracePeriodSeconds) * 1000;
-  const ready = pod.status?.conditions?.find((condition) => condition.type === 'Ready');
-  return parseApiTime(ready?.lastTransitionTime) ?? parseApiTime(creationTimestamp);
+  const requested = deleted === undefined ? undefined : deleted - Number(deletionGracePeriodSeconds) * 1000;
+  return parseApiTime(unready?.lastTransitionTime) ?? requested ?? parseApiTime(creationTimestamp);
 }
 
 export function annotatedCount(pod: Pod, annotation: string): number {

@@ -1,7 +1,7 @@
 // Upstream: pkg/controller/job/job_controller.go, manageJob.
 
 import type { Pod, Stored } from '@wherry/api';
-import { compareForDeletion } from '../../pods/ranking.ts';
+import { compareActivePods } from '../../pods/ranking.ts';
 import { backoffLeftMs, indexBackoffLeftMs, replacesOnlyFailed } from './failures.ts';
 import { completionIndex, firstFreeIndexes } from './indexes.ts';
 import { jobPod } from './new-pods.ts';
@@ -66,9 +66,7 @@ function create(view: JobView, count: number): Managed {
 
 /** Pods with an invalid or duplicate index, then further pods up to `atLeast`. */
 function podsToRemove(view: JobView, atLeast: number): Stored<Pod>[] {
-  const ranked = [...view.active].sort((left, right) =>
-    compareForDeletion({ pod: left, rank: 0 }, { pod: right, rank: 0 }, view.nowMs),
-  );
+  const ranked = view.active.toSorted(compareActivePods);
   if (!view.indexed) return ranked.slice(0, atLeast);
   const remove: Stored<Pod>[] = [];
   const kept: Stored<Pod>[] = [];

@@ -1,0 +1,27 @@
+import { internalError, resources } from '@wherry/api';
+import { afterEach, expect, it } from 'vitest';
+import { World } from '../../testing/world.ts';
+
+let world: World;
+afterEach(() => world.close());
+
+it('starts a run although a Job beyond the history limit cannot be deleted', async () => {
+  world = new World('cronjob-controller');
+  world.api.fail = (call) => (call.startsWith('DELETE jobs') ? internalError('broken') : undefined);
+  const jobTemplate = { spec: { template: { spec: { containers: [] } } } };
+  const spec = { schedule: '* * * * *', successfulJobsHistoryLimit: 0, jobTemplate };
+  const { metadata } = await world.client.create(resources.cronjobs, {
+    metadata: { name: 'c', namespace: 'ns' },
+    spec,
+  });
+  const owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'c', uid: metadata.uid, controller: true };
+  const old = await world.client.create(resources.jobs, {
+    metadata: { name: 'old', namespace: 'ns', ownerReferences: [owner] },
+    ...jobTemplate,
+  });
+  const status = { conditions: [{ type: 'Complete', status: 'True' }] };
+  await world.client.update(resources.jobs, { ...old, status }, { subresource: 'status' });
+  await world.run(65_000, 1_000);
+  expect(world.api.list(resources.jobs)).toHaveLength(2);
+  expect(world.events().some((text) => text.startsWith('FailedDelete'))).toBe(true);
+});
