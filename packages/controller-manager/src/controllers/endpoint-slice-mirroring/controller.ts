@@ -2,10 +2,10 @@
 import { type EndpointSlice, ignoreErrors, isNamespaceTerminating, resources } from '@wherry/api';
 import { writeSlices } from '../../clients/slice-control.ts';
 import { BY_SERVICE } from '../../runtime/caches.ts';
-import type { ControllerContext } from '../../runtime/context.ts';
+import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { serviceKeyOf } from '../endpoint-slice/controller.ts';
-import { isMirrored, MIRROR_MANAGED_BY, planMirror } from './plan.ts';
+import { ENDPOINTS_PER_SUBSET_MAX, isMirrored, MIRROR_MANAGED_BY, planMirror, skippedAddresses } from './plan.ts';
 
 const BACKOFF = { baseMs: 1_000, maxMs: 100_000 };
 
@@ -16,6 +16,7 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
   const services = caches.of(resources.services);
   const slices = caches.of(resources.endpointslices);
   const controller = new Controller(context, 'endpointslice-mirroring-controller', BACKOFF);
+  const recorder = context.recorder('endpoint-slice-mirroring-controller');
   const keyOf = (slice: EndpointSlice | undefined) => serviceKeyOf(slice, MIRROR_MANAGED_BY);
   controller.watchPrimary(endpoints);
   controller.watchPrimary(services);
@@ -26,6 +27,11 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
     const present = slices.byIndex(BY_SERVICE, key).filter((slice) => keyOf(slice) === key);
     const mirrored = source !== undefined && isMirrored(source, services.get(key));
     if (!mirrored && present.length === 0) return undefined;
+    const skipped = mirrored ? skippedAddresses(source) : 0;
+    if (mirrored && skipped > 0) {
+      const message = `A max of ${ENDPOINTS_PER_SUBSET_MAX} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`;
+      recorder.event(referenceTo(resources.endpoints, source), 'Warning', 'TooManyAddressesToMirror', message);
+    }
     const plan = mirrored ? planMirror(source, present) : { create: [], update: [], delete: present };
     await writeSlices(sync, plan)
       .catch(ignoreErrors(isNamespaceTerminating))

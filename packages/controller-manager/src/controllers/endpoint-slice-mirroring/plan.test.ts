@@ -1,7 +1,7 @@
 import type { EndpointSlice, Endpoints, Service } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { asStored } from '../../testing/stored.ts';
-import { isMirrored, planMirror } from './plan.ts';
+import { isMirrored, planMirror, skippedAddresses } from './plan.ts';
 
 const endpointsOf = (metadata: Endpoints['metadata'] = {}) =>
   asStored<Endpoints>({
@@ -62,4 +62,18 @@ it.each([
   ],
 ])('mirrors %s', (_, endpoints, of, expected) => {
   expect(isMirrored(endpoints, of)).toBe(expected);
+});
+
+it('mirrors 1000 addresses of a subset into one slice, and counts the others', () => {
+  const addresses = Array.from({ length: 1002 }, (_, at) => ({ ip: `10.1.${at >> 8}.${at & 255}` }));
+  const endpoints = { ...endpointsOf(), subsets: [{ addresses }] };
+  expect(planMirror(endpoints, []).create.map((slice) => slice.endpoints.length)).toEqual([1000]);
+  expect(skippedAddresses(endpoints)).toBe(2);
+});
+
+it('writes addresses in canonical form, and no trigger time', () => {
+  const endpoints = endpointsOf({ creationTimestamp: '2025-01-01T00:00:00Z' });
+  const [slice] = planMirror({ ...endpoints, subsets: [{ addresses: [{ ip: 'FD00:0::1' }] }] }, []).create;
+  expect(slice?.endpoints[0]?.addresses).toEqual(['fd00::1']);
+  expect(slice?.metadata?.annotations).toEqual({ note: 'x' });
 });

@@ -1,5 +1,5 @@
 import type { Endpoint, EndpointAddress, EndpointSlice, EndpointSubset, Endpoints, Service, Stored } from '@wherry/api';
-import { familyOf, type IpFamily, parseApiTime, pick } from '@wherry/formats';
+import { canonicalIp, familyOf, type IpFamily, pick } from '@wherry/formats';
 import { type DesiredEndpoint, endpointKey, type PortGroup, portsKey } from '../endpoint-slice/desired.ts';
 import { packSlices, type SlicePlan, TRIGGER_TIME } from '../endpoint-slice/packing.ts';
 import { MANAGED_BY_LABEL, SERVICE_NAME_LABEL } from '../endpoint-slice/plan.ts';
@@ -10,9 +10,8 @@ const SKIP_LABEL = 'endpointslice.kubernetes.io/skip-mirror';
 /** Marks Endpoints that are legacy leader election locks. */
 const LEADER_ANNOTATION = 'control-plane.alpha.kubernetes.io/leader';
 const NOT_COPIED: readonly string[] = [TRIGGER_TIME, 'kubectl.kubernetes.io/last-applied-configuration'];
-/** Upstream's defaults. */
-const ENDPOINTS_PER_SUBSET_MAX = 1000;
-const ENDPOINTS_PER_SLICE_MAX = 100;
+/** Upstream's default, which is also the size of a mirrored slice. */
+export const ENDPOINTS_PER_SUBSET_MAX = 1000;
 
 /** The Endpoints of a Service without a selector are mirrored, so that consumers only need to read EndpointSlices. */
 export function isMirrored(endpoints: Stored<Endpoints> | undefined, service: Service | undefined): boolean {
@@ -22,7 +21,7 @@ export function isMirrored(endpoints: Stored<Endpoints> | undefined, service: Se
 }
 
 export function planMirror(endpoints: Stored<Endpoints>, slices: readonly EndpointSlice[]): SlicePlan {
-  const { name, namespace = '', uid, labels, annotations, creationTimestamp } = endpoints.metadata;
+  const { name, namespace = '', uid, labels, annotations } = endpoints.metadata;
   const copied = Object.entries(annotations ?? {}).filter(([key]) => !NOT_COPIED.includes(key));
   const frame = {
     generateName: `${name}-`,
@@ -30,12 +29,20 @@ export function planMirror(endpoints: Stored<Endpoints>, slices: readonly Endpoi
     owner: { apiVersion: 'v1', kind: 'Endpoints', name, uid, controller: true, blockOwnerDeletion: true },
     labels: { ...labels, [SERVICE_NAME_LABEL]: name, [MANAGED_BY_LABEL]: MIRROR_MANAGED_BY },
     annotations: Object.fromEntries(copied),
-    endpointsMax: ENDPOINTS_PER_SLICE_MAX,
+    endpointsMax: ENDPOINTS_PER_SUBSET_MAX,
     placeholder: false,
     deleting: endpoints.metadata.deletionTimestamp !== undefined,
-    createdMs: parseApiTime(annotations?.[TRIGGER_TIME]) ?? parseApiTime(creationTimestamp),
+    createdMs: undefined,
   };
   return packSlices(frame, groupsOf(endpoints), slices);
+}
+
+/** How many addresses are beyond the limit of their subset. */
+export function skippedAddresses({ subsets = [] }: Endpoints): number {
+  const sizes = subsets.map(
+    ({ addresses = [], notReadyAddresses = [] }) => addresses.length + notReadyAddresses.length,
+  );
+  return sizes.reduce((sum, size) => sum + Math.max(0, size - ENDPOINTS_PER_SUBSET_MAX), 0);
 }
 
 function groupsOf(endpoints: Stored<Endpoints>): ReadonlyMap<IpFamily, ReadonlyMap<string, PortGroup>> {
@@ -67,5 +74,9 @@ function addressesOf(subset: EndpointSubset): readonly (readonly [EndpointAddres
 }
 
 function endpointOf(address: EndpointAddress, ready: boolean): Endpoint {
-  return { addresses: [address.ip], conditions: { ready }, ...pick(address, 'hostname', 'nodeName', 'targetRef') };
+  return {
+    addresses: [canonicalIp(address.ip)],
+    conditions: { ready },
+    ...pick(address, 'hostname', 'nodeName', 'targetRef'),
+  };
 }

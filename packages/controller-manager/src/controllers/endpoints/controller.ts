@@ -36,7 +36,7 @@ export function startEndpoints(context: ControllerContext): void {
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
       const reason = existing === undefined ? 'FailedToCreateEndpoint' : 'FailedToUpdateEndpoint';
-      const message = `Failed to ${verb} endpoint ${key}: ${messageOf(error)}`;
+      const message = `Failed to ${verb} endpoint ${existing === undefined ? 'for service ' : ''}${key}: ${messageOf(error)}`;
       recorder.event(referenceTo(resources.endpoints, next), 'Warning', reason, message);
       throw error;
     }

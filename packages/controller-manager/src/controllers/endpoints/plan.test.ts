@@ -54,3 +54,13 @@ it('lists each port once, with all addresses that have it', () => {
     subsets.map((subset) => `${subset.ports?.map(({ port }) => port)} ${subset.addresses?.map(({ ip }) => ip)}`),
   ).toEqual(['53,22 10.0.0.1,10.0.0.2', '8080 10.0.0.1']);
 });
+
+it('shares the 1000 addresses among the subsets in proportion', () => {
+  const pods = Array.from({ length: 1200 }, (_, at) => ({
+    ...podOf(`p${at}`, `10.1.${at >> 8}.${at & 255}`),
+    spec: { containers: [{ name: 'c', ports: [{ name: 'http', containerPort: at < 900 ? 80 : 81 }] }] },
+  }));
+  const spec = { ports: [{ port: 80, targetPort: 'http' }] };
+  const subsets = planEndpoints({ service: { ...service, spec }, pods, existing: undefined })?.subsets ?? [];
+  expect(subsets.map(({ addresses }) => addresses?.length).sort()).toEqual([250, 750]);
+});

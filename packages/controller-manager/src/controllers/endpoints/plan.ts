@@ -140,7 +140,7 @@ function portOf({ name, protocol = 'TCP', appProtocol }: ServicePort, port: numb
   };
 }
 
-/** Keeps ready addresses in preference to unready ones. */
+/** Keeps ready addresses in preference to unready ones, and of each subset the same share. */
 function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[] {
   const total = subsets.reduce(
     (sum, { addresses, notReadyAddresses }) => sum + (addresses?.length ?? 0) + (notReadyAddresses?.length ?? 0),
@@ -148,13 +148,16 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
   );
   if (total <= ADDRESSES_MAX) return subsets;
   let remaining = ADDRESSES_MAX;
-  const take = (addresses: readonly EndpointAddress[] = []): readonly EndpointAddress[] => {
-    const taken = addresses.slice(0, remaining);
-    remaining -= taken.length;
-    return taken;
+  const share = (lists: readonly (readonly EndpointAddress[])[]): readonly (readonly EndpointAddress[])[] => {
+    const part = remaining / lists.reduce((sum, { length }) => sum + length, 0);
+    return lists.map((addresses) => {
+      const taken = addresses.slice(0, Math.min(remaining, Math.ceil(addresses.length * part)));
+      remaining -= taken.length;
+      return taken;
+    });
   };
-  const ready = subsets.map(({ addresses }) => take(addresses));
-  const notReady = subsets.map(({ notReadyAddresses }) => take(notReadyAddresses));
+  const ready = share(subsets.map(({ addresses = [] }) => addresses));
+  const notReady = share(subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses));
   return subsets.flatMap((subset, index) => {
     const [addresses = [], notReadyAddresses = []] = [ready[index], notReady[index]];
     if (addresses.length + notReadyAddresses.length === 0) return [];
