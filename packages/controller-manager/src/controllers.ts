@@ -52,7 +52,7 @@ const controllers: ReadonlyMap<string, StartController> = new Map<string, StartC
   ['node-lifecycle-controller', startNodeLifecycle],
   ['ttl-controller', startNodeTtl],
   ['taint-eviction-controller', startTaintEviction],
-  ['service-cidrs-controller', startServiceCidrs],
+  ['service-cidr-controller', startServiceCidrs],
   ['endpointslice-controller', startEndpointSlices],
   ['endpoints-controller', startEndpoints],
   ['endpointslice-mirroring-controller', startEndpointSliceMirroring],
@@ -93,9 +93,53 @@ const controllers: ReadonlyMap<string, StartController> = new Map<string, StartC
 /** Disabled by default, as upstream: they run only when named. kubeadm names them. */
 const disabledByDefault: ReadonlySet<string> = new Set(['bootstrap-signer-controller', 'token-cleaner-controller']);
 
-/** Legacy names that upstream still accepts; kubeadm uses these two. */
+/** Their older names lack only the suffix `-controller`. */
+const shortNames = [
+  'cloud-node',
+  'cloud-node-lifecycle',
+  'clusterrole-aggregation',
+  'cronjob',
+  'daemonset',
+  'deployment',
+  'disruption',
+  'endpointslice',
+  'ephemeral-volume',
+  'job',
+  'namespace',
+  'persistentvolume-binder',
+  'persistentvolume-expander',
+  'replicaset',
+  'replicationcontroller',
+  'resourcequota',
+  'serviceaccount',
+  'serviceaccount-token',
+  'statefulset',
+  'ttl',
+  'ttl-after-finished',
+];
+
+/** Older names that are still accepted: upstream's, and `service-cidrs-controller` of Wherry 0.2. */
 const aliases: ReadonlyMap<string, string> = new Map([
+  ...shortNames.map((name) => [name, `${name}-controller`] as const),
+  ['attachdetach', 'persistentvolume-attach-detach-controller'],
   ['bootstrapsigner', 'bootstrap-signer-controller'],
+  ['csrapproving', 'certificatesigningrequest-approving-controller'],
+  ['csrcleaner', 'certificatesigningrequest-cleaner-controller'],
+  ['csrsigning', 'certificatesigningrequest-signing-controller'],
+  ['endpoint', 'endpoints-controller'],
+  ['endpointslicemirroring', 'endpointslice-mirroring-controller'],
+  ['garbagecollector', 'garbage-collector-controller'],
+  ['horizontalpodautoscaling', 'horizontal-pod-autoscaler-controller'],
+  ['nodeipam', 'node-ipam-controller'],
+  ['nodelifecycle', 'node-lifecycle-controller'],
+  ['podgc', 'pod-garbage-collector-controller'],
+  ['pv-protection', 'persistentvolume-protection-controller'],
+  ['pvc-protection', 'persistentvolumeclaim-protection-controller'],
+  ['resource-claim-controller', 'resourceclaim-controller'],
+  ['root-ca-cert-publisher', 'root-ca-certificate-publisher-controller'],
+  ['route', 'node-route-controller'],
+  ['service', 'service-lb-controller'],
+  ['service-cidrs-controller', 'service-cidr-controller'],
   ['tokencleaner', 'token-cleaner-controller'],
 ]);
 

@@ -53,6 +53,8 @@ describe('chosenControllers', () => {
     ['all but one more', ['*', '-job-controller'], controllerNames().length - 3],
     ['none that is named both ways', ['tokencleaner', '-token-cleaner-controller'], 0],
     ['one', ['job-controller'], 1],
+    ['by older names', ['job', 'garbagecollector', 'csrsigning', 'attachdetach', 'service-cidrs-controller'], 5],
+    ['all but two by older names', ['*', '-nodeipam', '-service-cidr-controller'], controllerNames().length - 4],
     ['none', [], 0],
   ])('%s', (_, flagValues, count) => {
     expect(names(...flagValues).length).toBe(count);

@@ -43,6 +43,9 @@ it.each<[string, ServiceCIDR, readonly ServiceCIDR[], readonly string[], object]
     { kind: 'wait', afterMs: 5_000 },
   ],
 ])('a range %s', (_, given, others, addresses, expected) => {
-  const used = addresses.map((name) => ({ metadata: { name } }));
+  const labels = { 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' };
+  // The address of another allocator holds no range.
+  const foreign = addresses.length === 0 ? [{ metadata: { name: '10.1.0.9' } }] : [];
+  const used = [...addresses.map((name) => ({ metadata: { name, labels } })), ...foreign];
   expect(planServiceCidr(given, [given, ...others], used.map(asStored), nowMs, 'now')).toMatchObject(expected);
 });

@@ -4,6 +4,8 @@ import { isInCidr } from '@wherry/formats';
 /** Keeps a ServiceCIDR while IPAddresses depend on it. */
 export const SERVICE_CIDR_FINALIZER = 'networking.k8s.io/service-cidr-finalizer';
 
+const MANAGED_BY_LABEL = 'ipaddress.kubernetes.io/managed-by';
+
 /** API servers may still allocate from a ServiceCIDR for a moment after its deletion. */
 const DELETION_GRACE_MS = 10_000;
 
@@ -46,12 +48,13 @@ export function planServiceCidr(
   return leftMs > 0 ? { kind: 'wait', afterMs: leftMs } : { kind: 'release' };
 }
 
-/** Whether some IPAddress is in this ServiceCIDR and in no other that remains. */
+/** Whether some IPAddress of the API server's allocator is in this ServiceCIDR and in no other that remains. */
 function isNeeded(range: ServiceCIDR, all: readonly ServiceCIDR[], addresses: readonly Stored<IPAddress>[]): boolean {
   const staying = all.filter(
     ({ metadata }) => metadata?.name !== range.metadata?.name && metadata?.deletionTimestamp === undefined,
   );
-  return addresses.some(
+  const ofServices = addresses.filter(({ metadata }) => metadata.labels?.[MANAGED_BY_LABEL] === 'ipallocator.k8s.io');
+  return ofServices.some(
     ({ metadata }) => contains(range, metadata.name) && !staying.some((other) => contains(other, metadata.name)),
   );
 }
