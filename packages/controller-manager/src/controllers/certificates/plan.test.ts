@@ -77,7 +77,8 @@ it.each([
 it('keeps requests for a while', () => {
   const at = (text: string) => Date.parse(text);
   expect(retentionLeftMs(requestOf(), at('2025-01-01T23:00:00Z'))).toBe(3_600_000);
-  expect(retentionLeftMs(requestOf({}, ['Approved']), at('2025-01-01T10:30:00Z'))).toBe(1_800_000);
+  expect(retentionLeftMs(requestOf({}, ['Approved'], 'cert'), at('2025-01-01T10:30:00Z'))).toBe(1_800_000);
+  expect(retentionLeftMs(requestOf({}, ['Approved']), at('2025-01-02T09:00:00Z'))).toBe(3_600_000);
   expect(retentionLeftMs(requestOf({}, ['Denied']), at('2025-01-01T12:00:00Z'))).toBe(0);
 });
 

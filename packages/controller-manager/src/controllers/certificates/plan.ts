@@ -37,7 +37,8 @@ export function retentionLeftMs(request: CertificateSigningRequest, nowMs: numbe
   const updatedMs = request.status?.conditions?.map(({ lastUpdateTime }) => parseApiTime(lastUpdateTime) ?? 0) ?? [];
   const created = parseApiTime(request.metadata?.creationTimestamp) ?? nowMs;
   const since = state === 'pending' || updatedMs.length === 0 ? created : Math.max(...updatedMs);
-  return Math.max(0, since + RETENTION_MS[state] - nowMs);
+  const awaitsSigner = state === 'approved' && !request.status?.certificate;
+  return Math.max(0, since + RETENTION_MS[awaitsSigner ? 'pending' : state] - nowMs);
 }
 
 export function needsSigning(request: CertificateSigningRequest): boolean {

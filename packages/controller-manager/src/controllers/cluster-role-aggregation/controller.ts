@@ -4,11 +4,12 @@ import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { aggregatedRules } from './plan.ts';
 
+const NAME = 'clusterrole-aggregation-controller';
 const WORKERS = 5;
 
 export function startClusterRoleAggregation(context: ControllerContext): void {
   const roles = context.caches.of(resources.clusterroles);
-  const controller = new Controller(context, 'clusterrole-aggregation-controller');
+  const controller = new Controller(context, NAME);
   // Any role may be selected by any aggregated role. Those are few, so requeue them all.
   controller.watch(roles, () =>
     roles
@@ -20,8 +21,9 @@ export function startClusterRoleAggregation(context: ControllerContext): void {
     const role = roles.get(name);
     const rules = role === undefined ? undefined : aggregatedRules(role, roles.list());
     if (role === undefined || rules === undefined) return undefined;
-    const patch = { metadata: { resourceVersion: role.metadata.resourceVersion }, rules };
-    await sync.patch(resources.clusterroles, role, 'update', patch);
+    const config = { metadata: { name, resourceVersion: role.metadata.resourceVersion }, rules };
+    const options = { fieldManager: NAME, force: true, signal: sync.signal };
+    sync.wrote(resources.clusterroles, 'update', await context.client.apply(resources.clusterroles, config, options));
     sync.logPlan([role], 'the selected ClusterRoles changed');
     return undefined;
   });

@@ -38,7 +38,7 @@ export function startEphemeralVolumes(context: ControllerContext): void {
       } catch (error) {
         if (isAlreadyExists(error)) return { requeueAfterMs: 1_000 };
         if (isNamespaceTerminating(error)) return undefined;
-        warn(messageOf(error));
+        warn(`create PVC ${plan.claim.metadata?.name}: ${messageOf(error)}`);
         if (isNotFound(error)) return undefined;
         throw error;
       }

@@ -89,6 +89,9 @@ function requestOf(pod: Stored<Pod>, container: string, resource: string): numbe
   const counted = allContainers(pod.spec).filter(
     (entry) => (!init.has(entry) || isSidecar(entry)) && (container === '' || entry.name === container),
   );
+  if (container !== '' && counted.length === 0) {
+    throw new MetricFailure(`container ${container} not found in Pod ${nameOf(pod)}`);
+  }
   return counted.reduce((sum, { name, resources }) => {
     const request = ownValue(resources?.requests, resource);
     if (request === undefined) {

@@ -70,15 +70,14 @@ export function startNamespaces(context: ControllerContext): void {
 }
 
 async function act(sync: Sync, namespace: Stored<Namespace>, { kind, conditions }: NamespaceStep): Promise<void> {
-  if (kind === 'finalize') {
-    // The API server deletes a namespace when its last finalizer is removed.
-    const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== KUBERNETES_FINALIZER);
-    const finalized = { ...namespace, spec: { ...namespace.spec, finalizers } };
-    await sync.update(resources.namespaces, finalized, 'finalize', { subresource: 'finalize' });
-  } else if (conditions !== undefined) {
-    const status = { ...namespace.status, phase: 'Terminating', conditions };
-    await sync.updateStatus(resources.namespaces, { ...namespace, status });
-  }
+  const status = { ...namespace.status, phase: 'Terminating', ...(conditions && { conditions }) };
+  const current =
+    conditions === undefined ? namespace : await sync.updateStatus(resources.namespaces, { ...namespace, status });
+  if (kind !== 'finalize') return;
+  // The API server deletes a namespace when its last finalizer is removed.
+  const finalizers = (current.spec?.finalizers ?? []).filter((finalizer) => finalizer !== KUBERNETES_FINALIZER);
+  const finalized = { ...current, spec: { ...current.spec, finalizers } };
+  await sync.update(resources.namespaces, finalized, 'finalize', { subresource: 'finalize' });
 }
 
 /** Deletes pods first: the Secrets, NetworkPolicies and ServiceAccounts that they use must outlive them. */

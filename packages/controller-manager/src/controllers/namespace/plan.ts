@@ -76,7 +76,7 @@ function findings(result: DeletionResult): readonly Finding[] {
           type: 'NamespaceDeletionContentFailure',
           bad: true,
           reason: 'ContentDeletionFailed',
-          message: `Failed to delete all resource types, ${deletionFailures.length} remaining: ${deletionFailures.join(', ')}`,
+          message: `Failed to delete all resource types, ${deletionFailures.length} remaining: ${deletionFailures.toSorted().join(', ')}`,
         }
       : {
           type: 'NamespaceDeletionContentFailure',
