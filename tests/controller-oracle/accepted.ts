@@ -1,108 +1,265 @@
-/** Messages that Wherry words differently on purpose: [the official text, Wherry's]. */
-export const rewordings: readonly (readonly [RegExp, string])[] = [
-  // When a PreFilter plugin refuses a pod, the DRA plugin of 1.34 fails to read its state and the error ends the message.
-  [
-    /(0\/(\d+) nodes are available: (?:[^"\\]|\\")*\.) not found"/g,
-    '$1 no new claims to deallocate, preemption: 0/$2 nodes are available: $2 Preemption is not helpful for scheduling."',
-  ],
-  // Upstream lists the autoscalers of an ambiguous selector in random order.
-  [/\[([\w-]+\/web) ([\w-]+\/second)\]/g, '[$2 $1]'],
-  // A selector as Go prints its struct.
-  [/ \(selector: &LabelSelector\{[^)]*\)/g, ''],
-];
-
-interface AcceptedDifference {
-  /** Matches a difference as reports print it. */
-  readonly difference: RegExp;
-  /**
-   * Matches the names of the scenarios that have it.
-   * @default all
-   */
-  readonly scenarios?: RegExp;
-  readonly reason: string;
+/** A difference that stays. Each of its lines must occur in each of its scenarios. */
+interface Accepted {
+  /** Words with which docs/reference/differences.md describes it. */
+  readonly words: string;
+  readonly scenarios: readonly string[];
+  /** As reports print them, without the change that they follow. */
+  readonly lines: readonly string[];
 }
 
-const accepted: readonly AcceptedDifference[] = [
+/** What depends on the order of events, so that it can be neither exact nor required. */
+interface Chance {
+  readonly words: string;
+  readonly scenarios: RegExp;
+  readonly lines: RegExp;
+}
+
+/** Rewrites the JSON of the official side's snapshot, in every scenario. */
+interface Translation {
+  readonly name: string;
+  readonly from: RegExp;
+  readonly to: string;
+  /** A scenario in which it must apply. */
+  readonly seenIn?: string;
+}
+
+export interface Allowances {
+  readonly accepted: readonly Accepted[];
+  readonly chances: readonly Chance[];
+  readonly translations: readonly Translation[];
+}
+
+const accepted: readonly Accepted[] = [
   {
-    difference: /^(extra .*|DaemonSet )aaa…/,
-    scenarios: /^daemonset-corners$/,
-    reason:
-      'Upstream cannot name the revision of a DaemonSet with a very long name, and runs no pods; Wherry cuts the name',
+    words: 'A DaemonSet with a name of more than about 242 characters',
+    scenarios: ['daemonset-corners'],
+    lines: [
+      'DaemonSet aaa… .status.currentNumberScheduled: official 0 | wherry 1',
+      'DaemonSet aaa… .status.desiredNumberScheduled: official 0 | wherry 1',
+      'DaemonSet aaa… .status.numberReady: official 0 | wherry 1',
+      'DaemonSet aaa… .status.numberAvailable: official nothing | wherry 1',
+      'DaemonSet aaa… .status.observedGeneration: official nothing | wherry true',
+      'DaemonSet aaa… .status.updatedNumberScheduled: official nothing | wherry 1',
+      'extra ControllerRevision aaa…-<ready:1>',
+      'extra Pod aaa…* #1',
+      'extra Event Normal SuccessfulCreate of DaemonSet aaa… from daemonset-controller: Created pod: aaa…*',
+      'extra Event Normal Scheduled of Pod aaa…* from default-scheduler: Successfully assigned daemonset-corners/aaa…* to shared',
+    ],
   },
   {
-    difference: /^(missing|extra) Event Normal WaitForPodScheduled /,
-    reason: 'It is reported only if the binder syncs the claim between the creation and the scheduling of its pod',
+    words: 'status is not counted again when a node gets a NoSchedule taint',
+    scenarios: ['daemonset-tainted-update'],
+    lines: [
+      'DaemonSet plain .status.currentNumberScheduled: official 2 | wherry 1',
+      'DaemonSet plain .status.desiredNumberScheduled: official 2 | wherry 1',
+      'DaemonSet plain .status.numberAvailable: official 2 | wherry 1',
+      'DaemonSet plain .status.numberMisscheduled: official 0 | wherry 1',
+      'DaemonSet plain .status.numberReady: official 2 | wherry 1',
+      'DaemonSet plain .status.updatedNumberScheduled: official 2 | wherry 1',
+      'DaemonSet surging .status.currentNumberScheduled: official 2 | wherry 1',
+      'DaemonSet surging .status.desiredNumberScheduled: official 2 | wherry 1',
+      'DaemonSet surging .status.numberAvailable: official 2 | wherry 1',
+      'DaemonSet surging .status.numberMisscheduled: official 0 | wherry 1',
+      'DaemonSet surging .status.numberReady: official 2 | wherry 1',
+      'DaemonSet surging .status.updatedNumberScheduled: official 2 | wherry 1',
+    ],
   },
   {
-    difference: /^missing Event Normal SuccessfulUpdate of StatefulSet /,
-    scenarios: /^statefulset-claims$/,
-    reason: 'Upstream reports an update of the pod when only the owners of its claims changed',
+    words: 'when only the owners of its claims changed',
+    scenarios: ['statefulset-claims'],
+    lines: [
+      'missing Event Normal SuccessfulUpdate of StatefulSet db from statefulset-controller: Update Pod db-0 in StatefulSet db successful',
+    ],
   },
   {
-    difference:
-      /^PersistentVolumeClaim data-web-1 \.metadata\.ownerReferences: official (?:(?!StatefulSet).)* \| wherry .*"StatefulSet"/,
-    scenarios: /^changes-statefulset-/,
-    reason: 'Upstream does not get to the claims of a pod while one with a lower ordinal is missing or not ready',
+    words: 'A deleted bootstrap token signs `cluster-info`',
+    scenarios: ['bootstrap-signer'],
+    lines: [
+      'ConfigMap cluster-info .data.jws-kubeconfig-held00: official "eyJhbGciOiJIUzI1NiIsImtpZCI6ImhlbGQwMCJ9..3Ai4yVT2-cVcgUYuSUFuGXItxSh2HzvkcdE0m9X0xVE" | wherry nothing',
+    ],
   },
   {
-    difference: /^(missing|extra) Event Normal ScalingReplicaSet /,
+    words: 'A namespace that waits for its pods',
+    scenarios: ['namespace-deletion'],
+    lines: [
+      'Namespace namespace-deletion .status.conditions.NamespaceContentRemaining.message: official "All content successfully removed" | wherry "Some resources are remaining: pods. has 1 resource instances"',
+      'Namespace namespace-deletion .status.conditions.NamespaceContentRemaining.reason: official "ContentRemoved" | wherry "SomeResourcesRemain"',
+      'Namespace namespace-deletion .status.conditions.NamespaceContentRemaining.status: official "False" | wherry "True"',
+      'Namespace namespace-deletion .status.conditions.NamespaceFinalizersRemaining.message: official "All content-preserving finalizers finished" | wherry "Some content in the namespace has finalizers remaining: example.com/hold in 1 resource instances"',
+      'Namespace namespace-deletion .status.conditions.NamespaceFinalizersRemaining.reason: official "ContentHasNoFinalizers" | wherry "SomeFinalizersRemain"',
+      'Namespace namespace-deletion .status.conditions.NamespaceFinalizersRemaining.status: official "False" | wherry "True"',
+    ],
+  },
+  {
+    words: 'revision that is not a number stays',
+    scenarios: ['changes-deployment-revision'],
+    lines: [
+      'Deployment web .metadata.annotations.deployment.kubernetes.io/revision: official "x" | wherry "1"',
+      'ReplicaSet web-<ready:1> .metadata.annotations.deployment.kubernetes.io/revision: official "x" | wherry "1"',
+      'ReplicaSet web-<ready:1> .metadata.annotations.deployment.kubernetes.io/revision-history: official nothing | wherry "x"',
+    ],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: ['changes-service-no-name', 'changes-mirroring-no-name'],
+    lines: ['EndpointSlice web-* #1 .metadata.labels.kubernetes.io/service-name: official nothing | wherry "web"'],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: [
+      'changes-service-no-name',
+      'changes-service-other-name',
+      'changes-service-no-manager',
+      'changes-service-other-manager',
+      'changes-service-held',
+      'changes-mirroring-no-name',
+      'changes-mirroring-no-manager',
+      'changes-mirroring-other-manager',
+      'changes-mirroring-held',
+    ],
+    lines: ['extra EndpointSlice web-* #2'],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: ['changes-service-no-manager'],
+    lines: [
+      'EndpointSlice web-* #1 .metadata.labels.endpointslice.kubernetes.io/managed-by: official nothing | wherry "endpointslice-controller.k8s.io"',
+    ],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: ['changes-service-other-manager'],
+    lines: [
+      'EndpointSlice web-* #1 .metadata.labels.endpointslice.kubernetes.io/managed-by: official "other" | wherry "endpointslice-controller.k8s.io"',
+    ],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: ['changes-mirroring-other-name'],
+    lines: ['extra EndpointSlice web-* #1'],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: ['changes-mirroring-no-manager'],
+    lines: [
+      'EndpointSlice web-* #1 .metadata.labels.endpointslice.kubernetes.io/managed-by: official nothing | wherry "endpointslicemirroring-controller.k8s.io"',
+    ],
+  },
+  {
+    words: 'A Service gets no new EndpointSlice',
+    scenarios: ['changes-mirroring-other-manager'],
+    lines: [
+      'EndpointSlice web-* #1 .metadata.labels.endpointslice.kubernetes.io/managed-by: official "other" | wherry "endpointslicemirroring-controller.k8s.io"',
+    ],
+  },
+  {
+    words: 'A generated ResourceClaim that is deleted or loses its owner',
+    scenarios: ['changes-ephemeral-deleted', 'changes-ephemeral-absent-owner'],
+    lines: ['extra ResourceClaim a-c-* #1'],
+  },
+  {
+    words: 'A generated ResourceClaim that is deleted or loses its owner',
+    scenarios: ['changes-ephemeral-no-owner'],
+    lines: [
+      'ResourceClaim a-c-* #1 .metadata.ownerReferences: official nothing | wherry [{"apiVersion":"v1","controller":true,"kind":"Pod","name":"a","uid":"<uid>"}]',
+    ],
+  },
+  {
+    words: 'A generated ResourceClaim that is deleted or loses its owner',
+    scenarios: ['changes-ephemeral-no-owner', 'changes-ephemeral-other-owner'],
+    lines: ['extra ResourceClaim a-c-* #2'],
+  },
+  {
+    words: 'anti-affinity keeps away is not tried again',
+    scenarios: ['changes-waiting-deleted', 'changes-waiting-relabelled'],
+    lines: [
+      'Pod shunned .metadata.labels.topology.kubernetes.io/zone: official nothing | wherry "a"',
+      `Pod shunned .status.conditions.PodScheduled.message: official "0/4 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) didn't satisfy existing pods anti-affinity rules, 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/4 nodes are available: 1 No preemption victims fo… | wherry nothing`,
+      'Pod shunned .status.conditions.PodScheduled.observedGeneration: official true | wherry nothing',
+      'Pod shunned .status.conditions.PodScheduled.reason: official "Unschedulable" | wherry nothing',
+      'Pod shunned .status.conditions.PodScheduled.status: official "False" | wherry "True"',
+      'Pod shunned .status.conditions.Ready: official nothing | wherry {"lastTransitionTime":"<time>","status":"True","type":"Ready"}',
+      'Pod shunned .status.phase: official "Pending" | wherry "Running"',
+      'Pod shunned .status.containerStatuses: official nothing | wherry [{"image":"ready","imageID":"ready","lastState":{},"name":"main","ready":true,"restartCount":0,"state":{"running":{"startedAt":"<time>"}}}]',
+      'Pod shunned .status.message: official nothing | wherry "ready"',
+      'Pod shunned .status.podIP: official nothing | wherry "10.1.49.85"',
+      'Pod shunned .status.podIPs: official nothing | wherry [{"ip":"10.1.49.85"}]',
+      'Pod shunned .status.startTime: official nothing | wherry "<time>"',
+    ],
+  },
+  {
+    words: 'anti-affinity keeps away is not tried again',
+    scenarios: ['changes-waiting-deleted'],
+    lines: ['Pod shunned .spec.nodeName: official nothing | wherry "changes-waiting-deleted.a"'],
+  },
+  {
+    words: 'anti-affinity keeps away is not tried again',
+    scenarios: ['changes-waiting-relabelled'],
+    lines: ['Pod shunned .spec.nodeName: official nothing | wherry "changes-waiting-relabelled.a"'],
+  },
+];
+
+const chances: readonly Chance[] = [
+  {
+    words: '`WaitForPodScheduled` is reported if the binder happens to look',
+    scenarios: /^volume-classes$/,
+    lines:
+      /^(missing|extra) Event Normal WaitForPodScheduled of PersistentVolumeClaim (\w+) from persistentvolume-controller: waiting for pod \2 to be scheduled$/,
+  },
+  {
+    words: 'The steps of a rollout depend on when pods become ready',
     scenarios: /^deployment-(scale-in-rollout|seeded)$/,
-    reason:
-      'The size of each step of a rollout depends on when pods become ready; the sizes it settles on are compared',
+    lines:
+      /^(missing|extra) Event Normal ScalingReplicaSet of Deployment web from deployment-controller: Scaled (up|down) replica set web-<\w+:\d> from \d+ to \d+$/,
   },
   {
-    difference: /^(missing Event Normal MissingJob|extra Event Normal SawCompletedJob) of CronJob forgets /,
-    reason:
-      'Upstream deletes a Job beyond the history limit before its status write, and misses it when that conflicts',
+    words: 'A CronJob can report `MissingJob` for a Job that it deleted itself',
+    scenarios: /^cronjob-missed$/,
+    lines:
+      /^(missing Event Normal MissingJob|extra Event Normal SawCompletedJob) of CronJob forgets from cronjob-controller: (Active job went missing: forgets-\d+|Saw completed job: forgets-\d+, condition: Failed)$/,
   },
   {
-    difference: /^DaemonSet \w+ \.status\./,
-    scenarios: /^daemonset-tainted-update$/,
-    reason: 'Upstream does not count again when a node with a daemon gets a NoSchedule taint; Wherry does',
+    // Upstream's mirroring controller drops the finalizer if it updates the slice before the deletion.
+    words: 'or a finalizer holds it',
+    scenarios: /^changes-mirroring-held$/,
+    lines: /^extra EndpointSlice web-\* #1$/,
   },
   {
-    difference: /^missing Event Warning MultiplePodDisruptionBudgets /,
-    reason: 'Upstream updates one of the budgets of a pod and says which; Wherry updates all',
+    words: 'A VolumeAttachment that is deleted while a pod needs it',
+    scenarios: /^changes-attached-deleted$/,
+    lines: /^extra VolumeAttachment csi-[\da-f]{64}$/,
   },
   {
-    difference: /^ConfigMap cluster-info \.data\.jws-kubeconfig-held00: official "/,
-    reason: 'Upstream signs with a deleted token until its finalizers are gone, though it no longer authenticates',
-  },
-  {
-    difference: /\.Namespace(Content|Finalizers)Remaining\.\w+: official "(False|All content|Content)/,
-    reason: 'While it waits for pods, upstream reports that no content remains; Wherry names the pods',
-  },
-  {
-    difference: /^(extra )?EndpointSlice .* after EndpointSlice\/web-\* (Held|.*(service-name|managed-by))/,
-    reason: 'Upstream waits for its cache to show the slice again, and writes no slice until then; Wherry replaces it',
-  },
-  {
-    difference: /^EndpointSlice .*ownerReferences: official .* \| wherry .*"Service".* after EndpointSlice\/.*ownerRef/,
-    reason: "Upstream's placeholderSliceCompare ignores owners, so it keeps an empty slice that has lost its Service",
-  },
-  {
-    difference: /^(extra )?ResourceClaim .* after ResourceClaim\/a-\* /,
-    reason: 'Upstream still finds a deleted or disowned claim among those it has created; Wherry generates it again',
-  },
-  {
-    difference: /^Pod \S+ \.status\.conditions\.PodScheduled\.message: official "0\/.* \| wherry "0\/.* after /,
+    words: 'the messages of pods that still wait are not compared',
     scenarios: /^changes-(waiting|attached|devices)-/,
-    reason: 'The message is that of the last attempt, and Wherry tries a pod again after more events',
-  },
-  {
-    difference: /^Pod shunned .* after Pod\/(shunning Background|shunned )/,
-    reason: "Upstream does not try a pod again when another pod's anti-affinity stops applying to it; Wherry does",
-  },
-  {
-    difference: /^extra VolumeAttachment .* after VolumeAttachment\/csi-\* Background/,
-    reason: 'Upstream verifies attachments periodically; Wherry replaces a deleted one at once',
-  },
-  {
-    difference: /\/revision(-history)?: .* after ReplicaSet\/web-\* .*"x"/,
-    reason: 'Upstream leaves a revision that is not a number; Wherry numbers the ReplicaSet again',
+    lines: /^Pod \S+ \.status\.conditions\.PodScheduled\.message: official "0\/.* \| wherry "0\//,
   },
 ];
 
-export function isAccepted(scenario: string, text: string): boolean {
-  return accepted.some(({ difference, scenarios }) => difference.test(text) && scenarios?.test(scenario) !== false);
-}
+const translations: readonly Translation[] = [
+  {
+    name: 'When a PreFilter plugin refuses a pod, an error of the DRA plugin of 1.34 ends the message',
+    from: /(0\/(\d+) nodes are available: (?:[^"\\]|\\")*\.) not found"/g,
+    to: '$1 no new claims to deallocate, preemption: 0/$2 nodes are available: $2 Preemption is not helpful for scheduling."',
+    seenIn: 'volume-classes',
+  },
+  ...['Create', 'Delete', 'Update'].map((verb) => ({
+    name: `In 1.34 the events of a StatefulSet begin with "${verb.toLowerCase()}"`,
+    from: new RegExp(`(?<=from statefulset-controller: )${verb.toLowerCase()}(?= (Pod|Claim) )`, 'g'),
+    to: verb,
+    seenIn: 'statefulset-claims',
+  })),
+  {
+    name: 'In 1.34 a generated ResourceClaim blocks the deletion of its pod',
+    from: /("kind":"ResourceClaim","metadata":(?:(?!"kind":).)*?)"blockOwnerDeletion":true,(?="controller":true,"kind":"Pod")/g,
+    to: '$1',
+    seenIn: 'devices-templates',
+  },
+  {
+    name: 'Upstream lists the autoscalers of an ambiguous selector in random order',
+    from: /\[([\w-]+\/web) ([\w-]+\/second)\]/g,
+    to: '[$2 $1]',
+  },
+];
+
+export const allowances: Allowances = { accepted, chances, translations };

@@ -18,10 +18,12 @@ export interface Change {
   readonly create?: Item;
   /** For an outcome that a timer delays. */
   readonly waitMs?: number;
-  /** It is always undone, since what other changes do meanwhile depends on chance or on an accepted difference. */
+  /** It is always undone, since what other changes do meanwhile depends on chance or on a known difference. */
   readonly isBrief?: boolean;
-  /** What follows it depends on timing, or on an accepted difference. It is the last of its scenario. */
+  /** What follows it depends on timing. It is the last of its scenario. */
   readonly isLast?: boolean;
+  /** It is the only change of the scenario `changes-<fixture>-<apart>`, so no seed affects how the sides differ. */
+  readonly apart?: string;
 }
 
 /** Objects that settle, and the changes to try on them. Each change must be valid for these objects as they start. */
@@ -43,9 +45,10 @@ const REFUSED = [403, 404, 409, 422];
  * @param fixtureOf gets the scenario's name
  */
 export function changeScenarios(name: string, fixtureOf: (name: string) => Fixture, { alone = false } = {}) {
-  const { changes } = fixtureOf(name);
-  const count = Math.max(Math.ceil(changes.length / CHANGES_PER_SCENARIO), changes.filter(isLast).length);
-  const scenario = (number: number): Scenario => ({
+  const all = fixtureOf(name).changes;
+  const mixed = (changes: readonly Change[]) => changes.filter(({ apart }) => apart === undefined);
+  const count = Math.max(Math.ceil(mixed(all).length / CHANGES_PER_SCENARIO), mixed(all).filter(isLast).length);
+  const scenario = (choose: (changes: readonly Change[], seed: number) => readonly Change[]): Scenario => ({
     alone,
     events: false,
     async play(p) {
@@ -54,13 +57,20 @@ export function changeScenarios(name: string, fixtureOf: (name: string) => Fixtu
         await p.create(...group);
         await p.settle(...(index === fixture.objects.length - 1 ? fixture.until : []));
       }
-      const share = shuffled(fixture.changes, `${p.seed} ${name}`).filter((_, index) => index % count === number);
-      await playChanges(p, fixture, share);
+      await playChanges(p, fixture, choose(fixture.changes, p.seed));
     },
   });
-  return Object.fromEntries(
-    Array.from({ length: count }, (_, number) => [`changes-${name}-${number}`, scenario(number)]),
-  );
+  const scenarios: Record<string, Scenario> = {};
+  for (let number = 0; number < count; number++) {
+    scenarios[`changes-${name}-${number}`] = scenario((changes, seed) =>
+      shuffled(mixed(changes), `${seed} ${name}`).filter((_, index) => index % count === number),
+    );
+  }
+  for (const { apart } of all) {
+    if (apart === undefined) continue;
+    scenarios[`changes-${name}-${apart}`] = scenario((changes) => changes.filter((change) => change.apart === apart));
+  }
+  return scenarios;
 }
 
 const isLast = (change: Change): boolean => change.isLast === true;
@@ -127,7 +137,11 @@ async function apply(p: Play, side: Side, change: Change, manifests: readonly It
   if (policy === 'Held') await side.send('PATCH', path, { metadata: { finalizers } }, tolerated);
   await side.send('DELETE', path, { propagationPolicy: policy === 'Held' ? 'Background' : policy }, tolerated);
   return async () => {
-    if (policy === 'Held') await side.send('PATCH', path, released, REFUSED);
+    if (policy === 'Held') {
+      await side.send('PATCH', path, released, REFUSED);
+      // A successor that came at once would compete with the garbage collector for the dependents.
+      await p.compare(undefined);
+    }
     const manifest = manifests.find(({ kind, metadata }) => `${kind}/${metadata.name}` === target);
     if (manifest !== undefined) await p.createOn(side, manifest, REFUSED);
   };

@@ -28,6 +28,8 @@ export async function startMetricsServer(side: Side): Promise<() => void> {
     if (body === undefined) response.writeHead(404).end();
     else response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   });
+  // A request that meets the closing of an idle connection fails, and an autoscaler reports that.
+  server.keepAliveTimeout = 0;
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const service = { namespace: 'default', name: 'metrics', port: (server.address() as AddressInfo).port };
   await side.send('POST', '/api/v1/namespaces/default/services', {

@@ -92,6 +92,6 @@ export function scenarioOf(item: Item): string {
 /** Whether its name ends in a random suffix. */
 export function isGenerated({ kind, metadata }: Item): boolean {
   // Upstream's mirroring controller drops generateName when it updates a slice.
-  if (kind === 'EndpointSlice') return /-[b-z2-9]{5}$/.test(metadata.name);
+  if (kind === 'EndpointSlice' && /-[b-z2-9]{5}$/.test(metadata.name)) return true;
   return metadata.generateName !== undefined && metadata.labels?.['statefulset.kubernetes.io/pod-name'] === undefined;
 }

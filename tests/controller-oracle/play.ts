@@ -1,12 +1,11 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DEADLINE_MS } from '../harness/deadline.ts';
-import { compare } from '../oracle/differences.ts';
-import { isAccepted, rewordings } from './accepted.ts';
 import { nextReport, STATE } from './kubelet.ts';
 import { type Snapshot, snapshotOf } from './normalise.ts';
 import { at, type Item, pathOf, rowOf } from './objects.ts';
 import type { Side } from './side.ts';
+import { type Verdict, verdictOf } from './verdict.ts';
 
 export interface Scenario {
   /** It brings its own nodes, and no other scenario runs meanwhile. Others share the node `shared`. */
@@ -26,12 +25,11 @@ export interface Patience {
   readonly events: boolean;
 }
 
-export interface Step {
+export interface Step extends Verdict {
   /** The change that led to it. */
   readonly after?: string;
   /** The differences that it had until the official controllers were made to look again. */
   readonly beforeResync?: readonly string[];
-  readonly differences: readonly string[];
   readonly official: Snapshot;
   readonly wherry: Snapshot;
 }
@@ -166,22 +164,19 @@ export class Play {
   }
 
   #step(until: readonly string[], after: string | undefined): Step {
-    const [theirs, wherry] = this.sides.map((side) => snapshotOf(side.contents(this.name))) as [Snapshot, Snapshot];
-    const text = rewordings.reduce((json, [theirs, ours]) => json.replace(theirs, ours), JSON.stringify(theirs));
-    const official = JSON.parse(text) as Snapshot;
-    const keys = [...new Set([...Object.keys(official), ...Object.keys(wherry)])];
-    const differences = keys
-      .filter((key) => this.#comparesEvents || !key.startsWith('Event '))
-      .flatMap((key) => {
-        if (key in official && key in wherry) return compare(official[key], wherry[key], `${key} `);
-        return [`${key in official ? 'missing' : 'extra'} ${key}`];
-      });
+    const [official, wherry] = this.sides.map((side) => this.#snapshot(side)) as [Snapshot, Snapshot];
+    const { differences, allowed } = verdictOf(this.name, official, wherry);
     const unreached = Object.entries({ official, wherry }).flatMap(([side, snapshot]) =>
       until.filter((goal) => !isReached(snapshot, goal)).map((goal) => `never on ${side}: ${goal}`),
     );
-    const isNew = (difference: string) => !this.#reported.has(difference) && !isAccepted(this.name, difference);
+    const isNew = (difference: string) => !this.#reported.has(difference);
     const named = differences.map((difference) => (after === undefined ? difference : `${difference} after ${after}`));
-    return { after, differences: [...named, ...unreached].filter(isNew), official, wherry };
+    return { after, differences: [...named, ...unreached].filter(isNew), allowed, official, wherry };
+  }
+
+  #snapshot(side: Side): Snapshot {
+    const entries = Object.entries(snapshotOf(side.contents(this.name)));
+    return Object.fromEntries(entries.filter(([key]) => this.#comparesEvents || !key.startsWith('Event ')));
   }
 
   async withUids(side: Side, value: object): Promise<object> {

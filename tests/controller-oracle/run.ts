@@ -9,6 +9,7 @@ import { startMetricsServer } from './metrics-server.ts';
 import { type Patience, Play, type Scenario } from './play.ts';
 import { node } from './scenarios/manifests.ts';
 import { Side } from './side.ts';
+import { outdatedIn } from './verdict.ts';
 
 const AT_ONCE = 12;
 /** For steps that do not name the state to reach. */
@@ -78,7 +79,7 @@ async function playOne(run: Run, sides: readonly [Side, Side], [name, scenario]:
     await play.settle('ServiceAccount default:kind=ServiceAccount', 'ConfigMap kube-root-ca.crt:kind=ConfigMap');
     await scenario.play(play);
   } catch (error) {
-    play.steps.push({ differences: [`failed: ${(error as Error).message}`], official: {}, wherry: {} });
+    play.steps.push({ differences: [`failed: ${(error as Error).message}`], allowed: [], official: {}, wherry: {} });
   }
   return play;
 }
@@ -87,5 +88,13 @@ async function report(run: Run, play: Play): Promise<void> {
   if (run.scenarios.find(([name]) => name === play.name)?.[1].events !== false) await play.settleEvents();
   const { name, steps } = play;
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(steps, undefined, 1));
-  run.onReport(name, reportText(classesOf(steps.map(({ differences }, step) => ({ case: name, step, differences })))));
+  const findings = steps.map(({ differences }, step) => ({ case: name, step, differences }));
+  // What is accepted may be an event, which cannot occur where events are left out.
+  const outdated = run.patience.events
+    ? outdatedIn(
+        name,
+        steps.flatMap(({ allowed }) => allowed),
+      )
+    : [];
+  run.onReport(name, reportText(classesOf([...findings, { case: name, step: 0, differences: outdated }])));
 }

@@ -14,7 +14,6 @@ import { type Item, kinds, pathOf, scenarioOf } from './objects.ts';
 /** Off in 1.34, on in v1.35. */
 const gates = [
   'DeploymentReplicaSetTerminatingReplicas',
-  'MaxUnavailableStatefulSet',
   'HPAConfigurableTolerance',
   'ContainerRestartRules',
   'NominatedNodeNameForExpectation',

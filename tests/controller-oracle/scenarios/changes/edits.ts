@@ -45,6 +45,10 @@ export const brief = (changes: readonly Change[]): Change[] => changes.map((chan
 export const last = (changes: readonly Change[], waitMs = 0): Change[] =>
   changes.map((change) => ({ ...change, isLast: true, waitMs }));
 
+/** Gives each change a scenario of its own, with the name at its position. */
+export const apart = (changes: readonly Change[], ...names: string[]): Change[] =>
+  changes.map((change, index) => ({ ...change, isLast: true, apart: names[index] }) as Change);
+
 /** The owner that `reowned` gives. */
 export const stranger = object('ConfigMap', 'stranger');
 const absent = { apiVersion: 'v1', kind: 'ConfigMap', name: 'absent', uid: '00000000-0000-0000-0000-000000000000' };

@@ -3,12 +3,12 @@ import { claim, containers, node, object, pod, requesting, service, template, wo
 import { using, volume } from '../volumes.ts';
 import {
   annotations,
+  apart,
   created,
   deleted,
   each,
   fields,
   labels,
-  last,
   reowned,
   resized,
   specs,
@@ -114,7 +114,8 @@ const waiting = (name: string) => {
     until: pending.map(({ metadata }) => `Pod ${metadata.name}:status.conditions.PodScheduled.reason=Unschedulable`),
     changes: [
       ...['Pod/hog', 'Pod/listener', 'Pod/foe', 'Pod/zones-1', `Node/${b}`].flatMap((one) => deleted(one)),
-      ...last([...deleted('Pod/shunning'), ...labels('Pod/shunned', { app: 'other' })]),
+      ...apart(deleted('Pod/shunning'), 'deleted'),
+      ...apart(labels('Pod/shunned', { app: 'other' }), 'relabelled'),
       ...states('Pod/hog', 'exit-0'),
       resized('Pod/hog', '1'),
       resized('Pod/large', '1'),
@@ -160,7 +161,7 @@ const attached = (name: string) => {
     ],
     changes: [
       ...['Pod/first', `VolumeAttachment/${name}.idle`].flatMap((one) => deleted(one)),
-      ...last(deleted('VolumeAttachment/csi-*')),
+      ...apart(deleted('VolumeAttachment/csi-*'), 'deleted'),
       ...states('Pod/first', 'exit-0'),
       ...specs(`CSINode/${a}`, { drivers: [] }),
       ...created(using('sharing', 'first')),

@@ -2,6 +2,7 @@ import { changeScenarios } from '../../changes.ts';
 import { containers, object, pod, service } from '../manifests.ts';
 import {
   annotations,
+  apart,
   brief,
   deleted,
   deletedEveryWay,
@@ -18,17 +19,21 @@ import {
 /** Of a slice that a controller made. */
 const sliceChanges = [
   ...labels('EndpointSlice/web-*', { extra: 'a' }),
-  ...last(
-    labels('EndpointSlice/web-*', {
-      'kubernetes.io/service-name': each(null, 'other'),
-      'endpointslice.kubernetes.io/managed-by': each(null, 'other'),
-    }),
+  ...apart(
+    labels('EndpointSlice/web-*', { 'kubernetes.io/service-name': each(null, 'other') }),
+    'no-name',
+    'other-name',
+  ),
+  ...apart(
+    labels('EndpointSlice/web-*', { 'endpointslice.kubernetes.io/managed-by': each(null, 'other') }),
+    'no-manager',
+    'other-manager',
   ),
   ...brief(annotations('EndpointSlice/web-*', { note: 'c' })),
   ...fields('EndpointSlice/web-*', { endpoints: each([], [{ addresses: ['10.1.9.9'] }]), ports: [{ port: 9 }] }),
-  ...reowned('EndpointSlice/web-*'),
+  ...apart(reowned('EndpointSlice/web-*'), 'no-owner', 'other-owner', 'absent-owner'),
   ...deleted('EndpointSlice/web-*'),
-  ...last([{ target: 'EndpointSlice/web-*', policy: 'Held' }]),
+  ...apart([{ target: 'EndpointSlice/web-*', policy: 'Held' }], 'held'),
 ];
 
 const selecting = (spec: object) => () => {

@@ -3,6 +3,7 @@ import { claim, claimSpec, object, pod } from '../manifests.ts';
 import { storageClass, using, volume } from '../volumes.ts';
 import {
   annotations,
+  apart,
   created,
   deleted,
   each,
@@ -121,7 +122,13 @@ const ephemeral = () => {
     changes: [
       ...deleted('PersistentVolumeClaim/a-data', 'Held'),
       ...reowned('PersistentVolumeClaim/a-data'),
-      ...last([...deleted('ResourceClaim/a-*'), ...reowned('ResourceClaim/a-*')]),
+      ...apart(
+        [...deleted('ResourceClaim/a-*'), ...reowned('ResourceClaim/a-*')],
+        'deleted',
+        'no-owner',
+        'other-owner',
+        'absent-owner',
+      ),
       ...last(statuses('Pod/a', { phase: 'Failed', resourceClaimStatuses: null })),
       ...deleted('Pod/a', 'Orphan', 'Held'),
       ...deleted('ResourceClaimTemplate/gpu'),

@@ -2,6 +2,7 @@ import { changeScenarios } from '../../changes.ts';
 import { claimSpec, containers, object, pod, template, workload } from '../manifests.ts';
 import {
   annotations,
+  apart,
   brief,
   created,
   deleted,
@@ -70,7 +71,7 @@ const deployment = () => ({
       'deployment.kubernetes.io/desired-replicas': each(null, '5'),
       'deployment.kubernetes.io/max-replicas': '1',
     }),
-    ...last(annotations('ReplicaSet/web-*', { 'deployment.kubernetes.io/revision': 'x' })),
+    ...apart(annotations('ReplicaSet/web-*', { 'deployment.kubernetes.io/revision': 'x' }), 'revision'),
     ...labels('ReplicaSet/web-*', { extra: 'a' }),
     ...deleted('ReplicaSet/web-*', 'Orphan'),
     ...reowned('ReplicaSet/web-*').filter((_, index) => index !== 1),
@@ -115,7 +116,7 @@ const statefulSet = () => ({
     ...deleted('ControllerRevision/web-*'),
     ...labels('ControllerRevision/web-*', { extra: 'a' }),
     ...fields('ControllerRevision/web-*', { revision: 7, metadata: { ownerReferences: null } }),
-    ...reowned('PersistentVolumeClaim/data-web-1'),
+    ...apart(reowned('PersistentVolumeClaim/data-web-1'), 'no-owner', 'other-owner', 'absent-owner'),
     ...deleted('PersistentVolumeClaim/data-web-1'),
   ],
 });
