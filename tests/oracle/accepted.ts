@@ -49,7 +49,7 @@ export const accepted: readonly AcceptedDifference[] = [
     reason: 'Each server reports its own version and build',
   },
   {
-    difference: /official "(https:\/\/)?[\d.]+:17584/,
+    difference: /official "(https:\/\/)?[\d.]+:1\d{4}\b/,
     reason: 'Each server has its own address',
   },
   {

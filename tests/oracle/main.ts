@@ -6,7 +6,7 @@ import { officialApiServerProgram } from '../harness/official-apiserver.ts';
 import { repository } from '../harness/repository.ts';
 import { compareServers } from './compare-servers.ts';
 import { classesOf, reportText } from './report.ts';
-import { startServers, stopServers } from './servers.ts';
+import { directions, startServers, stopServers } from './servers.ts';
 import { suites } from './suites/index.ts';
 
 const { positionals, values } = parseArgs({
@@ -36,5 +36,6 @@ try {
   }
 } finally {
   for (const server of Object.values(servers)) server.close();
-  if (!values.keep) await stopServers();
+  if (values.keep) process.stdout.write(directions());
+  else await stopServers();
 }

@@ -18,10 +18,9 @@ anonymous:
   conditions: [{ path: /healthz }, { path: /livez }, { path: /readyz }, { path: /version }]
 `;
 
-/** Starts the server unless it runs. It shares Wherry's store, CAs and keys, but keeps separate objects. */
-export async function startOfficialApiserver({ program, port, home }: OfficialOptions): Promise<void> {
+/** Starts the server. It shares Wherry's store, CAs and keys, but keeps separate objects. */
+export function startOfficialApiserver({ program, port, home }: OfficialOptions): void {
   const pidFile = join(home, 'official.pid');
-  if (runningPid(pidFile) !== undefined) return;
   const configuration = join(home, 'authentication.yaml');
   writeFileSync(configuration, authentication);
   const log = openSync(join(home, 'official.log'), 'w');
