@@ -20,6 +20,7 @@ import { valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
 import { type RequestContext, requestAttributes } from '../context.ts';
+import { entriesOfNew, fieldManagerOf } from '../field-tracking.ts';
 import { clientMetadata } from '../metadata.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
@@ -52,7 +53,9 @@ export class Reviews {
     } as const;
     const admitted = await registry.admission.admitUnstored(attributes, object);
     // Clients may send server-set metadata, but it means nothing in a review.
-    const result = await this.#review(resource, { ...admitted, metadata: clientMetadata(admitted) }, context);
+    const managedFields = entriesOfNew(registry, context.kind, object, fieldManagerOf(context, options.fieldManager));
+    const metadata = { ...clientMetadata(admitted), ...(managedFields && { managedFields }) };
+    const result = await this.#review(resource, { ...admitted, metadata }, context);
     return valueResponse(201, result, context.representation);
   }
 
