@@ -45,7 +45,7 @@ const system: readonly Queue[] = [
     { name: 'package' },
     { name: 'upgrade' },
     { name: 'lab-verdicts', ...among('lab', ['verdicts']) },
-    { name: 'oracle', ...among('oracle', ['oracle', 'families']), needsKubectl: true },
+    { name: 'oracle', ...among('oracle', ['verdict', 'oracle', 'families']), needsKubectl: true },
     { name: 'controller-oracle', needsKubectl: true },
   ],
 ];

@@ -70,6 +70,17 @@ export class ApiClient {
     return { status: statusCode, headers: answered, body: await bodyOf(response) };
   }
 
+  /** The body of a GET that does not end, such as a watch. The caller destroys it. */
+  async stream(path: string): Promise<IncomingMessage> {
+    const sent = request(`${this.#server}${path}`, { agent: this.#known }).end();
+    const [response] = (await once(sent, 'response')) as [IncomingMessage];
+    return response;
+  }
+
+  get port(): string {
+    return new URL(this.#server).port;
+  }
+
   close(): void {
     this.#known.destroy();
     this.#anonymous.destroy();

@@ -8,7 +8,7 @@ import type { Schemas } from './schema.ts';
  * written.
  */
 export interface PatientRequest extends ApiRequest {
-  /** Retries for a few seconds until the response has this status. The last responses are compared. */
+  /** Retries until the response has this status, which the official server must reach. The last responses are compared. */
   readonly until?: number;
   /** The official server must answer with this status, or else the request does not test what it was written for. */
   readonly expects?: number;
@@ -19,22 +19,17 @@ export interface PatientRequest extends ApiRequest {
 /** A request, or a function that builds it from the same server's earlier responses. */
 export type Step = PatientRequest | ((answers: readonly ApiAnswer[]) => PatientRequest);
 
-/** A sequence of requests that is sent to both servers; each response is compared. */
+/** A sequence of requests that is sent to both servers; each response is compared, with the events of each write. */
 export interface Case {
-  /** Unique, and describes the requests. */
+  /** Describes the requests. Accepted differences refer to it. */
   readonly name: string;
   /** Requests that remove the leftovers of an earlier run. Their responses are not compared. */
   readonly before?: readonly ApiRequest[];
   readonly steps: readonly Step[];
-  readonly exact?: Exactness;
-}
-
-/** For a case about stored values. Of the accepted differences, only those marked `isNarrow` apply to it. */
-interface Exactness {
   /** Times and IDs in this text are not masked in any response, so that it shows whether a sent one was stored. */
-  readonly literals: string;
-  /** Removes what the case is not about from the body of a response. */
-  readonly view?: ((body: unknown) => unknown) | undefined;
+  readonly literals?: string;
+  /** Removes what the case is not about from the body of a response, and from the object of an event. */
+  readonly view?: (body: unknown) => unknown;
 }
 
 /** The inputs from which suites build cases. */

@@ -1,7 +1,7 @@
-import { type Material, namespace } from './cases.ts';
+import { type Case, type Material, namespace } from './cases.ts';
 import { defineKinds } from './definitions.ts';
 import { readResources } from './resources.ts';
-import { type Outcome, runCases } from './run-cases.ts';
+import { CaseRunner, type Finding } from './run-cases.ts';
 import { readSamples } from './samples.ts';
 import { Schemas } from './schema.ts';
 import type { Servers } from './servers.ts';
@@ -12,31 +12,66 @@ const atOnce = 12;
 export interface Selection {
   /** Undefined: all. */
   readonly kinds?: readonly string[] | undefined;
+  /** Runs only the cases with these names. Undefined: all. */
+  readonly names?: ReadonlySet<string> | undefined;
   /** Runs only every nth case. */
   readonly share?: number;
 }
 
-/** Sends one suite's requests to both servers. */
-export async function compareServers(servers: Servers, name: string, selection: Selection = {}): Promise<Outcome> {
-  const suite = suites[name];
-  if (suite === undefined) throw new Error(`No suite "${name}"; there are ${Object.keys(suites).join(', ')}`);
+export interface Outcome {
+  readonly suite: string;
+  readonly answerCount: number;
+  readonly eventCount: number;
+  readonly findings: readonly Finding[];
+  /** The names of the cases that ran. */
+  readonly ran: ReadonlySet<string>;
+  /** The names of all cases of the suite. Undefined if only those of some kinds were generated. */
+  readonly all: ReadonlySet<string> | undefined;
+}
+
+/** Creates what every suite needs on both servers, and reads what suites build their cases from. */
+export async function prepareServers(servers: Servers): Promise<Material> {
   await makeNamespace(servers);
-  const { kinds, share = 1 } = selection;
-  const material: Material = {
+  return {
     schemas: await Schemas.read(servers),
-    samples: readSamples().filter(({ kind }) => kinds === undefined || kinds.includes(kind)),
+    samples: readSamples(),
     resources: await readResources(servers.official),
     ownResources: await readResources(servers.wherry),
   };
-  const first = await runCases(servers, suite.prepare?.(material) ?? [], 1);
-  const rest = await runCases(servers, oneIn(share, suite.cases(material)), atOnce);
-  await runCases(servers, suite.cleanUp?.(material) ?? [], atOnce);
-  return { compared: first.compared + rest.compared, findings: [...first.findings, ...rest.findings] };
 }
 
-function* oneIn<T>(share: number, all: Iterable<T>): Generator<T> {
-  let at = 0;
-  for (const item of all) if (at++ % share === 0) yield item;
+/** Sends one suite's requests to both servers. */
+export async function compareServers(
+  servers: Servers,
+  whole: Material,
+  name: string,
+  { kinds, names, share = 1 }: Selection = {},
+): Promise<Outcome> {
+  const suite = suites[name];
+  if (suite === undefined) throw new Error(`No suite "${name}"; there are ${Object.keys(suites).join(', ')}`);
+  const material = { ...whole, samples: whole.samples.filter(({ kind }) => kinds?.includes(kind) !== false) };
+  const all = new Set<string>();
+  const isSelected = (each: Case, index: number) => index % share === 0 && names?.has(each.name) !== false;
+  const runner = new CaseRunner(servers);
+  try {
+    await runner.run(uniquelyNamed(suite.prepare?.(material) ?? [], all), 1);
+    await runner.run(uniquelyNamed(suite.cases(material), all).filter(isSelected), atOnce);
+    await runner.run(uniquelyNamed(suite.cleanUp?.(material) ?? [], all), atOnce);
+  } finally {
+    await runner.close();
+  }
+  const { answerCount, eventCount, findings, ran } = runner;
+  return { suite: name, answerCount, eventCount, findings, ran, all: kinds === undefined ? all : undefined };
+}
+
+/** Numbers a case whose name is taken, and adds each name to those taken. */
+function* uniquelyNamed(cases: Iterable<Case>, taken: Set<string>): Generator<Case> {
+  for (const each of cases) {
+    let { name } = each;
+    for (let count = 2; taken.has(name); count += 1) name = `${each.name} (${count})`;
+    taken.add(name);
+    yield { ...each, name };
+  }
 }
 
 /** Creates the namespace and what pods need in it, since no controller runs. */

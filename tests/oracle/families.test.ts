@@ -4,11 +4,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ControlPlane } from '../harness/control-plane.ts';
 import { OfficialApiServer, officialApiServerProgram } from '../harness/official-apiserver.ts';
 import { etcdFlags } from '../harness/real-etcd.ts';
+import { readAccepted, verdictOn } from './accepted.ts';
 import { ApiClient } from './api-client.ts';
-import { compareServers } from './compare-servers.ts';
-import { classesOf, reportText } from './report.ts';
+import type { Material } from './cases.ts';
+import { compareServers, prepareServers } from './compare-servers.ts';
+import { verdictText } from './verdict-text.ts';
 
 const program = await officialApiServerProgram();
+const accepted = readAccepted();
 const ipv4 = '10.96.0.0/16';
 const ipv6 = 'fd00:10:96::/108';
 
@@ -19,6 +22,7 @@ describe.skipIf(program === undefined).each([
   let plane: ControlPlane;
   let official: OfficialApiServer;
   let clients: { readonly official: ApiClient; readonly wherry: ApiClient };
+  let material: Material;
 
   beforeAll(async () => {
     const flags = [`--service-cluster-ip-range=${range}`, `--advertise-address=${advertised}`];
@@ -34,6 +38,7 @@ describe.skipIf(program === undefined).each([
       official: new ApiClient(official.server, { ...credentials, ca: readFileSync(official.authority, 'utf8') }),
       wherry: new ApiClient(plane.server, credentials),
     };
+    material = await prepareServers(clients);
   });
   afterAll(async () => {
     for (const client of Object.values(clients ?? {})) client.close();
@@ -46,7 +51,7 @@ describe.skipIf(program === undefined).each([
     ['families', 5],
     ['addresses', 4],
   ])('about %s', async (suite, share) => {
-    const { findings } = await compareServers(clients, suite, { share });
-    expect(findings.length, reportText(classesOf(findings))).toBe(0);
+    const outcome = await compareServers(clients, material, suite, { share });
+    expect(verdictText(suite, verdictOn(outcome, accepted))).toBe('');
   });
 });

@@ -36,3 +36,14 @@ function endOfValue(text: string, start: number): number {
   }
   return text.length;
 }
+
+/**
+ * Masks `string` and the names of the API's Go types at the end of a decoder's error. Upstream has named types for
+ * strings, which the OpenAPI documents lack.
+ */
+export function withoutTypeNames(text: string): string {
+  if (!text.includes('cannot unmarshal ')) return text;
+  return text.replace(/(?<= of type )\S+$/, (type) =>
+    type.replace(/\b(string|(v\d\w*|types)\.\w+)/g, '<type>'),
+  );
+}

@@ -1,6 +1,8 @@
 import { load } from 'js-yaml';
 import type { ApiAnswer, ApiRequest } from './api-client.ts';
-import { withoutStructures } from './go-values.ts';
+import type { Case } from './cases.ts';
+import type { Exchange } from './conversation.ts';
+import { withoutStructures, withoutTypeNames } from './go-values.ts';
 import { protobufTree } from './protobuf-tree.ts';
 
 /** A response without the values that always differ between servers. */
@@ -9,6 +11,8 @@ export interface PlainAnswer {
   readonly headers: Readonly<Record<string, unknown>>;
   /** Parsed JSON, or the text. */
   readonly body: unknown;
+  /** What a watch saw of the request. */
+  readonly events: readonly { readonly type: string; readonly object: unknown }[];
 }
 
 const comparedHeaders = ['content-type', 'warning', 'retry-after', 'allow', 'cache-control', 'location'];
@@ -21,24 +25,40 @@ const nodePort = /\b3[0-2]\d{3}\b/g;
 /** Upstream returns these lists in varying order. */
 const unordered = new Set(['resourceRules', 'nonResourceRules', 'managedFields']);
 
-/**
- * @param isOwn the request was built from the server's earlier responses, so the client chose none of its values
- * @param literals further values that the client chose
- */
-export function normalise(request: ApiRequest, answer: ApiAnswer, isOwn = false, literals = ''): PlainAnswer {
+export interface Circumstances {
+  /** The request was built from the server's earlier responses, so the client chose none of its values. */
+  readonly isOwn?: boolean;
+  /** Further values that the client chose. */
+  readonly literals?: Case['literals'];
+  readonly view?: Case['view'];
+  /** The server's own. */
+  readonly port: string;
+}
+
+export function normalise(request: ApiRequest, { answer, events }: Exchange, circumstances: Circumstances): PlainAnswer {
+  const { isOwn = false, literals = '', view = (body) => body, port } = circumstances;
   const headers: Record<string, unknown> = { 'audit-id': answer.headers['audit-id'] !== undefined };
   for (const name of comparedHeaders) {
     if (answer.headers[name] !== undefined) headers[name] = answer.headers[name];
   }
   const asked = isOwn ? literals : `${textOf(request.body)}${literals}`;
+  return {
+    status: answer.status,
+    headers,
+    body: view(plain(bodyOf(request, answer, port), '', asked)),
+    events: events.map(({ type, object }) => ({ type, object: view(plain(object, '', asked)) })),
+  };
+}
+
+function bodyOf(request: ApiRequest, { body, headers, status }: ApiAnswer, port: string): unknown {
+  if (request.isText && status < 300) return body.toString().split('\n');
   const type = String(headers['content-type']);
-  if (request.isText && answer.status < 300) {
-    return { status: answer.status, headers, body: plain(answer.body.toString().split('\n'), '', asked) };
-  }
-  const body = type.includes('protobuf')
-    ? protobufTree(answer.body)
-    : parsed(answer.body.toString().replaceAll('/official/', '/registry/'), type, isWatch(request));
-  return { status: answer.status, headers, body: plain(body, '', asked) };
+  if (type.includes('protobuf')) return protobufTree(body);
+  const text = body
+    .toString()
+    .replaceAll('/official/', '/registry/')
+    .replace(new RegExp(`\\b(\\d{1,3}\\.){3}\\d{1,3}:${port}\\b`, 'g'), '<own address>');
+  return parsed(text, type, isWatch(request));
 }
 
 function textOf(body: ApiRequest['body']): string {
@@ -61,10 +81,11 @@ const parseJson = (text: string): unknown => JSON.parse(text);
 
 function plain(value: unknown, name: string, asked: string): unknown {
   if (name === 'resourceVersion' && typeof value === 'string' && /^[1-9]\d*$/.test(value)) return '<revision>';
+  if (name === 'goVersion') return '<runtime>';
   if (typeof value === 'string') return plainText(value, asked);
   if (typeof value === 'number') return asked.includes(String(value)) ? value : portless(value);
   if (Array.isArray(value)) {
-    const items = value.filter(isTelling).map((item) => plain(item, name, asked));
+    const items = value.filter((item) => isTelling(item) && !isServersStatusWrite(item)).map((item) => plain(comparedPart(item, name), name, asked));
     // Entries of the same second are sorted by name, so their order depends on timing.
     return unordered.has(name) ? items.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)) : items;
   }
@@ -80,6 +101,21 @@ function isTelling(item: unknown): boolean {
   return type !== 'BOOKMARK' || object?.metadata?.annotations !== undefined;
 }
 
+export const serverManagers = ['kube-apiserver', 'api-priority-and-fairness-config-consumer-v1'];
+
+/** An entry of managedFields that the official server adds a moment after a write. Wherry's own writes have none. */
+function isServersStatusWrite(item): boolean {
+  return item?.subresource === 'status' && serverManagers.includes(item.manager);
+}
+
+/** Leaves out the description of a column, and the zero values with which Go fills the object of a bookmark. */
+function comparedPart(item, listName: string): unknown {
+  if (listName === 'columnDefinitions') return { ...item, description: '<description>' };
+  if (item?.type !== 'BOOKMARK') return item;
+  const { apiVersion, kind, metadata } = item.object;
+  return { ...item, object: { apiVersion, kind, metadata } };
+}
+
 function sortKey(item: unknown): string {
   const { manager, operation, subresource = '' } = item as Readonly<Record<string, string>>;
   return manager === undefined ? JSON.stringify(item) : `${manager} ${operation} ${subresource}`;
@@ -87,11 +123,12 @@ function sortKey(item: unknown): string {
 
 /** Masks IDs and times that the client did not send. */
 function plainText(text: string, asked: string): string {
-  return withoutStructures(text)
+  return withoutTypeNames(withoutStructures(text))
     .replace(/^(.*-)[bcdfghjklmnpqrstvwxz2456789]{5}$/, (name, prefix: string) =>
       asked.includes(`"generateName":"${prefix}"`) ? `${prefix}<random>` : name,
     )
     .replace(/^\d+s$/, '<age>')
+    .replace(/(?<=^too old resource version: \d+ )\(\d+\)$/, '(<revision>)')
     .replace(/^kube-api-access-[a-z0-9]{5}$/, 'kube-api-access-<random>')
     .replace(/\beyJ[\w.-]+/g, '<token>')
     .replace(clusterAddress, (address) => (asked.includes(address) ? address : '<cluster address>'))

@@ -1,4 +1,10 @@
-import type { Finding } from './run-cases.ts';
+// The reports of the controller oracle and the kubelet oracle.
+
+interface Finding {
+  readonly case: string;
+  readonly step: number;
+  readonly differences: readonly string[];
+}
 
 export interface DifferenceClass {
   readonly difference: string;
@@ -9,9 +15,7 @@ export interface DifferenceClass {
 const examplesMax = 3;
 
 /** Groups findings by their difference, the most frequent first. */
-export function classesOf(
-  findings: readonly Pick<Finding, 'case' | 'step' | 'differences'>[],
-): readonly DifferenceClass[] {
+export function classesOf(findings: readonly Finding[]): readonly DifferenceClass[] {
   const classes = new Map<string, { count: number; examples: string[] }>();
   for (const { case: name, step, differences } of findings) {
     for (const difference of differences) {

@@ -55,4 +55,4 @@ kind: DeviceTaintRule
 metadata: { name: oracle-full }
 spec:
   deviceSelector: { driver: devices.example.com, pool: p, device: d }
-  taint: { key: example.com/worn, value: much, effect: NoSchedule }
+  taint: { key: example.com/worn, value: much, effect: NoSchedule, timeAdded: '2026-01-01T00:00:00Z' }

@@ -71,7 +71,7 @@ spec:
   publishNotReadyAddresses: true
   ipFamilyPolicy: SingleStack
   ipFamilies: [IPv4]
-  trafficDistribution: PreferClose
+  trafficDistribution: PreferSameZone
 ---
 apiVersion: v1
 kind: Service

@@ -43,7 +43,7 @@ spec: { attacher: csi.example.com, nodeName: n, source: { persistentVolumeName: 
 ---
 apiVersion: storage.k8s.io/v1
 kind: VolumeAttributesClass
-metadata: { name: oracle-full }
+metadata: { name: oracle-full, finalizers: [kubernetes.io/vac-protection] }
 driverName: csi.example.com
 parameters: { a: b }
 ---

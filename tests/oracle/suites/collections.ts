@@ -147,7 +147,7 @@ function selection(): Case {
       ...selectors.map((selector) =>
         get(`${path}?watch=1&timeoutSeconds=1&fieldSelector=metadata.name%3Ds-b&labelSelector=${selector}`),
       ),
-      ...fields.map((selector) => get(`${path}?labelSelector=team&fieldSelector=${selector}`)),
+      ...fields.map((selector) => get(`${path}?labelSelector=team,!suite&fieldSelector=${selector}`)),
       ...['pods', 'services', 'events', 'secrets', 'replicationcontrollers'].flatMap((resource) =>
         [
           'status.phase%3DRunning',

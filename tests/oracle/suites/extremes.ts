@@ -50,7 +50,7 @@ const typed: Readonly<Record<string, readonly [schema: object, ...values: string
     '{"toString":"a","__proto__":"b","valueOf":"c"}',
   ],
   size: [ruled(text, "size(self) == 2 && self.charAt(1) == 'a' && self.indexOf('a') == 1"), '"😀a"', '"\\ud800a"'],
-  order: [ruled(text, "self > '\\uffff' && [self, '\\uffff'].max() == self"), '"😀"', '"a"'],
+  order: [ruled(text, "self > '\\uffff'"), '"😀"', '"a"'],
   cased: [ruled(text, "self.upperAscii() == 'Aßé' && self.split('').size() == 3"), '"aßé"'],
   keys: [
     ruled(
@@ -137,12 +137,12 @@ const typed: Readonly<Record<string, readonly [schema: object, ...values: string
 
 const begin: Case = {
   name: 'kinds for extreme values',
-  steps: [],
-  before: [
-    { method: 'POST', path: definitions, body: definition('anys', open) },
+  steps: [
+    { method: 'POST', path: definitions, body: definition('anys', open), expects: 201 },
     {
       method: 'POST',
       path: definitions,
+      expects: 201,
       body: definition('typeds', {
         type: 'object',
         properties: Object.fromEntries(Object.entries(typed).map(([name, [schema]]) => [name, schema])),

@@ -1,6 +1,7 @@
 import { type Case, type Material, namespace, resourceOf, type Suite } from '../cases.ts';
 import { describeMutation, mutated, mutationsOf } from '../mutations.ts';
 import { collectionPath } from '../resources.ts';
+import { claimVolumesView } from './claim-volumes.ts';
 
 /** Creates every sample unchanged, and with each mutation of each field. Nothing is persisted. */
 export const invalidObjects: Suite = {
@@ -12,7 +13,8 @@ export const invalidObjects: Suite = {
       yield { name, steps: [{ method: 'POST', path, body: sample }] };
       for (const mutation of mutationsOf(material.schemas, material.schemas.ofKind(apiVersion, kind), sample)) {
         const body = mutated(sample, mutation);
-        yield { name: `${name}: ${describeMutation(mutation)}`, steps: [{ method: 'POST', path, body }] };
+        const steps = [{ method: 'POST', path, body }];
+        yield { name: `${name}: ${describeMutation(mutation)}`, steps, view: claimVolumesView(mutation) };
       }
     }
   },

@@ -2,6 +2,7 @@ import { type Case, type Material, namespace, resourceOf, type Step, type Suite 
 import { describeMutation, mutated, mutationsOf } from '../mutations.ts';
 import { collectionPath } from '../resources.ts';
 import type { Sample } from '../samples.ts';
+import { claimVolumesView } from './claim-volumes.ts';
 import { removal } from './removal.ts';
 
 /**
@@ -25,7 +26,7 @@ export const invalidUpdates: Suite = {
       for (const mutation of mutationsOf(material.schemas, material.schemas.ofKind(apiVersion, kind), object)) {
         const body = mutated(object, mutation);
         const name = `${kind} ${object.metadata.name}: ${describeMutation(mutation)}`;
-        yield { name, steps: updateSteps(kind, path, body) };
+        yield { name, steps: updateSteps(kind, path, body), view: claimVolumesView(mutation) };
       }
     }
   },

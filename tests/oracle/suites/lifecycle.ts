@@ -3,7 +3,7 @@ import { type Case, type Material, namespace, resourceOf, type Step, type Suite 
 import { collectionPath, type Resource } from '../resources.ts';
 import type { Sample } from '../samples.ts';
 import { patches } from './patches.ts';
-import { removal } from './removal.ts';
+import { namespaceRemoval, removal } from './removal.ts';
 
 const table = 'application/json;as=Table;v=v1;g=meta.k8s.io';
 const partial = 'application/json;as=PartialObjectMetadata;v=v1;g=meta.k8s.io';
@@ -29,6 +29,12 @@ export const lifecycle: Suite = {
       const resource = resourceOf(material, sample);
       if (!resource.verbs.includes('get') || watched.has(sample.kind)) continue;
       yield { name: `${sample.kind} ${sample.metadata.name}`, ...lifeOf(sample, resource) };
+    }
+  },
+  *cleanUp({ samples }: Material): Iterable<Case> {
+    for (const { kind, metadata } of samples) {
+      if (kind !== 'Namespace') continue;
+      yield { name: `end of Namespace ${metadata.name}`, before: namespaceRemoval(metadata.name ?? ''), steps: [] };
     }
   },
 };

@@ -8,3 +8,10 @@ export function removal(path: string): readonly ApiRequest[] {
     { method: 'DELETE', path, body: { gracePeriodSeconds: 0 } },
   ];
 }
+
+/** No controller finalizes a namespace here. The first DELETE only marks it. */
+export function namespaceRemoval(name: string): readonly ApiRequest[] {
+  const path = `/api/v1/namespaces/${name}`;
+  const finalize = { method: 'PUT', path: `${path}/finalize`, body: { metadata: { name } } };
+  return [...removal(path), finalize, { method: 'DELETE', path }];
+}

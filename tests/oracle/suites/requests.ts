@@ -1,8 +1,9 @@
 import type { ApiRequest } from '../api-client.ts';
-import { type Case, type Material, namespace, type Suite } from '../cases.ts';
+import { type Case, type Material, namespace, type PatientRequest, type Suite } from '../cases.ts';
 
 const maps = `/api/v1/namespaces/${namespace}/configmaps`;
 const pods = `/api/v1/namespaces/${namespace}/pods`;
+const boxes = `/apis/oracle.example.com/v1/namespaces/${namespace}/boxes`;
 const json = { 'content-type': 'application/json' };
 const get = (path: string, headers: Readonly<Record<string, string>> = {}): ApiRequest => ({
   method: 'GET',
@@ -34,7 +35,6 @@ const lists = [
   'resourceVersionMatch=NotOlderThan&resourceVersion=0&limit=1',
   'sendInitialEvents=true',
   'watch=true&resourceVersion=x&timeoutSeconds=1',
-  'watch=true&resourceVersion=1&timeoutSeconds=1',
   'watch=true&fieldSelector=nobody%3Da',
   'watch=true&sendInitialEvents=true&timeoutSeconds=1',
   'watch=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1',
@@ -85,7 +85,7 @@ const bodies: readonly (readonly [string, string])[] = [
   ['nonsense', '{}'],
 ];
 
-const plain: readonly ApiRequest[] = [
+const plain: readonly PatientRequest[] = [
   ...[
     '/',
     '/api',
@@ -152,6 +152,8 @@ const plain: readonly ApiRequest[] = [
     ].map((path) => ({ method, path })),
   ),
   get('/api', { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' }),
+  // The history of a custom resource begins with its CRD, so both servers must send 410.
+  { ...get(`${boxes}?watch=true&resourceVersion=1&timeoutSeconds=1`), until: 200 },
   get('/version', { accept: 'text/html' }),
   get(maps, { accept: 'text/html' }),
   get(maps, { accept: 'application/json;as=Nothing' }),

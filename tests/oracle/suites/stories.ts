@@ -85,7 +85,8 @@ const rights: Case = {
     may('ann', { resourceAttributes: { namespace, verb: 'get', resource: 'configmaps', name: 'one' } }),
     may('ann', { resourceAttributes: { namespace, verb: 'get', resource: 'configmaps', name: 'two' } }),
     may('ann', { resourceAttributes: { namespace, verb: 'list', resource: 'configmaps' } }),
-    may('ann', { nonResourceAttributes: { verb: 'get', path: '/version' } }, ['system:authenticated']),
+    // One binding allows this path. Of several, either server may name any.
+    may('ann', { nonResourceAttributes: { verb: 'get', path: '/api' } }, ['system:authenticated']),
     may('ann', { nonResourceAttributes: { verb: 'get', path: '/metrics' } }),
     may('root', { resourceAttributes: { verb: '*', group: '*', resource: '*' } }, ['system:masters']),
     may('system:node:n', { resourceAttributes: { verb: 'get', resource: 'nodes', name: 'n' } }, ['system:nodes']),

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import type { ApiRequest } from '../api-client.ts';
 import { type Case, type Material, namespace, type PatientRequest } from '../cases.ts';
+import { serverManagers } from '../normalise.ts';
 import { collectionPath, type Resource, type Subresource } from '../resources.ts';
-import { removal } from './removal.ts';
+import { namespaceRemoval, removal } from './removal.ts';
 
 /** A document of `writes/`. `NAME` in it stands for a word that is unique to the case. */
 interface Subject {
@@ -94,13 +95,10 @@ export function creation({ name, resource, subject }: Target): PatientRequest {
 }
 
 export function removalOf({ name, path, resource }: Target): readonly ApiRequest[] {
-  if (resource.kind !== 'Namespace') return removal(path);
-  // No controller finalizes a namespace here. The first DELETE only marks it.
-  const finalize = { method: 'PUT', path: `${path}/finalize`, body: { metadata: { name } } };
-  return [...removal(path), finalize, { method: 'DELETE', path }];
+  return resource.kind === 'Namespace' ? namespaceRemoval(name) : removal(path);
 }
 
-export function exactnessOf(target: Target): Case['exact'] {
+export function comparisonOf(target: Target): Pick<Case, 'literals' | 'view'> {
   return { literals: `${SENT_TIME} ${SENT_UID}`, view: (body) => comparedPart(target, structuredClone(body)) };
 }
 
@@ -135,8 +133,6 @@ function withoutOwnersOf(object, path: readonly string[]): unknown {
   object.metadata.managedFields = entries.filter(({ fieldsV1 }) => Object.keys(fieldsV1).length > 0);
   return object;
 }
-
-const serverManagers = ['kube-apiserver', 'api-priority-and-fairness-config-consumer-v1'];
 
 /** Leaves the conditions that the case sent. Who owns a part of the status depends on who wrote first. */
 function withoutControllerWrites(object): unknown {

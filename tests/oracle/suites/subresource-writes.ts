@@ -3,8 +3,8 @@ import type { ApiAnswer } from '../api-client.ts';
 import { type Case, type Material, namespace, type PatientRequest, type Step, type Suite } from '../cases.ts';
 import { filled } from '../mutations.ts';
 import {
+  comparisonOf,
   creation,
-  exactnessOf,
   owner,
   removalOf,
   SENT_TIME,
@@ -90,7 +90,7 @@ function suiteOf(
         if (!takes(target, way)) continue;
         const read = { method: 'GET', path: target.path };
         const steps = [creation(target), ...writesOf(material, target, way).flatMap((step) => [step, read])];
-        yield { name: `${target.title} by ${way}`, before: removalOf(target), steps, exact: exactnessOf(target) };
+        yield { name: `${target.title} by ${way}`, before: removalOf(target), steps, ...comparisonOf(target) };
       }
     }
   }

@@ -1,0 +1,210 @@
+- reason: Upstream's lists of custom resources have an empty continue token, which means the same as none.
+  entries:
+    - suite: extremes
+      cases:
+        - an object that is deep
+        - an object that is odd
+        - the kinds are served
+      differences:
+        - at: body.metadata.continue
+          official: ''
+          wherry: <absent>
+    - suite: lifecycle
+      cases:
+        - Box full
+        - Box least
+      differences:
+        - at: body.metadata.continue
+          official: ''
+          wherry: <absent>
+
+- reason: Upstream names a line of its source.
+  entries:
+    - suite: subresources
+      cases:
+        - /apis/oracle.example.com/v1/namespaces/oracle/boxes scale
+      differences:
+        - at: body.message
+          official: no kind is registered for the type v1.Scale in scheme "pkg/apiserver/customresource_handler.go:730"
+          wherry: 'Box in version "v1" cannot be handled as a Scale: no kind "Box" is registered for version "oracle.example.com/v1" in scheme "pkg/api/legacyscheme/scheme.go:30"'
+
+- reason: In Wherry an integer may be a multiple of a fraction. Upstream cuts the factor to 0.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'Box full: spec.weight = -1'
+        - 'Box full: spec.weight = 0'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueInvalid spec.weight: Invalid value: 0: factor MultipleOf declared for spec.weight must be positive: 0'
+          wherry: <absent>
+    - suite: invalid-objects
+      cases:
+        - 'Box full: spec.weight = 1'
+        - 'Box full: spec.weight = 2147483648'
+        - 'Box full: spec.weight = 65536'
+        - 'Box least: spec.weight = 1'
+      steps: [1]
+      differences:
+        - at: status
+          official: 422
+          wherry: 201
+    - suite: invalid-updates
+      cases:
+        - 'Box full-standing: spec.weight = -1'
+        - 'Box full-standing: spec.weight = 0'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueInvalid spec.weight: Invalid value: 0: factor MultipleOf declared for spec.weight must be positive: 0'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'Box full-standing: spec.weight = 1'
+        - 'Box full-standing: spec.weight = 2147483648'
+        - 'Box full-standing: spec.weight = 65536'
+        - 'Box least-standing: spec.weight = 1'
+      steps: [2]
+      differences:
+        - at: status
+          official: 422
+          wherry: 200
+
+- reason: With two versions marked for storage, upstream also reports that none is stored.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions = [{"name":"v1","served":true,"storage":true,"subresources":{"status":{},"scale…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueInvalid status.storedVersions: Invalid value: <structure>: must have the storage version v1'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions = [{"name":"v1","served":true,"storage":true,"subresources":{"status":{},"scale…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueInvalid status.storedVersions: Invalid value: <structure>: must have the storage version v1'
+          wherry: <absent>
+
+- reason: In Wherry the bound of an integer may be a fraction. Upstream cuts it.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.0.schema.openAPIV3Schema.properties.spec.properties.size.minimum = 1.5'
+      steps: [1]
+      differences:
+        - at: status
+          official: 201
+          wherry: 422
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.0.schema.openAPIV3Schema.properties.spec.properties.size.minimum = 1.5'
+      steps: [2]
+      differences:
+        - at: status
+          official: 200
+          wherry: 422
+
+- reason: For a schema with many errors, the two report different ones.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ffcfc3130454>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ff79c89808e8>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.definitions = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.definitions[x].$ref: Forbidden: $ref is not supported", "Fi… <sha256 9e9575c80827>'
+          wherry: ''
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 e47b49cec7b6>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 80c98246710d>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ffcfc3130454>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ff79c89808e8>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.definitions = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.definitions[x].$ref: Forbidden: $ref is not supported", "Fi… <sha256 9e9575c80827>'
+          wherry: ''
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 e47b49cec7b6>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 80c98246710d>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
+
+- reason: In Wherry, managedFields can be reset for custom resources too.
+  entries:
+    - suite: invalid-updates
+      cases:
+        - 'Box full-standing: metadata.managedFields = []'
+      differences:
+        - at: body.metadata.managedFields
+          official: '[{"apiVersion":"oracle.example.com/v1","fieldsType":"FieldsV1","fieldsV1":{"f:metadata":{"f:labels":{".":{},"f:app":{}}}… <sha256 a30958a7339e>'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'Box least-standing: metadata.managedFields = []'
+      differences:
+        - at: body.metadata.managedFields
+          official: [{apiVersion: oracle.example.com/v1, fieldsType: FieldsV1, fieldsV1: {f:spec: {.: {}, f:sealed: {}, f:size: {}}}, manager: unknown, operation: Update, time: <time>}]
+          wherry: <absent>
