@@ -62,7 +62,9 @@ function compareBodies(official, wherry): readonly Difference[] {
 /** The causes of a Status as texts. Upstream lists some twice, because it validates them twice. */
 function causesOf(body): readonly string[] {
   const causes = body?.kind === 'Status' ? (body.details?.causes ?? []) : [];
-  return [...new Set<string>(causes.map(({ reason = '', field = '', message = '' }) => `${reason} ${field}: ${message}`))];
+  return [
+    ...new Set<string>(causes.map(({ reason = '', field = '', message = '' }) => `${reason} ${field}: ${message}`)),
+  ];
 }
 
 function compare(official: unknown, wherry: unknown, at: string): readonly Difference[] {

@@ -69,7 +69,10 @@ describe('a made-up fault is reported', () => {
     ['invalid-updates', 'Deployment full-standing: spec.replicas = 1'],
     ['requests', `POST ${maps}  content-type application/json {`],
     ['requests', `POST ${maps}  content-type application/yaml a: b: c`],
-    ['requests', 'GET /apis/oracle.example.com/v1/namespaces/oracle/boxes?watch=true&resourceVersion=1&timeoutSeconds=1'],
+    [
+      'requests',
+      'GET /apis/oracle.example.com/v1/namespaces/oracle/boxes?watch=true&resourceVersion=1&timeoutSeconds=1',
+    ],
     ['requests', 'GET /apis'],
     ['lifecycle', 'Deployment full'],
     ['stories', 'pages'],
@@ -78,7 +81,10 @@ describe('a made-up fault is reported', () => {
   test.each(faults)('%s', (_fault, at, official, wherry) => {
     for (const [suite, name] of cases) {
       const { unaccepted } = verdictOn(outcomeOf(suite, name, [official, wherry]), accepted);
-      expect(unaccepted[0]?.differences.map((difference) => difference.at), name).toEqual([at]);
+      expect(
+        unaccepted[0]?.differences.map((difference) => difference.at),
+        name,
+      ).toEqual([at]);
     }
   });
 });

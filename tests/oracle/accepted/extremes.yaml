@@ -66,6 +66,7 @@
         - "YAML of \"\x7F\" (1)"
         - "YAML of \"\N\" (1)"
         - "YAML of \"\uFFFF\" (1)"
+        - order of keys in YAML
       steps: [1]
       differences:
         - at: status
