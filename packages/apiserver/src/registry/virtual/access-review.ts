@@ -113,7 +113,7 @@ function subjectErrors({ user = '', groups = [] }: SubjectAccessReviewSpec): Fie
 
 function metadataErrors({ metadata = {} }: Pick<SubjectAccessReview, 'metadata'>, detail: string): FieldError[] {
   const { managedFields: _managed, ...given } = metadata;
-  return Object.keys(given).length === 0 ? [] : [invalidValue('metadata', metadata, detail)];
+  return Object.keys(given).length === 0 ? [] : [invalidValue('metadata', given, detail)];
 }
 
 function formErrors(
