@@ -11,7 +11,14 @@ import { compareServers, prepareServers } from './compare-servers.ts';
 import { verdictText } from './verdict-text.ts';
 
 const program = await officialApiServerProgram();
-const accepted = readAccepted();
+/** With one family, both servers refuse the Service of this case. */
+const ofDualStack = {
+  reason: 'Upstream stores this policy for an ExternalName Service and removes it from answers, but not from events.',
+  suite: 'families',
+  cases: ['headless, RequireDualStack, then {"type":"ExternalName","externalName":"a.example"}'],
+  differences: [{ at: 'events[0].spec.internalTrafficPolicy', official: 'Cluster', wherry: '<absent>' }],
+};
+const accepted = [...readAccepted(), ofDualStack];
 const ipv4 = '10.96.0.0/16';
 const ipv6 = 'fd00:10:96::/108';
 

@@ -43,7 +43,5 @@ function endOfValue(text: string, start: number): number {
  */
 export function withoutTypeNames(text: string): string {
   if (!text.includes('cannot unmarshal ')) return text;
-  return text.replace(/(?<= of type )\S+$/, (type) =>
-    type.replace(/\b(string|(v\d\w*|types)\.\w+)/g, '<type>'),
-  );
+  return text.replace(/(?<= of type )\S+$/, (type) => type.replace(/\b(string|(v\d\w*|types)\.\w+)/g, '<type>'));
 }

@@ -35,7 +35,11 @@ export interface Circumstances {
   readonly port: string;
 }
 
-export function normalise(request: ApiRequest, { answer, events }: Exchange, circumstances: Circumstances): PlainAnswer {
+export function normalise(
+  request: ApiRequest,
+  { answer, events }: Exchange,
+  circumstances: Circumstances,
+): PlainAnswer {
   const { isOwn = false, literals = '', view = (body) => body, port } = circumstances;
   const headers: Record<string, unknown> = { 'audit-id': answer.headers['audit-id'] !== undefined };
   for (const name of comparedHeaders) {
@@ -85,7 +89,9 @@ function plain(value: unknown, name: string, asked: string): unknown {
   if (typeof value === 'string') return plainText(value, asked);
   if (typeof value === 'number') return asked.includes(String(value)) ? value : portless(value);
   if (Array.isArray(value)) {
-    const items = value.filter((item) => isTelling(item) && !isServersStatusWrite(item)).map((item) => plain(comparedPart(item, name), name, asked));
+    const items = value
+      .filter((item) => isTelling(item) && !isServersStatusWrite(item))
+      .map((item) => plain(comparedPart(item, name), name, asked));
     // Entries of the same second are sorted by name, so their order depends on timing.
     return unordered.has(name) ? items.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)) : items;
   }

@@ -7,7 +7,9 @@ import type { ApiClient } from './api-client.ts';
 
 export interface WatchEvent {
   readonly type: string;
-  readonly object: { readonly metadata: { readonly name: string; readonly namespace?: string; readonly resourceVersion: string } };
+  readonly object: {
+    readonly metadata: { readonly name: string; readonly namespace?: string; readonly resourceVersion: string };
+  };
 }
 
 const revisionOf = (object: WatchEvent['object']): number => Number(object.metadata.resourceVersion);
