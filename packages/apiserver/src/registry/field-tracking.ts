@@ -48,10 +48,20 @@ export function entriesOfNew(
 ): Entries {
   return trackCreate(
     trackedKind(kind),
-    object as Fields,
+    withoutDeletion(object) as Fields,
     object.metadata?.managedFields,
     writerOf(registry, kind, fieldManager),
   );
+}
+
+/** Drops deletion fields from a new object, so that no manager comes to own them. */
+function withoutDeletion(object: ApiObject): ApiObject {
+  const { metadata } = object;
+  if (metadata?.deletionTimestamp === undefined && metadata?.deletionGracePeriodSeconds === undefined) {
+    return object;
+  }
+  const { deletionTimestamp: _deletion, deletionGracePeriodSeconds: _grace, ...rest } = metadata;
+  return { ...object, metadata: rest };
 }
 
 /**

@@ -165,8 +165,7 @@ async function mutate(registry: Registry, creation: Creation): Promise<ApiObject
   const { resource } = kind;
   const defaulted = applyDefaults(resource.group, resource.version, resource.kind, creation.object);
   const { managed } = creation;
-  const managedFields =
-    'entries' in managed ? managed.entries : entriesOfNew(registry, kind, withoutDeletion(defaulted), managed);
+  const managedFields = 'entries' in managed ? managed.entries : entriesOfNew(registry, kind, defaulted, managed);
   const metadata = {
     ...clientMetadata(inNamespace(creation.object, namespace)),
     ...(managedFields && { managedFields }),
@@ -216,16 +215,6 @@ async function prepareAndValidate(
   }
   if (creation.context !== undefined) await authorizeCreate(creation.context);
   return candidate;
-}
-
-/** Drops deletion fields from a new object, so that no manager comes to own them. */
-function withoutDeletion(object: ApiObject): ApiObject {
-  const { metadata } = object;
-  if (metadata?.deletionTimestamp === undefined && metadata?.deletionGracePeriodSeconds === undefined) {
-    return object;
-  }
-  const { deletionTimestamp: _deletion, deletionGracePeriodSeconds: _grace, ...rest } = metadata;
-  return { ...object, metadata: rest };
 }
 
 /** Resets the status, unless the kind accepts one on create. */
