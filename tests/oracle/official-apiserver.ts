@@ -68,7 +68,6 @@ const newerGates = [
   'HPAConfigurableTolerance',
   'HostnameOverride',
   'ImageVolume',
-  'MaxUnavailableStatefulSet',
   'MutatingAdmissionPolicy',
   'MutableCSINodeAllocatableCount',
   'NominatedNodeNameForExpectation',
