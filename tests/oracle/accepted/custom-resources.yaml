@@ -109,39 +109,11 @@
   entries:
     - suite: invalid-objects
       cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ffcfc3130454>'
-    - suite: invalid-objects
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ff79c89808e8>'
-    - suite: invalid-objects
-      cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.definitions = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
       differences:
         - at: body.details.causes (items that the other lacks)
           official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.definitions[x].$ref: Forbidden: $ref is not supported", "Fi… <sha256 9e9575c80827>'
           wherry: ''
-    - suite: invalid-objects
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 e47b49cec7b6>'
-    - suite: invalid-objects
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 80c98246710d>'
     - suite: invalid-objects
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
@@ -151,20 +123,6 @@
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
     - suite: invalid-updates
       cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ffcfc3130454>'
-    - suite: invalid-updates
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 ff79c89808e8>'
-    - suite: invalid-updates
-      cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.definitions = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
       differences:
         - at: body.details.causes (items that the other lacks)
@@ -172,25 +130,67 @@
           wherry: ''
     - suite: invalid-updates
       cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 9c2c77c7e2d1>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 93735e9c4dda>'
+    - suite: invalid-objects
+      cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
       differences:
         - at: body.details.causes (items that the other lacks)
           official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 e47b49cec7b6>'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 1de52682887d>'
+    - suite: invalid-objects
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 00570029c0be>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 93735e9c4dda>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 9c2c77c7e2d1>'
+    - suite: invalid-updates
+      cases:
+        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
+      differences:
+        - at: body.details.causes (items that the other lacks)
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 1de52682887d>'
     - suite: invalid-updates
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
           official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 80c98246710d>'
-    - suite: invalid-updates
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
-      differences:
-        - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].not.dependencies: Forbidden: dependencies is not supported"'
-          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
+          wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 00570029c0be>'
 
 - reason: In Wherry, managedFields can be reset for custom resources too.
   entries:

@@ -271,6 +271,13 @@
         - at: body.metadata.resourceVersion
           official: x
           wherry: <absent>
+    - suite: invalid-objects
+      cases:
+        - 'Namespace oracle-full: metadata.resourceVersion = "x"'
+      differences:
+        - at: body.metadata.resourceVersion
+          official: x
+          wherry: <absent>
 
 - reason: Upstream makes an annotation of a status that it then drops.
   entries:
@@ -338,29 +345,6 @@
         - at: body.status.qosClass
           official: BestEffort
           wherry: Burstable
-
-- reason: In a review, Wherry names a manager for the deletion fields that it then drops.
-  entries:
-    - suite: invalid-objects
-      cases:
-        - 'LocalSubjectAccessReview : metadata.deletionGracePeriodSeconds = 1'
-        - 'SelfSubjectAccessReview : metadata.deletionGracePeriodSeconds = 1'
-        - 'SubjectAccessReview : metadata.deletionGracePeriodSeconds = 1'
-        - 'TokenReview : metadata.deletionGracePeriodSeconds = 1'
-      differences:
-        - at: body.metadata.managedFields[].fieldsV1.f:metadata
-          official: <absent>
-          wherry: {f:deletionGracePeriodSeconds: {}}
-    - suite: invalid-objects
-      cases:
-        - 'LocalSubjectAccessReview : metadata.deletionTimestamp = "2026-01-01T00:00:00Z"'
-        - 'SelfSubjectAccessReview : metadata.deletionTimestamp = "2026-01-01T00:00:00Z"'
-        - 'SubjectAccessReview : metadata.deletionTimestamp = "2026-01-01T00:00:00Z"'
-        - 'TokenReview : metadata.deletionTimestamp = "2026-01-01T00:00:00Z"'
-      differences:
-        - at: body.metadata.managedFields[].fieldsV1.f:metadata
-          official: <absent>
-          wherry: {f:deletionTimestamp: {}}
 
 - reason: Wherry drops the status that a client sends with a review.
   entries:

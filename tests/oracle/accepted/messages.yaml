@@ -1,30 +1,3 @@
-- reason: This one refusal is plain text upstream.
-  entries:
-    - suite: requests
-      cases:
-        - GET /api/v1/namespaces/oracle/configmaps  impersonate-group x
-        - GET /api/v1/namespaces/oracle/configmaps  impersonate-uid x
-      differences:
-        - at: header.content-type
-          official: text/plain; charset=utf-8
-          wherry: application/json
-    - suite: requests
-      cases:
-        - GET /api/v1/namespaces/oracle/configmaps  impersonate-group x
-      differences:
-        - at: body
-          official: |
-            Internal Server Error: "/api/v1/namespaces/oracle/configmaps": requested [{Group  x    }] without impersonating a user
-          wherry: '{"apiVersion":"v1","code":500,"details":{"causes":[{"message":"Internal Server Error: \"/api/v1/namespaces/oracle/config… <sha256 7b4e28162fa8>'
-    - suite: requests
-      cases:
-        - GET /api/v1/namespaces/oracle/configmaps  impersonate-uid x
-      differences:
-        - at: body
-          official: |
-            Internal Server Error: "/api/v1/namespaces/oracle/configmaps": requested [{UID  x  authentication.k8s.io/v1  }] without impersonating a user
-          wherry: '{"apiVersion":"v1","code":500,"details":{"causes":[{"message":"Internal Server Error: \"/api/v1/namespaces/oracle/config… <sha256 73f7c10782d4>'
-
 - reason: The parsers word their errors differently for bad YAML and for bytes that are not UTF-8.
   entries:
     - suite: requests
@@ -248,15 +221,6 @@
         - at: body.details.causes[]
           official: 'FieldValueForbidden spec.devices.requests[1].adminAccess: Forbidden: admin access to devices requires the `resource.kubernetes.io/admin-access: true` label on the containing namespace'
           wherry: <absent>
-        - at: body.details.causes[]
-          official: 'FieldValueInvalid spec.devices.requests[1].exactly.selectors[0].cel.expression: Invalid value: "": compilation failed: ERROR: <input>:1:0: Syntax error: mismatched input ''<EOF>'' expecting {''['', ''{'', ''('', ''.'', ''-'', ''!'', ''true'', ''false'', ''null'', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}'
-          wherry: <absent>
-        - at: body.details.causes[]
-          official: <absent>
-          wherry: |-
-            FieldValueInvalid spec.devices.requests[1].exactly.selectors[0].cel.expression: Invalid value: "": compilation failed: ERROR: <input>:1:1: Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}
-             | 
-             | ^
     - suite: invalid-updates
       cases:
         - 'DeviceClass oracle-full-standing: spec.selectors.0.cel.expression = ""'
@@ -265,7 +229,6 @@
         - 'ResourceClaim full-standing: spec.devices.requests.0.exactly.selectors.0.cel.expression = ""'
         - 'ResourceClaim full-standing: spec.devices.requests.0.exactly.selectors.0.cel.expression = absent'
         - 'ResourceClaim full-standing: spec.devices.requests.0.exactly.selectors.0.cel.expression = null'
-        - 'ResourceClaim full-standing: spec.devices.requests.1.exactly = {"adminAccess":true,"allocationMode":"x","capacity":{"requests":{"x":"1"}},"c…'
       differences:
         - at: body.details.causes[]
           official: '… <input>:1:0: Syntax error: mismatched input ''<EOF>'' expecting {''['', ''{'', ''('', ''.'', ''-'', ''!'', ''true'', ''false'', ''null'', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}'

@@ -207,19 +207,6 @@
           official: 500
           wherry: 422
 
-- reason: Wherry serves no Table for a list that comes as a watch.
-  entries:
-    - suite: collections
-      cases:
-        - all configmaps
-        - all secrets
-        - all services
-      steps: [29]
-      differences:
-        - at: status
-          official: 200
-          wherry: 406
-
 - reason: The handler of the official server panics and closes the connection, which is status 0 here.
   entries:
     - suite: families

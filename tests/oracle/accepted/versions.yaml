@@ -247,3 +247,538 @@
         - at: status
           official: 422
           wherry: 200
+
+- reason: MutatingAdmissionPolicy and its binding are served as v1 too, as in 1.36.
+  entries:
+    - suite: requests
+      cases:
+        - GET /apis/admissionregistration.k8s.io/v1
+      differences:
+        - at: body.resources[]
+          official: <absent>
+          wherry: {name: mutatingadmissionpolicies, singularName: mutatingadmissionpolicy, namespaced: false, kind: MutatingAdmissionPolicy, verbs: [create, delete, deletecollection, get, list, patch, update, watch], categories: [api-extensions], storageVersionHash: LYmCf+UMVdg=}
+        - at: body.resources[]
+          official: <absent>
+          wherry: {name: mutatingadmissionpolicybindings, singularName: mutatingadmissionpolicybinding, namespaced: false, kind: MutatingAdmissionPolicyBinding, verbs: [create, delete, deletecollection, get, list, patch, update, watch], categories: [api-extensions], storageVersionHash: 90V5FRZZ3Zg=}
+
+- reason: Since v1.35, impersonation without a user is a bad request.
+  entries:
+    - suite: requests
+      cases:
+        - GET /api/v1/namespaces/oracle/configmaps  impersonate-group x
+        - GET /api/v1/namespaces/oracle/configmaps  impersonate-uid x
+      steps: [1]
+      differences:
+        - at: status
+          official: 500
+          wherry: 400
+
+- reason: Since v1.35, a failed CEL rule shows a simple value instead of its type, and nothing for an object or a list.
+  entries:
+    - suite: extremes
+      cases:
+        - 'order: "a"'
+      differences:
+        - at: body.details.causes[]
+          official: '… "string": …'
+          wherry: '… "a": …'
+    - suite: extremes
+      cases:
+        - 'next: 9007199254740992'
+      differences:
+        - at: body.details.causes[]
+          official: '… "integer": …'
+          wherry: '… 9007199254740992: …'
+    - suite: extremes
+      cases:
+        - 'keys: {"constructor":"a"}'
+      differences:
+        - at: body.details.causes[]
+          official: '… "object": …'
+          wherry: … …
+    - suite: extremes
+      cases:
+        - 'period: "1d"'
+      differences:
+        - at: body.details.causes[]
+          official: '… "string": …'
+          wherry: '… "1d": …'
+    - suite: invalid-objects
+      cases:
+        - 'Box least: spec.size = 2147483648'
+        - 'Box least: spec.size = 65536'
+      differences:
+        - at: body.details.causes[]
+          official: '… "object": …'
+          wherry: … …
+    - suite: invalid-updates
+      cases:
+        - 'Box least-standing: spec.size = 2147483648'
+        - 'Box least-standing: spec.size = 65536'
+      differences:
+        - at: body.details.causes[]
+          official: '… "object": …'
+          wherry: … …
+
+- reason: Since v1.35, a device taint may have the effect None.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "-dash"'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "../up"'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "0"'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "10.0.0.300"'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "Bad Value!"'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "a/b"'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'DeviceTaintRule oracle-full: spec.taint.effect = "é"'
+      differences:
+        - at: body.details.causes[]
+          official: … "NoSchedule"
+          wherry: … "NoSchedule", "None"
+    - suite: invalid-updates
+      cases:
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "-dash"'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "../up"'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "0"'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "10.0.0.300"'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "Bad Value!"'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "a/b"'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'DeviceTaintRule oracle-full-standing: spec.taint.effect = "é"'
+      differences:
+        - at: body.details.causes[]
+          official: … "NoSchedule"
+          wherry: … "NoSchedule", "None"
+
+- reason: Since v1.35, the restart rules of an init container need its restartPolicy.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'Pod full: spec.initContainers.0.restartPolicyRules = [{"action":"x","exitCodes":{"operator":"x","values":[]}}]'
+      steps: [1]
+      differences:
+        - at: status
+          official: 201
+          wherry: 422
+    - suite: invalid-updates
+      cases:
+        - 'Pod full-standing: spec.initContainers.0.restartPolicyRules = [{"action":"x","exitCodes":{"operator":"x","values":[]}}]'
+      differences:
+        - at: body.details.causes[]
+          official: <absent>
+          wherry: 'FieldValueRequired spec.initContainers[0].restartPolicy: Required value: must specify restartPolicy when restart rules are used'
+
+- reason: Since v1.35, the path of a RuntimeClass's toleration has `tolerations` only once.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'RuntimeClass oracle-full: scheduling.tolerations = [{"key":"k","operator":"Exists","effect":"NoSchedule"},{}]'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[1].operator: …'
+          wherry: '… scheduling.tolerations[1].operator: …'
+    - suite: invalid-objects
+      cases:
+        - 'RuntimeClass oracle-full: scheduling.tolerations = [null]'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0 = null'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "-dash"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "../up"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "0"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "10.0.0.300"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "Bad Value!"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "a/b"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.operator = "é"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.value = "x"'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[0].operator: …'
+          wherry: '… scheduling.tolerations[0].operator: …'
+    - suite: invalid-objects
+      cases:
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "-dash"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "../up"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "0"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "10.0.0.300"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "Bad Value!"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "a/b"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.effect = "é"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.tolerationSeconds = 1'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[0].effect: …'
+          wherry: '… scheduling.tolerations[0].effect: …'
+    - suite: invalid-objects
+      cases:
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.key = "-dash"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.key = "../up"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.key = "Bad Value!"'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.key = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'RuntimeClass oracle-full: scheduling.tolerations.0.key = "é"'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[0].key: …'
+          wherry: '… scheduling.tolerations[0].key: …'
+    - suite: invalid-updates
+      cases:
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations = [null]'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0 = null'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "-dash"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "../up"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "0"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "10.0.0.300"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "Bad Value!"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "a/b"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.operator = "é"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.value = "x"'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[0].operator: …'
+          wherry: '… scheduling.tolerations[0].operator: …'
+    - suite: invalid-updates
+      cases:
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations = [{"key":"k","operator":"Exists","effect":"NoSchedule"},{}]'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[1].operator: …'
+          wherry: '… scheduling.tolerations[1].operator: …'
+    - suite: invalid-updates
+      cases:
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "-dash"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "../up"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "0"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "10.0.0.300"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "Bad Value!"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "a/b"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.effect = "é"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.tolerationSeconds = 1'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[0].effect: …'
+          wherry: '… scheduling.tolerations[0].effect: …'
+    - suite: invalid-updates
+      cases:
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.key = "-dash"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.key = "../up"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.key = "Bad Value!"'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.key = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'RuntimeClass oracle-full-standing: scheduling.tolerations.0.key = "é"'
+      differences:
+        - at: body.details.causes[]
+          official: '… scheduling.tolerations.tolerations[0].key: …'
+          wherry: '… scheduling.tolerations[0].key: …'
+
+- reason: v1.35 has other errors for the names and values of devices' attributes.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = "-dash"'
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = "0"'
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = "10.0.0.300"'
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = "Bad Value!"'
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = "é"'
+        - 'ResourceClaimTemplate full: spec.spec.devices.constraints = [{"distinctAttribute":"x","matchAttribute":"x","requests":["x"]}]'
+      differences:
+        - at: body.details.causes[]
+          official: … must include a domain
+          wherry: … a fully qualified name must be a domain and a name separated by a slash
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.constraints.0.matchAttribute = ""'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices.constraints[0].matchAttribute: Required value: name required'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: <absent>
+          wherry: 'FieldValueInvalid spec.devices.constraints[0].matchAttribute: Invalid value: "": a valid C identifier must start with alphabetic character or ''_'', followed by a string of alphanumeric characters or ''_'' (e.g. ''my_name'',  or ''MY_NAME'',  or ''MyName'', regex used for validation is ''[A-Za-z_][A-Za-z0-9_]*'')'
+        - at: body.details.causes[]
+          official: <absent>
+          wherry: 'FieldValueInvalid spec.devices.constraints[0].matchAttribute: Invalid value: "": a fully qualified name must be a domain and a name separated by a slash'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes = {"model":{"string":"a"},"cores":{"int":4},"ok":{"bool":true},"driver":{"versi…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[bad key!]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[bad key!]: Invalid value: "": …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes = {"model":{"string":"a"},"cores":{"int":4},"ok":{"bool":true},"driver":{"versi… (2)'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[]: Required value: name required'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[]: Invalid value: "": a valid C identifier must start with alphabetic character or ''_'', followed by a string of alphanumeric characters or ''_'' (e.g. ''my_name'',  or ''MY_NAME'',  or ''MyName'', regex used for validation is ''[A-Za-z_][A-Za-z0-9_]*'')'
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[]: Invalid value: "": …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.model = null'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.model.string = absent'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.model.string = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[model]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[model]: Invalid value: "": …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.cores = null'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.cores.int = absent'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.cores.int = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[cores]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[cores]: Invalid value: "": …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.ok = null'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.ok.bool = absent'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.ok.bool = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[ok]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[ok]: Invalid value: "": …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.driver = null'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.driver.version = absent'
+        - 'ResourceSlice oracle-full: spec.devices.0.attributes.driver.version = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[driver]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[driver]: Invalid value: "": …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices.0.capacity = {"memory":{"value":"1Gi"},"":{}}'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].capacity[]: Required value: name required'
+          wherry: 'FieldValueInvalid spec.devices[0].capacity[]: Invalid value: "": a valid C identifier must start with alphabetic character or ''_'', followed by a string of alphanumeric characters or ''_'' (e.g. ''my_name'',  or ''MY_NAME'',  or ''MyName'', regex used for validation is ''[A-Za-z_][A-Za-z0-9_]*'')'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = "-dash"'
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = "0"'
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = "10.0.0.300"'
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = "Bad Value!"'
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = "é"'
+        - 'ResourceClaimTemplate full-standing: spec.spec.devices.constraints = [{"distinctAttribute":"x","matchAttribute":"x","requests":["x"]}]'
+      differences:
+        - at: body.details.causes[]
+          official: … must include a domain
+          wherry: … a fully qualified name must be a domain and a name separated by a slash
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.constraints.0.matchAttribute = ""'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices.constraints[0].matchAttribute: Required value: name required'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: <absent>
+          wherry: 'FieldValueInvalid spec.devices.constraints[0].matchAttribute: Invalid value: "": a valid C identifier must start with alphabetic character or ''_'', followed by a string of alphanumeric characters or ''_'' (e.g. ''my_name'',  or ''MY_NAME'',  or ''MyName'', regex used for validation is ''[A-Za-z_][A-Za-z0-9_]*'')'
+        - at: body.details.causes[]
+          official: <absent>
+          wherry: 'FieldValueInvalid spec.devices.constraints[0].matchAttribute: Invalid value: "": a fully qualified name must be a domain and a name separated by a slash'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes = {"model":{"string":"a"},"cores":{"int":4},"ok":{"bool":true},"driver":{"versi…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[bad key!]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[bad key!]: Invalid value: "": …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes = {"model":{"string":"a"},"cores":{"int":4},"ok":{"bool":true},"driver":{"versi… (2)'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[]: Required value: name required'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[]: Invalid value: "": a valid C identifier must start with alphabetic character or ''_'', followed by a string of alphanumeric characters or ''_'' (e.g. ''my_name'',  or ''MY_NAME'',  or ''MyName'', regex used for validation is ''[A-Za-z_][A-Za-z0-9_]*'')'
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[]: Invalid value: "": …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.model = null'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.model.string = absent'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.model.string = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[model]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[model]: Invalid value: "": …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.cores = null'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.cores.int = absent'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.cores.int = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[cores]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[cores]: Invalid value: "": …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.ok = null'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.ok.bool = absent'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.ok.bool = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[ok]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[ok]: Invalid value: "": …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.driver = null'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.driver.version = absent'
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.attributes.driver.version = null'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].attributes[driver]: Required value: …'
+          wherry: 'FieldValueInvalid spec.devices[0].attributes[driver]: Invalid value: "": …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices.0.capacity = {"memory":{"value":"1Gi"},"":{}}'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices[0].capacity[]: Required value: name required'
+          wherry: 'FieldValueInvalid spec.devices[0].capacity[]: Invalid value: "": a valid C identifier must start with alphabetic character or ''_'', followed by a string of alphanumeric characters or ''_'' (e.g. ''my_name'',  or ''MY_NAME'',  or ''MyName'', regex used for validation is ''[A-Za-z_][A-Za-z0-9_]*'')'
+
+- reason: Since v1.35, a duplicate request or device is reported at the item, not at its name.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.requests = [{"name":"one","exactly":{"deviceClassName":"gpu","allocationMode":"ExactCoun…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.devices.requests[2].name: …'
+          wherry: '… spec.devices.requests[2]: …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.requests.1.firstAvailable = [{"name":"a","deviceClassName":"gpu"},{"name":"b","deviceClassName":"cpu","al…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.devices.requests[1].firstAvailable[2].name: …'
+          wherry: '… spec.devices.requests[1].firstAvailable[2]: …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaimTemplate full: spec.spec.devices.requests = [{"name":"one","exactly":{"deviceClassName":"gpu"}},{"name":"one","exactly":{…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.spec.devices.requests[1].name: …'
+          wherry: '… spec.spec.devices.requests[1]: …'
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices = [{"name":"gpu-0","attributes":{"model":{"string":"a"},"cores":{"int":4},"ok":…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.devices[1].name: …'
+          wherry: '… spec.devices[1]: …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.requests = [{"name":"one","exactly":{"deviceClassName":"gpu","allocationMode":"ExactCoun…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.devices.requests[2].name: …'
+          wherry: '… spec.devices.requests[2]: …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.requests.1.firstAvailable = [{"name":"a","deviceClassName":"gpu"},{"name":"b","deviceClassName":"cpu","al…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.devices.requests[1].firstAvailable[2].name: …'
+          wherry: '… spec.devices.requests[1].firstAvailable[2]: …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaimTemplate full-standing: spec.spec.devices.requests = [{"name":"one","exactly":{"deviceClassName":"gpu"}},{"name":"one","exactly":{…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.spec.devices.requests[1].name: …'
+          wherry: '… spec.spec.devices.requests[1]: …'
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.devices = [{"name":"gpu-0","attributes":{"model":{"string":"a"},"cores":{"int":4},"ok":…'
+      differences:
+        - at: body.details.causes[]
+          official: '… spec.devices[1].name: …'
+          wherry: '… spec.devices[1]: …'
+
+- reason: Since v1.35, a request with both `exactly` and `firstAvailable` is not validated any further.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.requests.0.firstAvailable = [{"allocationMode":"x","capacity":{"requests":{}},"count":1,"deviceClassName"…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices.requests[0].firstAvailable[0].selectors[0].cel: Required value'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: 'FieldValueNotSupported spec.devices.requests[0].firstAvailable[0].allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
+          wherry: <absent>
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.requests.1.exactly = {}'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices.requests[1].exactly.deviceClassName: Required value'
+          wherry: <absent>
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaim full: spec.devices.requests.1.exactly = {"adminAccess":true,"allocationMode":"x","capacity":{"requests":{"x":"1"}},"c…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueInvalid spec.devices.requests[1].exactly.selectors[0].cel.expression: Invalid value: "": compilation failed: ERROR: <input>:1:0: Syntax error: mismatched input ''<EOF>'' expecting {''['', ''{'', ''('', ''.'', ''-'', ''!'', ''true'', ''false'', ''null'', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: 'FieldValueNotSupported spec.devices.requests[1].exactly.allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
+          wherry: <absent>
+    - suite: invalid-objects
+      cases:
+        - 'ResourceClaimTemplate full: spec.spec.devices.requests.0.firstAvailable = [{"allocationMode":"x","capacity":{"requests":{}},"count":1,"deviceClassName"…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.spec.devices.requests[0].firstAvailable[0].selectors[0].cel: Required value'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: 'FieldValueNotSupported spec.spec.devices.requests[0].firstAvailable[0].allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.requests.0.firstAvailable = [{"allocationMode":"x","capacity":{"requests":{}},"count":1,"deviceClassName"…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices.requests[0].firstAvailable[0].selectors[0].cel: Required value'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: 'FieldValueNotSupported spec.devices.requests[0].firstAvailable[0].allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.requests.1.exactly = {"adminAccess":true,"allocationMode":"x","capacity":{"requests":{"x":"1"}},"c…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueInvalid spec.devices.requests[1].exactly.selectors[0].cel.expression: Invalid value: "": compilation failed: ERROR: <input>:1:0: Syntax error: mismatched input ''<EOF>'' expecting {''['', ''{'', ''('', ''.'', ''-'', ''!'', ''true'', ''false'', ''null'', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: 'FieldValueNotSupported spec.devices.requests[1].exactly.allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaim full-standing: spec.devices.requests.1.exactly = {}'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.devices.requests[1].exactly.deviceClassName: Required value'
+          wherry: <absent>
+    - suite: invalid-updates
+      cases:
+        - 'ResourceClaimTemplate full-standing: spec.spec.devices.requests.0.firstAvailable = [{"allocationMode":"x","capacity":{"requests":{}},"count":1,"deviceClassName"…'
+      differences:
+        - at: body.details.causes[]
+          official: 'FieldValueRequired spec.spec.devices.requests[0].firstAvailable[0].selectors[0].cel: Required value'
+          wherry: <absent>
+        - at: body.details.causes[]
+          official: 'FieldValueNotSupported spec.spec.devices.requests[0].firstAvailable[0].allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
+          wherry: <absent>
