@@ -22,3 +22,27 @@ it('gives no object that was deleted, or that the node may no longer read', asyn
   expect(await readAgain(new StatusError({ code: 404, reason: 'NotFound' }))).toBeUndefined();
   await expect(readAgain(new StatusError({ code: 403, message: 'not yours' }))).rejects.toThrow('not yours');
 });
+
+it('waits for a slow API server when it has no earlier response, and keeps a response that comes late', async () => {
+  const clock = new VirtualClock();
+  let data = 'first';
+  const get = async (_resource, _name, { signal }) => {
+    const read = { data };
+    await clock.sleep(7_000, signal);
+    return read;
+  };
+  const cache = new ObjectCache({ get }, clock, resources.secrets);
+  const read = async () => {
+    const startMs = clock.monotonicMs();
+    const outcome = cache.get('ns', 'a', startMs).then(
+      (object) => [object.data, clock.monotonicMs() - startMs],
+      (error) => error,
+    );
+    await clock.advance(60_000);
+    return outcome;
+  };
+  expect(await read()).toEqual(['first', 7_000]);
+  data = 'second';
+  expect(await read()).toEqual(['first', 5_000]);
+  expect(await read()).toEqual(['second', 5_000]);
+});

@@ -14,16 +14,17 @@ import {
 import type { ApiClient } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
-import { withDeadline } from '../concurrency/deadline.ts';
+import { waitAtMost } from '../concurrency/deadline.ts';
 
 interface Entry<T extends ApiObject> {
   /** When the request was sent. The response includes all writes before that. */
   readonly requestedAtMs: number;
-  readonly response: Promise<Stored<T> | undefined>;
+  /** The last response instead, while the API server has not given this one. */
+  response: Promise<Stored<T> | undefined>;
 }
 
-/** After this time the API server counts as unreachable. */
-const REQUEST_MS_MAX = 5_000;
+/** How long a reader waits if there is an earlier response. Without one it waits as long as the request takes. */
+const REFRESH_WAIT_MS_MAX = 5_000;
 /** Maximum of cached objects; the oldest is dropped first. */
 const ENTRIES_MAX = 2_000;
 
@@ -45,32 +46,38 @@ export class ObjectCache<T extends ApiObject> {
     const key = `${namespace}/${name}`;
     const known = this.#entries.get(key);
     if (known !== undefined && known.requestedAtMs >= notOlderThanMs) return known.response;
-    const entry = { requestedAtMs: this.#clock.monotonicMs(), response: this.#fetch(namespace, name, known?.response) };
+    const request = this.#fetch(namespace, name);
+    const response = known === undefined ? request : this.#orLast(request, known.response);
+    const entry: Entry<T> = { requestedAtMs: this.#clock.monotonicMs(), response };
     setNewest(this.#entries, key, entry, ENTRIES_MAX);
-    // Failures are not cached: current readers get the error, and the next one tries again.
-    entry.response.catch(() => {
+    // A response that comes late serves the next readers. An error reaches the current ones through `response`.
+    void Promise.allSettled([request]).then(([{ status }]) => {
+      if (status === 'fulfilled') entry.response = request;
+    });
+    // Failures are not cached: the next reader tries again.
+    response.catch(() => {
       if (this.#entries.get(key) !== entry) return;
       this.#entries.delete(key);
       if (known !== undefined) this.#entries.set(key, known);
     });
-    return entry.response;
+    return response;
   }
 
-  /** Falls back to the last response while the API server is unreachable or failing, so that containers can still restart. */
-  async #fetch(
-    namespace: string,
-    name: string,
-    last: Promise<Stored<T> | undefined> | undefined,
-  ): Promise<Stored<T> | undefined> {
+  async #fetch(namespace: string, name: string): Promise<Stored<T> | undefined> {
     try {
-      return await withDeadline(this.#clock, REQUEST_MS_MAX, undefined, (signal) =>
-        this.#client.get(this.#resource, name, namespace === '' ? { signal } : { namespace, signal }),
-      );
+      return await this.#client.get(this.#resource, name, namespace === '' ? {} : { namespace });
     } catch (error) {
       if (isNotFound(error)) return undefined;
-      if (last === undefined || (error instanceof StatusError && error.code === 403)) throw error;
-      return last;
+      throw error;
     }
+  }
+
+  /** Falls back to the last response while the API server is slow, unreachable or failing, so that containers can still restart. */
+  async #orLast(request: Entry<T>['response'], last: Entry<T>['response']): Promise<Stored<T> | undefined> {
+    const outcome = (await waitAtMost(this.#clock, REFRESH_WAIT_MS_MAX, Promise.allSettled([request])))?.[0];
+    if (outcome?.status === 'fulfilled') return outcome.value;
+    if (outcome?.reason instanceof StatusError && outcome.reason.code === 403) throw outcome.reason;
+    return last;
   }
 }
 

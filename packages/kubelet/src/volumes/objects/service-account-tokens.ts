@@ -5,7 +5,7 @@ import { type ApiObject, type BoundPod, type Resource, resources, type TokenRequ
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
-import { withDeadline } from '../../concurrency/deadline.ts';
+import { waitAtMost } from '../../concurrency/deadline.ts';
 
 export interface TokenSpec {
   readonly audience: string | undefined;
@@ -22,8 +22,8 @@ const LIFE_SHARE = 0.8;
 /** However long a token lives, it is renewed daily (upstream). */
 const AGE_MS_MAX = 24 * 3_600_000;
 const JITTER_MS_MAX = 10_000;
-/** After this time the API server counts as unreachable. */
-const REQUEST_MS_MAX = 5_000;
+/** How long a pod that has a valid token waits for a newer one. Without one it waits as long as the request takes. */
+const RENEWAL_WAIT_MS_MAX = 5_000;
 
 export class ServiceAccountTokens {
   readonly #client: ApiClient;
@@ -37,7 +37,7 @@ export class ServiceAccountTokens {
     this.#random = random;
   }
 
-  /** The pod's token, renewed if due. An unexpired one is reused while the API server is unreachable. */
+  /** The pod's token, renewed if due. An unexpired one is reused while the API server is slow or unreachable. */
   async token(pod: BoundPod, spec: TokenSpec): Promise<string> {
     return (await this.#current(pod, spec)).token;
   }
@@ -59,14 +59,14 @@ export class ServiceAccountTokens {
     const cached = ofPod.get(key);
     const nowMs = this.#clock.now();
     if (cached !== undefined && nowMs < cached.renewAtMs) return cached;
-    try {
-      const fresh = await this.#request(pod, spec, nowMs);
+    const renewal = this.#request(pod, spec, nowMs).then((fresh) => {
       ofPod.set(key, fresh);
       return fresh;
-    } catch (error) {
-      if (cached === undefined || nowMs >= cached.expiresAtMs) throw error;
-      return cached;
-    }
+    });
+    if (cached === undefined || nowMs >= cached.expiresAtMs) return renewal;
+    // A renewal that fails is tried again at the next call, and its error is reported once the token has expired.
+    const newest = renewal.catch(() => cached);
+    return (await waitAtMost(this.#clock, RENEWAL_WAIT_MS_MAX, newest)) ?? cached;
   }
 
   forget(podUid: string): void {
@@ -86,9 +86,8 @@ export class ServiceAccountTokens {
       },
     };
     const accounts = resources.serviceaccounts as Resource<ApiObject>;
-    const answer = (await withDeadline(this.#clock, REQUEST_MS_MAX, undefined, (signal) =>
-      this.#client.create(accounts, request, { namespace, name: account, subresource: 'token', signal }),
-    )) as TokenRequest;
+    const options = { namespace, name: account, subresource: 'token' };
+    const answer = (await this.#client.create(accounts, request, options)) as TokenRequest;
     const token = answer.status?.token;
     if (token === undefined)
       throw new Error(`the API server answered a token request for "${account}" without a token`);
