@@ -25,3 +25,25 @@ it.each([
   await running;
   expect(renewedAtMs).toEqual(expected);
 });
+
+it.each([
+  [40, [10_000, 21_000]],
+  [4, [1_000, 6_000]],
+])('with a lease of %i s, gives up a renewal that gets no answer and sends the next: %j', async (durationSeconds, expected) => {
+  const [api, clock, stop] = [new FakeApi(), new VirtualClock(), new AbortController()];
+  const sentAtMs: number[] = [];
+  const client = new ApiClient({
+    close: () => api.close(),
+    async request(request) {
+      if (request.method === 'PUT' && sentAtMs.push(clock.monotonicMs()) === 1)
+        await clock.sleep(65_000, request.signal);
+      return api.request(request);
+    },
+  });
+  const lease = { nodeName: 'a', durationSeconds, node: () => undefined };
+  const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
+  await clock.advance(80_000);
+  stop.abort();
+  await running;
+  expect(sentAtMs.slice(0, 2)).toEqual(expected);
+});

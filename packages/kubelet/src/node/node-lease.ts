@@ -1,13 +1,15 @@
 // The node's heartbeat: a Lease in kube-node-lease that is renewed four times in its duration (KEP-589).
 
 import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
-import { type ApiClient, withoutManagedFields } from '@wherry/client';
+import { type ApiClient, withoutManagedFields, withTimeout } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 
 const NAMESPACE = 'kube-node-lease';
 const RENEWALS_PER_DURATION = 4;
 const RETRY_MS_DEFAULT = 1_000;
+/** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
+export const HEARTBEAT_MS_MAX = 10_000;
 
 export interface NodeLeaseOptions {
   readonly client: ApiClient;
@@ -40,28 +42,31 @@ function spec(options: NodeLeaseOptions) {
 }
 
 /** Takes over the existing lease, or creates one that the node owns. */
-async function acquire(options: NodeLeaseOptions): Promise<Lease> {
+async function acquire(options: NodeLeaseOptions, signal: AbortSignal): Promise<Lease> {
   const { client, nodeName } = options;
   try {
-    return await client.patch(resources.leases, nodeName, { spec: spec(options) }, { namespace: NAMESPACE });
+    return await client.patch(resources.leases, nodeName, { spec: spec(options) }, { namespace: NAMESPACE, signal });
   } catch (error) {
     if (!isNotFound(error)) throw error;
   }
   const uid = options.node()?.metadata?.uid;
   const owner = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: uid ?? '' };
   const ownerReferences = uid === undefined ? {} : { ownerReferences: [owner] };
-  return client.create(resources.leases, {
-    metadata: { name: nodeName, namespace: NAMESPACE, ...ownerReferences },
-    spec: spec(options),
-  });
+  const metadata = { name: nodeName, namespace: NAMESPACE, ...ownerReferences };
+  return client.create(resources.leases, { metadata, spec: spec(options) }, { signal });
 }
 
 /** managedFields make up most of a lease, and the API server keeps them when an update omits them. */
-async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promise<Lease | undefined> {
-  if (held === undefined) return withoutManagedFields(await acquire(options));
+async function renew(
+  options: NodeLeaseOptions,
+  held: Lease | undefined,
+  signal: AbortSignal,
+): Promise<Lease | undefined> {
+  if (held === undefined) return withoutManagedFields(await acquire(options, signal));
   try {
+    const renewed = { ...held, spec: spec(options) };
     return withoutManagedFields(
-      await options.client.update(resources.leases, { ...held, spec: spec(options) }, { skipsManagedFields: true }),
+      await options.client.update(resources.leases, renewed, { skipsManagedFields: true, signal }),
     );
   } catch (error) {
     // Another client changed or deleted the lease. The next attempt acquires it again.
@@ -73,12 +78,13 @@ async function renew(options: NodeLeaseOptions, held: Lease | undefined): Promis
 /** Renews until the signal aborts. */
 export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSignal): Promise<void> {
   const periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
+  const timeoutMs = Math.min(HEARTBEAT_MS_MAX, options.durationSeconds * 1000);
   let lease: Lease | undefined;
   let isFirst = true;
   while (!signal.aborted) {
     let waitMs = periodMs;
     try {
-      lease = await renew(options, lease);
+      lease = await withTimeout(options.clock, timeoutMs, (timeout) => renew(options, lease, timeout));
       if (lease === undefined) waitMs = Math.min(periodMs, 200);
       else if (isFirst) waitMs = options.firstWaitMs ?? periodMs;
       if (lease !== undefined) isFirst = false;

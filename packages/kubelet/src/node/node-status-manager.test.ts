@@ -7,15 +7,23 @@ import { FakeApi } from '../testing/fake-api.ts';
 import { until } from '../testing/test-kubelet.ts';
 import { NodeStatusManager } from './node-status-manager.ts';
 
-it('NodeStatusManager reports that the engine is down even when listing images fails', async () => {
+it('NodeStatusManager reports that the engine is down, although listing images fails and a patch gets no answer', async () => {
   const clock = new VirtualClock();
   const api = new FakeApi();
   const scope = new Scope('test', silentLogger);
   const problems: string[] = [];
+  let patches = 0;
   let images = async (): Promise<readonly []> => [];
   const node = () => api.get('nodes', '', 'n1') as Node | undefined;
   const agent = new NodeStatusManager({
-    client: new ApiClient(api),
+    client: new ApiClient({
+      close: () => api.close(),
+      async request(request) {
+        if (request.method === 'PATCH' && problems.length > 0 && ++patches === 1)
+          await clock.sleep(65_000, request.signal);
+        return api.request(request);
+      },
+    }),
     nodes: { get: node },
     runtime: { images: () => images() } as unknown as Runtime,
     clock,
@@ -44,7 +52,7 @@ it('NodeStatusManager reports that the engine is down even when listing images f
   images = () => Promise.reject(new Error('connect ECONNREFUSED'));
   await clock.advance(70_000);
   problems.push('container runtime is down');
-  await clock.advance(20_000);
+  await clock.advance(30_000);
   await until('the node is not ready', () => ready()?.status === 'False');
   expect(ready()?.message).toContain('container runtime is down');
   expect(node()?.status?.addresses?.map(({ address }) => address)).toEqual(['10.0.0.1', 'fd00::1', 'n1']);

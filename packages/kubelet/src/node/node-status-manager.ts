@@ -13,7 +13,7 @@ import {
   PROVIDED_NODE_IP,
   resources,
 } from '@wherry/api';
-import type { ApiClient, Informer } from '@wherry/client';
+import { type ApiClient, type Informer, withTimeout } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
@@ -21,6 +21,7 @@ import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
 import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
+import { HEARTBEAT_MS_MAX } from './node-lease.ts';
 import { withExtendedResources } from './plan/extended-resources.ts';
 import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
 import {
@@ -245,7 +246,9 @@ export class NodeStatusManager {
       const metadata = { labels, annotations: { [PROVIDED_NODE_IP]: provided ?? null } };
       const status = { ...patch, addresses: setsAddresses ? addresses : undefined };
       const body = { ...(!(hasLabels && isAnnotated) && { metadata }), status };
-      this.#registered = await this.#limited(() => client.patch(resources.nodes, description.name, body, options));
+      const write = (signal: AbortSignal) =>
+        client.patch(resources.nodes, description.name, body, { ...options, signal });
+      this.#registered = await this.#limited(() => withTimeout(clock, HEARTBEAT_MS_MAX, write));
     } catch (error) {
       if (!isNotFound(error) || !this.#options.register) throw error;
       // The Node was deleted while its kubelet runs, so it registers again.
