@@ -35,8 +35,8 @@ const PATCH_CONTENT_TYPES: Readonly<Record<PatchType, string>> = {
 
 /**
  * Typed access to the API. Every method throws a StatusError when the server rejects the request, and the transport's
- * error when no response arrives. Nothing is retried: only the caller knows whether a write with an unknown outcome may
- * be repeated.
+ * error when no response arrives. It retries nothing: only the caller knows whether a write with an unknown outcome may
+ * be repeated. `withRetryAfter` adds the retries that a server asks for.
  */
 export class ApiClient {
   readonly #transport: Transport;

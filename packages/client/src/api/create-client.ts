@@ -1,15 +1,16 @@
 import { type Metrics, systemClock } from '@wherry/daemon';
 import { countedTransport } from '../transport/counted-transport.ts';
+import { withRetryAfter } from '../transport/retry-after.ts';
 import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
 import { ApiClient } from './api-client.ts';
 
 /**
- * A client for `connection.server`, which the caller must close.
+ * A client for `connection.server`, which the caller must close. It follows `Retry-After`.
  * @param metrics registry that counts its requests
  */
 export function createClient(connection: ServerConnection, metrics?: Metrics): ApiClient {
   const transport = undiciTransport(connection);
-  return new ApiClient(
-    metrics === undefined ? transport : countedTransport(transport, connection.server, metrics, systemClock),
-  );
+  const counted =
+    metrics === undefined ? transport : countedTransport(transport, connection.server, metrics, systemClock);
+  return new ApiClient(withRetryAfter(counted, systemClock));
 }

@@ -1,6 +1,7 @@
 import { type Clock, type FaultInjector, type Logger, type Metrics, pause, type Scope } from '@wherry/daemon';
 import { ApiClient } from '../api/api-client.ts';
 import { countedTransport } from '../transport/counted-transport.ts';
+import { withRetryAfter } from '../transport/retry-after.ts';
 import { SwitchingTransport } from '../transport/switching-transport.ts';
 import { type ServerConnection, undiciTransport } from '../transport/undici-transport.ts';
 
@@ -42,5 +43,6 @@ export function createReloadingClient(options: ReloadingClientOptions): ApiClien
       }
     }
   });
-  return new ApiClient(metrics ? countedTransport(transport, current.server, metrics, clock) : transport);
+  const counted = metrics ? countedTransport(transport, current.server, metrics, clock) : transport;
+  return new ApiClient(withRetryAfter(counted, clock));
 }

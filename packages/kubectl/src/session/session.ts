@@ -1,4 +1,4 @@
-import { ApiClient, type ServerConnection, type Transport } from '@wherry/client';
+import { ApiClient, type ServerConnection, type Transport, withRetryAfter } from '@wherry/client';
 import { type Context, outcomeOf } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import { needsFiles, parseOutput } from '../command-line/output-format.ts';
@@ -37,14 +37,12 @@ export async function withSession<T>(
   if (flags.local === true) return work(localSession(context, flags));
   const connected = await context.machine.connect(context, flags);
   const { connection, authenticate } = connected;
-  let { transport } = connected;
+  let transport = withRetryAfter(connected.transport, context.clock);
   if (flags.v !== undefined || flags.requestTimeout !== undefined) {
     const { withRequestLog, withRequestTimeout } = await import('./request-flags.ts');
-    transport = withRequestTimeout(
-      withRequestLog(transport, context, connected, flags.v ?? '0'),
-      flags.requestTimeout ?? '0',
-      context.clock,
-    );
+    // The log shows each attempt, and the timeout covers them all.
+    const logged = withRequestLog(connected.transport, context, connected, flags.v ?? '0');
+    transport = withRequestTimeout(withRetryAfter(logged, context.clock), flags.requestTimeout ?? '0', context.clock);
   }
   const warn = (warning: string): void => {
     context.terminal.err(`Warning: ${warning}`);

@@ -11,6 +11,7 @@ import {
   readConnection,
   type ServerConnection,
   SwitchingTransport,
+  withRetryAfter,
 } from '@wherry/client';
 import {
   type Clock,
@@ -76,7 +77,7 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   transport = switching;
   scope.onClose(() => switching.close());
   if (rotate) scope.run('client certificate', (signal) => manager.run(signal));
-  return new ApiClient(countedTransport(switching, first.server, options.metrics, clock));
+  return new ApiClient(withRetryAfter(countedTransport(switching, first.server, options.metrics, clock), clock));
 }
 
 type InitialCredentials =

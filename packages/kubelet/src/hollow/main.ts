@@ -1,7 +1,7 @@
 // Thousands of simulated nodes as one process.
 
 import { readFile } from 'node:fs/promises';
-import { readConnection, undiciTransport } from '@wherry/client';
+import { readConnection, undiciTransport, withRetryAfter } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon } from '@wherry/daemon';
 import { serveHealthz } from '../config/serve-healthz.ts';
 import { goArchitecture, systemInfo } from '../host/machine-info.ts';
@@ -24,7 +24,10 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
-  const transport = undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' });
+  const transport = withRetryAfter(
+    undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' }),
+    host.clock,
+  );
   scope.onClose(() => transport.close());
   await runHollowNodes(flags, host, {
     transport,

@@ -1,4 +1,4 @@
-import { ApiClient, countedTransport, type Platform, type Transport } from '@wherry/client';
+import { ApiClient, countedTransport, type Platform, type Transport, withRetryAfter } from '@wherry/client';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { SimulatedHost } from './process.ts';
 
@@ -39,7 +39,7 @@ export function simulatedTransport(
     host,
   );
   host.scope.onClose(() => transport.close());
-  return transport;
+  return withRetryAfter(transport, host.clock);
 }
 
 /** @throws Error if the simulation has no such file */
