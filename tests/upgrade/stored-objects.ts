@@ -14,10 +14,15 @@ export async function storedObjects(client: ApiClient) {
   for (const version of ['/api/v1', ...versions]) {
     const group = version === '/api/v1' ? '' : `.${version.split('/')[2]}`;
     const { resources } = await getJson(client, version);
-    for (const { name } of resources.filter(({ verbs }) => verbs.includes('watch'))) {
-      const { items } = await getJson(client, `${version}/${name}`);
+    for (const { kind, name } of resources.filter(({ verbs }) => verbs.includes('watch'))) {
+      const { apiVersion, items } = await getJson(client, `${version}/${name}`);
+      // The items of a built-in list have no kind, but the fixtures have it.
       for (const item of items)
-        objects[`${name}${group}/${item.metadata.namespace ?? ''}/${item.metadata.name}`] = item;
+        objects[`${name}${group}/${item.metadata.namespace ?? ''}/${item.metadata.name}`] = {
+          apiVersion,
+          kind,
+          ...item,
+        };
     }
   }
   return objects;
