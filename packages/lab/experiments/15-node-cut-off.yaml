@@ -39,7 +39,7 @@ steps:
   - until: { run: get pods -l app=lab-db, matches: Terminating }
     within: { upstream: 360s, fast: 30s }
   - assert: { pods: app=lab-db, ready: 1 }
-    for: 10s
+    for: 25s # longer than the 20 s between two checks of the pod garbage collector
     note: its pod is evicted, and not replaced
   - stop: unplugged
     name: back

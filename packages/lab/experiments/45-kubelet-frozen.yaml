@@ -46,7 +46,8 @@ steps:
   - until: { run: get pods -l app=lab-db -o wide, matches: 'Terminating .* node-1|Running .* node-2' }
     within: { upstream: 360s, fast: 90s }
     note: the pod is evicted
-  - wait: 5s
+  - wait: 25s
+    note: the pod garbage collector checks every 20 s, and must leave the pod alone
   - stop: users
   - stop: frozen
     note: the kubelet stops the evicted pods
