@@ -11,7 +11,7 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import { jsonEqual, rfc3339, sha256 } from '@wherry/formats';
+import { jsonEqual, sha256 } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
@@ -60,16 +60,18 @@ export function startAttachDetach(context: ControllerContext): void {
     const volume = volumes.get(object.spec.source.persistentVolumeName ?? '');
     return [object.spec.nodeName, ...(kind === 'deleted' ? nodesOf(volume) : [])];
   });
-  /** Last state of deleted nodes: their mounted volumes may stay in use for a while. */
+  /** Last state of deleted nodes, which are not ready: their mounted volumes may stay in use for a while. */
   const deletedNodes = new Map<string, Stored<Node>>();
   controller.watch(nodes, ({ kind, key, object, previous }) => {
-    if (kind === 'deleted') deletedNodes.set(key, withUnknownReady(object, rfc3339(clock.now())));
+    if (kind === 'deleted') deletedNodes.set(key, { ...object, status: { ...object.status, conditions: [] } });
     else deletedNodes.delete(key);
     return kind === 'deleted' || previous === undefined || !jsonEqual(attachFields(previous), attachFields(object))
       ? [key]
       : [];
   });
 
+  /** By node. As upstream, a new leader begins the wait for a forced detachment again. */
+  const unneededSinceMs = new Map<string, ReadonlyMap<string, number>>();
   const all = [pods, nodes, claims, volumes, attachments, drivers];
   controller.run(2, all, async (key, sync) => {
     const { signal } = sync;
@@ -77,6 +79,7 @@ export function startAttachDetach(context: ControllerContext): void {
     if (cached !== undefined && cached.metadata.annotations?.[MANAGED_ANNOTATION] !== 'true') return undefined;
     if (cached === undefined && !attachments.list().some(({ spec }) => spec.nodeName === key)) {
       deletedNodes.delete(key);
+      unneededSinceMs.delete(key);
       return undefined;
     }
     const node = cached ?? deletedNodes.get(key) ?? { metadata: { name: key } };
@@ -87,8 +90,10 @@ export function startAttachDetach(context: ControllerContext): void {
       volume: (name) => volumes.get(name),
       usersOf: ({ spec }) => pods.byIndex(BY_CLAIM, `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`),
       nameOf: attachmentName,
+      unneededSinceMs: unneededSinceMs.get(key) ?? new Map(),
       nowMs: clock.now(),
     });
+    unneededSinceMs.set(key, fullPlan.unneededSinceMs);
     // A deleted node only has volumes detached, and only after the API server confirms the deletion.
     const plan = cached === undefined ? { ...fullPlan, attached: undefined, create: [], events: [] } : fullPlan;
     if (cached === undefined && plan.remove.length > 0) {
@@ -117,10 +122,4 @@ export function startAttachDetach(context: ControllerContext): void {
 
 function attachFields({ metadata, status }: Stored<Node>): readonly unknown[] {
   return [metadata.annotations?.[MANAGED_ANNOTATION], status?.volumesInUse, status?.volumesAttached];
-}
-
-/** The node with its Ready condition Unknown since `now`. */
-function withUnknownReady(node: Stored<Node>, now: string): Stored<Node> {
-  const conditions = [{ type: 'Ready', status: 'Unknown', lastTransitionTime: now }];
-  return { ...node, status: { ...node.status, conditions } };
 }

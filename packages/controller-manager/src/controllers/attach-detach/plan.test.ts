@@ -17,19 +17,33 @@ const attachment = (on: string, attached: boolean, error?: string) =>
 const foreign = asStored<VolumeAttachment>({ ...attachment('n', true), metadata: { name: 'not-ours' } });
 const told = { volumesAttached: [{ name, devicePath: '' }] };
 const outOfService = { key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' } as const;
-const silentSince = (time: string) => [{ type: 'Ready', status: 'Unknown', lastTransitionTime: time }];
+const nowMs = Date.parse('2026-01-01T01:00:00Z');
+/** The volume is mounted on a node whose Ready condition has had this status for an hour. */
+const mounted = (status: string, unneededSeconds?: number): Partial<AttachInput> => ({
+  attachments: [attachment('n', true)],
+  node: node({
+    ...told,
+    volumesInUse: [name],
+    conditions: [{ type: 'Ready', status, lastTransitionTime: '2026-01-01T00:00:00Z' }],
+  }),
+  unneededSinceMs: new Map(unneededSeconds === undefined ? [] : [['pv on n', nowMs - unneededSeconds * 1000]]),
+});
 
-function plan(given: Partial<AttachInput>): string {
-  const { create, remove, attached, events } = planAttachments({
+const planOf = (given: Partial<AttachInput>) =>
+  planAttachments({
     node: node(),
     uses: [],
     attachments: [],
     volume: () => disk,
     usersOf: () => [],
     nameOf: (one, on) => `${one.metadata?.name} on ${on}`,
-    nowMs: Date.parse('2026-01-01T01:00:00Z'),
+    unneededSinceMs: new Map(),
+    nowMs,
     ...given,
   });
+
+function plan(given: Partial<AttachInput>): string {
+  const { create, remove, attached, events } = planOf(given);
   return [
     ...create.map(({ metadata }) => `attach ${metadata?.name}`),
     ...remove.map(({ metadata }) => `detach ${metadata?.name}`),
@@ -83,14 +97,10 @@ it.each<readonly [string, Partial<AttachInput>, string]>([
     { attachments: [attachment('n', true)], node: node({ ...told, volumesInUse: [name] }) },
     '',
   ],
-  [
-    'waits for a silent node, but not for ever',
-    {
-      attachments: [attachment('n', true)],
-      node: node({ volumesInUse: [name], conditions: silentSince('2026-01-01T00:50:00Z') }),
-    },
-    'detach pv on n',
-  ],
+  ['begins to wait when the pod is gone, however long its node has been silent', mounted('Unknown'), ''],
+  ['waits six minutes for a silent node', mounted('Unknown', 360), ''],
+  ['then detaches by force', mounted('Unknown', 361), 'detach pv on n, tell 0'],
+  ['never detaches by force from a ready node', mounted('True', 3_600), ''],
   [
     'does not wait for a node that is out of service',
     {
@@ -102,4 +112,11 @@ it.each<readonly [string, Partial<AttachInput>, string]>([
   ['leaves attachments of other controllers alone', { attachments: [foreign] }, ''],
 ])('%s', (_, given, expected) => {
   expect(plan(given)).toBe(expected);
+});
+
+it('remembers since when a mounted volume is unneeded, until a pod needs it again', () => {
+  const sinceMs = (given) => planOf(given).unneededSinceMs.get('pv on n');
+  expect(sinceMs(mounted('Unknown'))).toBe(nowMs);
+  expect(sinceMs(mounted('Unknown', 100))).toBe(nowMs - 100_000);
+  expect(sinceMs({ ...mounted('Unknown', 100), uses: used })).toBeUndefined();
 });

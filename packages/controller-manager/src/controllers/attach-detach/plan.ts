@@ -2,6 +2,7 @@
 
 import {
   type AttachedVolume,
+  isConditionTrue,
   isPodTerminal,
   type Node,
   type PersistentVolume,
@@ -22,6 +23,8 @@ export interface AttachInput {
   readonly usersOf: (volume: Stored<PersistentVolume>) => readonly Pod[];
   /** The name of a volume's attachment to a node. It must equal upstream's, because the kubelet computes it too. */
   readonly nameOf: (volume: Stored<PersistentVolume>, node: string) => string;
+  /** From the last plan for this node. */
+  readonly unneededSinceMs: ReadonlyMap<string, number>;
   readonly nowMs: number;
 }
 
@@ -35,11 +38,13 @@ export interface AttachPlan {
   /** New value of status.volumesAttached; undefined if unchanged. */
   readonly attached: readonly AttachedVolume[] | undefined;
   readonly events: readonly AttachEvent[];
+  /** Since when no pod has needed each attachment that is to be removed, by name. */
+  readonly unneededSinceMs: ReadonlyMap<string, number>;
   /** Set while a volume waits to be unmounted or fails to attach. */
   readonly requeueAfterMs: number | undefined;
 }
 
-/** Upstream's ReconcilerMaxWaitForUnmountDuration: after this long, volumes are force-detached from an unready node. */
+/** Upstream's ReconcilerMaxWaitForUnmountDuration: a volume that is unneeded this long is force-detached from an unready node. */
 const UNMOUNT_MS_MAX = 360_000;
 const RECHECK_MS = 5_000;
 /** Set by an administrator to confirm that the node is shut down. */
@@ -82,9 +87,13 @@ export function planAttachments(input: AttachInput): AttachPlan {
     }
   }
   const idle = [...onNode].filter(([name, { metadata }]) => !needed.has(name) && !metadata.deletionTimestamp);
-  const remove = idle
-    .map(([, attachment]) => attachment)
-    .filter((attachment) => !isMounted(input, find(volumeNameOf(attachment))));
+  const remove: Stored<VolumeAttachment>[] = [];
+  const unneededSinceMs = new Map<string, number>();
+  for (const [name, attachment] of idle) {
+    const sinceMs = input.unneededSinceMs.get(name) ?? input.nowMs;
+    unneededSinceMs.set(name, sinceMs);
+    if (!isMounted(node, find(volumeNameOf(attachment)), input.nowMs - sinceMs)) remove.push(attachment);
+  }
   const attached = attachedVolumes(onNode, remove, find);
   const isSame = JSON.stringify(attached) === JSON.stringify(node.status?.volumesAttached ?? []);
   const waits = remove.length < idle.length || events.some(({ type }) => type === 'Warning');
@@ -93,6 +102,7 @@ export function planAttachments(input: AttachInput): AttachPlan {
     remove,
     attached: isSame ? undefined : attached,
     events,
+    unneededSinceMs,
     requeueAfterMs: waits ? RECHECK_MS : undefined,
   };
 }
@@ -131,13 +141,11 @@ function isInNodeStatus({ status }: Node, volume: Stored<PersistentVolume>): boo
   return status?.volumesAttached?.some(({ name }) => name === uniqueName(volume)) === true;
 }
 
-/** Whether the kubelet reports the volume in use. Ignored if the node is out of service or has long been unready. */
-function isMounted({ node, nowMs }: AttachInput, volume: Stored<PersistentVolume> | undefined): boolean {
+/** Whether the kubelet reports the volume in use. Ignored if the node is out of service, or unready after a long wait. */
+function isMounted(node: Node, volume: Stored<PersistentVolume> | undefined, waitedMs: number): boolean {
   if (volume === undefined || node.status?.volumesInUse?.includes(uniqueName(volume)) !== true) return false;
   if (node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true) return false;
-  const ready = node.status.conditions?.find(({ type }) => type === 'Ready');
-  if (ready === undefined || ready.status === 'True') return true;
-  return nowMs - Date.parse(ready.lastTransitionTime ?? '') < UNMOUNT_MS_MAX;
+  return isConditionTrue(node.status.conditions, 'Ready') || waitedMs <= UNMOUNT_MS_MAX;
 }
 
 function attachedVolumes(
