@@ -116,4 +116,10 @@ describe('planCronJob', () => {
     ]);
     expect(result.deleteFinished.map(({ metadata }) => metadata?.name)).toEqual(['j1', 'j2']);
   });
+  it('orders the history by start and then by name, with Jobs that never started last', () => {
+    const [b, a, never] = ['b', 'a', 'never'].map((name) => jobOf(name, 'Complete', '2025-01-02T00:00:00Z'));
+    const jobs = [{ ...never, status: { ...never.status, startTime: undefined } }, b, a];
+    const result = plan(cronJobOf({ successfulJobsHistoryLimit: 1 }), '2025-01-01T00:04:00Z', jobs);
+    expect(result.deleteFinished.map(({ metadata }) => metadata?.name)).toEqual(['a', 'b']);
+  });
 });

@@ -1,5 +1,5 @@
 import type { CronJob, CronJobStatus, Job, ObjectReference, Stored } from '@wherry/api';
-import { parseApiTime, parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry/formats';
+import { byBytes, parseApiTime, parseSchedule, type Schedule, ScheduleError, zoneOffset } from '@wherry/formats';
 import { controllerReference, type Owner } from '../../pods/ownership.ts';
 import { canonicalJson } from '../../pods/template-hash.ts';
 import type { PlannedEvent } from '../../status/events.ts';
@@ -215,12 +215,13 @@ const outcomeOf = (job: Job): string | undefined => finishedCondition(job)?.type
 
 function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Stored<Job>[] {
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cronJob.spec ?? {};
-  const startedMs = (job: Stored<Job>) =>
-    parseApiTime(job.status?.startTime) ?? parseApiTime(job.metadata.creationTimestamp) ?? 0;
+  const startedMs = (job: Stored<Job>) => parseApiTime(job.status?.startTime) ?? Number.MAX_SAFE_INTEGER;
   const surplus = (outcome: 'Complete' | 'Failed', limit: number | undefined): readonly Stored<Job>[] => {
     if (limit === undefined) return [];
     const finished = jobs.filter((job) => outcomeOf(job) === outcome && job.metadata.deletionTimestamp === undefined);
-    finished.sort((left, right) => startedMs(left) - startedMs(right));
+    finished.sort(
+      (left, right) => startedMs(left) - startedMs(right) || byBytes(left.metadata.name, right.metadata.name),
+    );
     return finished.slice(0, Math.max(0, finished.length - limit));
   };
   return [...surplus('Complete', successfulJobsHistoryLimit), ...surplus('Failed', failedJobsHistoryLimit)];

@@ -27,7 +27,7 @@ import type { DeploymentAction } from './draft.ts';
 import { type DeploymentPlan, planDeployment } from './plan.ts';
 import { sameTemplate } from './replica-sets.ts';
 import { planRollback } from './rollback.ts';
-import { withCondition } from './status.ts';
+import { hasDeadline, withCondition } from './status.ts';
 
 export function startDeployments(context: ControllerContext): void {
   const { caches, options } = context;
@@ -165,11 +165,11 @@ async function resolveCollision(workload: Workload<Deployment>, replicaSet: Repl
 }
 
 async function reportFailedCreate(workload: Workload<Deployment>, set: ReplicaSet, error: unknown): Promise<void> {
-  const { spec, status } = workload.object;
+  const { status } = workload.object;
   const message = `Failed to create new replica set "${set.metadata?.name}": ${messageOf(error)}`;
   const reason = 'ReplicaSetCreateError';
   workload.event('Warning', reason, message);
-  if (spec.progressDeadlineSeconds === undefined) return;
+  if (!hasDeadline(workload.object)) return;
   const failed = { type: 'Progressing', status: 'False', reason, message };
   const conditions = withCondition(status?.conditions ?? [], failed, rfc3339(workload.sync.context.clock.now()));
   if (conditions !== status?.conditions) await workload.writeStatus({ ...status, conditions });

@@ -158,5 +158,6 @@ async function act(workload: Workload, target: ReplicaTarget, plan: ReplicaPlan)
 
 function replicaFailure(failed: Failed | undefined): ReplicaFailure | undefined {
   if (failed?.reason === undefined || isNamespaceTerminating(failed.error)) return undefined;
-  return { reason: failed.reason, message: messageOf(failed.error) };
+  const prefix = failed.reason === 'FailedDelete' ? 'unable to delete pods: ' : '';
+  return { reason: failed.reason, message: prefix + messageOf(failed.error) };
 }
