@@ -180,7 +180,7 @@ const accepted: readonly Accepted[] = [
       'Pod shunned .status.conditions.PodScheduled.status: official "False" | wherry "True"',
       'Pod shunned .status.conditions.Ready: official nothing | wherry {"lastTransitionTime":"<time>","status":"True","type":"Ready"}',
       'Pod shunned .status.phase: official "Pending" | wherry "Running"',
-      'Pod shunned .status.containerStatuses: official nothing | wherry [{"image":"ready","imageID":"ready","lastState":{},"name":"main","ready":true,"restartCount":0,"state":{"running":{"startedAt":"<time>"}}}]',
+      'Pod shunned .status.containerStatuses: official nothing | wherry [{"image":"ready","imageID":"ready","lastState":{},"name":"main","ready":true,"resources":{},"restartCount":0,"state":{"running":{"startedAt":"<time>"}}}]',
       'Pod shunned .status.message: official nothing | wherry "ready"',
       'Pod shunned .status.podIP: official nothing | wherry "10.1.49.85"',
       'Pod shunned .status.podIPs: official nothing | wherry [{"ip":"10.1.49.85"}]',
