@@ -158,19 +158,26 @@ const wholes: readonly Whole[] = [
   },
 ];
 
+/** Left out, it is the server's time, and a patch that is repeated is a change only if a new second has begun. */
+const lastUpdateTime = '2026-01-01T00:00:00Z';
+
 const requests: Omit<Whole, 'object'> = {
   path: '/apis/certificates.k8s.io/v1/certificatesigningrequests',
   parts: [
     {
       name: 'approval',
-      merge: { status: { conditions: [{ type: 'Approved', status: 'True', reason: 'r', message: 'm' }] } },
+      merge: {
+        status: { conditions: [{ type: 'Approved', status: 'True', reason: 'r', message: 'm', lastUpdateTime }] },
+      },
       json: [{ op: 'add', path: '/status/conditions/-', value: { type: 'Denied', status: 'True', reason: 'r' } }],
       apply: { apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', status: {} },
       bad: { status: { conditions: [{ type: 'Approved', status: 'False' }] } },
     },
     {
       name: 'status',
-      merge: { status: { conditions: [{ type: 'Failed', status: 'True', reason: 'r', message: 'm' }] } },
+      merge: {
+        status: { conditions: [{ type: 'Failed', status: 'True', reason: 'r', message: 'm', lastUpdateTime }] },
+      },
       json: [{ op: 'add', path: '/status/certificate', value: 'eA==' }],
       apply: { apiVersion: 'certificates.k8s.io/v1', kind: 'CertificateSigningRequest', status: {} },
       bad: { status: { certificate: 7 } },
