@@ -184,7 +184,7 @@ it.each([
   expect(await (await start(line, server)).result()).toMatchObject({ code: 1, stderr: `${message}\n` });
 });
 
-it('scale stops waiting when somebody else has changed the replicas', async () => {
+it('scale stops waiting when another client has changed the replicas', async () => {
   expect(await (await start('scale deployment a --replicas=2 --timeout=5s')).result()).toMatchObject({ code: 0 });
 });
 

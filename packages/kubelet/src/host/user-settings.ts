@@ -2,7 +2,7 @@
 const programSettings = /^(TAR_OPTIONS|TAPE|POSIXLY_CORRECT|BASH_ENV|ENV|CDPATH|LIBMOUNT_\w+|(DF_|DU_)?BLOCK_?SIZE)$/;
 
 /**
- * Gives the kubelet the settings of a system service, whoever started it. Otherwise the umask would decide the modes of
+ * Gives the kubelet the settings of a system service, whichever user started it. Otherwise the umask would decide the modes of
  * the files that pods see, and the locale the language of their events.
  */
 export function ignoreUserSettings(own: { umask(mask: number): unknown; readonly env: NodeJS.ProcessEnv }): void {

@@ -170,7 +170,7 @@ function withAllowed(
 }
 
 /**
- * Time until the pod's DisruptionTarget condition is stale, because whoever set it has not deleted the pod. Undefined
+ * Time until the pod's DisruptionTarget condition is stale, because the client that set it has not deleted the pod. Undefined
  * if it has none that can become stale: a kubelet may take any time to stop a pod.
  */
 export function staleTargetInMs(pod: Stored<Pod>, nowMs: number): number | undefined {

@@ -50,7 +50,7 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   await report(session, flags, resource, await fetchTarget(session, target), 'scaled');
 }
 
-/** Also ends when somebody else has changed the replicas. */
+/** Also ends when another client has changed the replicas. */
 function waitUntilScaled(session: Session, target: Target, replicas: number, untilMs: number): Promise<void> {
   const { resource, namespace, name } = target;
   return pollUntilDeadline(session, { everyMs: POLL_MS, untilMs, awaited: `"${name}" to be synced` }, async () => {
