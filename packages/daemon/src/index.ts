@@ -8,6 +8,16 @@ export { type ActiveFault, type Direction, type Fault, type FaultKind, parseFaul
 export type { FaultInjector } from './faults/fault-injector.ts';
 export { FaultRegistry } from './faults/fault-registry.ts';
 export { faultyClock } from './faults/faulty-clock.ts';
+export {
+  type FailureMode,
+  failureFlags,
+  failureModes,
+  isMitigated,
+  type Mitigated,
+  type Mitigation,
+  mitigationNames,
+  mitigationsOf,
+} from './faults/mitigations.ts';
 export { type ConfigFormat, configurationOf, featureGatesField } from './flags/config-format.ts';
 export {
   type BooleanFlag,

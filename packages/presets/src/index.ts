@@ -10,5 +10,13 @@ export {
   replaceFlags,
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';
+export {
+  changeFailures,
+  type FailureChanges,
+  type FailureSettings,
+  failureFlagsFor,
+  failureOptions,
+  mitigations,
+} from './mitigations.ts';
 export { applets, samples } from './samples.ts';
 export { type Profile, scrapeFlags, timings } from './timings.ts';

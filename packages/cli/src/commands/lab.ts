@@ -5,7 +5,7 @@ import type { ExploreFlags } from '../lab/explore.ts';
 import type { RunFlags } from '../lab/run-lab.ts';
 import type { WatchFlags } from '../lab/watch-lab.ts';
 import { challengeCommands } from './challenge.ts';
-import { clusterCommand, officialOptions, parsePort } from './options.ts';
+import { clusterCommand, failureModeOptions, officialOptions, parsePort } from './options.ts';
 
 /** `wherry lab`: runs failure experiments and shows their results. */
 export const labCommands: CommandDefinition = (parent, context) => {
@@ -19,6 +19,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).list(context, flags.output));
   const [official, officialDir] = officialOptions();
+  const [failures, mitigation] = failureModeOptions("the experiment's");
   const bugOption = () =>
     new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated').argParser(collectArray);
   group
@@ -26,6 +27,11 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .description('list the bugs that --bug switches on, and the experiments that show them')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).listBugs(context, flags.output));
+  group
+    .command('mitigations')
+    .description('list the mitigations that --mitigation switches on, and the experiments that show them')
+    .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
+    .action(async (flags: { readonly output?: 'json' }) => (await actions()).listMitigations(context, flags.output));
   group
     .command('show <experiment>')
     .description('describe an experiment and its steps')
@@ -52,6 +58,8 @@ export const labCommands: CommandDefinition = (parent, context) => {
         'use any Kubernetes cluster; only for experiments that need nothing but the API',
       ).conflicts('cluster'),
     )
+    .addOption(failures.conflicts(['cluster', 'kubeconfig']))
+    .addOption(mitigation.conflicts(['cluster', 'kubeconfig']))
     .addOption(bugOption().conflicts(['cluster', 'kubeconfig']))
     .addOption(official.conflicts(['cluster', 'kubeconfig']))
     .addOption(officialDir)

@@ -1,3 +1,4 @@
+import { collectArray } from '@wherry/kubectl';
 import { type Command, type CommandOptions, InvalidArgumentError, Option } from 'commander';
 
 /** The `--name` option, which selects a cluster. */
@@ -29,6 +30,21 @@ export const officialOptions = (): readonly [Option, Option] => [
     '--official-dir <folder>',
     'look for those programs here first, then on PATH, then fetch them with micromamba',
   ).env('WHERRY_OFFICIAL_DIR'),
+];
+
+/**
+ * `--failures` and `--mitigation`, for `up` and `lab run`.
+ * @param fallback the mode without the option, for the help
+ */
+export const failureModeOptions = (fallback: string): readonly [Option, Option] => [
+  new Option(
+    '--failures <mode>',
+    `upstream fails as Kubernetes does; mitigated has all of "wherry lab mitigations" (default: ${fallback})`,
+  ).choices(['upstream', 'mitigated']),
+  new Option(
+    '--mitigation <name>',
+    'with --failures upstream, switch on one of them; "name-" switches it off',
+  ).argParser(collectArray),
 ];
 
 /** @throws InvalidArgumentError, which commander shows as a usage error */

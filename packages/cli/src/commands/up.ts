@@ -5,7 +5,14 @@ import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
-import { type ClusterFlag, clusterCommand, officialOptions, parseCount, parsePort } from './options.ts';
+import {
+  type ClusterFlag,
+  clusterCommand,
+  failureModeOptions,
+  officialOptions,
+  parseCount,
+  parsePort,
+} from './options.ts';
 
 function parseAddress(text: string): string {
   if (!isIPv4(text)) throw new InvalidArgumentError('It must be an IPv4 address, such as 127.0.0.1.');
@@ -14,6 +21,7 @@ function parseAddress(text: string): string {
 
 export const upCommand: CommandDefinition = (parent, context) => {
   const [official, officialDir] = officialOptions();
+  const [failures, mitigation] = failureModeOptions('mitigated');
   const command = clusterCommand(parent, 'up', 'start a cluster on this machine, or resume it')
     .option(
       '--nodes <count>',
@@ -81,6 +89,8 @@ export const upCommand: CommandDefinition = (parent, context) => {
         'IP families of nodes, pods and Services; cannot be changed later (default: ipv4)',
       ).choices(['ipv4', 'dual']),
     )
+    .addOption(failures)
+    .addOption(mitigation)
     .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')
     .option('--bug <name>', 'switch on one of "wherry lab bugs"; "name-" switches it off', collectArray)
     .addOption(official)

@@ -1,6 +1,6 @@
 import { table } from '@wherry/kubectl';
 import { describeObserved, describeStep, type Experiment, experimentSchema } from '@wherry/lab';
-import { bugs } from '@wherry/presets';
+import { bugs, mitigations } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
 import { upstreamText, withMeasured } from './measured.ts';
@@ -21,6 +21,12 @@ export function listBugs({ terminal }: Context, output: 'json' | undefined): voi
   const rows = bugs.map(({ name, what, experiment, invariant }) => [name, what, experiment, invariant]);
   if (output === 'json') terminal.out(JSON.stringify(bugs, undefined, 2));
   else terminal.out(table(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows));
+}
+
+export function listMitigations({ terminal }: Context, output: 'json' | undefined): void {
+  const rows = mitigations.map(({ name, what, experiment }) => [name, what, experiment]);
+  if (output === 'json') terminal.out(JSON.stringify(mitigations, undefined, 2));
+  else terminal.out(table(['NAME', 'WHAT IT CHANGES', 'EXPERIMENT'], rows));
 }
 
 export function show(context: Context, name: string): void {

@@ -18,6 +18,7 @@ import {
   runExperiment,
   type StepResult,
 } from '@wherry/lab';
+import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
@@ -38,7 +39,7 @@ import { labCluster } from './sites/lab-cluster.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import { checkOfficialExperiment } from './sites/official-faults.ts';
 
-export interface RunFlags extends OfficialFlags {
+export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly yes?: true;
   readonly profile: 'upstream' | 'fast';
   readonly seed?: string;
@@ -54,7 +55,9 @@ export interface RunFlags extends OfficialFlags {
 
 /** `wherry lab run`: creates a cluster for the run, unless one is named. */
 export async function runLab(context: Context, name: string, flags: RunFlags): Promise<void> {
-  const experiment = findExperiment(context, name, flags.cluster === undefined && flags.kubeconfig === undefined);
+  const written = findExperiment(context, name, flags.cluster === undefined && flags.kubeconfig === undefined);
+  const { failures, mitigations } = changeFailures(written.cluster, flags);
+  const experiment = { ...written, cluster: { ...written.cluster, failures, mitigations } };
   const seed = chooseSeed(context, flags.seed);
   const run = { name, seed, flags };
   if (flags.simulate) await runSimulated(context, experiment, run);
@@ -97,9 +100,15 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   if (!own) checkCluster(layout, experiment);
   const cluster = labCluster(cleanupContext, layout);
   const before = keepCluster ? await cluster.members() : [];
-  const { profile, bugs = [], official } = requireConfig(layout);
+  const { profile, bugs = [], official, failures = 'mitigated', mitigations } = requireConfig(layout);
+  const mode = { failures, ...(mitigations && { mitigations }) };
   const swapped = components.length === 0 ? [] : [`--official ${components}`];
-  const clusterFlags = [`--profile ${profile}`, ...swapped, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
+  const clusterFlags = [
+    `--profile ${profile}`,
+    failureOptions(mode),
+    ...swapped,
+    ...bugs.map((bug) => `--bug ${bug}`),
+  ].join(' ');
   const where = own || flags.ownCluster ? clusterFlags : `--cluster ${flags.cluster}`;
   try {
     // Checked only now, because starting the cluster may have started the engine.
@@ -109,6 +118,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
       cluster: labCluster(context, layout),
       faults: experimentFaults(cleanupContext, layout, experiment),
       profile,
+      mode,
       bugs,
       ...(official && { official: officialVersions(official) }),
       where,
@@ -122,7 +132,12 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
 async function runSimulated(context: Context, experiment: Experiment, run: RunRequest): Promise<void> {
   const { simulate, nodeFiles: files } = await loadSimulation(context.root);
   const { profile, bug: bugs = [] } = run.flags;
-  const where = ['--simulate', `--profile ${profile}`, ...bugs.map((bug) => `--bug ${bug}`)].join(' ');
+  const where = [
+    '--simulate',
+    `--profile ${profile}`,
+    failureOptions(experiment.cluster),
+    ...bugs.map((bug) => `--bug ${bug}`),
+  ].join(' ');
   const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
   await report(context, experiment, run, { where, bugs }, (common) =>
     simulate(experiment, { ...common, profile, bugs, nextTurn, files }),
@@ -167,6 +182,7 @@ async function start(
     ...cluster,
     ...withoutUndefined({ official, officialDir, yes }),
     profile,
+    mitigation: cluster.mitigations,
     bug,
     enableFaultInjection: true,
     bindAddress: LOOPBACK,
@@ -200,6 +216,8 @@ interface RunTarget {
   readonly cluster: LabCluster;
   readonly faults: Faults;
   readonly profile: 'upstream' | 'fast';
+  /** Unknown for a cluster that Wherry did not make. */
+  readonly mode?: FailureSettings;
   readonly bugs?: readonly string[];
   readonly official?: RunResult['official'];
   /** The flags that select this cluster, for the command that repeats the run. */
@@ -221,7 +239,7 @@ async function report(
   context: Context,
   experiment: Experiment,
   { name, seed, flags }: RunRequest,
-  { where, bugs = [], official }: Pick<RunTarget, 'where' | 'bugs' | 'official'>,
+  { where, mode, bugs = [], official }: Pick<RunTarget, 'where' | 'mode' | 'bugs' | 'official'>,
   play: (common: Pick<RunOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep'>) => Promise<RunResult>,
 ): Promise<void> {
   const { terminal } = progress(context, flags);
@@ -236,7 +254,7 @@ async function report(
   const expectations = isExperimentFile(name)
     ? observed.expectations
     : withMeasured(context.root, observed, observed.expectations);
-  const result = { ...observed, expectations, ...(official && { official }) };
+  const result = { ...observed, ...mode, expectations, ...(official && { official }) };
   const { run, page } = await saveRun(context, { ...result, bugs });
   printResult(progress(context, flags), result);
   terminal.out(`\nReport: ${page}\nRun:    ${run}`);

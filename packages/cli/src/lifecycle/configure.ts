@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Random } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { changeBugs, changeExtraFlags, bugs as knownBugs } from '@wherry/presets';
+import { changeBugs, changeExtraFlags, changeFailures, bugs as knownBugs } from '@wherry/presets';
 import type Docker from 'dockerode';
 import { dockerAt } from '../engine/docker.ts';
 import type { EngineOutcome } from '../engine/provider.ts';
@@ -67,6 +67,7 @@ export async function configure(
     flags[component] ?? recorded?.[component] ?? 1;
   const etcd = chooseEtcd(flags, recorded, known.held);
   const extraFlags = changeExtraFlags(recorded?.extraFlags, flags, resolve);
+  const failures = changeFailures(recorded ?? {}, flags);
   const faultInjection = flags.enableFaultInjection ?? recorded?.faultInjection ?? false;
   const bugs = changeBugs(recorded?.bugs, flags.bug);
   if (bugs.length > 0 && !faultInjection) throw new Failure('--bug needs --enable-fault-injection');
@@ -146,6 +147,7 @@ export async function configure(
     ...(storeQuotaBytes === undefined ? {} : { storeQuotaBytes }),
     ...(reason === undefined ? {} : { hollowReason: reason }),
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
+    ...failures,
     ...(faultInjection ? { faultInjection } : {}),
     ...(bugs.length === 0 ? {} : { bugs }),
     ...(disabled.length === 0 ? {} : { disabled }),

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { formatHostPort } from '@wherry/formats';
-import { bugs, scrapeFlags, timings } from '@wherry/presets';
+import { bugs, failureFlagsFor, scrapeFlags, timings } from '@wherry/presets';
 import {
   CLUSTER_DOMAIN,
   type ClusterConfig,
@@ -40,14 +40,22 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   ]
     .filter(({ kind }) => !config.disabled?.some((addon) => addon === kind))
     .flatMap((spec) => withOfficialProgram(spec, config, layout))
+    .map((spec) => withFailureFlags(spec, config))
     .map((spec) => withExtraFlags(spec, config.extraFlags));
   if (config.faultInjection !== true) return specs;
   return specs.map((spec) => {
-    if (spec.official !== undefined || spec.kind === 'containerd') return spec;
+    if (!isOwnProgram(spec)) return spec;
     const flag = `--enable-fault-injection=${faultSocket(layout, spec.name)}`;
     const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && config.bugs?.includes(name));
     return { ...spec, flags: [...spec.flags, flag, ...own.map(({ name }) => `--bug=${name}`)] };
   });
+}
+
+const isOwnProgram = (spec: DaemonSpec): boolean => spec.official === undefined && spec.kind !== 'containerd';
+
+function withFailureFlags(spec: DaemonSpec, config: ClusterConfig): DaemonSpec {
+  if (!isOwnProgram(spec)) return spec;
+  return { ...spec, flags: [...spec.flags, ...failureFlagsFor(spec.kind, config)] };
 }
 
 /** The Unix socket of a daemon's fault injection API. */

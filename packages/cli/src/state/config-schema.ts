@@ -100,7 +100,9 @@ const subnet = {
 } as const;
 
 const schema: JSONSchemaType<
-  Omit<ClusterConfig, 'subnet' | 'etcd' | 'ipv6' | 'official'> & {
+  Omit<ClusterConfig, 'subnet' | 'etcd' | 'ipv6' | 'official' | 'failures' | 'mitigations'> & {
+    failures?: string;
+    mitigations?: string[];
     official?: Record<string, { path: string; version: string }>;
     subnet?: Subnet;
     etcd?: ExternalEtcd;
@@ -137,6 +139,8 @@ const schema: JSONSchemaType<
     profile: { type: 'string', enum: ['upstream', 'fast'] },
     secretsEncryption: { type: 'boolean', nullable: true },
     faultInjection: { type: 'boolean', nullable: true },
+    failures: { type: 'string', enum: ['upstream', 'mitigated'], nullable: true },
+    mitigations: { type: 'array', items: { type: 'string' }, nullable: true },
     bugs: { type: 'array', items: { type: 'string' }, nullable: true },
     official: {
       type: 'object',

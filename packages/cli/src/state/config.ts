@@ -1,5 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
-import type { ExtraFlagChanges, ExtraFlags, Profile } from '@wherry/presets';
+import type { ExtraFlagChanges, ExtraFlags, FailureChanges, FailureSettings, Profile } from '@wherry/presets';
 import { changeDisabled, type OptionalAddon } from './disabled-addons.ts';
 import type { EtcdFlags, ExternalEtcd } from './external-etcd.ts';
 import type { OfficialFlags, OfficialPrograms } from './official.ts';
@@ -10,7 +10,7 @@ export type { Profile };
 export type IpFamily = 'ipv4' | 'dual';
 
 /** The desired state of a cluster. The first `up` writes it to cluster.json, and flags of later ones change it. */
-export interface ClusterConfig {
+export interface ClusterConfig extends FailureSettings {
   readonly name: string;
   /** Number of store members; fixed by the first `up`. */
   readonly stores: number;
@@ -143,7 +143,7 @@ export interface Shorthands {
 }
 
 /** The flags of `up`. An omitted flag keeps its previous value, or takes its default on the first `up`. */
-export interface UpFlags extends EtcdFlags, ExtraFlagChanges, Shorthands, OfficialFlags {
+export interface UpFlags extends EtcdFlags, ExtraFlagChanges, FailureChanges, Shorthands, OfficialFlags {
   readonly stores?: number;
   readonly apiservers?: number;
   readonly schedulers?: number;

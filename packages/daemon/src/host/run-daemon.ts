@@ -7,6 +7,7 @@ import { createFaultInjector, type FaultInjector } from '../faults/fault-injecto
 import { FaultRegistry } from '../faults/fault-registry.ts';
 import { startFaultServer } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
+import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
 import type { Configurable, Configured } from '../flags/configure.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
@@ -23,7 +24,7 @@ import { systemRandom } from './system-random.ts';
 import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
 
 /** The dependencies that `runDaemon` injects into a daemon. */
-export interface Host {
+export interface Host extends Mitigated {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -75,6 +76,7 @@ const commonFlags = {
     optional: true,
     help: 'Unix socket on which to serve the fault injection API; for experiments only',
   },
+  ...failureFlags,
 } as const satisfies FlagSpec;
 
 /**
@@ -96,7 +98,7 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
 }
 
 function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & typeof commonFlags>): void {
-  const { flags, disabledGates, warnings = [] } = readOrExit(daemon, read);
+  const { flags, disabledGates, mitigations, warnings = [] } = readOrExit(daemon, read);
   if (flags['check-flags'] === true) {
     for (const warning of warnings) process.stdout.write(`${daemon.name}: ${warning}\n`);
     process.exit(0);
@@ -141,7 +143,18 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
   const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
   const clock = faults === undefined ? systemClock : faultyClock(systemClock, faults.registry);
-  const host: Host = { clock, random: systemRandom, logger, metrics, faults, disabledGates, scope, exit, restart };
+  const host: Host = {
+    clock,
+    random: systemRandom,
+    logger,
+    metrics,
+    faults,
+    disabledGates,
+    mitigations,
+    scope,
+    exit,
+    restart,
+  };
   runningHost = host;
   leaveWebAssemblyUnoptimized();
   collectWhenIdle(collectGarbage, daemon.cachesPods === true);
@@ -169,11 +182,12 @@ function enableFaultInjection(
   return createFaultInjector(registry, socket, systemClock, systemRandom);
 }
 
-function readOrExit<S extends FlagSpec, C extends Configured<S>>(daemon: Daemon<S>, read: () => C): C {
+function readOrExit<S extends FlagSpec, C extends Configured<S>>(daemon: Daemon<S>, read: () => C): C & Mitigated {
   try {
     const configured = read();
     const { flags, disabledGates, warnings = [] } = configured;
-    return { ...configured, warnings: [...warnings, ...(daemon.check?.(flags, disabledGates) ?? [])] };
+    const mitigations = mitigationsOf(flags as FlagValues<typeof failureFlags>);
+    return { ...configured, mitigations, warnings: [...warnings, ...(daemon.check?.(flags, disabledGates) ?? [])] };
   } catch (error) {
     const { name } = daemon;
     const problems = error instanceof FlagError ? error.problems : [messageOf(error)];

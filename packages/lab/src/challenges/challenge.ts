@@ -1,8 +1,8 @@
-import type { Step } from '../experiments/experiment.ts';
+import type { ClusterFailures, Step } from '../experiments/experiment.ts';
 import { listOf, shape, text } from '../experiments/file-schema.ts';
 import { parseSteps, type RawStep } from '../experiments/parse-steps.ts';
 import { readFile } from '../experiments/read-file.ts';
-import { stepsSchema } from '../experiments/schema.ts';
+import { failureKeys, stepsSchema } from '../experiments/schema.ts';
 
 const difficulties = ['easy', 'medium', 'hard'] as const;
 
@@ -15,7 +15,7 @@ export interface Challenge<Steps = readonly Step[]> {
   /** The problem as a user of the cluster reports it, with what a repair must leave alone. */
   readonly complaint: string;
   /** One store member unless given. */
-  readonly cluster?: { readonly stores: number };
+  readonly cluster?: { readonly stores?: number } & ClusterFailures;
   /** Breaks a healthy cluster. */
   readonly setup: Steps;
   /** In order. The first whose steps fail gives the symptom that remains. `{{now}}` differs in every check. */
@@ -35,7 +35,7 @@ const parts = {
   hints: listOf(text, 2, 9),
   solution: shape('solution', { cause: text, commands: listOf(text, 1, 20) }, ['cause', 'commands']),
 };
-const cluster = shape('cluster', { stores: { enum: [1, 3, 5, 7] } }, ['stores']);
+const cluster = shape('cluster', { stores: { enum: [1, 3, 5, 7] }, ...failureKeys });
 const challengeFile = shape('challenge', { ...parts, cluster }, Object.keys(parts));
 
 /**

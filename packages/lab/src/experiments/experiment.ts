@@ -1,4 +1,5 @@
 import type { ApiObject } from '@wherry/api';
+import type { FailureMode } from '@wherry/daemon';
 import type { FaultRequest } from '../faults/request.ts';
 import type { ApiLoadRequest } from '../load/api-load.ts';
 
@@ -10,6 +11,14 @@ export interface ClusterSize {
   readonly controllerManagers: number;
   readonly nodes: number;
   readonly hollowNodes: number;
+}
+
+/** How a cluster fails; see docs/learn/lab/mitigations.md. */
+export interface ClusterFailures {
+  /** `mitigated` if absent. */
+  readonly failures?: FailureMode | undefined;
+  /** The mitigations that are on in spite of `upstream`. */
+  readonly mitigations?: readonly string[] | undefined;
 }
 
 export const defaultClusterSize: ClusterSize = {
@@ -26,7 +35,8 @@ export function missingFlags(
   present: { readonly [Part in keyof ClusterSize]?: number | undefined },
   needed: ClusterSize,
 ): readonly string[] {
-  const missing = (Object.keys(needed) as (keyof ClusterSize)[]).filter((part) => (present[part] ?? 0) < needed[part]);
+  const parts = Object.keys(defaultClusterSize) as (keyof ClusterSize)[];
+  const missing = parts.filter((part) => (present[part] ?? 0) < needed[part]);
   return missing.map((part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${needed[part]}`);
 }
 
@@ -142,7 +152,7 @@ export interface Experiment {
   /** What it teaches, in a few plain sentences. */
   readonly learn: string;
   readonly incident?: Incident;
-  readonly cluster: ClusterSize;
+  readonly cluster: ClusterSize & ClusterFailures;
   readonly steps: readonly Step[];
   readonly expect: readonly Expectation[];
   /** Writes acknowledged between these two steps may be lost, because the store is restored from a backup. */

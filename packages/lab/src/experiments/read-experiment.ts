@@ -1,6 +1,6 @@
 import { withoutUndefined } from '@wherry/formats';
 import { checkNames } from './check-names.ts';
-import { type ClusterSize, defaultClusterSize, type Experiment } from './experiment.ts';
+import { type ClusterFailures, type ClusterSize, defaultClusterSize, type Experiment } from './experiment.ts';
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
 import { parseSteps, type RawStep } from './parse-steps.ts';
 import { readFile } from './read-file.ts';
@@ -8,7 +8,7 @@ import { experimentFile } from './schema.ts';
 
 interface RawExperiment extends Pick<Experiment, 'title' | 'incident' | 'allowDataLoss'> {
   readonly description?: string;
-  readonly cluster?: Partial<ClusterSize>;
+  readonly cluster?: Partial<ClusterSize> & ClusterFailures;
   readonly steps: readonly RawStep[];
   readonly expect?: readonly RawExpectation[];
 }

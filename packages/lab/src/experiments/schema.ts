@@ -1,3 +1,4 @@
+import { failureModes, mitigationNames } from '@wherry/daemon';
 import { faultNames, standardFaultName } from '../faults/request.ts';
 import { phases } from './experiment.ts';
 import { flag, integer, listOf, matching, number, type Schema, shape, text, withOldNames } from './file-schema.ts';
@@ -79,6 +80,11 @@ const branch = { oneOf: [...simpleSteps, listOf({ oneOf: simpleSteps }, 1, 200)]
 
 export const stepsSchema = listOf({ oneOf: [...simpleSteps, stepKind({ parallel: listOf(branch, 1, 20) })] }, 1, 200);
 
+export const failureKeys = {
+  failures: { enum: failureModes },
+  mitigations: listOf({ enum: mitigationNames }, 0, mitigationNames.length),
+};
+
 export const clusterSchema = shape('cluster', {
   stores: { enum: [1, 3, 5, 7] },
   apiservers: replicas,
@@ -86,6 +92,7 @@ export const clusterSchema = shape('cluster', {
   controllerManagers: replicas,
   nodes: count,
   hollowNodes: integer(0, 5000),
+  ...failureKeys,
 });
 
 const bound = {

@@ -1,9 +1,9 @@
-import type { Expectation, Incident, Phase } from '../experiments/experiment.ts';
+import type { ClusterFailures, Expectation, Incident, Phase } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { HostLoad } from '../record/host-load.ts';
 
 /** The result of a run. It is stored as JSON, and the report is rendered from it alone. */
-export interface RunResult {
+export interface RunResult extends ClusterFailures {
   readonly experiment: string;
   readonly title: string;
   readonly learn: string;

@@ -1,7 +1,7 @@
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import type { Member } from '@wherry/lab';
-import { bugs, replaceFlags } from '@wherry/presets';
+import { bugs, failureFlagsFor, replaceFlags } from '@wherry/presets';
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
 import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
@@ -166,10 +166,8 @@ export class SimulatedCluster {
     ];
     return specs.map((spec) => {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));
-      return {
-        ...spec,
-        args: replaceFlags([...spec.args, ...own.map(({ name }) => `--bug=${name}`)], settings.args[spec.kind] ?? []),
-      };
+      const args = [...spec.args, ...failureFlagsFor(spec.kind, settings), ...own.map(({ name }) => `--bug=${name}`)];
+      return { ...spec, args: replaceFlags(args, settings.args[spec.kind] ?? []) };
     });
   }
 }

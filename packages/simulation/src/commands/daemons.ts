@@ -1,13 +1,16 @@
 // `status`, `daemon`, `up` and `down` for a simulated cluster.
 
+import { failureModes } from '@wherry/daemon';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { type Context, collectArray, table } from '@wherry/kubectl/portable';
 import {
   changeBugs,
   changeExtraFlags,
+  changeFailures,
   type ExtraFlagChanges,
   type ExtraFlags,
   extraFlagOptions,
+  type FailureChanges,
 } from '@wherry/presets';
 import { Command, Option } from 'commander';
 import { unreadiness } from '../cluster/readiness.ts';
@@ -105,30 +108,40 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
 }
 
 /** The flags of `wherry up` that a simulated cluster has. */
-type UpFlags = ExtraFlagChanges & { readonly bug?: readonly string[] };
+type UpFlags = ExtraFlagChanges & FailureChanges & { readonly bug?: readonly string[] };
 
 function upOptions(command: Command): Command {
   for (const { option } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, 'a flag for that daemon; may be repeated', collectArray);
-  return command.option('--bug <name>', 'turn on a deliberate bug in a daemon; may be repeated', collectArray);
+  return command
+    .addOption(
+      new Option('--failures <mode>', 'fail as Kubernetes does, or with every mitigation').choices(failureModes),
+    )
+    .option('--mitigation <name>', 'switch on one mitigation; "name-" switches it off', collectArray)
+    .option('--bug <name>', 'turn on a deliberate bug in a daemon; may be repeated', collectArray);
 }
 
-function changeSettings<T extends Pick<ClusterSettings, 'args' | 'bugs'>>(settings: T, flags: UpFlags): T {
+type UpSettings = Pick<ClusterSettings, 'args' | 'bugs' | 'failures' | 'mitigations'>;
+
+function changeSettings<T extends UpSettings>(settings: T, flags: UpFlags): T {
   const recorded: ExtraFlags = mapValues(settings.args, (args) =>
     Object.fromEntries(args.map((arg) => (/^--([^=]*)=?(.*)$/s.exec(arg) ?? []).slice(1))),
   );
   const changed = changeExtraFlags(recorded, flags, (path) => path) ?? {};
   const args = mapValues(changed, (values) => Object.entries(values).map(([name, value]) => `--${name}=${value}`));
-  return { ...settings, args, bugs: changeBugs(settings.bugs, flags.bug) };
+  const { failures, mitigations } = changeFailures(settings, flags);
+  return { ...settings, args, failures, mitigations, bugs: changeBugs(settings.bugs, flags.bug) };
 }
 
 const mapValues = <A, B>(record: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
 
 /** @throws Failure for flags of `wherry up` that a simulated cluster does not have */
-export function parseUpArgs(args: readonly string[]): Pick<ClusterSettings, 'args' | 'bugs'> {
+export function parseUpArgs(args: readonly string[]): UpSettings {
   const refuse = (text: string): never => {
-    throw new Failure(`A simulated cluster takes only --bug and the daemons' --…-arg of "wherry up": ${text.trim()}`);
+    throw new Failure(
+      `A simulated cluster takes only --failures, --mitigation, --bug and the daemons' --…-arg of "wherry up": ${text.trim()}`,
+    );
   };
   const parsed = upOptions(new Command()).configureOutput({ writeErr: refuse }).parse(args, { from: 'user' });
   return changeSettings({ args: {}, bugs: [] }, parsed.opts());

@@ -1,7 +1,7 @@
-import { changeBugs, type Profile } from '@wherry/presets';
+import { changeBugs, changeFailures, type FailureSettings, type Profile } from '@wherry/presets';
 
 /** What a simulated cluster consists of. The names are those of `wherry up`. */
-export interface ClusterSettings {
+export interface ClusterSettings extends FailureSettings {
   /** 1 to 7. */
   readonly stores: number;
   readonly apiservers: number;
@@ -45,7 +45,11 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
   within('controller-managers', settings.controllerManagers, 1, 9);
   within('nodes', settings.nodes, 0, NODES_MAX);
   within('hollow nodes', settings.hollowNodes, 0, NODES_MAX - settings.nodes);
-  return { ...settings, bugs: changeBugs([], settings.bugs) };
+  const { failures, mitigations } = changeFailures(
+    {},
+    { failures: settings.failures, mitigation: settings.mitigations },
+  );
+  return { ...settings, failures, mitigations, bugs: changeBugs([], settings.bugs) };
 }
 
 export const SERVICE_CIDR = '10.96.0.0/12';

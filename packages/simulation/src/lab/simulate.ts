@@ -39,5 +39,6 @@ export async function playOn(
     slowsDown: true,
     random: seededRandom(options.seed),
   });
-  return { ...result, simulated: true, trace: trace.hash };
+  const { failures = 'mitigated', mitigations } = cluster.settings;
+  return { ...result, failures, ...(mitigations && { mitigations }), simulated: true, trace: trace.hash };
 }

@@ -1,8 +1,12 @@
 import {
   FaultRegistry,
+  failureFlags,
   faultyClock,
   type Health,
   type Host,
+  type Mitigated,
+  mitigationsOf,
+  parseFlags,
   Scope,
   SHUTDOWN_MS_MAX,
   seededRandom,
@@ -33,6 +37,8 @@ export interface SimulatedHost extends Host, NetworkHost {
   readonly name: string;
   readonly world: World;
   readonly linkFaults: FaultRegistry;
+  /** Set from the command line before `DaemonSpec.run`. */
+  mitigations?: Mitigated['mitigations'];
   /** Whether `DaemonSpec.run` has completed. */
   hasStarted?: true;
   /** Set by the daemon when it has health checks. */
@@ -88,7 +94,11 @@ export class SimulatedProcess {
     this.#note('starts');
     const { run, args } = this.spec;
     const begin = async (): Promise<void> => {
-      await run(args, host);
+      host.mitigations = mitigationsOf(parseFlags(failureFlags, args.filter(isFailureFlag)));
+      await run(
+        args.filter((arg) => !isFailureFlag(arg)),
+        host,
+      );
       host.hasStarted = true;
     };
     host.life.setTimer(0, () => host.scope.run('start', begin));
@@ -170,6 +180,9 @@ export class SimulatedProcess {
     };
   }
 }
+
+/** `runDaemon` reads these flags for a real daemon. */
+const isFailureFlag = (arg: string): boolean => /^--(failures|mitigation)=/.test(arg);
 
 function refuseSocket(): never {
   throw new Error('A simulated daemon cannot open a real socket');

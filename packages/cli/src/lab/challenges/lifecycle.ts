@@ -34,7 +34,11 @@ export async function start(context: Context, name: string, reuse: boolean): Pro
   await writeProgress(layout, progress);
   if (earlier === undefined) {
     const quiet: Context = { ...context, terminal: { ...context.terminal, out: () => undefined } };
-    await runUp(quiet, layout.name, { ...clusterFlags, ...challenge.cluster });
+    await runUp(quiet, layout.name, {
+      ...clusterFlags,
+      ...challenge.cluster,
+      mitigation: challenge.cluster?.mitigations,
+    });
   }
   context.terminal.err('Preparing the challenge\n');
   const { failed, variables } = await setUpChallenge(challenge, playOptions(context, layout));

@@ -1,0 +1,226 @@
+import type { FailureMode, Mitigation } from '@wherry/daemon';
+
+export interface MitigationRow {
+  readonly name: Mitigation;
+  /** The kinds of daemons that have it. */
+  readonly daemons: readonly string[];
+  /** An experiment that goes differently with it. */
+  readonly experiment: string;
+  readonly what: string;
+}
+
+const leaders = ['scheduler', 'controller-manager', 'cloud-controller-manager'];
+const kubelets = ['kubelet', 'hollow-nodes'];
+const addons = ['dns', 'ingress', 'metrics-server', 'local-path', 'vertical-pod-autoscaler'];
+const apiClients = [...leaders, ...kubelets, 'proxy', ...addons];
+
+/** What `--failures mitigated` switches on, and `--mitigation` one by one. */
+export const mitigations: readonly MitigationRow[] = [
+  // The store and its client.
+  {
+    name: 'leader-only',
+    daemons: ['apiserver'],
+    experiment: 'follower-returns',
+    what: 'store requests go to the leader alone',
+  },
+  {
+    name: 'fail-fast',
+    daemons: ['apiserver'],
+    experiment: 'quorum-lost',
+    what: 'requests fail after 10 s without a store',
+  },
+  {
+    name: 'early-election',
+    daemons: ['store'],
+    experiment: 'leader-kill',
+    what: 'a closed connection starts an election at once',
+  },
+  {
+    name: 'quota-counts-live-data',
+    daemons: ['store'],
+    experiment: 'store-quota',
+    what: 'a compaction frees the quota without a defragmentation',
+  },
+  {
+    name: 'bump-revision',
+    daemons: ['store'],
+    experiment: 'backup-restored',
+    what: 'a restore moves the revision forward',
+  },
+  // The API server.
+  {
+    name: 'history-at-start',
+    daemons: ['apiserver'],
+    experiment: 'apiservers-restart',
+    what: 'watches resume after a restart',
+  },
+  {
+    name: 'cache-without-quorum',
+    daemons: ['apiserver'],
+    experiment: 'quorum-lost',
+    what: 'the watch cache outlasts a lost quorum',
+  },
+  {
+    name: 'startup-gate',
+    daemons: ['apiserver'],
+    experiment: 'apiservers-restart',
+    what: 'requests wait until the server is ready',
+  },
+  {
+    name: 'wait-for-store',
+    daemons: ['apiserver'],
+    experiment: 'quorum-lost',
+    what: 'a server without a store waits instead of exiting',
+  },
+  {
+    name: 'own-writes-skip-admission',
+    daemons: ['apiserver'],
+    experiment: 'webhook-lockout',
+    what: "webhooks cannot refuse the server's own writes",
+  },
+  {
+    name: 'patient-watchers',
+    daemons: ['apiserver'],
+    experiment: 'slow-watcher',
+    what: 'a slow watcher may fall far behind',
+  },
+  {
+    name: 'free-watchers',
+    daemons: ['apiserver'],
+    experiment: 'flood',
+    what: 'a write takes no seats for its watchers',
+  },
+  {
+    name: 'quick-shutdown',
+    daemons: ['apiserver'],
+    experiment: 'apiservers-restart',
+    what: 'a stopping server ends its watches at once',
+  },
+  // Clients, leaders and controllers.
+  {
+    name: 'quick-reconnect',
+    daemons: apiClients,
+    experiment: 'apiservers-restart',
+    what: 'informers try again within seconds',
+  },
+  {
+    name: 'no-request-limit',
+    daemons: apiClients,
+    experiment: 'endless-pods',
+    what: 'clients do not limit their own requests',
+  },
+  {
+    name: 'restart-in-place',
+    daemons: leaders,
+    experiment: 'manager-cut-off',
+    what: 'a daemon that loses its Lease starts again at once',
+  },
+  {
+    name: 'release-lease',
+    daemons: ['controller-manager'],
+    experiment: 'manager-kill',
+    what: 'a stopping leader releases its Lease',
+  },
+  {
+    name: 'step-down-at-once',
+    daemons: leaders,
+    experiment: 'leader-frozen',
+    what: 'a leader that was paused stops at once',
+  },
+  {
+    name: 'discount-outage',
+    daemons: ['controller-manager'],
+    experiment: 'most-nodes-gone',
+    what: 'an API outage does not count against nodes',
+  },
+  // Nodes, Services and DNS.
+  {
+    name: 'drain-before-stop',
+    daemons: kubelets,
+    experiment: 'bad-rollout',
+    what: 'a pod gets SIGTERM 2 s after it has left its Services',
+  },
+  {
+    name: 'immediate-rules',
+    daemons: ['proxy'],
+    experiment: 'names-and-rules',
+    what: 'the proxy writes each change at once',
+  },
+  {
+    name: 'parallel-pulls',
+    daemons: kubelets,
+    experiment: 'bad-rollout',
+    what: 'four images are pulled at a time',
+  },
+  {
+    name: 'runtime-events',
+    daemons: kubelets,
+    experiment: 'engine-hangs',
+    what: "the kubelet follows the runtime's events",
+  },
+  {
+    name: 'quick-status-retry',
+    daemons: kubelets,
+    experiment: 'node-cut-off',
+    what: "a pod's status is sent again within seconds",
+  },
+  {
+    name: 'admit-once',
+    daemons: kubelets,
+    experiment: 'node-label-removed',
+    what: 'a restarted kubelet keeps the pods that run',
+  },
+  {
+    name: 'dns-peer-watch',
+    daemons: ['dns'],
+    experiment: 'names-and-rules',
+    what: "DNS servers remove each other's dead endpoints",
+  },
+];
+
+/** How a cluster fails. */
+export interface FailureSettings {
+  /** `mitigated` if absent. */
+  readonly failures?: FailureMode | undefined;
+  /** The mitigations that are on in spite of `upstream`. */
+  readonly mitigations?: readonly string[] | undefined;
+}
+
+/** The options `--failures` and `--mitigation`; `name-` switches a mitigation off again. */
+export interface FailureChanges {
+  readonly failures?: FailureMode | undefined;
+  readonly mitigation?: readonly string[] | undefined;
+}
+
+/**
+ * Applies the options to the recorded settings.
+ * @returns no members for a mitigated cluster
+ * @throws Error for an unknown name, or for one mitigation in a cluster that has them all
+ */
+export function changeFailures(recorded: FailureSettings, changes: FailureChanges): FailureSettings {
+  const { failures = recorded.failures, mitigation: named = [] } = changes;
+  const chosen = new Set(recorded.mitigations);
+  for (const change of named) {
+    const name = change.replace(/-$/, '');
+    if (!mitigations.some((known) => known.name === name))
+      throw new Error(`There is no mitigation "${name}": see "wherry lab mitigations"`);
+    if (failures !== 'upstream')
+      throw new Error(`--mitigation ${change} needs --failures upstream: a mitigated cluster has every mitigation`);
+    if (name === change) chosen.add(name);
+    else chosen.delete(name);
+  }
+  if (failures !== 'upstream') return {};
+  return chosen.size === 0 ? { failures } : { failures, mitigations: [...chosen] };
+}
+
+/** The flags of one kind of daemon. A daemon is mitigated by default, and so gets none in a mitigated cluster. */
+export function failureFlagsFor(kind: string, settings: FailureSettings): readonly string[] {
+  if (settings.failures !== 'upstream') return [];
+  const own = mitigations.filter(({ name, daemons }) => daemons.includes(kind) && settings.mitigations?.includes(name));
+  return ['--failures=upstream', ...own.map(({ name }) => `--mitigation=${name}`)];
+}
+
+/** The options that choose these settings, for a command that a user can repeat. */
+export function failureOptions({ failures = 'mitigated', mitigations: names = [] }: FailureSettings): string {
+  return [`--failures ${failures}`, ...names.map((name) => `--mitigation ${name}`)].join(' ');
+}
