@@ -1,12 +1,12 @@
 import { type ApiClient, InformerFactory, QueueMetrics } from '@wherry/client';
-import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
 import { Caches } from './runtime/caches.ts';
 import { type ControllerContext, recorders, type StartController } from './runtime/context.ts';
 import type { RunHostCommand } from './runtime/host-commands.ts';
 import type { Options } from './runtime/options.ts';
 import { ServedResources } from './runtime/served-resources.ts';
 
-export interface ManagerOptions extends Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines'> {
+export interface ManagerOptions extends Mitigated, Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines'> {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;
@@ -22,8 +22,8 @@ export interface ManagerOptions extends Pick<ControllerContext, 'parts' | 'crypt
 /** Starts the chosen controllers on shared caches. */
 export function startControllers(manager: ManagerOptions): void {
   const { controllers, ...shared } = manager;
-  const { client, clock, random, logger, metrics, scope } = shared;
-  const factory = new InformerFactory({ client, clock, random, logger, scope });
+  const { logger, metrics } = shared;
+  const factory = new InformerFactory(shared);
   const caches = new Caches(factory);
   const queues = new QueueMetrics(metrics);
   const base = { ...shared, caches, queues };

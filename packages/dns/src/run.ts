@@ -33,7 +33,7 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
   const { clock, random, logger, metrics, scope } = host;
   const published = publishedAddresses(flags['publish-address'] ?? flags['bind-address']);
   const client = platform.connect(flags.kubeconfig, { userAgent: 'wherry-dns' });
-  const informers = new InformerFactory({ client, clock, random, logger, scope });
+  const informers = new InformerFactory({ ...host, client });
   const services = informers.informer(resources.services, serviceCache);
   const slices = informers.informer(resources.endpointslices, sliceCache);
   const view = new InformerView(services, slices, clock);

@@ -60,7 +60,7 @@ async function start(options: Flags, host: Host): Promise<void> {
   const connection = readConnection(options.kubeconfig);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'ingress-controller' });
   scope.onClose(() => client.close());
-  const factory = new InformerFactory({ client, clock, random, logger, scope });
+  const factory = new InformerFactory({ ...host, client });
   const ingresses = factory.informer(resources.ingresses);
   const classes = factory.informer(resources.ingressclasses);
   const services = factory.informer(resources.services);
@@ -121,7 +121,11 @@ async function start(options: Flags, host: Host): Promise<void> {
   const ports = { http: options['http-port'], https: options['https-port'] };
   const gateways = followGatewayApi(
     {
-      ...{ client, clock, random, logger, services, secrets, frontend: { ports, addresses } },
+      ...host,
+      client,
+      services,
+      secrets,
+      frontend: { ports, addresses },
       hasCertificate: (secret) => certificates.has(secret),
       onPlan: (plan) => {
         view.gatewayClaims = plan?.claims;

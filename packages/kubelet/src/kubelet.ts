@@ -32,7 +32,7 @@ export interface Kubelet {
 
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
-  const { client, runtime, machine, statics, clock, random, logger, metrics } = adapters;
+  const { client, runtime, machine, statics, clock, logger, metrics } = adapters;
   // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
@@ -41,7 +41,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     .gauge('kubelet_node_name', "The node's name. The count is always 1.", ['node'])
     .set({ node: config.nodeName }, 1);
   const description = describeNode(config, machine);
-  const factory = new InformerFactory({ client, clock, random, logger, scope });
+  const factory = new InformerFactory({ ...adapters, scope });
   const informers = {
     pods: factory.informer(boundPods, { fieldSelector: `spec.nodeName=${config.nodeName}` }),
     nodes: factory.informer(resources.nodes),

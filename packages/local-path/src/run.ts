@@ -22,9 +22,9 @@ export async function runLocalPath(
   platform: Platform,
   directories: Directories,
 ): Promise<void> {
-  const { clock, random, logger, metrics, scope } = host;
+  const { clock, logger, metrics, scope } = host;
   const client = platform.connect(flags.kubeconfig, { userAgent: 'wherry-local-path' });
-  const factory = new InformerFactory({ client, clock, random, logger, scope });
+  const factory = new InformerFactory({ ...host, client });
   const informers = {
     claims: factory.informer(resources.persistentvolumeclaims),
     volumes: factory.informer(resources.persistentvolumes),

@@ -33,8 +33,8 @@ export async function runMetricsServer(
   host: Host,
   { client, read, listen }: MetricsPlatform,
 ): Promise<void> {
-  const { clock, random, logger, metrics, scope } = host;
-  const informers = new InformerFactory({ client, clock, random, logger, scope });
+  const { clock, logger, metrics, scope } = host;
+  const informers = new InformerFactory({ ...host, client });
   const nodes = informers.informer(resources.nodes, { project: nodeProjection, interned: true });
   const pods = informers.informer(resources.pods, {
     fieldSelector: 'status.phase=Running',

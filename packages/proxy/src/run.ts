@@ -29,10 +29,10 @@ export interface ProxyPlatform {
 }
 
 export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform): Promise<void> {
-  const { clock, random, logger, metrics, scope } = host;
+  const { clock, logger, metrics, scope } = host;
   const { client } = platform;
   const nodeName = flags['hostname-override'];
-  const informers = new InformerFactory({ client, clock, random, logger, scope });
+  const informers = new InformerFactory({ ...host, client });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
   // kube-proxy filters out headless Services and those of other proxies by selector; here planService does.
   const services = informers.informer(resources.services);

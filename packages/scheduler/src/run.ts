@@ -37,7 +37,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host, platform);
   const client = platform.connect(settings.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
-  const informers = new InformerFactory({ client, clock, random, logger, scope });
+  const informers = new InformerFactory({ ...host, client });
   const isBusy = (): boolean => scheduling.isBinding();
   const events = new Map(
     settings.profiles.map(({ schedulerName: component }) => [

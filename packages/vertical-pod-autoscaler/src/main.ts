@@ -18,12 +18,12 @@ runDaemon({ name: 'vertical-pod-autoscaler', flags, start });
 const RETRY_MS = 1000;
 
 async function start(flags: Flags, host: Host): Promise<void> {
-  const { clock, random, logger, metrics, scope } = host;
+  const { clock, logger, metrics, scope } = host;
   const settings = parseSettings(flags);
   const connection = readConnection(flags.kubeconfig);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'vertical-pod-autoscaler' });
   scope.onClose(() => client.close());
-  const factory = new InformerFactory({ client, clock, random, logger, scope });
+  const factory = new InformerFactory({ ...host, client });
   const autoscalers = factory.informer(autoscalerResource);
   const pods = factory.informer(resources.pods, podCache);
   const ranges = factory.informer(resources.limitranges);

@@ -144,12 +144,18 @@ export class ApiClient {
     yield* watchEvents<Stored<T>>(await this.#openWatch(resource, options), options.skipsManagedFields);
   }
 
-  /** As `watch`, but yields the events that arrived together, so that the caller need not await each. */
+  /**
+   * As `watch`, but yields the events that arrived together, so that the caller need not await each.
+   * @param onOpen called when the server has accepted the watch
+   */
   async *watchBatches<T extends ApiObject>(
     resource: Resource<T>,
     options: WatchOptions = {},
+    onOpen?: () => void,
   ): AsyncGenerator<Iterable<WatchEvent<Stored<T>>>> {
-    yield* watchBatches<Stored<T>>(await this.#openWatch(resource, options), options.skipsManagedFields);
+    const body = await this.#openWatch(resource, options);
+    onOpen?.();
+    yield* watchBatches<Stored<T>>(body, options.skipsManagedFields);
   }
 
   async #openWatch(resource: Resource, options: WatchOptions): Promise<ApiResponse['body']> {
@@ -180,6 +186,12 @@ export class ApiClient {
     const response = await this.#transport.request(request);
     if (response.status >= 200 && response.status < 300) return response;
     throw await readStatusError(response, request);
+  }
+
+  /** A client on the same connections whose requests pass through `intercept`. Closing one of the two closes both. */
+  intercepted(intercept: (request: ApiRequest, send: Transport['request']) => Promise<ApiResponse>): ApiClient {
+    const send = (request: ApiRequest) => this.#transport.request(request);
+    return new ApiClient({ request: (request) => intercept(request, send), close: () => this.close() });
   }
 
   close(): Promise<void> {

@@ -1,9 +1,10 @@
 import type { ApiObject, Resource, Stored } from '@wherry/api';
-import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
+import { type Clock, isMitigated, type Logger, type Mitigated, type Random, type Scope } from '@wherry/daemon';
 import { Interner } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { IndexFunction } from './indexer.ts';
 import { type Informer, InformerCache, withoutManagedFields } from './informer.ts';
+import { BackedOffReconnect, QuickReconnect } from './reconnect.ts';
 import { reflect } from './reflector.ts';
 
 export interface InformerOptions<T extends ApiObject> {
@@ -29,7 +30,8 @@ export interface InformerOptions<T extends ApiObject> {
   readonly incremental?: boolean;
 }
 
-export interface InformerFactoryOptions {
+/** A daemon passes its `Host` and a client. */
+export interface InformerFactoryOptions extends Mitigated {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;
@@ -43,9 +45,11 @@ export interface InformerFactoryOptions {
  */
 export class InformerFactory {
   readonly #options: InformerFactoryOptions;
+  readonly #Reconnect: typeof BackedOffReconnect | typeof QuickReconnect;
 
   constructor(options: InformerFactoryOptions) {
     this.#options = options;
+    this.#Reconnect = isMitigated(options, 'quick-reconnect') ? QuickReconnect : BackedOffReconnect;
   }
 
   informer<T extends ApiObject>(resource: Resource<T>, options: InformerOptions<T> = {}): Informer<Stored<T>> {
@@ -57,8 +61,12 @@ export class InformerFactory {
       const projected = project === undefined ? trimmed : (project(trimmed) as Stored<T>);
       return interner?.intern(projected) ?? projected;
     });
+    const reconnect = new this.#Reconnect(random);
     scope.run(`reflect ${resource.resource}`, (signal) =>
-      reflect<T>({ client, resource, cache, clock, random, logger, skipsManagedFields: true, ...selection }, signal),
+      reflect<T>(
+        { client, resource, cache, clock, random, logger, reconnect, skipsManagedFields: true, ...selection },
+        signal,
+      ),
     );
     return cache;
   }
@@ -68,8 +76,9 @@ export class InformerFactory {
    */
   feed<T extends ApiObject>(cache: InformerCache<T>, resource: Resource<T>, stop: AbortSignal): void {
     const { client, clock, random, logger, scope } = this.#options;
+    const reconnect = new this.#Reconnect(random);
     scope.run(`reflect ${resource.resource}`, (signal) =>
-      reflect({ client, resource, cache, clock, random, logger }, AbortSignal.any([signal, stop])),
+      reflect({ client, resource, cache, clock, random, logger, reconnect }, AbortSignal.any([signal, stop])),
     );
   }
 }

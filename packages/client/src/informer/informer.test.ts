@@ -25,13 +25,14 @@ describe('Informer', () => {
   let changes: string[];
 
   const paths = () => transport.requests.map(({ path }) => path.replace(/&timeoutSeconds=\d+/, ''));
-  const start = (options = {}) => {
+  const start = (options = {}, mitigations = undefined) => {
     informer = new InformerFactory({
       client: new ApiClient(transport),
       clock,
       random: seededRandom(1),
       logger: silentLogger,
       scope,
+      mitigations,
     }).informer(resources.pods, { indexers: { node: ({ spec }) => [spec?.nodeName ?? ''] }, ...options });
     informer.onChange(({ kind, key, object }) => changes.push(`${kind} ${key} ${object.metadata?.resourceVersion}`));
   };
@@ -150,6 +151,31 @@ describe('Informer', () => {
     await clock.advance(60_000);
     expect(informer.hasSynced).toBe(true);
     expect(transport.requests.length).toBeLessThan(30);
+  });
+
+  it('without quick-reconnect, lists in pages of 500 at first, and all at once after a 410', async () => {
+    lists = [() => podList('10'), () => podList('30')];
+    watches = [expired, new FedStream()];
+    start({}, new Set());
+    await clock.advance(799);
+    expect(paths()).toHaveLength(2);
+    await clock.advance(801);
+    expect(paths().filter((path) => !path.includes('watch'))).toEqual([
+      '/api/v1/pods?limit=500',
+      '/api/v1/pods?resourceVersion=10&resourceVersionMatch=NotOlderThan',
+    ]);
+  });
+
+  it('goes back with a store that was restored, once it has to list again', async () => {
+    const details = { causes: [{ reason: 'ResourceVersionTooLarge' }] };
+    const tooLarge = json({ kind: 'Status', code: 504, reason: 'Timeout', details }, 504);
+    const forbidden = json({ kind: 'Status', code: 403, reason: 'Forbidden' }, 403);
+    lists = [() => podList('90', pod('a', '80')), () => tooLarge, () => podList('30', pod('b', '25'))];
+    watches = [forbidden, new FedStream()];
+    start({}, new Set());
+    await clock.advance(1_600);
+    expect(changes).toEqual(['added default/a 80', 'added default/b 25', 'deleted default/a 80']);
+    expect(paths().at(-1)).toContain('watch=true&resourceVersion=30&');
   });
 
   it('stops waiting for the first list when the signal aborts', async () => {

@@ -129,6 +129,8 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     const listed = new Set<string>();
     for (const item of items) listed.add(this.upsertProjected(item));
     for (const key of [...this.#objects.keys()]) if (!listed.has(key)) this.remove(key);
+    // After a restore of the store, the list is older than the cache was, and the next watch starts from the list.
+    if (resourceVersion !== '' && BigInt(resourceVersion) < this.#resourceVersion) this.#resourceVersion = 0n;
     this.progress(resourceVersion);
     if (!this.#hasSynced) {
       this.#hasSynced = true;

@@ -4,22 +4,24 @@
 // would overload the server, and a connection that carries changes can break at any moment.
 //
 // The idea. List once, and watch from the list's resourceVersion. Each event advances that version, and so does a
-// bookmark, which has no other content. A watch that ends is resumed from there, on any API server. Only when the
-// server has dropped that part of the history (410 Gone) is everything listed again.
+// bookmark, which has no other content. A watch that ends is resumed from there, on any API server. When the
+// server has dropped that part of the history (410 Gone), everything is listed again. `reconnect.ts` has the other
+// reasons for a list, and the back-off.
 //
-// The invariant. The cache never goes back in time. A resumed watch misses no event and repeats none, and a later list
-// asks for a version that is not older than the cache. Such a list skips the states in between, so code that uses the
-// cache must act on the state that it finds, and not count events.
+// The invariant. The cache never goes back in time, unless the store does. A resumed watch misses no event and repeats
+// none, and a later list asks for a version that is not older than the cache. Such a list skips the states in between,
+// so code that uses the cache must act on the state that it finds, and not count events.
 //
 // `wherry lab run slow-watcher` shows a 410, and `wherry lab run stale-cache` a restart against a server that lags.
 //
 // Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
 
-import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, type Stored } from '@wherry/api';
+import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
+import type { Ending, Reconnect } from './reconnect.ts';
 
 interface Selection {
   readonly namespace?: string;
@@ -34,26 +36,19 @@ export interface ReflectorOptions<T extends ApiObject> extends Selection {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly reconnect: Reconnect;
   /** For a cache that drops them. */
   readonly skipsManagedFields?: boolean;
   /** See `InformerOptions`. */
   readonly incremental?: boolean;
 }
 
-/** Exponential backoff after a failure. It starts low, so that a restarted API server is used again at once. */
-const BACKOFF_MS_MIN = 50;
-const BACKOFF_MS_MAX = 5_000;
-/** A connection that lasts this long resets the backoff. */
-const STABLE_MS_MIN = 1_000;
 /** Watch timeout, jittered up to twice this value so that clients do not reconnect together, as in client-go. */
 const WATCH_SECONDS_MIN = 300;
-/** Page size of a list. */
-const PAGE_LIMIT = 10_000;
 
 /** Runs until the signal aborts. Errors are logged and retried, never thrown. */
 export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
-  const { clock, random, logger, resource } = options;
-  let backoffMs = BACKOFF_MS_MIN;
+  const { clock, logger, resource, reconnect } = options;
   let needsList = true;
   let isLost = false;
   const logState = (state: 'listed, watching' | 'watch lost' | 'watch resumed') => {
@@ -61,50 +56,70 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, state);
   };
   while (!signal.aborted) {
-    const startedMs = clock.monotonicMs();
+    const attempt: Attempt = { during: 'list', hasListed: false, hadEvents: false, startedMs: clock.monotonicMs() };
     try {
       if (needsList) {
-        await list(options, signal);
+        await listOrLatest(options, signal);
+        attempt.hasListed = true;
         logState('listed, watching');
-        backoffMs = BACKOFF_MS_MIN;
       }
-      needsList = false;
-      await watch(options, signal, () => {
+      await watch(options, attempt, signal, () => {
         if (isLost) logState('watch resumed');
       });
-      if (signal.aborted) return;
-      if (!isLost && clock.monotonicMs() - startedMs < WATCH_SECONDS_MIN * 1000) logState('watch lost');
-      // Only a watch that lasted is renewed without a delay; otherwise this could become a busy loop.
-      if (clock.monotonicMs() - startedMs > STABLE_MS_MIN) {
-        backoffMs = BACKOFF_MS_MIN;
-        continue;
-      }
     } catch (error) {
       rethrowBrokenInvariant(error);
-      if (signal.aborted) return;
-      if (isExpired(error)) {
-        logger.info({ resource: resource.resource }, 'watch expired, listing again');
-        needsList = true;
-      } else {
-        isLost = true;
-        // NotFound is expected for a short time after a CustomResourceDefinition is deleted.
-        logger[isNotFound(error) ? 'info' : 'warn'](
-          { resource: resource.resource, reason: describe(error), backoffMs },
-          'list or watch failed',
-        );
-      }
+      attempt.error = error;
     }
-    // Only a connection that lasted shows that the server is back. One that fails at once increases the backoff.
-    if (clock.monotonicMs() - startedMs > STABLE_MS_MIN) backoffMs = BACKOFF_MS_MIN;
-    if (!(await pause(clock, jitter(random, backoffMs, 0.5), signal))) return;
-    backoffMs = Math.min(backoffMs * 2, BACKOFF_MS_MAX);
+    if (signal.aborted) return;
+    const { error, startedMs } = attempt;
+    const endedMs = clock.monotonicMs();
+    const { lists, waitMs } = reconnect.after({ ...attempt, endedMs });
+    needsList = lists;
+    if (error === undefined) {
+      if (!isLost && endedMs - startedMs < WATCH_SECONDS_MIN * 1000) logState('watch lost');
+    } else if (isExpired(error)) {
+      logger.info({ resource: resource.resource }, 'watch expired, listing again');
+    } else {
+      isLost = true;
+      // NotFound is expected for a short time after a CustomResourceDefinition is deleted.
+      logger[isNotFound(error) ? 'info' : 'warn'](
+        { resource: resource.resource, reason: describe(error), backoffMs: Math.round(waitMs) },
+        'list or watch failed',
+      );
+    }
+    if (waitMs > 0) await pause(clock, waitMs, signal);
   }
 }
 
-async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
+/** How far an attempt has come. */
+type Attempt = { -readonly [K in keyof Omit<Ending, 'endedMs'>]: Ending[K] };
+
+/** A later list must not go back in time, even if the server's cache lags. The first asks for the latest state. */
+async function listOrLatest<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
+  const seen = options.cache.resourceVersion;
+  try {
+    await list(options, seen, signal);
+  } catch (error) {
+    // A store that was restored from a snapshot may not reach that version for a long time.
+    if (seen === 0n || !isTooLargeVersion(error)) throw error;
+    await list(options, 0n, signal);
+  }
+}
+
+function isTooLargeVersion(error: unknown): boolean {
+  const causes = error instanceof StatusError ? error.status.details?.causes : undefined;
+  return causes?.some(({ reason }) => reason === 'ResourceVersionTooLarge') === true;
+}
+
+/** @param seen the oldest version that will do; 0 for the latest */
+async function list<T extends ApiObject>(
+  options: ReflectorOptions<T>,
+  seen: bigint,
+  signal: AbortSignal,
+): Promise<void> {
   const { client, resource, skipsManagedFields = false } = options;
   const cache = options.cache as InformerCache<Stored<T>>;
-  const seen = cache.resourceVersion;
+  const { first, later } = options.reconnect.pageLimits;
   const items: Stored<T>[] = [];
   let resourceVersion: string | undefined;
   let token: string | undefined;
@@ -117,11 +132,10 @@ async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: A
     const page = {
       ...selection(options),
       signal,
-      limit: PAGE_LIMIT,
+      ...withoutUndefined({ limit: seen === 0n ? first : later }),
       multiplexed: true,
       skipsManagedFields,
       ...(token === undefined ? {} : { continue: token }),
-      // A relist must not go back in time, even if the server's cache lags. The first list asks for the latest state.
       ...(token === undefined && seen > 0n
         ? { resourceVersion: String(seen), resourceVersionMatch: 'NotOlderThan' as const }
         : {}),
@@ -135,20 +149,27 @@ async function list<T extends ApiObject>(options: ReflectorOptions<T>, signal: A
 
 async function watch<T extends ApiObject>(
   options: ReflectorOptions<T>,
+  attempt: Attempt,
   signal: AbortSignal,
   onEvent: () => void,
 ): Promise<void> {
-  const { client, resource, cache, random, skipsManagedFields = false } = options;
-  const batches = client.watchBatches(resource, {
+  const { client, resource, cache, clock, random, skipsManagedFields = false } = options;
+  attempt.during = 'open';
+  attempt.startedMs = clock.monotonicMs();
+  const request = {
     ...selection(options),
     signal,
     resourceVersion: String(cache.resourceVersion),
     allowWatchBookmarks: true,
     skipsManagedFields,
     timeoutSeconds: Math.floor(jitter(random, WATCH_SECONDS_MIN, 1)),
+  };
+  const batches = client.watchBatches(resource, request, () => {
+    attempt.during = 'stream';
   });
   for await (const batch of batches) {
     for (const { type, object } of batch) {
+      attempt.hadEvents = true;
       onEvent();
       switch (type) {
         case 'ADDED':

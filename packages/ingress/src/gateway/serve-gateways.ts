@@ -1,6 +1,6 @@
 import { type ApiObject, resources, type Secret, type Service } from '@wherry/api';
 import { type ApiClient, type Change, type Informer, InformerFactory } from '@wherry/client';
-import type { Clock, Logger, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Mitigated, Random, Scope } from '@wherry/daemon';
 import type { Frontend } from './plan/listeners.ts';
 import { type GatewayPlan, planGateways } from './plan/plan-gateways.ts';
 import { gatewayResources } from './plan/types.ts';
@@ -9,7 +9,7 @@ import { runStatusWriter } from './status-writer.ts';
 /** Changes within this delay are planned together. */
 const BATCH_MS = 50;
 
-export interface GatewayOptions {
+export interface GatewayOptions extends Mitigated {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;

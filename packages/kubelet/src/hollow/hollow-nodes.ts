@@ -80,7 +80,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const clientOf = (name: string): ApiClient => clients.get(name) ?? own;
   const statusClientOf = (name: string): ApiClient => impersonateNode(statusTransport, name);
   const isOurs = (name: string): boolean => clients.has(name);
-  const factory = new InformerFactory({ client: new ApiClient(adapters.transport), clock, random, logger, scope });
+  const factory = new InformerFactory({ ...adapters, client: new ApiClient(adapters.transport), logger, scope });
   const pods = factory.informer(boundPods, {
     fieldSelector: 'spec.nodeName!=',
     indexers: podIndexers,

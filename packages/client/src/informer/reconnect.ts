@@ -1,0 +1,108 @@
+// What a reflector does when its list fails or its watch ends: how long it waits, and whether it lists again.
+//
+// Upstream: k8s.io/client-go/tools/cache/reflector.go, and rest/request.go for the retries after a broken connection.
+import { isExpired, isTooManyRequests, StatusError } from '@wherry/api';
+import { jitter, type Random } from '@wherry/daemon';
+import { exponentialBackoffMs, hasCode } from '@wherry/formats';
+
+/** How one attempt to list or to watch ended. */
+export interface Ending {
+  /** `open` is the time until the server has accepted a watch, and `stream` the time after that. */
+  readonly during: 'list' | 'open' | 'stream';
+  /** Undefined if the server ended the watch in order. */
+  readonly error?: unknown;
+  /** Whether the attempt began with a list that succeeded. */
+  readonly hasListed: boolean;
+  readonly hadEvents: boolean;
+  /** On the monotonic clock. */
+  readonly startedMs: number;
+  readonly endedMs: number;
+}
+
+export interface NextAttempt {
+  readonly lists: boolean;
+  readonly waitMs: number;
+}
+
+/** Each reflector has its own, since it remembers the back-off. */
+export interface Reconnect {
+  /** The page size of the first list, and of a later one. Undefined asks for everything at once. */
+  readonly pageLimits: { readonly first: number; readonly later: number | undefined };
+  after(ending: Ending): NextAttempt;
+}
+
+/** A watch that ends sooner than this has probably not worked. */
+const SHORT_WATCH_MS = 1_000;
+
+const BACKOFF_MS_MIN = 800;
+const BACKOFF_MS_MAX = 30_000;
+/** The back-off starts from the beginning only if it has not been needed for this long. */
+const BACKOFF_RESET_MS = 120_000;
+const BROKEN_RETRY_MS = 1_000;
+const BROKEN_LIST_RETRIES_MAX = 10;
+
+/** client-go's rules. The jitter doubles a wait at most, so after a long outage it is 30 to 60 s. */
+export class BackedOffReconnect implements Reconnect {
+  readonly pageLimits = { first: 500, later: undefined };
+  readonly #random: Random;
+  #backoffs = 0;
+  #lastBackoffMs = -Infinity;
+  #brokenLists = 0;
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  after(ending: Ending): NextAttempt {
+    const { during, error, endedMs } = ending;
+    // A balancer without a backend accepts a connection and closes it. That is retried below the back-off.
+    const retriesList = during === 'list' && isBroken(error) && this.#brokenLists < BROKEN_LIST_RETRIES_MAX;
+    this.#brokenLists = retriesList ? this.#brokenLists + 1 : 0;
+    if (retriesList) return { lists: true, waitMs: BROKEN_RETRY_MS };
+    if (during === 'list') return this.#backOff(true, endedMs);
+    if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) return this.#backOff(false, endedMs);
+    if (during === 'open' && (isBroken(error) || isTimeout(error))) return { lists: false, waitMs: BROKEN_RETRY_MS };
+    // Every other error leads to a list: 410, but also 403, 500, and a server that stopped answering pings.
+    if (during === 'open' || error instanceof StatusError || isTimeout(error)) return this.#backOff(true, endedMs);
+    const isVeryShort = !ending.hadEvents && endedMs - ending.startedMs < SHORT_WATCH_MS;
+    return isVeryShort ? this.#backOff(true, endedMs) : { lists: false, waitMs: 0 };
+  }
+
+  #backOff(lists: boolean, nowMs: number): NextAttempt {
+    if (nowMs - this.#lastBackoffMs > BACKOFF_RESET_MS) this.#backoffs = 0;
+    const baseMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, this.#backoffs);
+    this.#backoffs++;
+    this.#lastBackoffMs = nowMs;
+    return { lists, waitMs: jitter(this.#random, baseMs, 1) };
+  }
+}
+
+const QUICK_BACKOFF_MS_MIN = 50;
+const QUICK_BACKOFF_MS_MAX = 5_000;
+
+/** The mitigation `quick-reconnect`: a server that is back is used at once, and only a 410 leads to another list. */
+export class QuickReconnect implements Reconnect {
+  readonly pageLimits = { first: 10_000, later: 10_000 };
+  readonly #random: Random;
+  #backoffs = 0;
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  after({ during, error, hasListed, startedMs, endedMs }: Ending): NextAttempt {
+    const hasLasted = endedMs - startedMs > SHORT_WATCH_MS;
+    if (hasLasted || hasListed) this.#backoffs = 0;
+    // Only a watch that lasted is renewed without a delay; otherwise this could become a busy loop.
+    if (hasLasted && error === undefined) return { lists: false, waitMs: 0 };
+    const baseMs = exponentialBackoffMs(QUICK_BACKOFF_MS_MIN, QUICK_BACKOFF_MS_MAX, this.#backoffs);
+    this.#backoffs++;
+    return { lists: during === 'list' || isExpired(error), waitMs: jitter(this.#random, baseMs, 0.5) };
+  }
+}
+
+/** The peer closed or reset the connection, in the words of Node.js, its HTTP/2 and undici. */
+const isBroken = (error: unknown): boolean =>
+  hasCode(error, 'ECONNRESET', 'EPIPE', 'ERR_HTTP2_STREAM_CANCEL', 'ERR_HTTP2_GOAWAY_SESSION', 'UND_ERR_SOCKET');
+
+const isTimeout = (error: unknown): boolean => hasCode(error, 'ETIMEDOUT', 'UND_ERR_CONNECT_TIMEOUT');
