@@ -18,9 +18,11 @@ export {
   proxiedUser,
 } from './access/request-user.ts';
 export { ApiClient } from './api/api-client.ts';
+export { ClientThrottle, type RequestLimit } from './api/client-throttle.ts';
 export { createClient } from './api/create-client.ts';
 export type * from './api/options.ts';
 export { collectionPath, objectPath } from './api/paths.ts';
+export { requestLimit, requestLimitFlags } from './api/request-limit.ts';
 export { unlessNotFound } from './api/unless-not-found.ts';
 export { lines, type WatchEvent } from './api/watch-stream.ts';
 export * from './deprecated.ts';

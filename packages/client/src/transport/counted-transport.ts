@@ -1,8 +1,10 @@
 import { type Clock, type Count, type Metrics, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
-import type { Transport } from './transport.ts';
+import type { ApiRequest, Transport } from './transport.ts';
 
-const DURATION_BUCKETS = [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2, 4, 8, 15, 30, 60];
+export const DURATION_BUCKETS = [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2, 4, 8, 15, 30, 60];
+
+export const isWatch = ({ path }: ApiRequest): boolean => /[?&]watch=/.test(path);
 
 /**
  * Counts requests in client-go's `rest_client_*` metrics. Call it at most once per registry.
@@ -25,7 +27,7 @@ export function countedTransport(transport: Transport, server: string, metrics: 
   const durations = new Map<string, Observer>();
   return {
     request: async (request) => {
-      const { method, path } = request;
+      const { method } = request;
       const startMs = clock?.monotonicMs() ?? 0;
       let code = '<error>';
       try {
@@ -34,7 +36,7 @@ export function countedTransport(transport: Transport, server: string, metrics: 
         return response;
       } finally {
         getOrInsert(counts, method + code, () => requests.labels({ code, host, method })).inc();
-        if (clock !== undefined && !/[?&]watch=/.test(path)) {
+        if (clock !== undefined && !isWatch(request)) {
           const series = getOrInsert(durations, method, () => duration.labels({ host, verb: method }));
           series.observe((clock.monotonicMs() - startMs) / 1000);
         }

@@ -20,6 +20,7 @@ export function withRetryAfter(transport: Transport, clock: Clock): Transport {
         await readBody(response);
         const signals = request.signal === undefined ? [closed.signal] : [closed.signal, request.signal];
         await clock.sleep(waitMs, AbortSignal.any(signals));
+        await request.beforeRetry?.();
       }
     },
     close() {

@@ -13,6 +13,8 @@ export interface ApiRequest {
   readonly multiplexed?: boolean;
   /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;
+  /** `withRetryAfter` awaits this before it sends the request again. */
+  readonly beforeRetry?: () => Promise<void>;
 }
 
 export interface ApiResponse {

@@ -5,7 +5,7 @@ export interface TokenRate {
   readonly refillMs: number;
 }
 
-/** A rate limit for work that is dropped rather than delayed. */
+/** A rate limit for work that is either dropped (`take`) or delayed (`reserve`). */
 export class TokenBucket {
   readonly #rate: TokenRate;
   #tokens: number;
@@ -18,11 +18,20 @@ export class TokenBucket {
 
   /** @returns false if there is no token */
   take(monotonicMs: number): boolean {
+    return this.reserve(monotonicMs, 0) !== undefined;
+  }
+
+  /**
+   * Takes a token now, or the next one that nobody has reserved yet.
+   * @returns how long to wait for it; undefined if that is longer than `waitMsMax`, and then nothing is reserved
+   */
+  reserve(monotonicMs: number, waitMsMax = Infinity): number | undefined {
     const { burst, refillMs } = this.#rate;
     this.#tokens = Math.min(burst, this.#tokens + (monotonicMs - this.#atMs) / refillMs);
     this.#atMs = monotonicMs;
-    if (this.#tokens < 1) return false;
+    const waitMs = this.#tokens >= 1 ? 0 : (1 - this.#tokens) * refillMs;
+    if (waitMs > waitMsMax) return undefined;
     this.#tokens--;
-    return true;
+    return waitMs;
   }
 }

@@ -1,0 +1,76 @@
+// Upstream: tryThrottleWithInfo in k8s.io/client-go/rest/request.go.
+import { type Clock, type Logger, type Metrics, QuickHistogram, TokenBucket } from '@wherry/daemon';
+import { formatDuration, messageOf } from '@wherry/formats';
+import { DURATION_BUCKETS, isWatch } from '../transport/counted-transport.ts';
+import { deadlineMsOf } from '../transport/timeout.ts';
+import type { ApiRequest } from '../transport/transport.ts';
+import type { ApiClient } from './api-client.ts';
+
+export interface RequestLimit {
+  /** Requests a second, on average. It may be a fraction. */
+  readonly qps: number;
+  /** Requests that an idle client may send at once. */
+  readonly burst: number;
+}
+
+/** A request that waited longer than this is logged, but only one in each interval. */
+const LOGGED_WAIT_MS_MIN = 1_000;
+const LOG_INTERVAL_MS = 10_000;
+
+/** Limits the rate of a process's clients. Make one for each process, since its clients share the log and the metric. */
+export class ClientThrottle {
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #waits: QuickHistogram | undefined;
+  #loggedMs = -Infinity;
+
+  constructor(host: { readonly clock: Clock; readonly logger: Logger; readonly metrics?: Metrics }) {
+    this.#clock = host.clock;
+    this.#logger = host.logger;
+    this.#waits =
+      host.metrics &&
+      new QuickHistogram(
+        host.metrics.registry,
+        'rest_client_rate_limiter_duration_seconds',
+        'Client side rate limiter latency in seconds. Broken down by verb.',
+        DURATION_BUCKETS,
+      );
+  }
+
+  /**
+   * A client with a token bucket of its own, on the connections of `client`. Requests wait for a token in the order of
+   * their arrival, and so does each retry after `Retry-After`. The first attempt of a watch needs none. A request fails
+   * at once if its wait would exceed the deadline of `withTimeout`.
+   * @param limit undefined for none
+   */
+  limited(client: ApiClient, limit: RequestLimit | undefined): ApiClient {
+    if (limit === undefined) return client;
+    const bucket = new TokenBucket({ burst: limit.burst, refillMs: 1000 / limit.qps });
+    return client.intercepted(async (request, send) => {
+      const wait = () => this.#wait(bucket, request);
+      if (!isWatch(request)) await wait();
+      return send({ ...request, beforeRetry: wait });
+    });
+  }
+
+  async #wait(bucket: TokenBucket, { method, path, signal }: ApiRequest): Promise<void> {
+    const nowMs = this.#clock.monotonicMs();
+    const waitMs = bucket.reserve(nowMs, deadlineMsOf(signal) - nowMs);
+    if (waitMs === undefined) throw waitError(new Error('rate: Wait(n=1) would exceed context deadline'));
+    this.#waits?.labels({ verb: method }).observe(waitMs / 1000);
+    if (waitMs === 0) return;
+    await this.#clock.sleep(waitMs, signal).catch((error: unknown) => {
+      throw waitError(error);
+    });
+    const sentMs = nowMs + waitMs;
+    if (waitMs <= LOGGED_WAIT_MS_MIN || sentMs - this.#loggedMs < LOG_INTERVAL_MS) return;
+    this.#loggedMs = sentMs;
+    const reason = 'client-side throttling, not priority and fairness';
+    const delay = formatDuration(Math.round(waitMs));
+    this.#logger.info({ delay, reason, verb: method, URL: path }, 'Waited before sending request');
+  }
+}
+
+function waitError(cause: unknown): Error {
+  return new Error(`client rate limiter Wait returned an error: ${messageOf(cause)}`, { cause });
+}
