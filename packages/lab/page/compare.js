@@ -83,11 +83,17 @@ const figures = comparison.expectations.map(({ what, wanted, observedMs, observe
   ),
   wanted,
 ]);
+const yesOrNo = (value) => (value === null ? '-' : value ? 'yes' : 'no');
+// Steps and expectations that passed in both runs would hide the rest.
+const facts = comparison.facts
+  .filter(({ fact, values }) => !/^(step|expectation): /.test(fact) || values.includes(false))
+  .map(({ fact, values }) => [fact, ...values.map(yesOrNo)]);
 document.getElementById('compare').append(
   make('p', { class: 'soft small' }, 'Wherry failure lab · comparison'),
   make('h1', {}, [...new Set(reports.map(({ title }) => title))].join(' / ')),
   make('div', { class: 'pair' }, ...comparison.runs.map(runCard)),
   ...table('Measurements', ['What', ...sides, 'Expected'], figures),
+  ...table('Facts', ['What', ...sides], facts),
   make('h2', {}, 'What happened, from the first fault'),
   make('ol', { class: 'both' }, ...storyRows),
   ...timelines(),

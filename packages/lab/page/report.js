@@ -145,6 +145,13 @@ function load() {
   );
 }
 
+function observedFacts() {
+  if (run.facts === undefined) return [];
+  const { observed } = run.facts;
+  const list = make('ul', {}, ...observed.map((fact) => make('li', {}, fact)));
+  return [make('h2', {}, 'Facts'), observed.length === 0 ? make('p', {}, 'None of the facts was observed.') : list];
+}
+
 function invariants() {
   const items = run.invariants.map(({ id, what, problems, unchecked, verdict: recorded }) => {
     const outcome = recorded ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
@@ -199,7 +206,7 @@ function rerunSection() {
 }
 
 root.append(...head(), ...story(), ...timeline.elements(), ...lesson(), ...incident());
-root.append(...expectations(), ...invariants(), ...steps(), ...rerunSection());
+root.append(...expectations(), ...observedFacts(), ...invariants(), ...steps(), ...rerunSection());
 const first = run.story.episodes.find(({ chainEnd }) => chainEnd !== undefined);
 timeline.choose(
   first === undefined ? { statement: run.statements[0] } : { index: first.chainEnd, sinceMs: first.fromMs },

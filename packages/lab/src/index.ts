@@ -17,6 +17,8 @@ export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
 export { suggest } from './experiments/suggest.ts';
 export { explore, shrink, type Trial } from './explore/explore.ts';
+export { type Agreement, agreement, type FactRow, factRows, isVerdict } from './facts/compare-facts.ts';
+export type { Facts } from './facts/facts.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { beginLoss, endLoss } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';

@@ -14,4 +14,15 @@ rules:
       - { group: events.k8s.io, resources: [events] }
   - level: Metadata
     verbs: [create, update, patch, delete, deletecollection]
+  # Shows when the control plane and the kubelets have to list again.
+  - level: Metadata
+    verbs: [list, watch]
+    users: [system:kube-scheduler, system:kube-controller-manager]
+    resources: [{ group: "", resources: [pods] }]
+    namespaces: [""]
+  - level: Metadata
+    verbs: [list, watch]
+    userGroups: [system:nodes]
+    resources: [{ group: "", resources: [pods] }]
+    namespaces: [""]
 `;

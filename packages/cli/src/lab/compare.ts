@@ -2,11 +2,16 @@ import { dirname, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
-import { compareRuns, renderComparison } from '@wherry/lab';
+import { compareRuns, isVerdict, renderComparison } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { findRun, pageAssets } from './runs.ts';
 
 const sides = ['A', 'B'];
+
+function yesOrNo(value: boolean | null): string {
+  if (value === null) return '-';
+  return value ? 'yes' : 'no';
+}
 
 /** `wherry lab compare`. The page is saved beside the second run's report. */
 export async function compare(
@@ -22,7 +27,7 @@ export async function compare(
   const results = both.map(({ result }) => result);
   await writeAtomically(page, renderComparison(comparison, results, pageAssets(context, 'compare.js')), 0o600);
   if (output === 'json') return out(JSON.stringify({ page, ...comparison }, undefined, 2));
-  const { runs, expectations, invariants, timeline } = comparison;
+  const { runs, expectations, invariants, facts, timeline } = comparison;
   const figures = expectations.map(({ what, observed, held, wanted }) => [
     what,
     ...observed.map((text, side) => (text === null ? '-' : `${text}${held[side] ? '' : ' ✗'}`)),
@@ -36,6 +41,10 @@ export async function compare(
   );
   const described = runs.map(({ run, verdict, controlPlane }, side) => [sides[side] ?? '', run, verdict, controlPlane]);
   out(`\n${table(['', 'RUN', 'VERDICT', 'CONTROL PLANE'], described)}`);
+  // Steps and expectations that passed in both runs would hide the rest.
+  const shown = facts.filter((row) => !isVerdict(row) || row.values.includes(false));
+  const answers = shown.map(({ fact, values }) => [fact, ...values.map(yesOrNo)]);
+  out(`\n${table(['FACT', ...sides], answers)}`);
   const verdicts = invariants.map(({ id, what, verdicts }) => [id ?? what, ...verdicts.map((each) => each ?? '-')]);
   out(`\n${table(['INVARIANT', ...sides], verdicts)}`);
   const story = timeline.map(({ sinceOriginMs, side, lane, text }) => [

@@ -230,7 +230,7 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
   const onWait = (what: string, waitedMs: number) =>
     context.terminal.err(`  … ${what} (${formatDuration(waitedMs)} so far)`);
   return report(context, experiment, run, target, (common) =>
-    runExperiment(experiment, { ...common, ...parts, onWait, isOfficial: official !== undefined }),
+    runExperiment(experiment, { ...common, ...parts, onWait, isOfficial: official !== undefined, ...target.mode }),
   );
 }
 
@@ -272,7 +272,7 @@ function stepLine({ what, startedMs, endedMs, problem }: StepResult): string {
 }
 
 function printResult({ terminal }: Context, result: RunResult): void {
-  const { expectations, invariants, host, verdict, simulated, seed, trace } = result;
+  const { expectations, invariants, facts, host, verdict, simulated, seed, trace } = result;
   terminal.out('');
   for (const expectation of expectations) {
     const { what, wanted, held } = expectation;
@@ -285,6 +285,7 @@ function printResult({ terminal }: Context, result: RunResult): void {
     else terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
     for (const line of problems.slice(0, 10).flatMap((problem) => problem.split('\n'))) terminal.out(`    ${line}`);
   }
+  if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
   if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
   if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);
   if (host === undefined) return;

@@ -45,6 +45,8 @@ export class WatchHistory<T extends ApiObject> {
   resumed = 0;
   readonly problems: string[] = [];
   readonly name: string;
+  /** Called when a watch ends or cannot begin, unless the watcher itself has ended it. */
+  onBreak: (isExpired: boolean) => void = () => undefined;
   readonly #client: ApiClient;
   readonly #resource: Resource<T>;
   readonly #clock: Clock;
@@ -156,27 +158,34 @@ export class WatchHistory<T extends ApiObject> {
   }
 
   async #follow(): Promise<void> {
-    const { eventsPerWatch, ...selection } = this.#scope;
     while (!this.#stop.signal.aborted) {
       try {
-        const events = this.#client.watch(this.#resource, {
-          ...selection,
-          skipsManagedFields: true,
-          resourceVersion: String(this.#revision),
-          allowWatchBookmarks: true,
-          signal: this.#stop.signal,
-        });
-        let count = 0;
-        for await (const { type, object } of events) {
-          this.#onEvent(type, object);
-          if (++count === eventsPerWatch) break;
-        }
+        await this.#watch();
       } catch (error) {
-        if (error instanceof StatusError && error.code === 410) await this.#expired(error.message);
+        const isExpired = error instanceof StatusError && error.code === 410;
+        if (!this.#stop.signal.aborted) this.onBreak(isExpired);
+        if (isExpired) await this.#expired(error.message);
       }
       this.resumed += 1;
       await this.#clock.sleep(RETRY_MS);
     }
+  }
+
+  async #watch(): Promise<void> {
+    const { eventsPerWatch, ...selection } = this.#scope;
+    const events = this.#client.watch(this.#resource, {
+      ...selection,
+      skipsManagedFields: true,
+      resourceVersion: String(this.#revision),
+      allowWatchBookmarks: true,
+      signal: this.#stop.signal,
+    });
+    let count = 0;
+    for await (const { type, object } of events) {
+      this.#onEvent(type, object);
+      if (++count === eventsPerWatch) return;
+    }
+    if (!this.#stop.signal.aborted) this.onBreak(false);
   }
 
   async #expired(message: string): Promise<void> {

@@ -10,7 +10,7 @@ import type { LabCluster, Member } from './lab-cluster.ts';
 export interface ExperimentCluster
   extends Pick<
     LabCluster,
-    'folder' | 'members' | 'command' | 'metrics' | 'storeHashes' | 'storedObjects' | 'storedHistory'
+    'folder' | 'members' | 'daemons' | 'command' | 'metrics' | 'storeHashes' | 'storedObjects' | 'storedHistory'
   > {
   /** A new connection of the administrator. The caller closes it. */
   connect(options?: ConnectOptions): Promise<Transport>;

@@ -22,12 +22,16 @@ export interface Member {
   readonly group?: number;
 }
 
+export type DaemonState = Pick<Member, 'name' | 'kind' | 'state'>;
+
 /** The operations that the lab needs on a cluster. The CLI implements them, because it manages the processes. */
 export interface LabCluster {
   readonly name: string;
   /** A scratch folder for experiments: `{{folder}}` in their commands. */
   readonly folder: string;
   members(): Promise<readonly Member[]>;
+  /** Like `members`, without asking the daemons anything. Without it, a run does not notice exits. */
+  readonly daemons?: () => readonly DaemonState[];
   /** Kills the daemon without a graceful shutdown. */
   kill(member: string): Promise<void>;
   /** Gives a stopped store member a new peer address without telling the other members. */

@@ -63,11 +63,12 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
 
   const checkStep = (step: Step, path: Path): void => {
     const condition = 'condition' in step ? step.condition : undefined;
-    const given: Partial<Record<'object' | 'command' | 'run' | 'daemon' | 'traffic' | 'clients', string>> &
+    const given: Partial<Record<'object' | 'command' | 'run' | 'daemon' | 'traffic' | 'clients' | 'since', string>> &
       Pick<Step, 'kind'> = { ...step, ...condition };
     require(given.object?.split('/')[0], Object.keys(resources), path, 'there is no resource');
     require(given.traffic, namesOf('traffic'), path, 'no traffic step has the name');
     require(given.clients, namesOf('clients'), path, 'no clients step has the name');
+    require(given.since, namesOf(), path, 'no step has the name');
     requireTarget(given.daemon, path);
     for (const [, name] of (given.command ?? given.run ?? '').matchAll(/\{\{([a-z]+)\}\}/g))
       require(name, variables, path, 'no step has saveAs');

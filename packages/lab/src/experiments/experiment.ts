@@ -67,6 +67,8 @@ export type Condition =
   | { readonly traffic: string; readonly is: 'succeeding' | 'failing' }
   /** Whether an event whose `daemon: text` matches this regular expression was logged since the run began. */
   | { readonly event: string; readonly logged: boolean }
+  /** Whether a fact was observed since the run began, or since a named step. `seen` defaults to true. */
+  | { readonly fact: string; readonly seen?: boolean; readonly since?: string }
   /** A client of a `clients` step has received a complete response with this status code. */
   | { readonly clients: string; readonly status: number };
 

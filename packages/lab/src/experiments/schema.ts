@@ -1,4 +1,5 @@
 import { failureModes, mitigationNames } from '@wherry/daemon';
+import { FACT_PATTERN } from '../facts/names.ts';
 import { faultNames, standardFaultName } from '../faults/request.ts';
 import { phases } from './experiment.ts';
 import { flag, integer, listOf, matching, number, type Schema, shape, text, withOldNames } from './file-schema.ts';
@@ -14,6 +15,7 @@ const replicas = integer(1, 9);
 const service = matching('^[^/]+/[^/]+$', 'namespace/name');
 const variable = matching('^[a-z]+$', 'a word in lower case');
 const object = matching('^[^/]+/[^/]+(/[^/]+)?$', 'resource/name or resource/namespace/name');
+const fact = matching(FACT_PATTERN, 'a fact such as "a write hung", "a read got 429" or "scheduler exited"');
 
 const conditionKind = (required: Record<string, Schema>, optional: Record<string, Schema> = {}): Schema =>
   shape('condition', { ...required, ...optional }, Object.keys(required));
@@ -31,6 +33,7 @@ const condition = {
     conditionKind({ run: text, matches: text }),
     conditionKind({ traffic: text, is: { title: 'traffic state', enum: ['succeeding', 'failing'] } }),
     conditionKind({ event: text, logged: flag }),
+    conditionKind({ fact }, { seen: flag, since: text }),
     conditionKind({ clients: text, status: integer(100, 599) }),
   ],
 };

@@ -36,6 +36,8 @@ export interface WriterOptions {
   /** Records every request. With it, the first writer also sends each of its objects one stale update. */
   readonly history?: History | undefined;
   readonly pace?: Pace;
+  /** @default 15000 */
+  readonly timeoutMs?: number;
 }
 
 /** How often an object is updated before the next one is created. */
@@ -68,6 +70,7 @@ export class NumberedWriter {
     this.#options = {
       writers: 3,
       everyMs: 80,
+      timeoutMs: REQUEST_TIMEOUT_MS,
       history: undefined,
       pace: new Pace(options.clock, () => false),
       ...options,
@@ -174,13 +177,13 @@ export class NumberedWriter {
 
   /** Creates the object, or updates it if it is still as `before`. */
   async #send(name: string, before: ConfigMap | undefined, number: number): Promise<ConfigMap> {
-    const { client, clock, namespace, history } = this.#options;
+    const { client, clock, namespace, history, timeoutMs } = this.#options;
     const data = { number: String(number) };
     const labels = name.startsWith('writer-0-') && number % 3 !== 2 ? { [SELECTED]: '' } : {};
     const end = history?.begin('writer', name, { kind: 'write', number, ifRevision: versionOf(before).revision });
     let written: ConfigMap | undefined;
     try {
-      written = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) =>
+      written = await withTimeout(clock, timeoutMs, (signal) =>
         before === undefined
           ? client.create(resources.configmaps, { metadata: { name, labels }, data }, { namespace, signal })
           : client.update(
@@ -232,11 +235,11 @@ export class NumberedWriter {
   }
 
   async #read(name: string): Promise<ConfigMap | undefined> {
-    const { client, clock, namespace, history } = this.#options;
+    const { client, clock, namespace, history, timeoutMs } = this.#options;
     while (!this.#stop.signal.aborted) {
       const end = history?.begin('writer', name, { kind: 'read' });
       try {
-        const found = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) =>
+        const found = await withTimeout(clock, timeoutMs, (signal) =>
           client.get(resources.configmaps, name, { namespace, signal }),
         );
         end?.(versionOf(found));

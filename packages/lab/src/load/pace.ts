@@ -3,6 +3,9 @@ import type { Clock } from '@wherry/daemon';
 /** The load keeps its full rate for this long after `quicken`. */
 export const FULL_RATE_MS = 300;
 
+/** client-go sets no timeout, so the load waits longer than the API server's own, which is at most 60 s. */
+export const REQUEST_TIMEOUT_MS = 70_000;
+
 /**
  * Slows the background load down while nothing happens. On virtual time a run costs what its requests cost, and minutes
  * of waiting for a timer would otherwise be most of them.

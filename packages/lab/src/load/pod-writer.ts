@@ -1,11 +1,10 @@
 import { type Pod, resources } from '@wherry/api';
 import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import type { Pace } from './pace.ts';
+import { type Pace, REQUEST_TIMEOUT_MS } from './pace.ts';
 
 const EVERY_MS = 200;
 const EVERY_MS_MAX = 20_000;
-const REQUEST_TIMEOUT_MS = 15_000;
 
 /** No scheduler takes this pod and its nodes do not exist, so it never runs and takes no room. */
 const spec: NonNullable<Pod['spec']> = {

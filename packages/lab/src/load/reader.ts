@@ -3,11 +3,10 @@ import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { type History, versionOf } from './history.ts';
 import type { NumberedWriter } from './numbered-writer.ts';
-import { Pace } from './pace.ts';
+import { Pace, REQUEST_TIMEOUT_MS } from './pace.ts';
 
 const INTERVAL_MS = 40;
 const INTERVAL_MS_MAX = 10_000;
-const REQUEST_TIMEOUT_MS = 15_000;
 
 export interface ReaderOptions {
   readonly client: ApiClient;

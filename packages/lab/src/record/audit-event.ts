@@ -3,7 +3,9 @@ import type { TimelineEvent } from './event.ts';
 /** The fields of an `audit.k8s.io/v1` Event that the timeline uses. */
 export interface AuditEvent {
   readonly apiVersion?: string;
+  readonly stage?: string;
   readonly verb?: string;
+  readonly requestURI?: string;
   readonly user?: { readonly username?: string };
   readonly impersonatedUser?: { readonly username?: string };
   readonly userAgent?: string;
@@ -20,11 +22,17 @@ export interface AuditEvent {
 
 const REVISION = 'wherry.io/resource-version';
 
-/** @returns undefined if the entry is not an audit event about an object */
+/** client-go can fill a cache from a watch that begins with all objects, instead of from a list. */
+const startsWithList = ({ verb, stage, requestURI = '' }: AuditEvent): boolean =>
+  verb === 'watch' && stage === 'ResponseStarted' && requestURI.includes('sendInitialEvents=true');
+
+/** @returns undefined if the entry is not an audit event about objects, or is one of a plain watch */
 export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent | undefined {
   const { objectRef, responseStatus, annotations, stageTimestamp = '' } = entry;
   const atMs = Date.parse(stageTimestamp);
   if (entry.apiVersion !== 'audit.k8s.io/v1' || objectRef === undefined || Number.isNaN(atMs)) return undefined;
+  const verb = startsWithList(entry) ? 'list' : entry.verb;
+  if (verb === 'watch') return undefined;
   const code = responseStatus?.code ?? 0;
   const revision = annotations?.[REVISION];
   const user = entry.impersonatedUser?.username ?? entry.user?.username ?? 'unknown user';
@@ -32,10 +40,11 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
   const [program = ''] = (entry.userAgent ?? '').split(/[/ ]/);
   const { resource, subresource, namespace, name } = objectRef;
   const object = [resource, namespace, name, subresource].filter((part) => part !== undefined).join('/');
-  const text = `${user} (${program}): ${entry.verb} ${object}`;
+  const text = `${user} (${program}): ${verb} ${object}`;
   if (code < 200 || code > 299) return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}` };
+  if (verb === 'list') return { atMs, lane, kind: 'request', text };
   const key = [resource, namespace, name].filter((part) => part !== undefined).join('/');
-  const act = subresource === 'binding' ? 'bind' : entry.verb;
+  const act = subresource === 'binding' ? 'bind' : verb;
   return {
     atMs,
     lane,

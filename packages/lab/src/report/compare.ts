@@ -1,3 +1,4 @@
+import { type FactRow, factRows } from '../facts/compare-facts.ts';
 import { describeObserved } from '../run/evaluate.ts';
 import type { InvariantResult, RunResult } from '../run/result.ts';
 import type { Statement } from '../story/statement.ts';
@@ -31,6 +32,7 @@ export interface Comparison {
   readonly invariants: readonly (Pick<InvariantResult, 'id' | 'what'> & {
     readonly verdicts: readonly (NonNullable<InvariantResult['verdict']> | null)[];
   })[];
+  readonly facts: readonly FactRow[];
   /** The statements of both stories in the order of time. `side` is the index of the run. */
   readonly timeline: readonly (Pick<Statement, 'phase' | 'lane' | 'text'> & {
     readonly side: number;
@@ -92,7 +94,14 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
         text,
       })),
   );
-  return { runs, expectations, invariants, timeline: timeline.sort((a, b) => a.sinceOriginMs - b.sinceOriginMs) };
+  const facts = factRows(named.map(({ result }) => result.facts));
+  return {
+    runs,
+    expectations,
+    invariants,
+    facts,
+    timeline: timeline.sort((a, b) => a.sinceOriginMs - b.sinceOriginMs),
+  };
 }
 
 /** For each `what` of either run: its first entry, and each run's. */

@@ -6,6 +6,7 @@ import { strayContainers } from '../checks/container-runs.ts';
 import { settledResources, unmetSpecs } from '../checks/settled.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Condition } from '../experiments/experiment.ts';
+import type { Observation } from '../facts/observations.ts';
 import type { ApiLoad } from '../load/api-load.ts';
 import type { Traffic } from '../load/traffic.ts';
 import type { TimelineEvent } from '../record/event.ts';
@@ -29,6 +30,10 @@ export interface ConditionContext {
   readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures'>>;
   /** The events logged since the run began. */
   readonly events?: () => Promise<readonly TimelineEvent[]>;
+  /** What has happened since the run began. */
+  readonly observed?: () => Promise<readonly Observation[]>;
+  /** When each named step completed. */
+  readonly moments?: ReadonlyMap<string, number>;
   readonly containers?: Pick<ContainerRuns, 'runs'> | undefined;
   readonly variables: ReadonlyMap<string, string>;
 }
@@ -110,6 +115,7 @@ async function check(
       .find((line) => pattern.test(line));
     return (found !== undefined) === condition.logged || (found ?? 'no daemon has logged it');
   }
+  if ('fact' in condition) return checkFact(condition, context);
   if ('clients' in condition) {
     const load = context.clients.get(condition.clients);
     if (load === undefined) return `there are no clients "${condition.clients}"`;
@@ -120,6 +126,17 @@ async function check(
   if (condition.exists === false) return found === undefined || `${condition.object} exists`;
   if (found === undefined) return `${condition.object} does not exist`;
   return containsFields(found, condition.contains ?? {}) || `${condition.object} has other values`;
+}
+
+async function checkFact(
+  { fact, seen = true, since }: Extract<Condition, { fact: string }>,
+  { observed, moments }: ConditionContext,
+): Promise<true | string> {
+  if (observed === undefined) throw new Error('the condition "fact" needs the record of an experiment');
+  const fromMs = since === undefined ? 0 : moments?.get(since);
+  if (fromMs === undefined) return `the step "${since}" has not completed`;
+  const facts = new Set((await observed()).filter(({ atMs }) => atMs >= fromMs).map((each) => each.fact));
+  return facts.has(fact) === seen || `seen: ${[...facts].sort().join(', ') || 'nothing'}`;
 }
 
 async function checkSettled(

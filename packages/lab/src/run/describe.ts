@@ -64,6 +64,10 @@ function describeCondition(condition: Condition): string {
   }
   if ('traffic' in condition) return `requests are ${condition.is}`;
   if ('event' in condition) return `${condition.logged ? 'a' : 'no'} daemon has logged "${condition.event}"`;
+  if ('fact' in condition) {
+    const { fact, seen = true, since } = condition;
+    return `"${fact}" is ${seen ? 'seen' : 'not seen'}${since === undefined ? '' : ` after "${since}"`}`;
+  }
   if ('daemon' in condition) return `${condition.daemon} is ${condition.state}`;
   if ('node' in condition) return `${condition.node} is ${condition.ready ? 'Ready' : 'NotReady'}`;
   if ('pods' in condition) {

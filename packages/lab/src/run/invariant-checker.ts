@@ -1,5 +1,5 @@
 import { resources } from '@wherry/api';
-import { ApiClient } from '@wherry/client';
+import { ApiClient, type Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { overlaps } from '../checks/container-runs.ts';
 import { lateResponses } from '../checks/late-responses.ts';
@@ -10,9 +10,12 @@ import { hashProblems } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
 import { withoutReplays } from '../checks/watch-history.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import { WATCH_ENDED, WATCH_EXPIRED } from '../facts/names.ts';
+import type { Observations } from '../facts/observations.ts';
+import { observedTransport } from '../facts/observed-transport.ts';
 import { History } from '../load/history.ts';
 import { type LostWriteWindow, NumberedWriter } from '../load/numbered-writer.ts';
-import type { Pace } from '../load/pace.ts';
+import { type Pace, REQUEST_TIMEOUT_MS } from '../load/pace.ts';
 import { PodWriter } from '../load/pod-writer.ts';
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
@@ -25,19 +28,16 @@ import { Watchers } from './watchers.ts';
 
 /** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
-/** Each writer's pause between its writes. The usual rate overloads upstream's programs, and slows a simulation. */
-const WRITE_MS = 20;
-const LIGHT_WRITE_MS = 100;
-const LIGHT_READ_MS = 200;
-const DIRECT_READ_MS = 200;
+/** The pauses of each writer and reader. They are the same on real processes, on upstream's programs and in a simulation. */
+const WRITE_MS = 100;
+const READ_MS = 200;
 const WHILE_HEALTHY = 'while the control plane was known to be healthy';
 const NO_STORE = 'the store is out of reach';
 
 interface Circumstances {
-  /** The store is restored from a backup during the run. */
-  readonly forgets: boolean;
-  readonly isOfficial: boolean;
-  readonly slowsDown: boolean;
+  /** Whether 410 is a right answer to a watch of pods: after a restore, or if API servers start without a history. */
+  readonly podsMayExpire: boolean;
+  readonly observations: Observations;
   readonly pace: Pace;
 }
 
@@ -56,9 +56,10 @@ export class InvariantChecker {
   readonly watchers: Watchers;
   readonly #podWriter: PodWriter;
   readonly #pace: Pace;
-  readonly #slowsDown: boolean;
   readonly #history: History;
   readonly #client: ApiClient;
+  /** The client of the background load, whose answers are observed. */
+  readonly #loadClient: ApiClient;
   readonly #readers: Reader[] = [];
   /** The clients of the readers that bypass the balancer. */
   readonly #directClients: ApiClient[] = [];
@@ -68,21 +69,31 @@ export class InvariantChecker {
 
   constructor(
     cluster: ExperimentCluster,
-    client: ApiClient,
+    transport: Transport,
     clock: Clock,
-    { forgets, isOfficial, slowsDown, pace }: Circumstances,
+    { podsMayExpire, observations, pace }: Circumstances,
   ) {
     this.#pace = pace;
     this.#cluster = cluster;
     this.#clock = clock;
-    this.#client = client;
+    this.#client = new ApiClient(transport);
+    this.#loadClient = new ApiClient(observedTransport(transport, clock, observations));
     this.#history = new History(clock);
-    this.#slowsDown = slowsDown;
-    const everyMs = isOfficial || slowsDown ? LIGHT_WRITE_MS : WRITE_MS;
-    this.writer = new NumberedWriter({ client, clock, namespace: NAMESPACE, everyMs, history: this.#history, pace });
-    this.#podWriter = new PodWriter(client, clock, NAMESPACE);
-    // A kube-apiserver that has restarted has no history, and rightly answers a resumed watch with 410.
-    this.watchers = new Watchers(client, clock, NAMESPACE, forgets || isOfficial);
+    this.writer = new NumberedWriter({
+      client: this.#loadClient,
+      clock,
+      namespace: NAMESPACE,
+      everyMs: WRITE_MS,
+      timeoutMs: REQUEST_TIMEOUT_MS,
+      history: this.#history,
+      pace,
+    });
+    this.#podWriter = new PodWriter(this.#client, clock, NAMESPACE);
+    this.watchers = new Watchers(this.#client, clock, NAMESPACE, podsMayExpire);
+    this.watchers.pods.onBreak = (isExpired) => {
+      observations.note(WATCH_ENDED);
+      if (isExpired) observations.note(WATCH_EXPIRED);
+    };
     this.containers = cluster.observeContainers?.();
   }
 
@@ -94,15 +105,15 @@ export class InvariantChecker {
       history: this.#history,
       readers: this.#readers,
       pace: this.#pace,
-      ...(this.#slowsDown && { everyMs: LIGHT_READ_MS }),
+      everyMs: READ_MS,
     };
-    this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#client }));
+    this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#loadClient }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
     const servers = (await this.#cluster.members()).filter(({ kind }) => kind === 'apiserver');
     for (const server of servers.length > 1 ? servers : []) {
       const client = new ApiClient(await this.#cluster.connect({ server }));
       this.#directClients.push(client);
-      this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client, everyMs: DIRECT_READ_MS }));
+      this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client }));
     }
     await this.watchers.start();
     this.#podWriter.start(this.#pace);

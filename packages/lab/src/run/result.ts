@@ -1,4 +1,6 @@
 import type { ClusterFailures, Expectation, Incident, Phase } from '../experiments/experiment.ts';
+import type { Exit, Facts } from '../facts/facts.ts';
+import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { HostLoad } from '../record/host-load.ts';
 
@@ -32,6 +34,11 @@ export interface RunResult extends ClusterFailures {
   /** Every daemon of the cluster. */
   readonly lanes: readonly string[];
   readonly events: readonly TimelineEvent[];
+  /** What the lab's clients saw. Absent in old records, like `exits` and `facts`. */
+  readonly observations?: readonly Observation[];
+  readonly exits?: readonly Exit[];
+  /** Derived from the rest of the record by `factsOf`. */
+  readonly facts?: Facts;
   /** Whether all steps, expectations and invariants passed. */
   readonly held: boolean;
   /** `inconclusive`: only times missed their bounds, and the host was overloaded. Absent in old records, like `host`. */

@@ -1,8 +1,12 @@
 import { resources } from '@wherry/api';
-import { ApiClient, readBody, unlessNotFound, withTimeout } from '@wherry/client';
+import { ApiClient, readBody, type Transport, unlessNotFound, withTimeout } from '@wherry/client';
+import type { FailureMode } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { Experiment, Step } from '../experiments/experiment.ts';
+import { AbsenceObserver } from '../facts/absences.ts';
+import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
+import { type Observation, Observations } from '../facts/observations.ts';
 import { running } from '../faults/select.ts';
 import type { RequestOutcome } from '../load/api-load.ts';
 import type { LostWriteWindow } from '../load/numbered-writer.ts';
@@ -10,26 +14,34 @@ import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
 import { DEFAULT_DAEMON, evaluateRun, runVerdict } from './evaluate.ts';
+import { ownExits } from './exits.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import type { Scrape } from './metrics.ts';
 import { commandOutages } from './outages.ts';
 import { Recorder } from './recorder.ts';
 import { reportWaits } from './report-waits.ts';
-import type { RunResult, StepResult } from './result.ts';
+import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
 import { pollUntil, type StepOptions, StepRunner } from './step-runner.ts';
 
 const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;
 const READY_MS_MAX = 60_000;
-const RECOVERY_MS_MAX = 60_000;
+/** Longer than a request that began during a fault can hang. */
+const RECOVERY_MS_MAX = 90_000;
+/** A run goes on this long after its steps, so that its facts include what the last step has set off. */
+const AFTERWARDS_MS = 5_000;
 
-export interface RunOptions
-  extends Omit<StepOptions, 'client' | 'lastWriteMs' | 'events' | 'onStep' | 'onMoment' | 'pace' | 'containers'> {
+/** The options of the steps that a run provides itself. */
+type OwnOptions = 'client' | 'lastWriteMs' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
+
+export interface RunOptions extends Omit<StepOptions, OwnOptions | 'containers'> {
   /** Without it the host's load is not measured, and the result has no `host`. */
   readonly cpus?: Cpus;
   /** Whether the cluster has any of upstream's programs. */
   readonly isOfficial?: boolean;
+  /** @default 'mitigated' */
+  readonly failures?: FailureMode | undefined;
   readonly seed: number;
   readonly command: string;
   readonly node: string;
@@ -39,11 +51,11 @@ export interface RunOptions
 
 /** Runs an experiment on a healthy cluster, under background load and while checking invariants. */
 export async function playExperiment(experiment: Experiment, options: RunOptions): Promise<RunResult> {
-  const client = new ApiClient(await options.cluster.connect());
+  const transport = await options.cluster.connect();
   try {
-    return await new Run(experiment, options, client).execute();
+    return await new Run(experiment, options, transport).execute();
   } finally {
-    await client.close();
+    await transport.close();
   }
 }
 
@@ -54,20 +66,27 @@ class Run {
   readonly #checker: InvariantChecker;
   readonly #recorder: Recorder;
   readonly #runner: StepRunner;
+  readonly #observations: Observations;
+  readonly #absences: AbsenceObserver;
   /** The daemons at the start. */
   #members: readonly Member[] = [];
   /** By `daemon@step`. */
   readonly #scrapes = new Map<string, Scrape>();
   readonly #steps: StepResult[] = [];
 
-  constructor(experiment: Experiment, options: RunOptions, client: ApiClient) {
+  constructor(experiment: Experiment, options: RunOptions, transport: Transport) {
     this.#experiment = experiment;
     this.#options = options;
+    const client = new ApiClient(transport);
     this.#client = client;
-    const { clock, cluster, isOfficial = false, slowsDown = false } = options;
-    const forgets = experiment.allowDataLoss !== undefined;
+    const { clock, cluster, isOfficial = false, failures, slowsDown = false } = options;
+    const podsMayExpire = experiment.allowDataLoss !== undefined || isOfficial || failures === 'upstream';
     const pace = new Pace(clock, () => slowsDown && !this.#measuresWrites());
-    this.#checker = new InvariantChecker(cluster, client, clock, { forgets, isOfficial, slowsDown, pace });
+    // While something is amiss, a simulation has the full load too.
+    const observations = new Observations(clock, () => pace.quicken());
+    this.#observations = observations;
+    this.#absences = new AbsenceObserver(() => cluster.daemons?.() ?? [], clock);
+    this.#checker = new InvariantChecker(cluster, transport, clock, { podsMayExpire, observations, pace });
     this.#recorder = new Recorder(cluster);
     this.#runner = new StepRunner({
       ...options,
@@ -76,6 +95,8 @@ class Run {
       containers: this.#checker.containers,
       lastWriteMs: () => this.#lastWriteMs(),
       events: () => this.#recorder.logged(),
+      observations,
+      observed: () => this.#observedSoFar(),
       onMoment: (name) => this.#scrapeAt(name),
       onStep: (result, step) => this.#recordStep(result, step),
     });
@@ -92,6 +113,7 @@ class Run {
       const startedMs = clock.now();
       await this.#recorder.start(startedMs);
       const load = cpus && measureLoad(cpus, clock, ended.signal);
+      const observing = this.#absences.run(ended.signal);
       await this.#runner.run(this.#experiment.steps);
       await during('end the faults', this.#runner.stopAll());
       const what = 'writes are acknowledged again';
@@ -101,11 +123,13 @@ class Run {
       ).catch((error: Error) =>
         this.#recordStep({ what, startedMs: clock.now(), endedMs: clock.now(), problem: error.message }),
       );
+      await clock.sleep(AFTERWARDS_MS, this.#options.signal);
       ended.abort();
+      await observing;
       await during('stop the background load', this.#checker.stopLoad());
       const result = await during('check the invariants', this.#result(startedMs, server));
       const host = await load;
-      return { ...result, ...(host && { host }), verdict: runVerdict(result, host) };
+      return { ...result, facts: factsOf(result), ...(host && { host }), verdict: runVerdict(result, host) };
     } finally {
       ended.abort();
       await this.#checker.stopLoad();
@@ -136,6 +160,20 @@ class Run {
     );
   }
 
+  #outages(): readonly Outage[] {
+    const members = this.#runner.members ?? this.#members;
+    return [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, this.#options.clock.now())];
+  }
+
+  #exits(events: readonly TimelineEvent[]): readonly Exit[] {
+    return ownExits(this.#absences.absences, this.#outages(), events);
+  }
+
+  async #observedSoFar(): Promise<readonly Observation[]> {
+    const events = await this.#recorder.logged();
+    return allObservations({ observations: this.#observations.all, exits: this.#exits(events), events });
+  }
+
   #allowedLoss(): LostWriteWindow | undefined {
     const { allowDataLoss } = this.#experiment;
     if (allowDataLoss === undefined) return undefined;
@@ -148,10 +186,11 @@ class Run {
     const { name, title, learn, incident } = this.#experiment;
     const { writer, watchers } = this.#checker;
     const endedMs = clock.now();
+    const observations = this.#observations.all;
+    const outages = this.#outages();
     const events = await this.#recorder.stop(this.#steps.map(stepEvent));
     const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
     const members = this.#runner.members ?? this.#members;
-    const outages = [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, endedMs)];
     const outcome = evaluateRun(this.#experiment, profile, this.#runner.moments, {
       longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
       requests: (step) => this.#requestsOf(step),
@@ -202,6 +241,8 @@ class Run {
       spans,
       lanes,
       events,
+      observations,
+      exits: this.#exits(events),
       held,
     };
   }

@@ -5,6 +5,8 @@ import { messageOf, withoutUndefined } from '@wherry/formats';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import type { Member } from '../cluster/lab-cluster.ts';
 import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
+import type { Observations } from '../facts/observations.ts';
+import { observedClients } from '../facts/observed-transport.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { ApiLoad } from '../load/api-load.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
@@ -31,13 +33,17 @@ export interface Faults {
   end(id: string): Promise<void>;
 }
 
-export interface StepOptions extends Pick<ConditionContext, 'lastWriteMs' | 'events' | 'containers'>, WaitOptions {
+export interface StepOptions
+  extends Pick<ConditionContext, 'lastWriteMs' | 'events' | 'observed' | 'containers'>,
+    WaitOptions {
   readonly cluster: ExperimentCluster;
   readonly client: ApiClient;
   readonly faults: Faults;
   /** For virtual time: polls and the background load become rarer while a step lasts. */
   readonly slowsDown?: boolean;
   readonly pace?: Pace;
+  /** Takes the error codes that `clients` steps get. */
+  readonly observations?: Observations;
   /** Seeded, so that the same seed gives the same waits. */
   readonly random: Random;
   readonly profile: 'upstream' | 'fast';
@@ -121,7 +127,7 @@ export class StepRunner {
 
   /** @returns the step's moment, if that is not its end */
   async #perform(step: Step, attempt: Attempt): Promise<number | undefined> {
-    const { clock, client, cluster, profile, pace } = this.#options;
+    const { clock, client, cluster, profile, pace, observations } = this.#options;
     const { startedMs, signal } = attempt;
     const name = step.as ?? '';
     switch (step.kind) {
@@ -160,7 +166,11 @@ export class StepRunner {
       case 'clients': {
         if (this.#active.has(name)) throw new Error(`"${name}" is still running`);
         const transport = await cluster.connect({ clients: step.request.clients });
-        const load = new ApiLoad(transport, step.request, clock);
+        const load = new ApiLoad(
+          observations ? observedClients(transport, observations) : transport,
+          step.request,
+          clock,
+        );
         this.clients.set(name, load);
         this.#active.set(name, () => load.stop());
         load.start();
@@ -267,6 +277,7 @@ export class StepRunner {
       clients: this.clients,
       traffic: this.traffic,
       variables: this.variables,
+      moments: this.moments,
       cluster: { members: () => this.#options.cluster.members(), command: (words) => this.#command(words, attempt) },
       ledBefore: this.#ledBefore,
     });

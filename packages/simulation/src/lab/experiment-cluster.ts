@@ -13,6 +13,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
   return {
     folder: '/simulated',
     members: () => cluster.members(),
+    daemons: () => [...cluster.processes.values()].map(({ name, spec, state }) => ({ name, kind: spec.kind, state })),
     command: (words) => runCommand(cluster, words, signal, files),
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     async metrics(member) {

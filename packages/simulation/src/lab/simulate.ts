@@ -36,6 +36,7 @@ export async function playOn(
     cluster: experimentCluster(cluster, options.signal, options.files),
     faults: cluster.faults,
     clock,
+    failures: cluster.settings.failures,
     slowsDown: true,
     random: seededRandom(options.seed),
   });

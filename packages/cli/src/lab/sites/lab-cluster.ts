@@ -49,6 +49,8 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     name,
     folder: layout.folder,
     members: () => members(context, layout),
+    daemons: () =>
+      observeDaemons(layout).map(({ record: { spec }, state }) => ({ name: spec.name, kind: spec.kind, state })),
     async kill(member) {
       const daemon = findDaemon(layout, member);
       if (daemon !== undefined) await killDaemon(context, daemon);

@@ -1,0 +1,91 @@
+import type { TimelineEvent } from '../record/event.ts';
+import { exited, listedAgain, restarted } from './names.ts';
+import type { Observation } from './observations.ts';
+
+/** What a run showed, without its times. Runs of one experiment on different programs are compared by these. */
+export interface Facts {
+  /** Whether each step that was reached passed, by its text. Waits are left out. */
+  readonly steps: Readonly<Record<string, boolean>>;
+  /** Whether each expectation held, by its name. Those whose steps were not reached are left out. */
+  readonly expectations: Readonly<Record<string, boolean>>;
+  /** The names of what happened, sorted: `a write hung`, `scheduler exited`. What is not here did not happen. */
+  readonly observed: readonly string[];
+}
+
+/** A daemon ended without a fault or a command that ended it. */
+export interface Exit {
+  readonly daemon: string;
+  readonly kind: string;
+  readonly atMs: number;
+  readonly restartedMs?: number;
+}
+
+/** The parts of a run's record that tell what happened. */
+interface Happenings {
+  readonly observations?: readonly Observation[];
+  readonly exits?: readonly Exit[];
+  readonly events: readonly TimelineEvent[];
+}
+
+interface FactsRecord extends Happenings {
+  readonly startedMs: number;
+  readonly endedMs: number;
+  readonly steps: readonly { readonly what: string; readonly problem?: string }[];
+  readonly expectations: readonly {
+    readonly what: string;
+    readonly held: boolean;
+    readonly observedMs?: number;
+    readonly observed?: number;
+    readonly problem?: string;
+  }[];
+}
+
+export function factsOf(record: FactsRecord): Facts {
+  const { startedMs, endedMs } = record;
+  const steps = record.steps.filter(({ what }) => !what.startsWith('wait '));
+  const measured = record.expectations.filter(
+    ({ observedMs, observed, problem }) => (observedMs ?? observed ?? problem) !== undefined,
+  );
+  // Whether a restart falls within a run depends on when the run ends, so only conditions can ask for one.
+  const exits = record.exits?.map(({ restartedMs: _, ...exit }) => exit) ?? [];
+  const observed = allObservations({ ...record, exits }).filter(({ atMs }) => atMs >= startedMs && atMs <= endedMs);
+  return {
+    steps: numberRepeats(steps.map(({ what, problem }) => ({ what, held: problem === undefined }))),
+    expectations: numberRepeats(measured),
+    observed: [...new Set(observed.map(({ fact }) => fact))].sort(),
+  };
+}
+
+/** What the lab's clients saw, who exited, and who listed again. A fact may come several times. */
+export function allObservations({ observations = [], exits = [], events }: Happenings): readonly Observation[] {
+  const ofExits = exits.flatMap(({ kind, atMs, restartedMs }) => [
+    { fact: exited(kind), atMs },
+    ...(restartedMs === undefined ? [] : [{ fact: restarted(kind), atMs: restartedMs }]),
+  ]);
+  return [...observations, ...ofExits, ...events.flatMap(listOfPods)];
+}
+
+/** All three list the pods when they start, and again only when their watch cannot be resumed. */
+const podLists = {
+  scheduler: /^system:kube-scheduler \S+ list pods$/,
+  'controller-manager': /^system:kube-controller-manager \S+ list pods$/,
+  kubelet: /^system:node:\S+ \S+ list pods$/,
+};
+
+function listOfPods({ kind, text, atMs }: TimelineEvent): readonly Observation[] {
+  if (kind !== 'request' || !text.endsWith(' list pods')) return [];
+  return Object.entries(podLists)
+    .filter(([, pattern]) => pattern.test(text))
+    .map(([daemon]) => ({ fact: listedAgain(daemon), atMs }));
+}
+
+/** The second of two equal texts gets ` (2)`. */
+function numberRepeats(all: readonly { readonly what: string; readonly held: boolean }[]): Record<string, boolean> {
+  const counts = new Map<string, number>();
+  const entries = all.map(({ what, held }) => {
+    const count = (counts.get(what) ?? 0) + 1;
+    counts.set(what, count);
+    return [count === 1 ? what : `${what} (${count})`, held] as const;
+  });
+  return Object.fromEntries(entries);
+}

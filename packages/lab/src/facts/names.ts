@@ -1,0 +1,26 @@
+// The names of facts. They name roles and not instances, so that they do not depend on who happened to lead.
+
+export const WRITE_HUNG = 'a write hung';
+export const WATCH_ENDED = 'a watch ended';
+export const WATCH_EXPIRED = 'a watch got 410';
+
+/** `write` and `read` are requests of the background load, and `client` is one of a `clients` step. */
+export type Sender = 'write' | 'read' | 'client';
+
+export const gotStatus = (sender: Sender, status: number): string => `a ${sender} got ${status}`;
+export const exited = (kind: string): string => `${kind} exited`;
+export const restarted = (kind: string): string => `${kind} was restarted`;
+export const listedAgain = (kind: string): string => `${kind} listed again`;
+
+const daemonKinds =
+  'store|apiserver|scheduler|controller-manager|kubelet|proxy|hollow-nodes|dns|ingress|metrics-server|local-path|balancer';
+
+/** Every name that the condition `fact` takes. */
+export const FACT_PATTERN = `^(${[
+  WRITE_HUNG,
+  WATCH_ENDED,
+  WATCH_EXPIRED,
+  'a (write|read|client) got [45]\\d\\d',
+  `(${daemonKinds}) (exited|was restarted)`,
+  '(scheduler|controller-manager|kubelet) listed again',
+].join('|')})$`;

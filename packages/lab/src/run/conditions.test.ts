@@ -1,0 +1,16 @@
+import { VirtualClock } from '@wherry/daemon';
+import { expect, test } from 'vitest';
+import { checkCondition } from './conditions.ts';
+
+test.each([
+  [{ fact: 'a write hung' }, true],
+  [{ fact: 'a write hung', seen: false }, 'seen: a write hung'],
+  [{ fact: 'a write hung', since: 'killed' }, true],
+  [{ fact: 'a write hung', since: 'healed' }, 'seen: nothing'],
+  [{ fact: 'a write hung', since: 'later' }, 'the step "later" has not completed'],
+  [{ fact: 'scheduler exited', seen: false }, true],
+])('%j', async (condition, answer) => {
+  const moments = new Map(Object.entries({ killed: 1000, healed: 3000 }));
+  const observed = async () => [{ fact: 'a write hung', atMs: 2000 }];
+  expect(await checkCondition(condition, 0, { clock: new VirtualClock(), moments, observed })).toBe(answer);
+});

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { AbsenceObserver } from '../facts/absences.ts';
+import { ownExits } from './exits.ts';
+
+/** @param states one for each second: `r` is running, and `-` is gone */
+function absencesOf(states) {
+  let second = 0;
+  const daemons = () => [
+    { name: 'scheduler-1', kind: 'scheduler', state: states[second] === 'r' ? 'running' : 'gone' },
+  ];
+  const observer = new AbsenceObserver(daemons, { now: () => second * 1000 });
+  for (; second < states.length; second++) observer.poll();
+  return observer.absences;
+}
+
+const outage = (kind, fromMs, toMs) => ({ kind, members: ['scheduler-1'], fromMs, toMs });
+const sigterm = { lane: 'scheduler-1', text: 'stopping', details: ['reason: SIGTERM'], atMs: 1500 };
+
+test.each([
+  ['an exit and a restart', 'rr--r', [], [], [[2000, 4000]]],
+  ['a daemon that never ran', '---', [], [], []],
+  ['a restart between two polls', 'r-rr', [], [], []],
+  ['a kill', 'rr--r', [outage('kill', 1500, 4000)], [], []],
+  ['a stop', 'rr--r', [], [sigterm], []],
+  ['an exit during a partition', 'rr--', [outage('cut', 0, 9000)], [], [[2000, undefined]]],
+  ['an exit before a killed daemon is ready again', 'r--r--', [outage('kill', 500, 9000)], [], [[4000, undefined]]],
+])('%s', (_, states, outages, events, expected) => {
+  const exits = ownExits(absencesOf(states), outages, events);
+  expect(exits.map(({ atMs, restartedMs }) => [atMs, restartedMs])).toEqual(expected);
+});
