@@ -1,8 +1,7 @@
 // Leader election: RequestVote, PreVote, CheckQuorum and TimeoutNow. Upstream: etcd-io/raft, raft.go.
 //
-// etcd campaigns only when the election timer expires. This core also starts a PreVote early: when the connection to
-// the leader is lost, and when a quorum has just started. Early candidates are staggered by ID, because no randomized
-// timer separates them. These shortcuts affect only when an election starts, never who may win it.
+// A member campaigns only when its election timer expires, so a dead leader costs one to two election timeouts even if
+// its connections close at once. early-election.ts has the mitigation of that name.
 import { hasAppliedConfChanges } from './membership.ts';
 import { Progress } from './progress.ts';
 import { hasQuorum, membersOf, type VoteResult, voteResult, votersOf } from './quorum.ts';
@@ -10,35 +9,45 @@ import { appendOwn } from './replication.ts';
 import { becomeFollower, envelope, isVoter, type RaftState, reset, sendOnceTermIsDurable } from './state.ts';
 import { type MessageOf, NO_MEMBER, type NodeId, type Term } from './types.ts';
 
-/** Delay of an early campaign for each reachable voter with a lower ID. */
-const STAGGER_TICKS = 2;
-/** A deferred PreVote older than this is dropped: a candidate that still wants it has sent it again. */
-const DEFERRED_TICKS_MAX = 3;
+/** Decides when an election starts, never who may win it. */
+export interface Elections {
+  started(state: RaftState): void;
+  /** A configuration change has been applied. */
+  configured(state: RaftState): void;
+  /** A tick on a member that is not the leader. */
+  tick(state: RaftState): void;
+  /** A connection of a member that is not the leader came up, or broke and could not be re-established at once. */
+  connectionChanged(state: RaftState, peer: NodeId, up: boolean): void;
+  onVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): void;
+  /** A PreVote was not answered, because the leader seems alive. */
+  preVoteIgnored(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): void;
+}
 
-/** Advances the election timer of a member that is not the leader. */
-export function tickElection(state: RaftState): void {
-  state.electionElapsed++;
-  // Learners never campaign.
-  if (!isVoter(state)) return;
-  const { deferredPreVote: deferred } = state;
-  if (++state.deferredTicks > DEFERRED_TICKS_MAX) state.deferredPreVote = undefined;
-  else if (deferred !== undefined && !hasLiveLeader(state)) {
-    // The leader has timed out here too, and the other member's timer was slightly faster. Answering its PreVote avoids
-    // a competing campaign.
-    state.deferredPreVote = undefined;
-    if (deferred.term > state.term) onVoteRequest(state, deferred);
-  }
-  // A follower that knows there is no leader waits only for its place in the stagger. A candidate waits the full
-  // timeout before it starts over, and meanwhile repeats its requests.
-  const followerTimeout =
-    state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state) ? staggerTicks(state) : state.electionTimeout;
-  if (
-    state.role === 'follower'
-      ? state.electionElapsed >= followerTimeout
-      : state.electionElapsed >= state.electionTimeout
-  ) {
+/** etcd's elections. To shorten a cold start, it advances the timer once (etcdserver's adjustTicks). */
+export const timedElections: Elections = {
+  started(state) {
+    if (isSoleVoter(state)) state.electionElapsed = state.config.electionTicks - 1;
+  },
+  configured() {},
+  tick(state) {
+    state.electionElapsed++;
+    // Learners never campaign. A candidate that has not won within its timeout starts over.
+    if (!isVoter(state) || state.electionElapsed < state.electionTimeout) return;
     campaign(state, state.config.preVote ? 'preVote' : 'election');
-  } else if (state.role !== 'follower') sendVoteRequests(state);
+  },
+  connectionChanged(state) {
+    if (!state.coldStart || state.connected.size < 2) return;
+    state.coldStart = false;
+    // Two ticks remain, in which the heartbeat of an existing leader can arrive.
+    state.electionElapsed += state.config.electionTicks - 2;
+  },
+  onVoteRequest,
+  preVoteIgnored() {},
+};
+
+export function isSoleVoter({ configuration, config }: RaftState): boolean {
+  const voters = votersOf(configuration);
+  return voters.length === 1 && voters[0] === config.id;
 }
 
 /** CheckQuorum (thesis §6.2): a leader that has not heard from a quorum steps down, so that clients look elsewhere. */
@@ -49,66 +58,6 @@ export function checkQuorum(state: RaftState): void {
   );
   for (const progress of state.progress.values()) progress.active = false;
   if (!alive) becomeFollower(state, state.term, NO_MEMBER);
-}
-
-/**
- * A connection came up, or broke and could not be re-established at once. etcd has no such input apart from
- * ReportUnreachable; here it triggers the early campaigns.
- */
-export function connectionChanged(state: RaftState, peer: NodeId, up: boolean): void {
-  if (up) state.connected.add(peer);
-  else state.connected.delete(peer);
-  if (state.role === 'leader') {
-    const progress = state.progress.get(peer);
-    // Pipelined AppendEntries may have been lost with the connection (etcd's MsgUnreachable).
-    if (!up && progress?.state === 'replicate') progress.becomeProbe();
-    return;
-  }
-  if (up) {
-    // The leader is back: return to the normal election timer.
-    if (peer === state.lostLeader) state.lostLeader = NO_MEMBER;
-    // A candidate's request to this peer was dropped while the connection was down.
-    if (state.role !== 'follower') sendVoteRequests(state);
-    else if (hasQuorumAtColdStart(state) && staggerTicks(state) === 0) campaign(state, 'preVote');
-    return;
-  }
-  // Of lost connections, only a follower's connection to its leader matters.
-  if (peer !== state.leader || state.role !== 'follower' || !mayCampaignEarly(state)) return;
-  state.lostLeader = peer;
-  state.electionElapsed = 0;
-  const deferred = state.deferredPreVote;
-  state.deferredPreVote = undefined;
-  // Another follower noticed first: answer its PreVote instead of competing.
-  if (deferred !== undefined && deferred.term > state.term) onVoteRequest(state, deferred);
-  else if (isVoter(state) && staggerTicks(state) === 0) campaign(state, 'preVote');
-}
-
-/**
- * Whether a campaign may start before the election timeout. A needless one must be harmless: with PreVote it does not
- * raise the term, and with CheckQuorum the followers of a live leader ignore it. So both must be on.
- */
-function mayCampaignEarly({ config }: RaftState): boolean {
-  return config.preVote && config.checkQuorum;
-}
-
-/**
- * Whether this voter has received no message since it started and is connected to a quorum. The cluster is then
- * probably starting as a whole, and there is no leader to wait for; etcd waits a full election timeout here. If there
- * is a leader, its followers ignore the PreVote.
- */
-function hasQuorumAtColdStart(state: RaftState): boolean {
-  const { coldStart, leader, configuration, connected, config } = state;
-  if (!coldStart || leader !== NO_MEMBER || !isVoter(state) || !mayCampaignEarly(state)) return false;
-  return hasQuorum(configuration, (id) => id === config.id || connected.has(id));
-}
-
-/** Delay before an early campaign. The reachable voter with the lowest ID goes first, so the vote is not split. */
-function staggerTicks(state: RaftState): number {
-  const { lostLeader, connected, config } = state;
-  const lowerIds = votersOf(state.configuration).filter(
-    (id) => id < config.id && id !== lostLeader && connected.has(id),
-  );
-  return lowerIds.length * STAGGER_TICKS;
 }
 
 /**
@@ -137,11 +86,8 @@ export function campaign(state: RaftState, type: 'preVote' | 'election' | 'trans
   sendVoteRequests(state);
 }
 
-/**
- * Sends PreVote or RequestVote to each voter that has not answered. Unlike etcd, this repeats on every tick, so a lost
- * message does not cost an election timeout.
- */
-function sendVoteRequests(state: RaftState): void {
+/** Sends PreVote or RequestVote to each voter that has not answered. */
+export function sendVoteRequests(state: RaftState): void {
   const kind = state.role === 'preCandidate' ? 'preVote' : 'requestVote';
   const { lastIndex, lastTerm } = state.log;
   const term = (kind === 'preVote' ? state.term + 1 : state.term) as Term;
@@ -177,16 +123,12 @@ export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | '
   const isUpToDate = state.log.isUpToDate(message.lastIndex, message.lastTerm);
   // A candidate of an older term cannot win; the rejection tells it the current term.
   const isStale = message.term < state.term;
-  const granted = mayVote && isUpToDate && !isStale && !(isPreVote && winsPreVoteTie(state, message));
+  const granted = mayVote && isUpToDate && !isStale;
   const head = { from: state.config.id, to: message.from };
   if (isPreVote) {
     // A grant echoes the requested term, or the candidate would drop it as stale. A rejection carries our term.
     const term = granted ? message.term : state.term;
     sendOnceTermIsDurable(state, { ...head, term, kind: 'preVoteReply', granted });
-    // Unlike etcd: there is no leader, and the candidate's log is too old to win while ours is newer. Campaign now
-    // instead of waiting for the timer.
-    const isLeaderless = state.role === 'follower' && isVoter(state) && !hasLiveLeader(state);
-    if (!isUpToDate && isLeaderless && mayCampaignEarly(state)) campaign(state, 'preVote');
     return;
   }
   if (granted) {
@@ -195,22 +137,6 @@ export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | '
   }
   // The vote must be durable before it is sent, or after a crash this member could vote twice in one term.
   state.outbox.sendAfterPersist.push({ ...head, term: state.term, kind: 'requestVoteReply', granted });
-}
-
-/**
- * Tie-break that etcd does not have. Two pre-candidates with equal logs would grant each other's PreVote and then split
- * the real vote, so the lower ID rejects the higher one. It does so only for `STAGGER_TICKS`: if its own messages do
- * not arrive, it must not block the election.
- */
-function winsPreVoteTie(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): boolean {
-  const { lastIndex, lastTerm } = state.log;
-  return (
-    state.role === 'preCandidate' &&
-    state.electionElapsed < STAGGER_TICKS &&
-    state.config.id < message.from &&
-    lastIndex === message.lastIndex &&
-    lastTerm === message.lastTerm
-  );
 }
 
 export function onVoteReply(state: RaftState, message: MessageOf<'preVoteReply' | 'requestVoteReply'>): void {

@@ -16,17 +16,16 @@
 // Upstream: etcd-io/raft, raft.go (Step) and rawnode.go. Sections (§) are those of the Raft paper, or of the thesis.
 
 import { assert } from '@wherry/formats';
+import { earlyElections } from './early-election.ts';
 import {
-  campaign,
   checkQuorum,
-  connectionChanged,
   countOwnVote,
+  type Elections,
   hasLiveLeader,
   onTimeoutNow,
   onVoteReply,
-  onVoteRequest,
   rejectStaleLeader,
-  tickElection,
+  timedElections,
 } from './election.ts';
 import { broadcastHeartbeat, onHeartbeat } from './heartbeat.ts';
 import { RaftLog } from './log.ts';
@@ -75,6 +74,7 @@ interface UnpersistedOutput {
  */
 export class Raft {
   readonly #state: RaftState;
+  readonly #elections: Elections;
   #sequence = 0;
   /** Outputs that were taken and are not yet reported durable. */
   readonly #unpersisted: UnpersistedOutput[] = [];
@@ -83,6 +83,7 @@ export class Raft {
   constructor(config: RaftConfig, persisted: Persisted) {
     const { hardState, snapshot } = persisted;
     assert(config.heartbeatTicks < config.electionTicks, () => 'heartbeatTicks must be below electionTicks');
+    this.#elections = config.earlyElection ? earlyElections : timedElections;
     this.#lastHardState = hardState;
     this.#state = {
       config,
@@ -117,7 +118,7 @@ export class Raft {
       outbox: emptyOutbox(),
     };
     resetTimers(this.#state);
-    this.#campaignIfSoleVoter();
+    this.#elections.started(this.#state);
   }
 
   get role(): Role {
@@ -167,7 +168,7 @@ export class Raft {
         return;
       case 'configure':
         configure(state, input.index, input.change);
-        this.#campaignIfSoleVoter();
+        this.#elections.configured(state);
         return;
       case 'read':
         requestRead(state, state.config.id, input.context);
@@ -176,7 +177,7 @@ export class Raft {
         this.#onPersisted(input.sequence);
         return;
       case 'connection':
-        connectionChanged(state, input.peer, input.up);
+        this.#onConnection(input.peer, input.up);
         return;
       case 'snapshotSent':
         state.progress.get(input.peer)?.snapshotDone(input.delivered);
@@ -245,18 +246,23 @@ export class Raft {
     return term !== last.term || vote !== last.vote || log.hasConfiguration(last.commit + 1, log.committed);
   }
 
-  /** A sole voter campaigns at once, which saves an election timeout at each start. */
-  #campaignIfSoleVoter(): void {
+  #onConnection(peer: NodeId, up: boolean): void {
     const state = this.#state;
-    const [only, ...others] = votersOf(state.configuration);
-    if (only !== state.config.id || others.length > 0 || state.role !== 'follower') return;
-    if (state.leader === NO_MEMBER) campaign(state, 'election');
+    if (up) state.connected.add(peer);
+    else state.connected.delete(peer);
+    if (state.role !== 'leader') {
+      this.#elections.connectionChanged(state, peer, up);
+      return;
+    }
+    const progress = state.progress.get(peer);
+    // Pipelined AppendEntries may have been lost with the connection (etcd's MsgUnreachable).
+    if (!up && progress?.state === 'replicate') progress.becomeProbe();
   }
 
   #tick(): void {
     const state = this.#state;
     if (state.role !== 'leader') {
-      tickElection(state);
+      this.#elections.tick(state);
       retryReadIndex(state);
       return;
     }
@@ -279,13 +285,9 @@ export class Raft {
     if (message.term > state.term) {
       const isVoteRequest = message.kind === 'preVote' || message.kind === 'requestVote';
       // Leader stickiness (thesis §4.2.3): while the leader is alive, neither adopt the term nor answer, unless the
-      // leader itself ordered the election. Unlike etcd, keep a PreVote: its sender may just have noticed the leader's
-      // death first.
+      // leader itself ordered the election.
       if (isVoteRequest && !message.transfer && state.config.checkQuorum && hasLiveLeader(state)) {
-        if (message.kind === 'preVote') {
-          state.deferredPreVote = message;
-          state.deferredTicks = 0;
-        }
+        if (message.kind === 'preVote') this.#elections.preVoteIgnored(state, message);
         return;
       }
       // PreVote and its grant carry a term that no member has entered yet. Any other higher term is real (Raft §5.1).
@@ -295,7 +297,7 @@ export class Raft {
       // Stale messages are dropped. A stale leader or pre-candidate gets a rejection with the current term, or it would
       // keep retrying.
       if (isFromLeader(message)) rejectStaleLeader(state, message.from);
-      else if (message.kind === 'preVote') onVoteRequest(state, message);
+      else if (message.kind === 'preVote') this.#elections.onVoteRequest(state, message);
       return;
     }
     this.#dispatch(message);
@@ -306,7 +308,7 @@ export class Raft {
     switch (message.kind) {
       case 'preVote':
       case 'requestVote':
-        onVoteRequest(state, message);
+        this.#elections.onVoteRequest(state, message);
         return;
       case 'preVoteReply':
       case 'requestVoteReply':

@@ -157,6 +157,11 @@ export interface RaftConfig {
    */
   readonly checkQuorum: boolean;
   /**
+   * The mitigation `early-election`: campaign before the timeout when there is certainly no leader.
+   * @default true
+   */
+  readonly earlyElection: boolean;
+  /**
    * Entry bytes per AppendEntries. A single larger entry is sent alone.
    * @default 1 MiB
    */
@@ -193,6 +198,7 @@ export const raftDefaults = {
   heartbeatTicks: 1,
   preVote: true,
   checkQuorum: true,
+  earlyElection: true,
   appendBytesMax: 1 << 20,
   inflightMessagesMax: 256,
   inflightBytesMax: 16 << 20,
