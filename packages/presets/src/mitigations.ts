@@ -19,7 +19,7 @@ export const mitigations: readonly MitigationRow[] = [
   // The store and its client.
   {
     name: 'leader-only',
-    daemons: ['apiserver'],
+    daemons: ['apiserver', 'store'],
     experiment: 'follower-returns',
     what: 'store requests go to the leader alone',
   },

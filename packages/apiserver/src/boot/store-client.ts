@@ -2,16 +2,14 @@ import type { Host } from '@wherry/daemon';
 import { createStoreClient } from '@wherry/store/client';
 import { ClientStorage } from '../storage/client-storage.ts';
 import { MeteredStorage } from '../storage/metered-storage.ts';
+import { storeFailureParts } from '../storage/mitigations.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
 /** @throws Error for invalid or inconsistent --etcd-* flags */
-export async function connectStorage(
-  flags: ApiserverFlags,
-  { clock, random, logger, metrics }: Host,
-  platform: ApiserverPlatform,
-): Promise<Storage> {
+export async function connectStorage(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Storage> {
+  const { clock, random, logger, metrics } = host;
   const endpoints = flags['etcd-servers'];
   for (const endpoint of endpoints) {
     if (!/^https?:\/\/[^/]+\/?$/.test(endpoint)) {
@@ -26,6 +24,9 @@ export async function connectStorage(
   for (const [name, path] of Object.entries(files)) {
     if (path !== undefined) tls[name] = String(await platform.readFile(path));
   }
-  const client = createStoreClient({ endpoints, connector: platform.storeConnector(tls), clock, random, logger });
-  return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix']), clock, metrics);
+  const failures = storeFailureParts(host);
+  const { balancing, requestTimeoutMs } = failures;
+  const connector = platform.storeConnector(tls);
+  const client = createStoreClient({ endpoints, connector, clock, random, logger, balancing, requestTimeoutMs });
+  return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix'], failures), clock, metrics);
 }

@@ -33,6 +33,7 @@ import { type PendingWrite, UNSTORED } from '../cache/resource-cache.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { sameEntries } from '../managedfields/managers.ts';
 import { isStorageError, type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/storage.ts';
+import { isUnknownOutcome } from '../storage/store-errors.ts';
 import { withFieldFault } from './field-fault.ts';
 import { genericError } from './generic-error.ts';
 import type { StoredKind } from './served-kind.ts';
@@ -56,6 +57,8 @@ export type Updated =
 
 export interface UpdateOptions {
   readonly dryRun: boolean;
+  /** That of the client's request. */
+  readonly signal?: AbortSignal | undefined;
   /** Creates the object if it does not exist. Without it, the update fails with 404. */
   readonly createMissing?: (() => Promise<Entry>) | undefined;
   /** The object as the caller has just written it, which the cache may not have yet. */
@@ -82,7 +85,7 @@ export class ObjectStore {
     this.#watchCache = watchCache;
   }
 
-  async create(storedKind: StoredKind, desired: ApiObject, dryRun: boolean): Promise<Entry> {
+  async create(storedKind: StoredKind, desired: ApiObject, dryRun: boolean, signal?: AbortSignal): Promise<Entry> {
     const object = withFieldFault(storedKind, desired, this.#faults);
     const { namespace = '', name = '' } = object.metadata ?? {};
     const { cache } = storedKind;
@@ -96,9 +99,9 @@ export class ObjectStore {
       return cache.commitWrite({ key, stored: bytes, object, entry: undefined }, UNSTORED);
     }
     const pending = cache.beginWrite(key, bytes, object);
-    const outcome = await this.#write(storedKind, pending, undefined);
+    const outcome = await this.#write(storedKind, pending, undefined, signal);
     if (!outcome.done) {
-      const existing = await this.#read(storedKind, key);
+      const existing = await this.#read(storedKind, key, signal);
       throw existing === undefined ? alreadyExists(storedKind, name) : existsError(storedKind, existing);
     }
     return cache.commitWrite(pending, outcome.revision);
@@ -135,18 +138,19 @@ export class ObjectStore {
     change: (current: Entry) => Change | Promise<Change>,
   ): Promise<Updated> {
     const key = storedKind.cache.key(namespace, name);
+    const { signal } = options;
     const cached = options.newest ?? storedKind.cache.get(namespace, name);
-    let entry = cached ?? (await this.#read(storedKind, key));
+    let entry = cached ?? (await this.#read(storedKind, key, signal));
     let isFromStore = cached === undefined;
     for (let round = 0; round < ATTEMPTS_MAX; round += 1) {
       if (entry === undefined) {
         if (options.createMissing === undefined) throw notFound(storedKind, name);
         const created = await unlessExists(options.createMissing());
         if (created !== undefined) return { kind: 'created', entry: created };
-        entry = await this.#read(storedKind, key);
+        entry = await this.#read(storedKind, key, signal);
         continue;
       }
-      const attempt = await this.#attempt(storedKind, entry, change, options.dryRun);
+      const attempt = await this.#attempt(storedKind, entry, change, options);
       switch (attempt.kind) {
         case 'done':
           return attempt.updated;
@@ -155,7 +159,7 @@ export class ObjectStore {
           break;
         case 'notWritten': {
           // The cache may lag. If it did not, the decision stands, and webhooks are not called a second time.
-          const stored: Entry | undefined = isFromStore ? entry : await this.#read(storedKind, key, entry);
+          const stored: Entry | undefined = isFromStore ? entry : await this.#read(storedKind, key, signal, entry);
           if (stored === entry && attempt.rejection !== undefined) throw attempt.rejection;
           if (stored === entry) return { kind: 'unchanged', entry };
           entry = stored;
@@ -170,7 +174,7 @@ export class ObjectStore {
     storedKind: StoredKind,
     current: Entry,
     change: (current: Entry) => Change | Promise<Change>,
-    dryRun: boolean,
+    options: UpdateOptions,
   ): Promise<Attempt> {
     let decision: Change;
     try {
@@ -183,19 +187,24 @@ export class ObjectStore {
       case 'keep':
         return { kind: 'notWritten' };
       case 'remove':
-        return this.#remove(storedKind, current, decision.last, dryRun);
+        return this.#remove(storedKind, current, decision.last, options);
       case 'write':
         if (!current.isOutdated && sameContent(decision.object, current.object())) return { kind: 'notWritten' };
-        return this.#replace(storedKind, current, decision.object, dryRun);
+        return this.#replace(storedKind, current, decision.object, options);
     }
   }
 
-  async #replace(storedKind: StoredKind, current: Entry, desired: ApiObject, dryRun: boolean): Promise<Attempt> {
+  async #replace(
+    storedKind: StoredKind,
+    current: Entry,
+    desired: ApiObject,
+    { dryRun, signal }: UpdateOptions,
+  ): Promise<Attempt> {
     const object = withFieldFault(storedKind, desired, this.#faults);
     if (dryRun) return { kind: 'done', updated: { kind: 'written', entry: unstored(storedKind, current, object) } };
     const { cache } = storedKind;
     const pending = cache.beginWrite(current.key, cache.encode(object), object);
-    const outcome = await this.#write(storedKind, pending, current.revision);
+    const outcome = await this.#write(storedKind, pending, current.revision, signal);
     if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
     return { kind: 'done', updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
   }
@@ -204,11 +213,11 @@ export class ObjectStore {
     storedKind: StoredKind,
     current: Entry,
     last: ApiObject | undefined,
-    dryRun: boolean,
+    { dryRun, signal }: UpdateOptions,
   ): Promise<Attempt> {
     const entry = last === undefined ? current : unstored(storedKind, current, last);
     if (dryRun) return { kind: 'done', updated: { kind: 'removed', entry } };
-    const outcome = await this.#storage.delete(current.key, current.revision).catch((error: unknown) => {
+    const outcome = await this.#storage.delete(current.key, current.revision, { signal }).catch((error: unknown) => {
       throw toStatusError(error, `write of ${storedKind.resource} ${current.key}`);
     });
     if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
@@ -219,18 +228,29 @@ export class ObjectStore {
    * Reads a key from the store. If it still has the revision of `known`, the result is `known` itself. A value under an
    * old encryption key is decoded again even then, so that an update without effect rewrites it.
    */
-  async #read(storedKind: StoredKind, key: string, known?: Entry): Promise<Entry | undefined> {
-    const found = await withStatusErrors(this.#storage.get(key));
+  async #read(
+    storedKind: StoredKind,
+    key: string,
+    signal: AbortSignal | undefined,
+    known?: Entry,
+  ): Promise<Entry | undefined> {
+    const found = await withStatusErrors(this.#storage.get(key, { signal }));
     return found?.revision === known?.revision && !found?.isStale ? known : decoded(storedKind, found);
   }
 
   /** @param revision the revision to replace; undefined creates the key */
-  async #write(storedKind: StoredKind, pending: PendingWrite, revision: number | undefined): Promise<WriteOutcome> {
+  async #write(
+    storedKind: StoredKind,
+    pending: PendingWrite,
+    revision: number | undefined,
+    signal: AbortSignal | undefined,
+  ): Promise<WriteOutcome> {
     const { key, stored } = pending;
+    const options = { ttlSeconds: storedKind.ttlSeconds, signal };
     try {
       const outcome = await (revision === undefined
-        ? this.#storage.create(key, stored, ttl(storedKind))
-        : this.#storage.update(key, stored, revision, ttl(storedKind)));
+        ? this.#storage.create(key, stored, options)
+        : this.#storage.update(key, stored, revision, options));
       if (!outcome.done) storedKind.cache.forgetWrite(pending);
       return outcome;
     } catch (error) {
@@ -262,10 +282,6 @@ function unstored({ cache }: StoredKind, current: Entry, object: ApiObject): Ent
   );
 }
 
-function ttl(storedKind: StoredKind): { readonly ttlSeconds?: number } {
-  return storedKind.ttlSeconds === undefined ? {} : { ttlSeconds: storedKind.ttlSeconds };
-}
-
 /** Whether the objects are equal, ignoring the timestamps in managedFields. */
 function sameContent(next: ApiObject, current: ApiObject): boolean {
   const { resourceVersion: _next, managedFields: nextEntries = [], ...nextMetadata } = next.metadata ?? {};
@@ -278,7 +294,7 @@ function sameContent(next: ApiObject, current: ApiObject): boolean {
 
 /** Whether the write's outcome is unknown. If so, its allocations must not be rolled back. */
 export function mayHaveHappened(error: unknown): boolean {
-  return error instanceof StatusError && error.reason === 'Timeout';
+  return error instanceof StatusError && (error.reason === 'Timeout' || isUnknownOutcome(error.cause));
 }
 
 /** The store rejected the object's size. Except for an apply, upstream then retries without managedFields. */
@@ -310,6 +326,7 @@ export function toStatusError(error: unknown, operation: string): unknown {
     case 'unavailable':
       return serviceUnavailable(`the store cannot be reached: ${error.message}`, { cause: error });
     case 'tooLarge':
+    case 'uninterpreted':
       return genericError(error.message, error);
     case 'compacted':
     case 'futureRevision':

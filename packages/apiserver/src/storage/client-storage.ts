@@ -1,15 +1,16 @@
 // Upstream: k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go and compact.go.
 import type { Clock } from '@wherry/daemon';
 import {
+  type CallOptions,
   type KeyValue,
   prefixEnd,
   type RequestOp,
   type StoreClient,
   StoreError,
-  type StoreErrorKind,
   type TxnResponse,
 } from '@wherry/store/client';
 import { KeyPrefix } from './key-prefix.ts';
+import { type StoreFailureParts, storeFailureParts } from './mitigations.ts';
 import {
   type CompactionState,
   isStorageError,
@@ -18,7 +19,6 @@ import {
   type Storage,
   type StorageBatch,
   StorageError,
-  type StorageErrorKind,
   type StorageStatus,
   type StorageWatch,
   type StoredList,
@@ -46,19 +46,23 @@ export class ClientStorage implements Storage {
   readonly #client: StoreClient;
   readonly #keys: KeyPrefix;
   readonly #clock: Clock;
+  readonly #failures: StoreFailureParts;
   readonly #leases = new Map<number, { id: Promise<number | bigint>; keys: number; grantedAtMs: number }>();
   #nextRevisionRead: Promise<number> | undefined;
   #revisionReadRunning: Promise<number> | undefined;
 
   /** @param prefix replaces `/registry` in the store's keys */
-  constructor(client: StoreClient, clock: Clock, prefix: string = PREFIX) {
+  constructor(client: StoreClient, clock: Clock, prefix: string = PREFIX, failures = storeFailureParts({})) {
+    this.#failures = failures;
     this.#client = client;
     this.#keys = new KeyPrefix(PREFIX, prefix);
     this.#clock = clock;
   }
 
   async get(key: string, options: ReadOptions = {}): Promise<StoredValue | undefined> {
-    const response = await withStorageErrors(this.#client.range({ key: this.#keys.inStore(key) }, options));
+    const response = await this.#forRequest(options, (call) =>
+      this.#client.range({ key: this.#keys.inStore(key) }, call),
+    );
     const kv = response.kvs[0];
     return kv === undefined ? undefined : this.#toStoredValue(kv);
   }
@@ -67,7 +71,7 @@ export class ClientStorage implements Storage {
     // `from` comes from a client's continue token. An earlier key would read the objects of other namespaces.
     const { from = prefix } = options;
     const start = from < prefix ? prefix : from;
-    const response = await withStorageErrors(
+    const response = await this.#translated(
       this.#client.range(
         {
           key: this.#keys.inStore(start),
@@ -85,11 +89,21 @@ export class ClientStorage implements Storage {
     };
   }
 
+  currentRevision(signal?: AbortSignal): Promise<number> {
+    return this.#failures.sharesRevisionReads ? this.#sharedRevision() : this.#ownRevision(signal);
+  }
+
+  async #ownRevision(signal: AbortSignal | undefined): Promise<number> {
+    const request = { key: this.#keys.inStore(REVISION_KEY), countOnly: true };
+    const response = await this.#forRequest({ signal }, (call) => this.#client.range(request, call));
+    return response.revision;
+  }
+
   /**
    * Batches callers: one read serves all that called before it was sent, so a burst of consistent reads costs two round
    * trips.
    */
-  currentRevision(): Promise<number> {
+  #sharedRevision(): Promise<number> {
     if (this.#revisionReadRunning === undefined) {
       this.#revisionReadRunning = this.#readRevision();
       return this.#revisionReadRunning;
@@ -106,8 +120,7 @@ export class ClientStorage implements Storage {
 
   async #readRevision(): Promise<number> {
     try {
-      return (await withStorageErrors(this.#client.range({ key: this.#keys.inStore(REVISION_KEY), countOnly: true })))
-        .revision;
+      return await this.#ownRevision(undefined);
     } finally {
       this.#revisionReadRunning = undefined;
     }
@@ -119,27 +132,35 @@ export class ClientStorage implements Storage {
 
   async update(key: string, value: Uint8Array, expected: number, options: WriteOptions = {}): Promise<WriteOutcome> {
     const lease = await this.#lease(options.ttlSeconds);
-    return this.#compareAndWrite(this.#keys.inStore(key), expected, (inStore) => ({
+    return this.#compareAndWrite(this.#keys.inStore(key), expected, options, (inStore) => ({
       kind: 'put',
       request: { key: inStore, value, lease },
     }));
   }
 
-  delete(key: string, expected: number): Promise<WriteOutcome> {
-    return this.#compareAndWrite(this.#keys.inStore(key), expected, (inStore) => ({
+  delete(key: string, expected: number, options: WriteOptions = {}): Promise<WriteOutcome> {
+    return this.#compareAndWrite(this.#keys.inStore(key), expected, options, (inStore) => ({
       kind: 'deleteRange',
       request: { key: inStore },
     }));
   }
 
   /** Writes if the key is at the expected revision; 0 means that the key must not exist. */
-  async #compareAndWrite(key: string, expected: number, write: (key: string) => RequestOp): Promise<WriteOutcome> {
-    const response = await withStorageErrors(
-      this.#client.txn({
-        compare: [{ key, target: 'mod', result: 'equal', modRevision: expected }],
-        success: [write(key)],
-        failure: [{ kind: 'range', request: { key } }],
-      }),
+  async #compareAndWrite(
+    key: string,
+    expected: number,
+    options: WriteOptions,
+    write: (key: string) => RequestOp,
+  ): Promise<WriteOutcome> {
+    const response = await this.#forRequest(options, (call) =>
+      this.#client.txn(
+        {
+          compare: [{ key, target: 'mod', result: 'equal', modRevision: expected }],
+          success: [write(key)],
+          failure: [{ kind: 'range', request: { key } }],
+        },
+        call,
+      ),
     );
     if (response.succeeded) return { done: true, revision: response.revision };
     const current = rangeResult(response);
@@ -153,6 +174,7 @@ export class ClientStorage implements Storage {
       { signal, progressKey: this.#keys.inStore(PROGRESS_KEY) },
     );
     const keys = this.#keys;
+    const { translate } = this.#failures;
     return {
       requestProgress: () => watch.requestProgress(),
       async *[Symbol.asyncIterator](): AsyncIterator<StorageBatch> {
@@ -169,18 +191,18 @@ export class ClientStorage implements Storage {
             };
           }
         } catch (error) {
-          throw translate(error);
+          throw error instanceof StoreError ? translate(error) : error;
         }
       },
     };
   }
 
   async compact(revision: number): Promise<void> {
-    await withStorageErrors(this.#client.compact(revision));
+    await this.#translated(this.#client.compact(revision));
   }
 
   async compactIfFirst({ count, revision }: CompactionState): Promise<CompactionState> {
-    const response = await withStorageErrors(
+    const response = await this.#translated(
       this.#client.txn({
         compare: [{ key: COMPACTION_KEY, target: 'version', result: 'equal', version: count }],
         success: [{ kind: 'put', request: { key: COMPACTION_KEY, value: String(revision) } }],
@@ -202,12 +224,28 @@ export class ClientStorage implements Storage {
   }
 
   async status(): Promise<StorageStatus> {
-    const status = await withStorageErrors(this.#client.status());
+    const status = await this.#translated(this.#client.status());
     return { version: status.version, sizeBytes: status.dbSizeBytes, revision: status.revision };
   }
 
   close(): Promise<void> {
     return this.#client.close();
+  }
+
+  async #translated<T>(call: Promise<T>): Promise<T> {
+    try {
+      return await call;
+    } catch (error) {
+      throw error instanceof StoreError ? this.#failures.translate(error) : error;
+    }
+  }
+
+  /** Makes a call for a client's request, whose signal aborts when the client has gone or has been answered with 504. */
+  #forRequest<T>({ signal }: ReadOptions, call: (options?: CallOptions) => Promise<T>): Promise<T> {
+    if (signal === undefined || !this.#failures.endsWithRequest) return this.#translated(call());
+    return this.#translated(call({ signal })).catch((error: unknown) => {
+      throw error === signal.reason ? new StorageError('unknownOutcome', 'context canceled', error) : error;
+    });
   }
 
   #toStoredValue(kv: KeyValue): StoredValue {
@@ -223,7 +261,7 @@ export class ClientStorage implements Storage {
     let shared = this.#leases.get(ttlSeconds);
     if (shared === undefined || shared.keys >= LEASE_KEYS_MAX || nowMs - shared.grantedAtMs > sharedSeconds * 1000) {
       // The extra time ensures that keys that join the lease late still get their full TTL.
-      const id = withStorageErrors(this.#client.leaseGrant({ ttlSeconds: Math.ceil(ttlSeconds + sharedSeconds) })).then(
+      const id = this.#translated(this.#client.leaseGrant({ ttlSeconds: Math.ceil(ttlSeconds + sharedSeconds) })).then(
         (grant) => grant.id,
       );
       const granted = { id, keys: 0, grantedAtMs: nowMs };
@@ -244,32 +282,3 @@ function rangeResult(response: TxnResponse): KeyValue | undefined {
   const read = response.responses[0];
   return read?.kind === 'range' ? read.response.kvs[0] : undefined;
 }
-
-async function withStorageErrors<T>(call: Promise<T>): Promise<T> {
-  try {
-    return await call;
-  } catch (error) {
-    throw translate(error);
-  }
-}
-
-function translate(error: unknown): unknown {
-  if (!(error instanceof StoreError)) {
-    return error;
-  }
-  return new StorageError(errorKinds[error.kind] ?? outcomeKinds[error.outcome], error.message, error);
-}
-
-/** The store's errors that the API server tells apart. Of the others, only the outcome matters. */
-const errorKinds: Partial<Record<StoreErrorKind, StorageErrorKind>> = {
-  compacted: 'compacted',
-  futureRevision: 'futureRevision',
-  noSpace: 'full',
-  requestTooLarge: 'tooLarge',
-  unavailable: 'unavailable',
-  noLeader: 'unavailable',
-  notLeader: 'unavailable',
-  tooManyRequests: 'unavailable',
-};
-
-const outcomeKinds: Record<StoreError['outcome'], StorageErrorKind> = { unknown: 'unknownOutcome', none: 'other' };

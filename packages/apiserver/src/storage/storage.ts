@@ -30,7 +30,7 @@ export interface Storage {
 }
 
 export interface ReadOptions {
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface ListOptions extends ReadOptions {
@@ -44,7 +44,7 @@ export interface ListOptions extends ReadOptions {
 
 export interface WriteOptions extends ReadOptions {
   /** The store deletes the key after this time. */
-  readonly ttlSeconds?: number;
+  readonly ttlSeconds?: number | undefined;
 }
 
 export interface StoredValue {
@@ -118,6 +118,8 @@ export type StorageErrorKind =
   | 'unknownOutcome'
   | 'full'
   | 'tooLarge'
+  /** An error that reaches the client in etcd's words. */
+  | 'uninterpreted'
   | 'other';
 
 export class StorageError extends Error {

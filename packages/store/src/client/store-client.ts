@@ -1,5 +1,4 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
-import { exponentialBackoffMs } from '@wherry/formats';
 import { isStoreError, StoreError } from '../schema/errors.ts';
 import type {
   DeleteRangeRequest,
@@ -12,13 +11,13 @@ import type {
 import type { StoreConnection } from '../transport/connection.ts';
 import { type Method, methods } from '../transport/methods.ts';
 import type { StoreConnector } from './connector.ts';
-import { Endpoints } from './endpoints.ts';
+import type { Endpoints, RequestKind } from './endpoints.ts';
+import { LeaderOnly } from './leader-only.ts';
 import { RemoteWatch } from './remote-watch.ts';
+import { RoundRobin } from './round-robin.ts';
 import type { CallOptions, StoreClient, StoreWatch, WatchOptions } from './types.ts';
 
 const REQUEST_TIMEOUT_MS = 10_000;
-const RETRY_MS_MIN = 10;
-const RETRY_MS_MAX = 500;
 
 export interface StoreClientOptions {
   /** The members' client URLs, as `https://host:port`. */
@@ -30,9 +29,14 @@ export interface StoreClientOptions {
   readonly logger: Logger;
   /** @default 10000 */
   readonly requestTimeoutMs?: number;
+  /**
+   * `roundRobin` sends requests to all members in turn, and retries what etcd's client retries.
+   * @default 'leaderOnly'
+   */
+  readonly balancing?: 'roundRobin' | 'leaderOnly';
 }
 
-/** Creates a client of this store or of etcd. It connects on first use. */
+/** Creates a client of this store or of etcd. It connects in the background. */
 export function createStoreClient(options: StoreClientOptions): StoreClient {
   return new RemoteStore(options);
 }
@@ -45,7 +49,7 @@ class RemoteStore implements StoreClient {
   constructor(options: StoreClientOptions) {
     if (options.endpoints.length === 0) throw new Error('Cannot make a store client without endpoints');
     this.#options = options;
-    this.#endpoints = new Endpoints(options);
+    this.#endpoints = options.balancing === 'roundRobin' ? new RoundRobin(options) : new LeaderOnly(options);
   }
 
   range(request: RangeRequest, options?: CallOptions) {
@@ -129,12 +133,11 @@ class RemoteStore implements StoreClient {
         try {
           return await connection.call(method, request, deadline.signal);
         } catch (error) {
-          if (!this.#mayRepeat(method, connection, error)) throw error;
+          const delayMs = this.#retryDelayMs(method, connection, error, attempt);
+          if (delayMs === undefined) throw error;
           lastFailure = error;
           sent = false;
-          // The first retry needs no backoff, because connecting waits for a leader.
-          if (attempt > 0)
-            await clock.sleep(exponentialBackoffMs(RETRY_MS_MIN, RETRY_MS_MAX, attempt), deadline.signal);
+          if (delayMs > 0) await clock.sleep(delayMs, deadline.signal);
         }
       }
     } finally {
@@ -143,11 +146,11 @@ class RemoteStore implements StoreClient {
     }
   }
 
-  /** A request is retried if it was certainly not applied, or is idempotent. */
-  #mayRepeat(method: { readonly repeatable: boolean }, connection: StoreConnection, error: unknown): boolean {
-    if (!(error instanceof StoreError) || this.#endpoints.closed) return false;
-    if (isStoreError(error, 'notLeader', 'noLeader', 'leaderChanged')) this.#endpoints.notLeader(connection);
-    if (isStoreError(error, 'notLeader', 'noLeader', 'unavailable')) return true;
-    return method.repeatable && isStoreError(error, 'leaderChanged', 'connectionLost', 'stopped');
+  #retryDelayMs(method: RequestKind, connection: StoreConnection, error: unknown, attempt: number): number | undefined {
+    if (!(error instanceof StoreError) || this.#endpoints.closed) return undefined;
+    if (isStoreError(error, 'notLeader', 'noLeader', 'leaderChanged', 'proposalDropped')) {
+      this.#endpoints.notLeader(connection);
+    }
+    return this.#endpoints.retryDelayMs(method, error, attempt);
   }
 }

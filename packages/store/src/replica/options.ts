@@ -3,9 +3,10 @@ import type { Raft } from '../raft/raft.ts';
 import type { NodeId, RaftConfig } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import type { Disk } from '../wal/disk.ts';
+import type { LeaderLoss, LeaderLossParts } from './leader-loss.ts';
 import type { Peers } from './peers.ts';
 
-export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuorum'> {
+export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuorum' | 'earlyElection'> {
   readonly clusterId: number;
   readonly memberId: NodeId;
   /**
@@ -34,6 +35,7 @@ export const replicaDefaults = {
   electionMs: 1000,
   preVote: true,
   checkQuorum: true,
+  earlyElection: true,
   quotaBytes: 2 * 1024 ** 3,
   snapshotCount: 10_000,
   keptEntries: 5_000,
@@ -41,6 +43,10 @@ export const replicaDefaults = {
 
 export interface ReplicaParts {
   readonly Raft?: typeof Raft | undefined;
+  /** @default RefuseAtOnce */
+  readonly LeaderLoss?: new (
+    parts: LeaderLossParts,
+  ) => LeaderLoss;
   readonly disk: Disk;
   /** Without them, all values and log entries stay in memory. */
   readonly files?: SlabFiles | undefined;

@@ -1,5 +1,4 @@
 import type { Mvcc } from '../mvcc/mvcc.ts';
-import type { Refusal } from '../mvcc/refusal.ts';
 import { Raft } from '../raft/raft.ts';
 import {
   type LogIndex,
@@ -7,7 +6,6 @@ import {
   NO_MEMBER,
   type NodeId,
   type Output,
-  type RefusalReason,
   raftDefaults,
   type SnapshotMeta,
   type Term,
@@ -18,8 +16,9 @@ import { Admission } from './admission.ts';
 import { Applier } from './applier.ts';
 import { BlockingWrites } from './blocking-writes.ts';
 import type { ClusterState } from './cluster-state.ts';
-import { type Command, type CommandResponse, encodeCommand, readProposalId } from './command.ts';
+import { type Command, type CommandResponse, encodeCommand } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
+import { type LeaderLoss, RefuseAtOnce } from './leader-loss.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
 import { LogWriter } from './log-writer.ts';
@@ -36,14 +35,6 @@ import { type Answer, Waiters } from './waiters.ts';
 
 /** Size limit of the entries kept before a snapshot. */
 const KEPT_BYTES_MAX = 64 << 20;
-const refusals: Readonly<Record<RefusalReason, Refusal>> = {
-  noLeader: { refused: 'noLeader' },
-  transferring: { refused: 'noLeader' },
-  tooManyUncommitted: { refused: 'tooManyRequests' },
-  tooManyReads: { refused: 'tooManyRequests' },
-  pendingChange: { refused: 'unhealthy', detail: 'another change of members is under way' },
-  impossibleChange: { refused: 'notEnoughStarted' },
-};
 /** Limits per event loop iteration, so that a long backlog after a start or pause does not block other work. */
 const APPLIED_ENTRIES_PER_TURN = 500;
 const APPLIED_BYTES_PER_TURN = 2 << 20;
@@ -70,6 +61,7 @@ export class Replica {
   /** Local proposals, completed when applied. The context is the command, which saves decoding it. */
   readonly #proposals: Waiters<CommandResponse, Command | undefined>;
   readonly #reads: ConsistentReads;
+  readonly #leaderLoss: LeaderLoss;
   readonly #applier: Applier;
   readonly #snapshotTransfers: SnapshotTransfers;
   readonly #admission: Admission;
@@ -89,7 +81,10 @@ export class Replica {
     parts.peers.setMembers(recovered.cluster);
     parts.peers.start({
       message: (message) => replica.#guard(() => replica.#step({ kind: 'message', message })),
-      connection: (peer, up) => replica.#guard(() => replica.#step({ kind: 'connection', peer, up })),
+      connection: (peer, up) => {
+        replica.#leaderLoss.connectionChanged(peer, up);
+        replica.#guard(() => replica.#step({ kind: 'connection', peer, up }));
+      },
       snapshot: (message, chunks) => replica.#snapshotTransfers.receive(message, chunks),
       isEmpty: () => replica.#raft.lastIndex === 0,
       rejected: (reason) => replica.#fatal(new Error(reason)),
@@ -126,11 +121,21 @@ export class Replica {
       electionTicks,
       preVote: options.preVote,
       checkQuorum: options.checkQuorum,
+      earlyElection: options.earlyElection,
       random: () => random.next(),
       files,
     };
     this.#raft = new (parts.Raft ?? Raft)(config, recovered.persisted);
     this.#known = { leader: NO_MEMBER, term: this.#raft.term, leading: false };
+    this.#leaderLoss = new (parts.LeaderLoss ?? RefuseAtOnce)({
+      raft: this.#raft,
+      proposals: this.#proposals,
+      reads: this.#reads,
+      clock,
+      electionMs,
+      counts: this.counts,
+      proposeAgain: (data) => this.#enqueue(data),
+    });
     this.#applier = new Applier(
       {
         options,
@@ -256,8 +261,7 @@ export class Replica {
     const sequence = this.#proposals.add(answered, command);
     const data = encodeCommand({ memberId: this.options.memberId, sequence }, command, encoded);
     release = this.#admission.enter(data.length);
-    this.#toPropose.push(data);
-    this.#scheduleFlush();
+    this.#enqueue(data);
   }
 
   /** Leader: proposes a validated membership change. `answer` is called as for `propose`. */
@@ -291,6 +295,11 @@ export class Replica {
     await this.#writer.stop();
     await this.#snapshotTransfers.close();
     await this.#wal.close();
+  }
+
+  #enqueue(data: Buffer): void {
+    this.#toPropose.push(data);
+    this.#scheduleFlush();
   }
 
   #scheduleFlush(): void {
@@ -351,16 +360,10 @@ export class Replica {
     this.#writer.add(output);
     for (const entry of output.apply) this.#applier.apply(entry);
     this.#reads.confirm(output.reads);
-    for (const { data, reason } of output.refused) {
-      this.counts.failedProposals++;
-      this.#proposals.answer(readProposalId(data).sequence, refusals[reason]);
-    }
-    for (const { context, reason } of output.refusedReads) {
-      this.#reads.refuse(context, refusals[reason]);
-    }
+    for (const { data, reason } of output.refused) this.#leaderLoss.proposalRefused(data, reason);
+    for (const { context, reason } of output.refusedReads) this.#leaderLoss.readRefused(context, reason);
   }
 
-  /** After a leader change, pending requests have an unknown outcome. They fail at once instead of timing out. */
   #checkLeaderChange(): void {
     const { leader, term } = this.#raft;
     const leading = this.isLeader;
@@ -370,10 +373,7 @@ export class Replica {
     if (leader !== NO_MEMBER && leader !== known.leader) this.counts.leaderChanges++;
     const cluster = this.options.clusterId.toString(16);
     this.#parts.logger.info({ cluster, leader, term, role: this.#raft.role }, 'leader changed');
-    if (known.leader !== NO_MEMBER) {
-      this.counts.failedProposals += this.#proposals.size;
-      this.#refuseAll('leaderChanged');
-    }
+    this.#leaderLoss.leaderChanged(known.leader);
     this.leases.restart(leading ? this.mvcc.leases.all() : []);
     if (leader === NO_MEMBER) return;
     this.#leaderWaiters.notify(leader);
@@ -386,7 +386,7 @@ export class Replica {
 
   #tick(): void {
     this.#step({ kind: 'tick' });
-    this.#proposals.refuseOverdue();
+    this.#proposals.refuseOverdue((sequence, startedMs) => this.#leaderLoss.timedOut(sequence, startedMs));
     this.#reads.refuseOverdue();
     if (this.isLeader) {
       for (const id of this.leases.takeExpired(this.options.electionMs)) {
@@ -422,8 +422,7 @@ export class Replica {
   #send(message: Message): void {
     if (message.kind === 'installSnapshot') void this.#snapshotTransfers.send(message);
     else if (!this.#parts.peers.send(message) && message.kind === 'propose') {
-      // The proposal was certainly not sent, so the client may retry at once.
-      for (const data of message.data) this.#proposals.answer(readProposalId(data).sequence, refusals.noLeader);
+      for (const data of message.data) this.#leaderLoss.notForwarded(data);
     }
   }
 

@@ -50,11 +50,12 @@ export class Waiters<T, C> {
   }
 
   /** Deadlines are in insertion order, so the scan stops at the first one in the future. */
-  refuseOverdue(): void {
+  refuseOverdue(refusalFor: (number: number, startedMs: number) => Refusal = () => ({ refused: 'timeout' })): void {
     const now = this.#clock.monotonicMs();
     for (const number of this.#byNumber.numbers()) {
-      if ((this.#byNumber.get(number)?.deadlineMs ?? 0) > now) return;
-      this.answer(number, { refused: 'timeout' });
+      const deadlineMs = this.#byNumber.get(number)?.deadlineMs ?? 0;
+      if (deadlineMs > now) return;
+      this.answer(number, refusalFor(number, deadlineMs - this.#timeoutMs));
     }
   }
 }

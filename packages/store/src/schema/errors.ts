@@ -6,6 +6,7 @@ export interface StoreErrorSpec {
   readonly outcome: 'none' | 'unknown';
 }
 
+const UNKNOWN = 2;
 const INVALID_ARGUMENT = 3;
 const DEADLINE_EXCEEDED = 4;
 const NOT_FOUND = 5;
@@ -38,6 +39,8 @@ export const storeErrors = {
   noLeader: spec('no leader', UNAVAILABLE),
   notLeader: spec('not leader', FAILED_PRECONDITION),
   leaderChanged: spec('leader changed', UNAVAILABLE, 'unknown'),
+  /** The leader is transferring its leadership. The message is Raft's own. */
+  proposalDropped: { message: 'raft proposal dropped', grpcCode: UNKNOWN, outcome: 'none' },
   stopped: spec('server stopped', UNAVAILABLE, 'unknown'),
   timeout: spec('request timed out', UNAVAILABLE, 'unknown'),
   /** The connection broke while a request was in flight. */
@@ -74,6 +77,18 @@ export const storeErrors = {
 
 export type StoreErrorKind = keyof typeof storeErrors;
 
+/** The details of a `timeout` that etcd has. */
+export const timeoutCauses = {
+  leaderFailure: 'possibly due to previous leader failure',
+  connectionLost: 'possibly due to connection lost',
+} as const;
+
+/** etcd's message for a timeout with one of `timeoutCauses`; undefined for any other error. */
+export function timeoutMessage(kind: StoreErrorKind, detail: string | undefined): string | undefined {
+  const hasCause = kind === 'timeout' && Object.values(timeoutCauses).some((cause) => cause === detail);
+  return hasCause ? `${storeErrors.timeout.message}, ${detail}` : undefined;
+}
+
 export interface StoreErrorDetails {
   readonly cause?: unknown;
   /** Appended to the message. */
@@ -93,7 +108,8 @@ export class StoreError extends Error {
 
   constructor(kind: StoreErrorKind, details: StoreErrorDetails = {}) {
     const { message = storeErrors[kind].message } = details;
-    super(details.detail === undefined ? message : `${message}: ${details.detail}`, { cause: details.cause });
+    const { detail, cause } = details;
+    super(detail === undefined ? message : (timeoutMessage(kind, detail) ?? `${message}: ${detail}`), { cause });
     this.kind = kind;
     this.outcome = storeErrors[kind].outcome;
     this.compactRevision = details.compactRevision;
@@ -107,6 +123,11 @@ export function isStoreErrorKind(text: string): text is StoreErrorKind {
 /** Whether `error` is a StoreError of one of `kinds`, or of any kind if none is given. */
 export function isStoreError(error: unknown, ...kinds: readonly StoreErrorKind[]): error is StoreError {
   return error instanceof StoreError && (kinds.length === 0 || kinds.includes(error.kind));
+}
+
+/** Whether gRPC would report the error with the code Unavailable. */
+export function isUnavailable(error: StoreError): boolean {
+  return storeErrors[error.kind].grpcCode === UNAVAILABLE;
 }
 
 function spec(message: string, grpcCode: number, outcome: 'none' | 'unknown' = 'none'): StoreErrorSpec {

@@ -35,7 +35,7 @@ export function listenForClients(
     (socket) => {
       socket.setNoDelay(true);
       socket.setKeepAlive(true, 30_000);
-      if (socket.alpnProtocol === GRPC_PROTOCOL) serveGrpc(socket, parts.grpc);
+      if (socket.alpnProtocol === GRPC_PROTOCOL) parts.admit(socket, () => serveGrpc(socket, parts.grpc));
       else if (socket.alpnProtocol === CLIENT_PROTOCOL) parts.serveFrames(socket);
       else pages.emit('connection', socket);
     },

@@ -33,6 +33,8 @@ export interface RunningMember {
   readonly cluster: MemberOperations;
   readonly health: Health;
   readonly grpc: EtcdApi;
+  /** Calls `serve` for a new connection as soon as the member serves clients, unless it has closed by then. */
+  admit(stream: ByteStream, serve: () => void): void;
   /** Serves the framed protocol on an authenticated connection. */
   serveFrames(stream: ByteStream): void;
 }

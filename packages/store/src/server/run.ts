@@ -3,6 +3,7 @@ import { parseInitialCluster } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { bugs } from './bugs.ts';
 import { checkFlags, type StoreFlags } from './flags.ts';
+import { failureParts } from './mitigations.ts';
 import type { StorePlatform } from './platform.ts';
 import { type StoreServer, startStoreServer } from './store-server.ts';
 
@@ -42,6 +43,7 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       metrics,
       faults,
       bugs: bugParts(bugs, values.bug, faults),
+      failures: failureParts(host),
       health: new Health(),
       platform,
     },

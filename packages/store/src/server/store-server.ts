@@ -14,11 +14,14 @@ import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
 import { clientPages } from '../service/pages.ts';
 import { Requests } from '../service/requests.ts';
+import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import type { WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
+import { ClientGate } from './client-gate.ts';
 import { FramedSession } from './framed-session.ts';
+import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
@@ -48,6 +51,8 @@ export interface StoreServerParts {
   readonly health: Health;
   readonly faults?: FaultInjector | undefined;
   readonly bugs?: BugParts;
+  /** By default the member has every mitigation. */
+  readonly failures?: FailureParts;
   readonly platform: StorePlatform;
 }
 
@@ -74,7 +79,7 @@ function bootstrap(
 
 /** Recovers a member, connects it to its peers and serves clients. If a step fails, everything opened is closed. */
 export async function startStoreServer(options: StoreServerOptions, parts: StoreServerParts): Promise<StoreServer> {
-  const { clock, random, logger, metrics, health, faults, bugs = {}, platform } = parts;
+  const { clock, random, logger, metrics, health, faults, bugs = {}, failures = failureParts({}), platform } = parts;
   const opened: (() => Promise<void>)[] = [];
   const close = async () => {
     for (const end of opened.splice(0).reverse()) await end();
@@ -102,17 +107,30 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       electionMs,
       preVote,
       checkQuorum,
+      earlyElection: failures.earlyElection,
       quotaBytes,
       snapshotCount,
       keptEntries,
     };
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
-      { disk, files, mayBlock, peers, clock, random, logger, onFatal: platform.onFatal, Raft: bugs.Raft },
+      {
+        disk,
+        files,
+        mayBlock,
+        peers,
+        clock,
+        random,
+        logger,
+        onFatal: platform.onFatal,
+        Raft: bugs.Raft,
+        LeaderLoss: failures.LeaderLoss,
+      },
       { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );
     if (bugs.read !== undefined) replica.read = bugs.read;
     opened.push(() => replica.close());
+    opened.push(() => failures.beforeStop(replica));
     opened.push(publishAttributes(replica, clock, options));
     addStoreMetrics(metrics, replica);
     health.addReady('leader', () => (replica.raft.leader === NO_MEMBER ? 'no leader' : undefined));
@@ -126,17 +144,21 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const onRequest = countRequests(metrics);
     const pages = clientPages(replica, health, metrics);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
+    const gate = new ClientGate(logger);
+    void failures.mayServe(replica).then(() => gate.open());
+    const openSession = (stream: ByteStream): void => {
+      const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest });
+      sessions.add(session);
+      stream.on('close', () => sessions.delete(session));
+    };
     const member: RunningMember = {
       replica,
       requests,
       cluster,
       health,
       grpc,
-      serveFrames(stream) {
-        const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest });
-        sessions.add(session);
-        stream.on('close', () => sessions.delete(session));
-      },
+      admit: (stream, serve) => gate.admit(stream, serve),
+      serveFrames: (stream) => gate.admit(stream, () => openSession(stream)),
     };
     const clients: Listener[] = [];
     opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));

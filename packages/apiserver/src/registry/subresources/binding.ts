@@ -45,7 +45,8 @@ export async function bind(context: RequestContext, pods: StoredKind): Promise<A
     name: podName,
   };
   const admitted = await registry.admission.admitPosted(attributes, binding);
-  const { entry } = await registry.objects.update(pods, info.namespace, podName, options, (current) => {
+  const update = { dryRun: options.dryRun, signal: context.signal };
+  const { entry } = await registry.objects.update(pods, info.namespace, podName, update, (current) => {
     checkPreconditions(pods, current, admitted, options.dryRun);
     return { kind: 'write', object: assigned(current.object() as Stored<Pod>, admitted, registry) };
   });

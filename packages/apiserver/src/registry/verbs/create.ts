@@ -114,6 +114,7 @@ export async function createObject(registry: Registry, creation: Creation): Prom
 
 async function createNamed(registry: Registry, creation: Creation, admitted: ApiObject, name: string): Promise<Entry> {
   const { storedKind, dryRun } = creation;
+  const signal = creation.context?.signal;
   const candidate = await prepareAndValidate(registry, creation, admitted, name);
   const allocated = await allocatorOf(registry, storedKind)?.allocate(candidate, undefined, dryRun);
   const object = allocated?.object ?? candidate;
@@ -122,9 +123,9 @@ async function createNamed(registry: Registry, creation: Creation, admitted: Api
     const complete = withoutResourceVersion(object, dryRun);
     const { converter } = creation.kind.custom ?? {};
     const storable = converter === undefined ? complete : await converter.toStored(complete);
-    return await registry.objects.create(storedKind, storable, dryRun).catch((error: unknown) => {
+    return await registry.objects.create(storedKind, storable, dryRun, signal).catch((error: unknown) => {
       if (!isTooLarge(error) || 'entries' in creation.managed) throw error;
-      return registry.objects.create(storedKind, withoutManagedFields(storable), dryRun);
+      return registry.objects.create(storedKind, withoutManagedFields(storable), dryRun, signal);
     });
   } catch (error) {
     if (!mayHaveHappened(error)) {

@@ -14,7 +14,7 @@ import { afterRemoval } from './after-removal.ts';
 import { type Deletion, readDeletion } from './delete-options.ts';
 import { isFinished, planDeletion } from './deletion-plan.ts';
 
-type RemovalContext = Pick<StoredContext, 'registry' | 'storedKind'>;
+type RemovalContext = Pick<StoredContext, 'registry' | 'storedKind'> & { readonly signal?: AbortSignal };
 
 const ORPHAN_WARNING =
   'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
@@ -60,9 +60,9 @@ export async function removeObject(
   name: string,
   deletion: Deletion,
 ): Promise<Updated> {
-  const { registry, storedKind } = context;
+  const { registry, storedKind, signal } = context;
   const { dryRun } = deletion;
-  let result = await registry.objects.update(storedKind, namespace, name, { dryRun }, (current) =>
+  let result = await registry.objects.update(storedKind, namespace, name, { dryRun, signal }, (current) =>
     decide(context, current, deletion),
   );
   const isGraceful = storedKind.strategy.gracefulDeletion !== undefined;

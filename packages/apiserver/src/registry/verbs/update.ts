@@ -61,7 +61,7 @@ export async function writeUpdate(
   next: (current: Entry) => DesiredObject,
   missing?: () => DesiredObject,
 ): Promise<Updated> {
-  const { registry, storedKind, info } = context;
+  const { registry, storedKind, info, signal } = context;
   const namespace = storedKind.namespaced ? info.namespace : '';
   const allocator = allocatorOf(registry, storedKind);
   let allocated: Allocated | undefined;
@@ -81,7 +81,8 @@ export async function writeUpdate(
     return dropsManagers && plan.kind === 'write' ? { ...plan, object: withoutManagedFields(plan.object) } : plan;
   };
   const createMissing = missing === undefined ? undefined : () => createOnUpdate(context, missing(), namespace, dryRun);
-  const write = () => registry.objects.update(storedKind, namespace, info.name, { dryRun, createMissing }, change);
+  const write = () =>
+    registry.objects.update(storedKind, namespace, info.name, { dryRun, createMissing, signal }, change);
   try {
     const updated = await write().catch((error: unknown) => {
       if (!isTooLarge(error) || !mayDropManagers) throw error;

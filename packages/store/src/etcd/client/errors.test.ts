@@ -6,7 +6,7 @@ it.each([
   [14, 'etcdserver: request timed out, possibly due to previous leader failure', 'timeout', 'unknown'],
   [14, 'etcdserver: leader changed', 'leaderChanged', 'unknown'],
   [14, 'etcdserver: no leader', 'noLeader', 'none'],
-  [2, 'raft proposal dropped', 'noLeader', 'none'],
+  [2, 'raft proposal dropped', 'proposalDropped', 'none'],
   [8, 'etcdserver: mvcc: database space exceeded', 'noSpace', 'none'],
   [8, 'grpc: received message larger than max (9 vs. 8)', 'requestTooLarge', 'none'],
   [7, 'etcdserver: permission denied', 'permissionDenied', 'none'],

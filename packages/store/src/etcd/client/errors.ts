@@ -24,14 +24,13 @@ export class CallFailed extends Error {
 const kinds = new Map<string, StoreErrorKind>(
   Object.entries(storeErrors).flatMap(([kind, { message }]) => (isStoreErrorKind(kind) ? [[message, kind]] : [])),
 );
-/** etcd returns this for a write on a member without a leader. Nothing was proposed. */
-kinds.set('raft proposal dropped', 'noLeader');
 
 /** Converts a failed gRPC call to the equivalent StoreError. */
 export function toStoreError(failure: CallFailed): StoreError {
   const { code, message, sent } = failure;
   if (code === 0) return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: failure, detail: message });
   const kind = kindOf(code, message);
+  if (kind === 'timeout') return new StoreError(kind, { cause: failure, message });
   const isKnown = kinds.get(message) === kind;
   return new StoreError(kind, isKnown ? { cause: failure } : { cause: failure, detail: message });
 }

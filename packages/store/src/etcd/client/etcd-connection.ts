@@ -32,7 +32,7 @@ export class EtcdConnection implements StoreConnection {
   readonly #watches = new Map<number, EtcdWatch>();
   readonly #watchEvents = new Map<number, WatchEvents>();
   readonly #onClose: () => void;
-  /** Derived from the member's version, which `leader` reads before the connection is used. */
+  /** Derived from the member's version, which the client asks for before it uses the connection. */
   #reportsInOrder = false;
   #touching = false;
   #touchAgain = false;
@@ -74,6 +74,8 @@ export class EtcdConnection implements StoreConnection {
       const answer = await this.#channel.unary(method.path, method.request, request, response, signal);
       const refused = method.etcdRefusal?.(answer);
       if (refused !== undefined) throw new StoreError(refused);
+      if (method.kind === methods.status.kind)
+        this.#reportsInOrder = reportsProgressInOrder((answer as StatusResponse).version);
       return answer;
     } catch (error) {
       throw error instanceof CallFailed ? toStoreError(error) : error;
@@ -86,7 +88,6 @@ export class EtcdConnection implements StoreConnection {
     const untilMs = this.#clock.monotonicMs() + LEADER_WAIT_MS;
     for (;;) {
       const status = await this.call(methods.status, {}, signal);
-      this.#reportsInOrder = reportsProgressInOrder(status.version);
       const hasNewLeader = status.leader !== 0 && status.leader !== not;
       if (hasNewLeader || this.#clock.monotonicMs() >= untilMs) return status;
       await this.#clock.sleep(LEADER_POLL_MS, signal);

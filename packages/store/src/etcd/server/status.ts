@@ -1,5 +1,5 @@
 import type { Refusal } from '../../mvcc/refusal.ts';
-import { storeErrors } from '../../schema/errors.ts';
+import { storeErrors, timeoutMessage } from '../../schema/errors.ts';
 
 /** The gRPC status codes that the transport uses. Those of store errors are in `schema/errors.ts`. */
 export const grpcCodes = {
@@ -23,7 +23,8 @@ export const OK: GrpcStatus = { code: grpcCodes.ok, message: '' };
  * etcd's clients map exact messages to typed errors, so details are appended only to errors that etcd does not have.
  */
 export function toGrpcStatus({ refused, detail }: Refusal): GrpcStatus {
-  const { grpcCode: code, message } = storeErrors[refused];
+  const code = storeErrors[refused].grpcCode;
+  const message = timeoutMessage(refused, detail) ?? storeErrors[refused].message;
   const allowsDetail = refused === 'invalidArgument' || refused === 'unavailable' || refused === 'unimplemented';
   return { code, message: allowsDetail && detail !== undefined ? `${message}: ${detail}` : message };
 }

@@ -1,0 +1,85 @@
+// Upstream: etcd, client/v3 (retry_interceptor.go, retry.go), and gRPC's round_robin balancer.
+import { isStoreError, isUnavailable, StoreError } from '../schema/errors.ts';
+import { requests } from '../schema/frames.ts';
+import type { StoreConnection } from '../transport/connection.ts';
+import type { Endpoints, EndpointsParts, RequestKind } from './endpoints.ts';
+import { Subchannel } from './subchannel.ts';
+
+const ATTEMPTS_MAX = 100;
+/** The pause after a quorum of members has failed a request. */
+const RETRY_MS = 25;
+const RETRY_JITTER = 0.1;
+
+/**
+ * Sends requests to all connected members in turn, as etcd's client does. It does not know which one leads, and it
+ * takes no member out of the turn for being slow or having no leader: only a closed connection does that.
+ */
+export class RoundRobin implements Endpoints {
+  readonly #parts: EndpointsParts;
+  readonly #stop = new AbortController();
+  readonly #subchannels: readonly Subchannel[];
+  /** Requests that wait for any connection. Each has a deadline. */
+  readonly #waiting = new Set<() => void>();
+  #turn: number;
+
+  constructor(parts: EndpointsParts) {
+    this.#parts = parts;
+    this.#turn = parts.random.integer(parts.endpoints.length);
+    this.#subchannels = parts.endpoints.map((endpoint) => new Subchannel(parts, endpoint, () => this.#wake()));
+    for (const subchannel of this.#subchannels) void subchannel.run(this.#stop.signal);
+  }
+
+  get closed(): boolean {
+    return this.#stop.signal.aborted;
+  }
+
+  async connection(signal: AbortSignal): Promise<StoreConnection> {
+    for (;;) {
+      this.#stop.signal.throwIfAborted();
+      signal.throwIfAborted();
+      const ready = this.#subchannels.flatMap((subchannel) => subchannel.ready ?? []);
+      const next = ready[this.#turn++ % ready.length];
+      if (next !== undefined) return next;
+      await this.#change(signal);
+    }
+  }
+
+  notLeader(): void {}
+
+  retryDelayMs(method: RequestKind, error: StoreError, attempt: number): number | undefined {
+    if (attempt + 1 >= ATTEMPTS_MAX || !mayRepeat(method, error)) return undefined;
+    const { endpoints, random } = this.#parts;
+    const quorum = Math.floor(endpoints.length / 2) + 1;
+    return (attempt + 1) % quorum === 0 ? RETRY_MS * (1 + RETRY_JITTER * (2 * random.next() - 1)) : 0;
+  }
+
+  close(): void {
+    this.#stop.abort(new StoreError('unavailable', { detail: 'the client is closed' }));
+    this.#wake();
+  }
+
+  /** Resolves when a member has connected, the client is closed or the signal aborts. */
+  #change(signal: AbortSignal): Promise<void> {
+    return new Promise((resolve) => {
+      const done = (): void => {
+        this.#waiting.delete(done);
+        signal.removeEventListener('abort', done);
+        resolve();
+      };
+      this.#waiting.add(done);
+      signal.addEventListener('abort', done);
+    });
+  }
+
+  #wake(): void {
+    for (const done of [...this.#waiting]) done();
+  }
+}
+
+function mayRepeat({ kind, repeatable }: RequestKind, error: StoreError): boolean {
+  // The request was never sent, or the member held it for want of a leader until its own deadline.
+  if (isStoreError(error, 'unavailable', 'deadline')) return true;
+  // A second grant only leaves an unused lease, which expires.
+  const isHarmless = repeatable || kind === requests.leaseGrant || kind === requests.leaseRevoke;
+  return isHarmless && isUnavailable(error);
+}

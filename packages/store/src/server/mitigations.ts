@@ -1,0 +1,27 @@
+import { isMitigated, type Mitigated } from '@wherry/daemon';
+import { RefuseAtOnce, WaitForTimeout } from '../replica/leader-loss.ts';
+import type { ReplicaParts } from '../replica/options.ts';
+import type { Replica } from '../replica/replica.ts';
+import { caughtUp, handOverLeadership } from './start-and-stop.ts';
+
+/** The parts of a member that its mitigations replace. */
+export interface FailureParts {
+  readonly earlyElection: boolean;
+  readonly LeaderLoss: NonNullable<ReplicaParts['LeaderLoss']>;
+  /** Resolves when a member that has just started may serve clients. */
+  readonly mayServe: (replica: Replica) => Promise<void>;
+  readonly beforeStop: (replica: Replica) => Promise<void>;
+}
+
+const atOnce = (): Promise<void> => Promise.resolve();
+
+export function failureParts(host: Mitigated): FailureParts {
+  const earlyElection = isMitigated(host, 'early-election');
+  const leaderOnly = isMitigated(host, 'leader-only');
+  return {
+    earlyElection,
+    LeaderLoss: leaderOnly ? RefuseAtOnce : WaitForTimeout,
+    mayServe: leaderOnly ? atOnce : caughtUp,
+    beforeStop: earlyElection ? atOnce : handOverLeadership,
+  };
+}
