@@ -32,8 +32,8 @@ export function encryptedStorage(
     create: (key, value, options) => storage.create(key, sealed(key, value), options).then(outcome),
     update: (key, value, revision, options) => storage.update(key, sealed(key, value), revision, options).then(outcome),
     delete: (key, revision, options) => storage.delete(key, revision, options).then(outcome),
-    watch(prefix, startRevision, signal) {
-      const watch = storage.watch(prefix, startRevision, signal);
+    watch(prefix, startRevision, signal, options) {
+      const watch = storage.watch(prefix, startRevision, signal, options);
       return {
         requestProgress: () => watch.requestProgress(),
         async *[Symbol.asyncIterator]() {

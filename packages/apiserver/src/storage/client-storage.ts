@@ -23,6 +23,7 @@ import {
   type StorageWatch,
   type StoredList,
   type StoredValue,
+  type WatchOptions,
   type WriteOptions,
   type WriteOutcome,
 } from './storage.ts';
@@ -167,10 +168,10 @@ export class ClientStorage implements Storage {
     return current === undefined ? { done: false } : { done: false, current: this.#toStoredValue(current) };
   }
 
-  watch(prefix: string, startRevision: number, signal: AbortSignal): StorageWatch {
+  watch(prefix: string, startRevision: number, signal: AbortSignal, options: WatchOptions = {}): StorageWatch {
     const inStore = this.#keys.inStore(prefix);
     const watch = this.#client.watch(
-      { key: inStore, rangeEnd: prefixEnd(inStore), startRevision, progressNotify: true },
+      { key: inStore, rangeEnd: prefixEnd(inStore), startRevision, progressNotify: true, ...options },
       { signal, progressKey: this.#keys.inStore(PROGRESS_KEY) },
     );
     const keys = this.#keys;

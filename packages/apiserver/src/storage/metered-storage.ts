@@ -9,6 +9,7 @@ import type {
   StorageWatch,
   StoredList,
   StoredValue,
+  WatchOptions,
   WriteOptions,
   WriteOutcome,
 } from './storage.ts';
@@ -79,8 +80,8 @@ export class MeteredStorage implements Storage {
     return this.#measured('delete', key, this.#storage.delete(key, expectedRevision, options));
   }
 
-  watch(prefix: string, startRevision: number, signal: AbortSignal): StorageWatch {
-    return this.#storage.watch(prefix, startRevision, signal);
+  watch(prefix: string, startRevision: number, signal: AbortSignal, options?: WatchOptions): StorageWatch {
+    return this.#storage.watch(prefix, startRevision, signal, options);
   }
 
   compact(revision: number): Promise<void> {

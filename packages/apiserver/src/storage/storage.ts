@@ -17,7 +17,7 @@ export interface Storage {
    * Whole revisions in order from `startRevision` on. Ends when the signal aborts.
    * @throws StorageError 'compacted'
    */
-  watch(prefix: string, startRevision: number, signal: AbortSignal): StorageWatch;
+  watch(prefix: string, startRevision: number, signal: AbortSignal, options?: WatchOptions): StorageWatch;
   compact(revision: number): Promise<void>;
   /**
    * Every API server calls this once per interval. The first one compacts up to the revision of the previous interval;
@@ -45,6 +45,11 @@ export interface ListOptions extends ReadOptions {
 export interface WriteOptions extends ReadOptions {
   /** The store deletes the key after this time. */
   readonly ttlSeconds?: number | undefined;
+}
+
+export interface WatchOptions {
+  /** The watch fails with 'unavailable' while its member has no leader, instead of waiting for one. */
+  readonly requireLeader?: boolean;
 }
 
 export interface StoredValue {

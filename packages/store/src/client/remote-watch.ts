@@ -11,7 +11,7 @@ const REOPEN_MS = 50;
 
 /**
  * A watch that survives reconnects by resuming after the last delivered revision, on any member. It ends only on errors
- * that a retry cannot fix.
+ * that a retry cannot fix, and on `noLeader` if it requires a leader.
  */
 export class RemoteWatch implements StoreWatch {
   readonly #endpoints: Endpoints;
@@ -113,7 +113,7 @@ export class RemoteWatch implements StoreWatch {
     this.#attached = undefined;
     if (this.#stop.signal.aborted) return;
     if (isStoreError(error, 'noLeader') && attached !== undefined) this.#endpoints.notLeader(attached.connection);
-    if (!isStoreError(error, 'connectionLost', 'unavailable', 'tooManyRequests', 'noLeader')) {
+    if (!this.#mayReopen(error)) {
       this.#fail(error);
       return;
     }
@@ -127,6 +127,11 @@ export class RemoteWatch implements StoreWatch {
       return;
     }
     await this.#open();
+  }
+
+  #mayReopen(error: StoreError): boolean {
+    if (error.kind === 'noLeader') return this.#request.requireLeader !== true;
+    return isStoreError(error, 'connectionLost', 'unavailable', 'tooManyRequests');
   }
 
   #fail(error: unknown): void {

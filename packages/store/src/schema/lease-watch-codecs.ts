@@ -39,6 +39,7 @@ const NO_LEASE = 0 as LeaseId;
 export const nothing = message<object>({}, {});
 
 /** etcd's WatchCreateRequest. */
+/** etcd ignores `requireLeader` (field 100), and takes it from the metadata of the call. */
 export const watchRequest = message<WatchRequest>(
   {
     key: [1, bytes()],
@@ -47,6 +48,7 @@ export const watchRequest = message<WatchRequest>(
     progressNotify: [4, bool],
     filters: [5, list(5, { ...choice<'noPut' | 'noDelete'>(['noPut', 'noDelete']), skip: () => false })],
     prevKv: [6, bool],
+    requireLeader: [100, bool],
   },
   { key: EMPTY },
 );

@@ -180,6 +180,11 @@ export interface WatchRequest extends KeySelection {
   readonly progressNotify?: boolean;
   /** Leave these kinds of events out. */
   readonly filters?: readonly ('noPut' | 'noDelete')[];
+  /**
+   * As clientv3.WithRequireLeader: the watch fails with `noLeader` if its member has no leader when it opens, or has had
+   * none for three election timeouts. By default the client opens it again instead.
+   */
+  readonly requireLeader?: boolean;
 }
 
 /**

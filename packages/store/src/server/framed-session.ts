@@ -2,6 +2,7 @@ import type { Clock, Logger } from '@wherry/daemon';
 import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { checkKey } from '../mvcc/validate.ts';
+import { NO_MEMBER } from '../raft/types.ts';
 import type { Command, CommandResponse } from '../replica/command.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer } from '../replica/waiters.ts';
@@ -224,7 +225,9 @@ export class FramedSession {
   #createWatch(id: number, payload: Buffer): void {
     const request = watchRequest.read(new ByteReader(payload));
     const refusal = checkKey(request);
+    const lacksLeader = request.requireLeader === true && this.#parts.replica.raft.leader === NO_MEMBER;
     if (refusal !== undefined) this.#refuse(id, refusal);
+    else if (lacksLeader) this.#refuse(id, { refused: 'noLeader' });
     else if (this.#watches.has(id)) this.#refuse(id, { refused: 'invalidArgument', detail: `watch ${id} exists` });
     else if (this.#hasTooManyWatches()) this.#refuse(id, { refused: 'tooManyRequests' });
     else {
