@@ -56,7 +56,12 @@ const full: Queue = [
   ...simulations,
   {
     name: 'scenarios',
-    ...among('control-plane', ['scenarios/dual-stack', 'scenarios/servers', 'scenarios/workloads']),
+    ...among('control-plane', [
+      'scenarios/api-server',
+      'scenarios/dual-stack',
+      'scenarios/servers',
+      'scenarios/workloads',
+    ]),
   },
   { name: 'replay', ...among('control-plane', ['replay']) },
   identityOracle,

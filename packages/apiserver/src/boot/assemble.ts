@@ -56,6 +56,7 @@ import type { Storage } from '../storage/storage.ts';
 import { WebhookClient } from '../webhook-client/webhook-client.ts';
 import { componentProbes } from './component-probes.ts';
 import type { Login } from './login-flags.ts';
+import type { FailureParts } from './mitigations.ts';
 import type { CorePlatform } from './platform.ts';
 import { registerServerMetrics } from './server-metrics.ts';
 
@@ -69,6 +70,7 @@ export interface ApiserverOptions extends Login {
   /** Absent without --enable-fault-injection. */
   readonly faults?: FaultRegistry | undefined;
   readonly bugs?: Partial<ConsistencyRules>;
+  readonly parts: FailureParts;
   readonly tokens: TokenOptions;
   /** Undefined: this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
@@ -110,9 +112,9 @@ export interface Apiserver extends ControllerContext {
 
 /** Wires the components together. */
 export function assemble(options: ApiserverOptions): Apiserver {
-  const { storage, clock, random, logger, metrics, faults, platform } = options;
+  const { storage, clock, random, logger, metrics, faults, platform, parts } = options;
   const { defer, compression } = platform;
-  const watchCache = new WatchCache({ storage, clock, logger, faults, defer, compression });
+  const watchCache = new WatchCache({ rules: parts.cache, storage, clock, logger, faults, defer, compression });
   const reader = new ObjectReader(watchCache);
   const kinds = new KindTable({ watchCache, reader, eventTtlSeconds: options.eventTtlSeconds });
   const objects = new ObjectStore(storage, watchCache, faults);

@@ -2,8 +2,7 @@ import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
 import { expect, test } from 'vitest';
 import { ClientStorage } from '../storage/client-storage.ts';
-import { startTestServer } from '../testing/test-server.ts';
-import { bootstrap } from './bootstrap.ts';
+import { bootstrap, startTestServer } from '../testing/test-server.ts';
 
 const target = '/api/v1/namespaces/default/services/kubernetes';
 const setUp = {

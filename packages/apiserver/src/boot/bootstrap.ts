@@ -18,6 +18,7 @@ import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.t
 import { forEachConcurrently } from '../registry/concurrently.ts';
 import type { Apiserver } from './assemble.ts';
 import { extensionAuthentication, kubernetesService, serviceCidr, systemNamespaces } from './bootstrap-objects.ts';
+import type { BootstrapHookName } from './post-start-hooks.ts';
 import { reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 
 export interface BootstrapOptions {
@@ -35,23 +36,70 @@ const RBAC = 'rbac.authorization.k8s.io';
 type Step = () => Promise<unknown>;
 const runSteps = (steps: readonly Step[]): Promise<void> => forEachConcurrently(steps, (step) => step());
 
-/** Creates or reconciles the objects that every cluster needs. Safe on every start, and on several servers at once. */
-export async function bootstrap(server: Apiserver, options: BootstrapOptions): Promise<void> {
+/** One of upstream's post-start hooks that write objects. */
+export interface BootstrapHook {
+  readonly name: BootstrapHookName;
+  /** Upstream's pause between attempts. */
+  readonly retryMs: number;
+  /** Upstream exits with this error if the hook has not succeeded in time. Other hooks do not delay its readiness. */
+  readonly deadline?: { readonly ms: number; readonly error: string };
+  run(): Promise<void>;
+}
+
+const TIMED_OUT = 'timed out waiting for the condition';
+
+/**
+ * The hooks that create or reconcile the objects that every cluster needs. They are safe on every start, and on several
+ * servers at once.
+ */
+export function bootstrapHooks(
+  server: Apiserver,
+  options: BootstrapOptions,
+): { readonly first: BootstrapHook; readonly others: readonly BootstrapHook[] } {
   const { registry, kinds } = server;
-  const create =
-    (group: string, resource: string, object: ApiObject): Step =>
-    () =>
-      createIfMissing(registry, kinds, group, resource, object);
-  await runSteps(systemNamespaces.map((namespace) => create('', 'namespaces', namespace)));
+  const createAll = (group: string, resource: string, objects: readonly ApiObject[]): Promise<void> =>
+    runSteps(objects.map((object) => () => createIfMissing(registry, kinds, group, resource, object)));
   const ranges = parseServiceRanges(options.serviceRange);
-  await runSteps([
-    ...rbacSteps(server, options.authorizationModes),
-    ...flowControlSteps(server),
-    ...systemPriorityClasses.map((item) => create('scheduling.k8s.io', 'priorityclasses', item)),
-    () => ensureService(server, kubernetesService(addressAt(ranges[0], 1), options.securePort)),
-    () => ensureServiceCidr(server, serviceCidr(ranges.map(({ cidr }) => cidr))),
-    () => ensureAuthenticationConfigMap(server, options),
-  ]);
+  const first: BootstrapHook = {
+    name: 'start-system-namespaces-controller',
+    retryMs: 60_000,
+    run: () => createAll('', 'namespaces', systemNamespaces),
+  };
+  const others: BootstrapHook[] = [
+    {
+      name: 'rbac/bootstrap-roles',
+      retryMs: 1_000,
+      deadline: { ms: 30_000, error: `unable to initialize roles: ${TIMED_OUT}` },
+      run: () => runSteps(rbacSteps(server, options.authorizationModes)),
+    },
+    {
+      name: 'scheduling/bootstrap-system-priority-classes',
+      retryMs: 1_000,
+      deadline: { ms: 30_000, error: `unable to add default system priority classes: ${TIMED_OUT}` },
+      run: () => createAll('scheduling.k8s.io', 'priorityclasses', systemPriorityClasses),
+    },
+    {
+      name: 'priority-and-fairness-config-producer',
+      retryMs: 1_000,
+      deadline: { ms: 300_000, error: `unable to initialize APF bootstrap configuration: ${TIMED_OUT}` },
+      run: () => runSteps(flowControlSteps(server)),
+    },
+    {
+      name: 'bootstrap-controller',
+      retryMs: 10_000,
+      run: () =>
+        runSteps([
+          () => ensureService(server, kubernetesService(addressAt(ranges[0], 1), options.securePort)),
+          () => ensureServiceCidr(server, serviceCidr(ranges.map(({ cidr }) => cidr))),
+        ]),
+    },
+    {
+      name: 'start-cluster-authentication-info-controller',
+      retryMs: 60_000,
+      run: () => ensureAuthenticationConfigMap(server, options),
+    },
+  ];
+  return { first, others };
 }
 
 function rbacSteps(server: Apiserver, modes: readonly string[]): readonly Step[] {

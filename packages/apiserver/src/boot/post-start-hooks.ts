@@ -1,63 +1,66 @@
 import type { Clock, Health } from '@wherry/daemon';
 
 /**
- * The post-start hooks that upstream lists in its health checks, where scripts look for them. Two steps cover all of
- * them here: loading the watch cache and creating the bootstrap objects. Some hooks were renamed between releases, so
- * both names are listed.
+ * The post-start hooks that upstream lists in its health checks, where scripts look for them, and for which loading the
+ * watch cache stands here. Some hooks were renamed between releases, so both names are listed.
  */
-const hooks = {
-  loaded: [
-    'poststarthook/start-apiserver-admission-initializer',
-    'poststarthook/start-kube-apiserver-admission-initializer',
-    'poststarthook/generic-apiserver-start-informers',
-    'poststarthook/priority-and-fairness-config-consumer',
-    'poststarthook/priority-and-fairness-filter',
-    'poststarthook/storage-object-count-tracker-hook',
-    'poststarthook/start-apiextensions-informers',
-    'poststarthook/start-apiextensions-controllers',
-    'poststarthook/crd-informer-synced',
-    'poststarthook/start-kube-aggregator-informers',
-    'poststarthook/apiservice-registration-controller',
-    'poststarthook/apiservice-status-available-controller',
-    'poststarthook/apiservice-status-local-available-controller',
-    'poststarthook/apiservice-status-remote-available-controller',
-    'poststarthook/apiservice-discovery-controller',
-    'poststarthook/apiservice-openapi-controller',
-    'poststarthook/apiservice-openapiv3-controller',
-    'poststarthook/kube-apiserver-autoregistration',
-    'autoregister-completion',
-  ],
-  bootstrapped: [
-    'poststarthook/start-system-namespaces-controller',
-    'poststarthook/start-cluster-authentication-info-controller',
-    'poststarthook/start-service-ip-repair-controllers',
-    'poststarthook/rbac/bootstrap-roles',
-    'poststarthook/scheduling/bootstrap-system-priority-classes',
-    'poststarthook/priority-and-fairness-config-producer',
-    'poststarthook/bootstrap-controller',
-  ],
-} as const;
+const loadingHooks = [
+  'poststarthook/start-apiserver-admission-initializer',
+  'poststarthook/start-kube-apiserver-admission-initializer',
+  'poststarthook/generic-apiserver-start-informers',
+  'poststarthook/priority-and-fairness-config-consumer',
+  'poststarthook/priority-and-fairness-filter',
+  'poststarthook/storage-object-count-tracker-hook',
+  'poststarthook/start-apiextensions-informers',
+  'poststarthook/start-apiextensions-controllers',
+  'poststarthook/crd-informer-synced',
+  'poststarthook/start-kube-aggregator-informers',
+  'poststarthook/apiservice-registration-controller',
+  'poststarthook/apiservice-status-available-controller',
+  'poststarthook/apiservice-status-local-available-controller',
+  'poststarthook/apiservice-status-remote-available-controller',
+  'poststarthook/apiservice-discovery-controller',
+  'poststarthook/apiservice-openapi-controller',
+  'poststarthook/apiservice-openapiv3-controller',
+  'poststarthook/kube-apiserver-autoregistration',
+  'autoregister-completion',
+  'poststarthook/start-service-ip-repair-controllers',
+];
 
-type Step = keyof typeof hooks;
+/** The hooks of bootstrap.ts. */
+export const bootstrapHookNames = [
+  'start-system-namespaces-controller',
+  'start-cluster-authentication-info-controller',
+  'rbac/bootstrap-roles',
+  'scheduling/bootstrap-system-priority-classes',
+  'priority-and-fairness-config-producer',
+  'bootstrap-controller',
+] as const;
+
+export type BootstrapHookName = (typeof bootstrapHookNames)[number];
 
 /** Reports startup progress as health checks. */
 export class PostStartHooks {
-  readonly #done = new Set<Step>();
+  readonly #done = new Set<string>();
 
   /** @param livezGraceMs how long `/livez` ignores unfinished hooks */
   constructor(health: Health, clock: Clock, livezGraceMs: number) {
     const startedMs = clock.monotonicMs();
-    for (const step of ['loaded', 'bootstrapped'] as const) {
-      const ready = () => (this.#done.has(step) ? undefined : 'not finished');
+    for (const check of [...loadingHooks, ...bootstrapHookNames.map(checkOf)]) {
+      const ready = () => (this.#done.has(check) ? undefined : 'not finished');
       const live = () => (clock.monotonicMs() - startedMs < livezGraceMs ? undefined : ready());
-      for (const name of hooks[step]) {
-        health.addLive(name, live);
-        health.addReady(name, ready);
-      }
+      health.addLive(check, live);
+      health.addReady(check, ready);
     }
   }
 
-  finish(step: Step): void {
-    this.#done.add(step);
+  loaded(): void {
+    for (const check of loadingHooks) this.#done.add(check);
+  }
+
+  finish(hook: BootstrapHookName): void {
+    this.#done.add(checkOf(hook));
   }
 }
+
+const checkOf = (hook: string): string => `poststarthook/${hook}`;

@@ -1,7 +1,6 @@
 import type { ClusterRole, ClusterRoleBinding } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import { startTestServer } from '../testing/test-server.ts';
-import { bootstrap } from './bootstrap.ts';
+import { bootstrap, startTestServer } from '../testing/test-server.ts';
 import { reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 
 const autoUpdate = 'rbac.authorization.kubernetes.io/autoupdate';

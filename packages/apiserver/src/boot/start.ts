@@ -1,26 +1,28 @@
-import { bugParts, Health, type Host, pause } from '@wherry/daemon';
+import { bugParts, Health, type Host } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { Auditor } from '../audit/auditor.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
+import type { Handle } from '../request/exchange.ts';
 import type { Storage } from '../storage/storage.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
-import { bootstrap } from './bootstrap.ts';
+import { bootstrapHooks } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { loginFromFlags } from './login.ts';
 import type { Login } from './login-flags.ts';
+import { type FailureParts, failurePartsOf } from './mitigations.ts';
 import type { ApiserverPlatform } from './platform.ts';
 import { PostStartHooks } from './post-start-hooks.ts';
-import { StartupGate } from './startup-gate.ts';
+import { StartupFailure } from './startup.ts';
 import { connectStorage } from './store-client.ts';
 import { StoreHealth } from './store-health.ts';
 
-/** Pause between attempts to load from or bootstrap the store. */
-const STORE_RETRY_MS = 100;
+/** The exit code of klog.Fatalf, with which upstream gives up. */
+const FATAL_EXIT_CODE = 255;
 
 interface StartOptions {
   readonly flags: ApiserverFlags;
@@ -30,7 +32,7 @@ interface StartOptions {
 }
 
 /**
- * Starts an API server. It listens at once, with /readyz listing what is pending, and is ready after bootstrap.
+ * Starts an API server. Once it listens, /readyz lists what is pending, and it is ready after its post-start hooks.
  * @returns its health checks
  */
 export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
@@ -40,55 +42,83 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const options = { ...plain, storage };
   const { scope, logger } = host;
   checkFamilies(flags);
+  const parts = failurePartsOf(host);
   const health = new Health();
   const files = await readFiles(flags, platform.readFile);
   const auditor = await startAudit(flags, host, platform);
   const login = await loginFromFlags(flags, host, platform);
-  const server = assembleFromFlags(options, files, health, auditor, login);
+  const server = assembleFromFlags(options, parts, files, health, auditor, login);
   if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
+  addHealthChecks(health, options, () => parts.isSynced(server.watchCache));
+  scope.onClose(() => storage.close());
+  try {
+    await parts.startup.beforeListening(storage, host);
+  } catch (error) {
+    giveUp(error, host);
+    return health;
+  }
+  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
+  const http = await listen(parts.gate.guard(server.handle), options, files);
+  scope.onClose(() => http.close());
+  const { port } = http.address;
+  const { first, others } = bootstrapHooks(server, {
+    serviceRange: flags['service-cluster-ip-range'],
+    securePort: port,
+    clientAuthority: files.clientAuthority,
+    frontProxy: files.frontProxy,
+    authorizationModes: login.authorizationModes,
+  });
+  logger.info({ address: http.address }, 'listening');
+  const load = async (): Promise<void> => {
+    await loadFromStore(server, scope);
+    hooks.loaded();
+    parts.gate.loaded();
+  };
+  scope.run('start', async () => {
+    try {
+      await parts.startup.afterListening({ load, first, others, finished: ({ name }) => hooks.finish(name) }, host);
+    } catch (error) {
+      return giveUp(error, host);
+    }
+    parts.gate.bootstrapped();
+    logger.info({ revision: server.watchCache.revision }, 'ready');
+    const address = flags['advertise-address'];
+    runBackground(server, host, { storage, address, port, compactEveryMs: flags['etcd-compaction-interval'] });
+  });
+  return health;
+}
+
+function giveUp(error: unknown, host: Host): void {
+  if (!(error instanceof StartupFailure)) throw error;
+  host.exit(FATAL_EXIT_CODE, error.message);
+}
+
+function addHealthChecks(health: Health, { flags, host, storage }: StartOptions, isSynced: () => boolean): void {
   const storeHealth = new StoreHealth(storage, host.clock);
   // Always healthy: logging is synchronous, and a process that cannot log exits.
   health.addLive('log', () => undefined);
   health.addLive('etcd', () => storeHealth.live(flags['etcd-healthcheck-timeout']));
   health.addReady('etcd', () => storeHealth.ready(flags['etcd-readycheck-timeout']));
-  health.addReady('informer-sync', () => (server.watchCache.live ? undefined : 'the watch on the store does not run'));
-  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
-  health.addReady('shutdown', () => (scope.signal.aborted ? 'process is shutting down' : undefined));
+  health.addReady('informer-sync', () => (isSynced() ? undefined : 'the watch on the store does not run'));
+  health.addReady('shutdown', () => (host.scope.signal.aborted ? 'process is shutting down' : undefined));
+}
+
+function listen(handle: Handle, { flags, host, platform }: StartOptions, files: Files) {
   const handshakeErrors = host.metrics.counter(
     'apiserver_tls_handshake_errors_total',
     "Number of requests dropped with 'TLS handshake error from' error",
   );
-  const gate = new StartupGate(host.clock);
-  const http = await platform.listen({
-    handle: gate.guard(server.handle),
+  return platform.listen({
+    handle,
     host: flags['bind-address'],
     port: flags['secure-port'],
     certificate: files.certificate,
     key: files.key,
     authorities: { clients: files.clientAuthority, frontProxy: files.frontProxy?.authority },
     clock: host.clock,
-    logger,
+    logger: host.logger,
     onHandshakeError: () => handshakeErrors.inc(),
   });
-  scope.onClose(() => storage.close());
-  scope.onClose(() => http.close());
-  logger.info({ address: http.address }, 'listening');
-  scope.run('start', async (signal) => {
-    await loadWithRetry(server, options, signal);
-    hooks.finish('loaded');
-    gate.loaded();
-    await bootstrapWithRetry(server, options, http.address.port, files, login, signal);
-    hooks.finish('bootstrapped');
-    gate.bootstrapped();
-    logger.info({ revision: server.watchCache.revision }, 'ready');
-    runBackground(server, host, {
-      storage,
-      address: flags['advertise-address'],
-      port: http.address.port,
-      compactEveryMs: flags['etcd-compaction-interval'],
-    });
-  });
-  return health;
 }
 
 async function encryptionFromFlags({ flags, host, storage, platform }: StartOptions): Promise<Encryption | undefined> {
@@ -108,6 +138,7 @@ function checkFamilies(flags: ApiserverFlags): void {
 
 function assembleFromFlags(
   options: StartOptions,
+  parts: FailureParts,
   files: Files,
   health: Health,
   auditor: Auditor | undefined,
@@ -125,6 +156,7 @@ function assembleFromFlags(
     logger: host.logger,
     metrics: host.metrics,
     faults: host.faults?.registry,
+    parts,
     bugs: bugParts(bugs, flags.bug, host.faults),
     health,
     tokens: {
@@ -169,52 +201,4 @@ function assembleFromFlags(
     serverAddress: formatHostPort(flags['advertise-address'], flags['secure-port']),
     platform,
   });
-}
-
-/** Retries until the store is reachable, since it may start after this server. */
-async function loadWithRetry(server: Apiserver, { host }: StartOptions, signal: AbortSignal): Promise<void> {
-  const { scope, clock, logger } = host;
-  // A request to an unreachable store lasts as long as a shutdown may take, so a shutdown does not wait for it.
-  const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
-  for (;;) {
-    try {
-      await Promise.race([loadFromStore(server, scope), stopped]);
-      return signal.throwIfAborted();
-    } catch (error) {
-      signal.throwIfAborted();
-      logger.warn({ err: error }, 'cannot load from the store yet');
-      if (!(await pause(clock, STORE_RETRY_MS, signal))) {
-        throw error;
-      }
-    }
-  }
-}
-
-/** Bootstrap is idempotent, so a failed attempt is simply repeated. */
-async function bootstrapWithRetry(
-  server: Apiserver,
-  { flags, host }: StartOptions,
-  securePort: number,
-  { clientAuthority, frontProxy }: Files,
-  { authorizationModes }: Login,
-  signal: AbortSignal,
-): Promise<void> {
-  const { clock, logger } = host;
-  for (;;) {
-    try {
-      await bootstrap(server, {
-        serviceRange: flags['service-cluster-ip-range'],
-        securePort,
-        clientAuthority,
-        frontProxy,
-        authorizationModes,
-      });
-      return;
-    } catch (error) {
-      logger.warn({ err: error }, 'cannot create the bootstrap objects yet');
-      if (!(await pause(clock, STORE_RETRY_MS, signal))) {
-        throw error;
-      }
-    }
-  }
 }

@@ -8,11 +8,21 @@ const REQUEST_MS_MAX = 5_000;
 /** A full store rejects the bootstrap writes. The gate opens anyway, so that deletions can free space. */
 const BOOTSTRAP_MS_MAX = 2_000;
 
+/** Decides when the requests to a starting server are served. */
+export interface Gate {
+  guard(handle: Handle): Handle;
+  /** The watch cache is filled; the bootstrap objects may still be missing. */
+  loaded(): void;
+  bootstrapped(): void;
+}
+
+/** Upstream's way: a request is served at once, so that all users but administrators get 403 until RBAC is loaded. */
+export const noGate: Gate = { guard: (handle) => handle, loaded: () => undefined, bootstrapped: () => undefined };
+
 /**
- * Holds requests while the server starts, usually for a few hundred milliseconds. Before the RBAC objects are loaded,
- * all users but administrators would get 403, and their clients would back off for seconds.
+ * The mitigation `startup-gate`: holds requests while the server starts, usually for a few hundred milliseconds.
  */
-export class StartupGate {
+export class StartupGate implements Gate {
   readonly #clock: Clock;
   readonly #open = Promise.withResolvers<void>();
   #isOpen = false;
@@ -21,7 +31,6 @@ export class StartupGate {
     this.#clock = clock;
   }
 
-  /** The watch cache is filled; the bootstrap objects may still be missing. */
   loaded(): void {
     this.#clock.setTimer(BOOTSTRAP_MS_MAX, () => this.bootstrapped());
   }

@@ -3,8 +3,6 @@ import type { ChangeEvent } from './event.ts';
 import type { ResourceCache } from './resource-cache.ts';
 import type { WatchCache } from './watch-cache.ts';
 
-const FRESH_MS_MAX = 3_000;
-
 /** Reads objects from the watch cache for the server's own components, as upstream's listers do. */
 export class ObjectReader {
   readonly #caches = new Map<string, ResourceCache>();
@@ -40,7 +38,7 @@ export class ObjectReader {
     return this.cacheOf(resource).get(namespace, name)?.object() as Stored<T> | undefined;
   }
 
-  /** Like `read`, but on a miss it waits for the cache to catch up with the store and reads again. */
+  /** Like `read`, but a miss is confirmed by a consistent read. */
   async readFresh<T extends ApiObject>(
     resource: Resource<T>,
     namespace: string,
@@ -50,8 +48,8 @@ export class ObjectReader {
     if (cached !== undefined) {
       return cached;
     }
-    await this.#watchCache.fresh(FRESH_MS_MAX);
-    return this.read(resource, namespace, name);
+    const entry = await this.#watchCache.current(this.cacheOf(resource), namespace, name);
+    return entry?.object() as Stored<T> | undefined;
   }
 
   /**

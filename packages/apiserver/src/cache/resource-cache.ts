@@ -46,6 +46,8 @@ export interface CacheWatcher {
   advance(): void;
   /** Called when the cache is reset, after which the watcher cannot continue from its position. */
   cutOff(): void;
+  /** Ends the watch without an error. */
+  terminate(): void;
 }
 
 /** The cache of one resource: its current objects, recent history and watchers. */
@@ -214,6 +216,11 @@ export class ResourceCache {
     this.#changedAt = revision;
     this.history = new History(revision, this.#compression);
     this.pagedLists.clear();
+  }
+
+  /** Ends all watches without an error. Their clients try to resume. */
+  terminateWatchers(): void {
+    for (const watcher of [...this.watchers]) watcher.terminate();
   }
 
   /** Drops expired history and list snapshots, also when no events arrive. */

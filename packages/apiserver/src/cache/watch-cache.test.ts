@@ -9,7 +9,10 @@ import {
   type StoredList,
 } from '../storage/storage.ts';
 import { encodingOf } from './encoding.ts';
-import { PAST_REVISIONS, WatchCache } from './watch-cache.ts';
+import { keepServing } from './recovery.ts';
+import { WatchCache } from './watch-cache.ts';
+
+const PAST_REVISIONS = 5_000;
 
 interface Listed {
   readonly revision: number;
@@ -51,6 +54,7 @@ const failures: unknown[] = [];
 
 const cacheOf = (storage: EmptyStorage): WatchCache =>
   new WatchCache({
+    rules: { pastRevisions: PAST_REVISIONS, recovery: keepServing },
     storage: storage as Pick<Storage, keyof EmptyStorage & keyof Storage> as Storage,
     clock: stallFreeClock,
     logger: silentLogger,

@@ -29,32 +29,34 @@ import type { Entry } from './entry.ts';
 import { lagging } from './lagging.ts';
 import type { Compression } from './packed-events.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
+import type { Recovery, RecoveryStep } from './recovery.ts';
 import { type CachedResource, ResourceCache } from './resource-cache.ts';
+import { RevisionWaiters } from './revision-waiters.ts';
 
 /** Page size of the lists that fill the caches. */
 const PAGE_KEYS = 2_000;
 /** Watchers woken per event loop iteration, so that a fan-out to thousands does not stall other requests. */
 const WATCHERS_PER_TURN = 200;
-/** A read that has waited this long for a revision requests a progress notification from the store. */
-const PROGRESS_AFTER_MS = 25;
-/** The interval at which it repeats the request. */
-const PROGRESS_EVERY_MS = 100;
 const RESTART_PAUSE_MS = 250;
+const REINITIALIZE_PAUSE_MS = 1_000;
+/** How long a read of one object waits for the caches before it asks the store. */
+const CURRENT_WAIT_MS_MAX = 250;
 const SWEEP_MS = 10_000;
-/**
- * A starting server fills its caches from this many revisions ago, so that the clients of a failed server can resume
- * their watches here without relisting.
- */
-export const PAST_REVISIONS = 5_000;
 const CATCH_UP_MS = 5_000;
 /** Events buffered for a resource while its cache is being filled. Beyond this, the fill starts over. */
 const MISSED_MAX = 100_000;
-/** Limit on reads that wait for a revision. */
-const WAITERS_MAX = 10_000;
 
 export const REGISTRY_PREFIX = '/registry/';
 
+/** The decisions in which a mitigation can differ from upstream. */
+export interface CacheRules {
+  /** A starting server fills its caches from this many revisions ago. With upstream's 0, older watches get 410. */
+  readonly pastRevisions: number;
+  readonly recovery: Recovery;
+}
+
 export interface WatchCacheOptions {
+  readonly rules: CacheRules;
   readonly storage: Storage;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -64,18 +66,12 @@ export interface WatchCacheOptions {
   readonly defer: (fn: () => void) => void;
 }
 
-interface Waiter {
-  readonly revision: number;
-  resolve(reached: boolean): void;
-}
-
 export class WatchCache {
   /** Shared by all resources, so that one limit applies. */
   readonly protobuf = new ProtobufMessages();
   readonly #options: WatchCacheOptions;
   readonly #byPrefix = new Map<string, ResourceCache>();
-  /** Reads that wait for a revision which the caches do not include yet. */
-  readonly #waiters = new Set<Waiter>();
+  readonly #waiters: RevisionWaiters;
   readonly #touched = new Set<ResourceCache>();
   /** Events that arrived for caches that are being filled, by prefix. */
   readonly #missed = new Map<string, StorageEvent[]>();
@@ -87,11 +83,16 @@ export class WatchCache {
   #revision = 0;
   /** The store's revision at startup. Until the caches reach it they show the past, and reads wait. */
   #startRevision = Number.MAX_SAFE_INTEGER;
+  /** A revision of the store for which a read has waited in vain. The caches lag until they reach it. */
+  #overdueRevision = 0;
+  #notReadySinceMs: number | undefined;
   #live = false;
   #watch: StorageWatch | undefined;
 
   constructor(options: WatchCacheOptions) {
     this.#options = options;
+    this.#waiters = new RevisionWaiters(options.clock, () => this.#watch?.requestProgress());
+    this.#notReadySinceMs = options.clock.monotonicMs();
   }
 
   add(resource: CachedResource): ResourceCache {
@@ -166,6 +167,16 @@ export class WatchCache {
     return this.#live;
   }
 
+  /** False until the caches have been filled for the first time. */
+  get hasLoaded(): boolean {
+    return this.#includes(0);
+  }
+
+  /** For how long the caches have been (re)initializing; undefined while they can serve. */
+  get notReadyForMs(): number | undefined {
+    return this.#notReadySinceMs === undefined ? undefined : this.#options.clock.monotonicMs() - this.#notReadySinceMs;
+  }
+
   /** Yields to the event loop during long work. */
   yieldToEventLoop(): Promise<void> {
     return new Promise((resolve) => this.#options.defer(resolve));
@@ -181,12 +192,14 @@ export class WatchCache {
    */
   async start(scope: Scope, addMore?: () => Promise<void>): Promise<void> {
     const current = await this.#options.storage.currentRevision(scope.signal);
-    this.#startRevision = current;
     await this.#loadPast(current, scope.signal);
     await addMore?.();
+    this.#startRevision = current;
+    this.#wakeWaiters();
     scope.run('watch cache', (signal) => this.#follow(signal));
     scope.run('watch cache sweeper', (signal) => this.#sweep(signal));
     while (!(await this.reached(current, CATCH_UP_MS))) scope.signal.throwIfAborted();
+    this.#notReadySinceMs = undefined;
   }
 
   async #sweep(signal: AbortSignal): Promise<void> {
@@ -197,7 +210,7 @@ export class WatchCache {
 
   async #loadPast(current: number, signal: AbortSignal): Promise<void> {
     try {
-      await this.#load(signal, Math.min(current, Math.max(1, current - PAST_REVISIONS)));
+      await this.#load(signal, Math.min(current, Math.max(1, current - this.#options.rules.pastRevisions)));
     } catch (error) {
       if (!isStorageError(error, 'compacted')) throw error;
       await this.#load(signal, 0);
@@ -205,33 +218,40 @@ export class WatchCache {
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
-    let compacted = false;
+    const { clock, logger, rules } = this.#options;
+    let step: RecoveryStep = 'resume';
     while (!signal.aborted) {
       try {
-        // Inside the try, because the store may be unreachable for the reload too.
-        if (compacted) await this.#load(signal, 0);
-        compacted = false;
-        this.#watch = this.#options.storage.watch(REGISTRY_PREFIX, this.#revision + 1, signal);
-        this.#live = true;
-        for await (const batch of this.#withLag(this.#watch, signal)) {
-          this.#apply(batch);
-          for (const cache of this.#toRefill) {
-            const { items, revision } = await this.#list(cache.resource.prefix, this.#revision, signal);
-            this.#toRefill.delete(cache);
-            cache.reset(items, revision);
-          }
-        }
+        if (step === 'reinitialize') for (const cache of this.caches()) cache.terminateWatchers();
+        // Inside the try, because the store may be unreachable for the list too.
+        if (step !== 'resume') await this.#load(signal, 0);
+        if (step === 'reinitialize') this.#notReadySinceMs = undefined;
+        step = 'resume';
+        await this.#watchStore(signal);
       } catch (error) {
         rethrowBrokenInvariant(error);
-        if (signal.aborted) {
-          return;
-        }
-        this.#options.logger.warn({ err: error, revision: this.#revision }, 'watch on the store ended');
+        if (signal.aborted) return;
         this.#live = false;
-        compacted ||= isStorageError(error, 'compacted');
-        if (!(await pause(this.#options.clock, RESTART_PAUSE_MS, signal))) {
-          return;
-        }
+        if (step === 'resume') step = rules.recovery.after(error, clock.monotonicMs());
+        if (step === 'reinitialize') this.#notReadySinceMs ??= clock.monotonicMs();
+        logger.warn({ err: error, revision: this.#revision, next: step }, 'watch on the store ended');
+        await pause(clock, step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS, signal);
+      }
+    }
+  }
+
+  /** Applies the store's events until the watch fails or the signal aborts. */
+  async #watchStore(signal: AbortSignal): Promise<void> {
+    const { storage, rules } = this.#options;
+    const { requireLeader } = rules.recovery;
+    this.#watch = storage.watch(REGISTRY_PREFIX, this.#revision + 1, signal, { requireLeader });
+    this.#live = true;
+    for await (const batch of this.#withLag(this.#watch, signal)) {
+      this.#apply(batch);
+      for (const cache of this.#toRefill) {
+        const { items, revision } = await this.#list(cache.resource.prefix, this.#revision, signal);
+        this.#toRefill.delete(cache);
+        cache.reset(items, revision);
       }
     }
   }
@@ -322,18 +342,30 @@ export class WatchCache {
   }
 
   #wakeWaiters(): void {
-    for (const waiter of this.#waiters) {
-      if (this.#includes(waiter.revision)) {
-        this.#waiters.delete(waiter);
-        waiter.resolve(true);
-      }
+    if (this.hasLoaded) this.#waiters.wake(this.#revision);
+  }
+
+  /**
+   * A consistent read of one object. Upstream always asks the store. The cache gives the same answer for less, so it is
+   * used while it keeps up.
+   * @throws StorageError; StatusError if the object cannot be decrypted
+   */
+  async current(cache: ResourceCache, namespace: string, name: string): Promise<Entry | undefined> {
+    const keepsUp = this.#notReadySinceMs === undefined && this.#overdueRevision <= this.#revision;
+    if (keepsUp && (await this.fresh(CURRENT_WAIT_MS_MAX))) {
+      cache.checkReadable(namespace, name);
+      return cache.get(namespace, name);
     }
+    const found = await this.#options.storage.get(cache.key(namespace, name));
+    return found && cache.decode(found);
   }
 
   /** Waits until the caches include every write acknowledged before the call. Returns false on timeout. */
   async fresh(timeoutMs: number): Promise<boolean> {
     const revision = await this.#options.storage.currentRevision();
-    return this.#includes(revision) || this.reached(revision, timeoutMs);
+    if (this.#includes(revision) || (await this.#waiters.wait(revision, timeoutMs))) return true;
+    this.#overdueRevision = Math.max(this.#overdueRevision, revision);
+    return false;
   }
 
   #includes(revision: number): boolean {
@@ -342,31 +374,6 @@ export class WatchCache {
 
   /** Waits until the caches include `revision` and have caught up after startup. Returns false on timeout. */
   reached(revision: number, timeoutMs: number): Promise<boolean> {
-    if (this.#includes(revision)) {
-      return Promise.resolve(true);
-    }
-    if (this.#waiters.size >= WAITERS_MAX) {
-      return Promise.resolve(false);
-    }
-    return new Promise((resolve) => {
-      const { clock } = this.#options;
-      const requestProgress = (): void => {
-        this.#watch?.requestProgress();
-        // etcd ignores a progress request while the watch is still catching up, so it is repeated.
-        progress = clock.setTimer(PROGRESS_EVERY_MS, requestProgress);
-      };
-      let progress = clock.setTimer(PROGRESS_AFTER_MS, requestProgress);
-      const timer = clock.setTimer(timeoutMs, () => waiter.resolve(false));
-      const waiter: Waiter = {
-        revision,
-        resolve: (reached) => {
-          this.#waiters.delete(waiter);
-          progress.cancel();
-          timer.cancel();
-          resolve(reached);
-        },
-      };
-      this.#waiters.add(waiter);
-    });
+    return this.#includes(revision) ? Promise.resolve(true) : this.#waiters.wait(revision, timeoutMs);
   }
 }

@@ -23,7 +23,7 @@ export interface Selection {
 }
 
 /** Why a watcher stopped on its own. */
-export type WatchEnd = 'fellBehind' | 'cutOff' | 'failed';
+export type WatchEnd = 'fellBehind' | 'cutOff' | 'terminated' | 'failed';
 
 export interface WatcherStart {
   /** Initial state: the entries that match are sent as ADDED first. */
@@ -232,6 +232,10 @@ export class Watcher implements CacheWatcher {
 
   cutOff(): void {
     this.#end('cutOff');
+  }
+
+  terminate(): void {
+    this.#end('terminated');
   }
 
   #end(reason: WatchEnd, error?: unknown): void {

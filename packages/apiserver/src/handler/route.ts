@@ -19,11 +19,19 @@ import { withDeadline } from './deadline.ts';
 import { errorRepresentation } from './error-responses.ts';
 import { forMetrics } from './request-labels.ts';
 import { isPathOf } from './resource-paths.ts';
+import { serveWhileLoading } from './while-loading.ts';
 
 const allForms: readonly ObjectForm[] = ['object', 'table', 'partial'];
 const objectOnly: readonly ObjectForm[] = ['object'];
 
-export async function route(server: HandlerOptions, call: Call): Promise<ApiResponse> {
+export function route(server: HandlerOptions, call: Call): Promise<ApiResponse> {
+  const { watchCache } = server.registry;
+  return watchCache.hasLoaded
+    ? serve(server, call)
+    : serveWhileLoading(watchCache, call.info, () => serve(server, call));
+}
+
+async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   const { extensions, routes, metrics, kinds, clock } = server;
   const { request, info, timeoutMs } = call;
   const extensionServer = extensions.serverOf(info.path);

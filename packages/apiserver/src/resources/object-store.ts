@@ -108,10 +108,8 @@ export class ObjectStore {
   }
 
   /** A consistent read: it sees every write acknowledged before the call. */
-  async current(storedKind: StoredKind, namespace: string, name: string): Promise<Entry | undefined> {
-    await this.fresh();
-    storedKind.cache.checkReadable(namespace, name);
-    return storedKind.cache.get(namespace, name);
+  current(storedKind: StoredKind, namespace: string, name: string): Promise<Entry | undefined> {
+    return withStatusErrors(this.#watchCache.current(storedKind.cache, namespace, name));
   }
 
   /**

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
-import type { FaultRegistry } from '@wherry/daemon';
+import type { FaultRegistry, Mitigation } from '@wherry/daemon';
 import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
@@ -13,8 +13,9 @@ import { pemTokenKeys } from '../auth/pem-token-keys.ts';
 import type { TokenOptions } from '../auth/service-account-tokens.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import { type Apiserver, assemble, loadFromStore } from '../boot/assemble.ts';
-import { bootstrap } from '../boot/bootstrap.ts';
+import { type BootstrapOptions, bootstrapHooks } from '../boot/bootstrap.ts';
 import type { Login } from '../boot/login-flags.ts';
+import { failurePartsOf } from '../boot/mitigations.ts';
 import { nodePlatform } from '../boot/node-platform.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';
@@ -87,6 +88,8 @@ export interface TestServerOptions {
   readonly auditor?: Auditor;
   readonly login?: Login;
   readonly faults?: FaultRegistry;
+  /** All by default. */
+  readonly mitigations?: ReadonlySet<Mitigation>;
   readonly disabledGates?: ReadonlySet<string>;
   /**
    * As --service-cluster-ip-range.
@@ -109,6 +112,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     metrics: createMetrics(),
     health: new Health(),
     faults: options.faults,
+    parts: failurePartsOf({ clock: stallFreeClock, mitigations: options.mitigations }),
     disabledGates: options.disabledGates,
     tokens: {
       keys: pemTokenKeys(privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), [
@@ -175,6 +179,13 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
       if (options.storage === undefined) await storage.close();
     },
   };
+}
+
+/** Runs each bootstrap hook once. */
+export async function bootstrap(server: Apiserver, options: BootstrapOptions): Promise<void> {
+  const { first, others } = bootstrapHooks(server, options);
+  await first.run();
+  await Promise.all(others.map((hook) => hook.run()));
 }
 
 function makeRequest(method: string, target: string, options: RequestOptions): ApiRequest {

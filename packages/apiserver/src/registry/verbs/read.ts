@@ -1,15 +1,16 @@
 // The get and list verbs.
-// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go.
+// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go and delegator.go.
 
-import { badRequest, expired, type ListMeta, notFound, StatusError, timeout, tooManyRequests } from '@wherry/api';
+import { badRequest, expired, type ListMeta, notFound } from '@wherry/api';
 import type { Entry } from '../../cache/entry.ts';
 import type { Snapshot } from '../../cache/paged-lists.ts';
 import { lowerBound } from '../../cache/sorted-entries.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { isTrue } from '../../request/request-info.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
-import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../../resources/object-store.ts';
+import { withStatusErrors } from '../../resources/object-store.ts';
 import { isStorageError } from '../../storage/storage.ts';
+import { awaitRevision, catchesUp, checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
 import type { StoredContext } from '../context.ts';
 import { type ContinueToken, continueExpired, decodeContinue, encodeContinue } from '../continue-token.ts';
 import { type ListOptions, parseListOptions, parseResourceVersion } from '../options.ts';
@@ -17,7 +18,7 @@ import { listResponse } from '../responses/list-response.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { type EntrySelection, selectionOf } from '../selection.ts';
 
-/** Page size for lists that are read from the store at a past revision. */
+/** Page size for lists that are read from the store. */
 const PAGE_KEYS = 1_000;
 
 export async function get(context: StoredContext): Promise<ApiResponse> {
@@ -29,10 +30,7 @@ export async function get(context: StoredContext): Promise<ApiResponse> {
 
 export async function getEntry(context: StoredContext): Promise<Entry> {
   const { info, storedKind } = context;
-  await awaitRevision(context, parseResourceVersion(context.query.get('resourceVersion') ?? ''));
-  const namespace = storedKind.namespaced ? info.namespace : '';
-  storedKind.cache.checkReadable(namespace, info.name);
-  const entry = storedKind.cache.get(namespace, info.name);
+  const entry = await findEntry(context, parseResourceVersion(context.query.get('resourceVersion') ?? ''));
   if (entry === undefined) {
     throw notFound(storedKind, info.name);
   }
@@ -40,25 +38,15 @@ export async function getEntry(context: StoredContext): Promise<Entry> {
   return entry;
 }
 
-/**
- * Waits for the cache.
- * @param revision undefined: a consistent read; 0: any state; otherwise at least this revision
- */
-export async function awaitRevision(context: StoredContext, revision: number | undefined): Promise<void> {
-  const { objects, watchCache } = context.registry;
-  if (revision === undefined) {
-    await objects.fresh();
-  } else if (!(await watchCache.reached(revision, REVISION_WAIT_MS_MAX))) {
-    throw revision === 0
-      ? tooManyRequests('storage is (re)initializing', 1)
-      : revisionTooLarge(revision, watchCache.revision);
+async function findEntry(context: StoredContext, revision: number | undefined): Promise<Entry | undefined> {
+  const { info, storedKind, registry } = context;
+  const namespace = storedKind.namespaced ? info.namespace : '';
+  if (revision === undefined || registry.watchCache.notReadyForMs !== undefined) {
+    return registry.objects.current(storedKind, namespace, info.name);
   }
-}
-
-function revisionTooLarge(revision: number, current: number): StatusError {
-  const error = timeout(`Too large resource version: ${revision}, current: ${current}`, 1);
-  const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
-  return new StatusError({ ...error.status, details: { ...error.status.details, causes } });
+  await awaitRevision(context, revision);
+  storedKind.cache.checkReadable(namespace, info.name);
+  return storedKind.cache.get(namespace, info.name);
 }
 
 /** One page of a list. */
@@ -88,13 +76,17 @@ export async function findEntries(context: StoredContext, options: ListOptions):
   const { storedKind } = context;
   const selection = selectionOf(context, options);
   const { watchCache } = context.registry;
-  if (options.continueToken !== '') {
-    const token = decodeContinue(options.continueToken);
-    if ((options.resourceVersion ?? 0) > 0) {
-      throw badRequest('specifying resource version is not allowed when using continue');
-    }
-    return findNextPage(context, selection, token, options.limit);
+  const token = options.continueToken === '' ? undefined : decodeContinue(options.continueToken);
+  if (token !== undefined && (options.resourceVersion ?? 0) > 0) {
+    throw badRequest('specifying resource version is not allowed when using continue');
   }
+  if (watchCache.notReadyForMs !== undefined && options.limit > 0 && selection.selectsAll) {
+    // Only a list that costs the store one bounded read is passed on to it.
+    const revision = isExact(options) ? (options.resourceVersion ?? 0) : 0;
+    return findInStore(context, selection, token ?? { revision, start: '' }, options.limit);
+  }
+  checkCacheIsReady(context);
+  if (token !== undefined) return findNextPage(context, selection, token, options.limit);
   if (options.resourceVersion !== undefined && isExact(options)) {
     await awaitRevision(context, options.resourceVersion);
     if (storedKind.cache.changedAt > options.resourceVersion) {
@@ -103,7 +95,10 @@ export async function findEntries(context: StoredContext, options: ListOptions):
     await checkNotCompacted(context, { revision: options.resourceVersion, start: '' });
     return findInCache(context, selection, options.resourceVersion, '', options.limit);
   }
-  await awaitRevision(context, context.registry.consistency.listRevision(options.resourceVersion));
+  const revision = context.registry.consistency.listRevision(options.resourceVersion);
+  if (revision !== undefined) await awaitRevision(context, revision);
+  else if (!(await catchesUp(context)))
+    return findInStore(context, selection, { revision: 0, start: '' }, options.limit);
   // With resourceVersion=0, upstream serves the whole list from its cache and ignores the limit.
   const limit = options.resourceVersion === 0 ? 0 : options.limit;
   return findInCache(context, selection, watchCache.revision, '', limit);
@@ -117,9 +112,9 @@ async function findNextPage(
   limit: number,
 ): Promise<Page> {
   const { cache } = context.storedKind;
-  const { objects, watchCache } = context.registry;
+  const { watchCache } = context.registry;
   if (token.revision > 0) await checkNotCompacted(context, token);
-  else await objects.fresh();
+  else if (!(await catchesUp(context))) return findInStore(context, selection, token, limit);
   const revision = token.revision > 0 ? token.revision : watchCache.revision;
   if (cache.changedAt <= revision && revision <= watchCache.revision) {
     return findInCache(context, selection, revision, token.start, limit);
@@ -215,7 +210,10 @@ function startIndex(part: readonly Entry[], start: string, namespaced: boolean):
   return partNamespace < namespace ? part.length : 0;
 }
 
-/** Lists at a revision that the cache has moved past, by paging through the store's history. */
+/**
+ * Lists from the store: at a revision that the cache has moved past, or in the place of a cache that lags or is not
+ * ready. Without a revision in the token, it lists at the newest.
+ */
 async function findInStore(
   context: StoredContext,
   selection: EntrySelection,
@@ -227,8 +225,10 @@ async function findInStore(
   const prefix = cache.resource.prefix + (selection.namespace === undefined ? '' : `${selection.namespace}/`);
   const entries: Entry[] = [];
   let start = token.start === '' ? prefix : `${cache.resource.prefix}${token.start}`;
+  let revision = Math.max(0, token.revision);
   for (;;) {
-    const page = await listAt(context, prefix, token, start);
+    const page = await listAt(context, prefix, { ...token, revision }, start);
+    revision = page.revision;
     const decoded = page.items.map((item) => cache.decode(item));
     await selection.prepare?.(decoded);
     for (const [index, entry] of decoded.entries()) {
@@ -238,16 +238,16 @@ async function findInStore(
       if (limit > 0 && entries.length >= limit) {
         const remaining = page.items.length - index + page.remaining;
         const next = relativeKey(entries.at(-1) ?? entry, storedKind.namespaced);
-        return { entries, revision: token.revision, next, remaining: selection.selectsAll ? remaining : undefined };
+        return { entries, revision, next, remaining: selection.selectsAll ? remaining : undefined };
       }
       entries.push(entry);
     }
     const last = page.items.at(-1);
     if (last === undefined || page.remaining === 0) {
-      return { entries, revision: token.revision };
+      return { entries, revision };
     }
     start = `${last.key}\0`;
-    registry.logger.debug({ start }, 'reading the next page of a list at a past revision');
+    registry.logger.debug({ start }, 'reading the next page of a list from the store');
   }
 }
 

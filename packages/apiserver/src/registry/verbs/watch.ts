@@ -5,12 +5,13 @@ import type { WatchEncoder } from '../../cache/watch-encoder.ts';
 import { type WatchEnd, Watcher, type WatcherStart } from '../../cache/watcher.ts';
 import type { ApiResponse, StreamOutput } from '../../request/exchange.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
+import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../../resources/object-store.ts';
 import type { Bookmarks } from '../bookmarks.ts';
+import { checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
 import type { StoredContext } from '../context.ts';
 import { type ListOptions, parseListOptions } from '../options.ts';
 import { watchEncoder } from '../responses/watch-encoders.ts';
 import { type EntrySelection, selectionOf } from '../selection.ts';
-import { awaitRevision } from './read.ts';
 
 /** A watch without timeoutSeconds lasts between this and twice this (upstream's --min-request-timeout). */
 const TIMEOUT_SECONDS_MIN = 1_800;
@@ -20,18 +21,36 @@ type Start = WatcherStart | { readonly expired: Status };
 export async function watch(context: StoredContext, bookmarks: Bookmarks): Promise<ApiResponse> {
   const options = withName(parseListOptions(context.query, true), context.info.name);
   const selection = selectionOf(context, options);
-  const needsState = options.resourceVersion === undefined || options.sendInitialEvents === true;
-  // Even with any resourceVersion, a starting server waits for its history; otherwise every watch would get 410.
-  await awaitRevision(context, needsState ? options.resourceVersion : 0);
+  checkCacheIsReady(context);
+  const lag = await awaitInitialState(context, options);
   context.storedKind.cache.checkReadable(selection.namespace, selection.name);
   const encoder = watchEncoder(context);
   if (options.sendInitialEvents === true) await prepareInitial(context, selection);
+  // The cache may have stopped during the waits, and has then ended only the watches that it had.
+  checkCacheIsReady(context);
   return {
     kind: 'stream',
     status: 200,
     headers: { 'content-type': encoder.contentType },
-    run: (output, signal) => run(context, options, selection, encoder, bookmarks, output, signal),
+    run: (output, signal) => {
+      if (lag === undefined) run(context, options, selection, encoder, bookmarks, output, signal);
+      else endWithError(output, encoder, lag);
+    },
   };
+}
+
+/** Waits until the cache has the state at which the watch begins. Returns the error to send if it lags. */
+async function awaitInitialState({ registry }: StoredContext, options: ListOptions): Promise<Status | undefined> {
+  if (options.resourceVersion !== undefined && options.sendInitialEvents !== true) return undefined;
+  const { storage, watchCache } = registry;
+  const revision = options.resourceVersion ?? (await withStatusErrors(storage.currentRevision()));
+  const isReached = await watchCache.reached(revision, REVISION_WAIT_MS_MAX);
+  return isReached ? undefined : revisionTooLarge(revision, watchCache.revision).status;
+}
+
+function endWithError(output: StreamOutput, encoder: WatchEncoder, status: Status): void {
+  output.write(encoder.error(status));
+  output.end();
 }
 
 /** A watch is authorized for its name, so a selector of its own must select that name. */
@@ -58,8 +77,7 @@ function run(
   const { cache } = context.storedKind;
   const start = startOf(context, options, selection);
   if ('expired' in start) {
-    output.write(encoder.error(start.expired));
-    output.end();
+    endWithError(output, encoder, start.expired);
     return;
   }
   const seconds = options.timeoutSeconds || TIMEOUT_SECONDS_MIN * (1 + random.next());

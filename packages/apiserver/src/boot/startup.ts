@@ -1,0 +1,112 @@
+// What a starting server does when the store does not answer, or refuses its writes.
+// Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
+import { type Host, pause } from '@wherry/daemon';
+import type { Storage } from '../storage/storage.ts';
+import type { BootstrapHook } from './bootstrap.ts';
+
+const DIAL_MS_MAX = 20_000;
+/** Pause between attempts to reach, load from or bootstrap the store. */
+const STORE_RETRY_MS = 100;
+
+/** The server cannot start. The message is upstream's. */
+export class StartupFailure extends Error {
+  override readonly name = 'StartupFailure';
+}
+
+/** The work between listening and readiness. All of it is idempotent, so a failed attempt is simply repeated. */
+export interface StartupWork {
+  /** Fills the watch cache. */
+  load(): Promise<void>;
+  /** The hook that the others need: it creates the system namespaces. */
+  readonly first: BootstrapHook;
+  readonly others: readonly BootstrapHook[];
+  finished(hook: BootstrapHook): void;
+}
+
+/** Both methods reject with StartupFailure, or with the reason of the host's scope when that closes. */
+export interface Startup {
+  beforeListening(storage: Pick<Storage, 'status'>, host: StartupHost): Promise<void>;
+  afterListening(work: StartupWork, host: StartupHost): Promise<void>;
+}
+
+type StartupHost = Pick<Host, 'clock' | 'logger' | 'scope'>;
+
+/** Upstream's way: the server gives up, and whatever supervises it starts it again. */
+export const exitOnFailure: Startup = {
+  // Any member will do, also one without a leader.
+  beforeListening(storage, host) {
+    const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
+    return within(
+      dialed,
+      DIAL_MS_MAX,
+      'Error creating leases: error creating storage factory: context deadline exceeded',
+      host,
+    );
+  },
+
+  async afterListening(work, host) {
+    const prepared = load(work, host).then(() => runHook(work.first, work, host));
+    const runAfterFirst = (hook: BootstrapHook): Promise<void> => {
+      const done = prepared.then(() => runHook(hook, work, host));
+      const { name, deadline } = hook;
+      return deadline ? within(done, deadline.ms, `PostStartHook "${name}" failed: ${deadline.error}`, host) : done;
+    };
+    await Promise.all(work.others.map(runAfterFirst));
+  },
+};
+
+/** The mitigation `wait-for-store`: the server listens at once, and is ready when everything has succeeded. */
+export const waitForStore: Startup = {
+  beforeListening: () => Promise.resolve(),
+
+  async afterListening(work, host) {
+    await load(work, host);
+    const complete = async (hook: BootstrapHook): Promise<void> => {
+      await retry(hook.run, STORE_RETRY_MS, 'cannot create the bootstrap objects yet', host);
+      work.finished(hook);
+    };
+    await complete(work.first);
+    await Promise.all(work.others.map(complete));
+  },
+};
+
+function load(work: StartupWork, host: StartupHost): Promise<void> {
+  return retry(work.load, STORE_RETRY_MS, 'cannot load from the store yet', host);
+}
+
+/** A hook without a deadline only starts a controller, so it is finished after one attempt, and goes on trying. */
+async function runHook(hook: BootstrapHook, work: StartupWork, host: StartupHost): Promise<void> {
+  const attempted = Promise.withResolvers<void>();
+  const attempt = (): Promise<void> => hook.run().finally(attempted.resolve);
+  const succeeded = retry(attempt, hook.retryMs, `post-start hook ${hook.name} has not succeeded yet`, host);
+  await Promise.race(hook.deadline === undefined ? [succeeded, attempted.promise] : [succeeded]);
+  work.finished(hook);
+}
+
+/** @param warning logged after each failed attempt; the store's client logs a member that it cannot reach itself */
+async function retry(
+  attempt: () => Promise<unknown>,
+  pauseMs: number,
+  warning: string | undefined,
+  { clock, logger, scope: { signal } }: StartupHost,
+): Promise<void> {
+  // A request to an unreachable store lasts longer than a shutdown may take, so a shutdown does not wait for it.
+  const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
+  while (!signal.aborted) {
+    try {
+      await Promise.race([attempt(), stopped]);
+      break;
+    } catch (error) {
+      if (warning !== undefined && !signal.aborted) logger.warn({ err: error }, warning);
+      await pause(clock, pauseMs, signal);
+    }
+  }
+  signal.throwIfAborted();
+}
+
+function within(work: Promise<void>, ms: number, message: string, { clock }: StartupHost): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.setTimer(ms, () => reject(new StartupFailure(message)));
+    work.then(resolve, reject).finally(() => timer.cancel());
+  });
+}

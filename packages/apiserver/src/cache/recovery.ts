@@ -1,0 +1,42 @@
+// What the watch cache does when its watch on the store fails.
+// Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, startCaching, and client-go's retry_with_deadline.go.
+import { isStorageError } from '../storage/storage.ts';
+
+/** How long the watch is opened again after its first error. */
+const RETRY_MS_MAX = 30_000;
+/** An error this long after the previous one counts as a first error. */
+const RESET_AFTER_MS = 60_000;
+
+/**
+ * - `resume`: watch again from the same revision.
+ * - `reinitialize`: end all clients' watches, and refuse lists and watches until the store has been listed again.
+ * - `reload`: list the store again, and serve the old contents meanwhile.
+ */
+export type RecoveryStep = 'resume' | 'reinitialize' | 'reload';
+
+export interface Recovery {
+  /** Whether a member without a leader fails the watch. A store that cannot be reached at all never does. */
+  readonly requireLeader: boolean;
+  /** @param nowMs monotonic */
+  after(error: unknown, nowMs: number): RecoveryStep;
+}
+
+/** Upstream's way: a cache that cannot follow the store stops serving. */
+export class RetryThenReinitialize implements Recovery {
+  readonly requireLeader = true;
+  #firstErrorMs = 0;
+  #lastErrorMs = Number.NEGATIVE_INFINITY;
+
+  after(error: unknown, nowMs: number): RecoveryStep {
+    if (nowMs - this.#lastErrorMs >= RESET_AFTER_MS) this.#firstErrorMs = nowMs;
+    const mayRetry = !isStorageError(error, 'compacted') && nowMs - this.#firstErrorMs <= RETRY_MS_MAX;
+    this.#lastErrorMs = mayRetry ? nowMs : Number.NEGATIVE_INFINITY;
+    return mayRetry ? 'resume' : 'reinitialize';
+  }
+}
+
+/** The mitigation `cache-without-quorum`. */
+export const keepServing: Recovery = {
+  requireLeader: false,
+  after: (error) => (isStorageError(error, 'compacted') ? 'reload' : 'resume'),
+};

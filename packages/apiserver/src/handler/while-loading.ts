@@ -1,0 +1,33 @@
+// The requests to a server that listens, but has not filled its watch cache yet.
+// Upstream: k8s.io/apiserver/pkg/admission/handler.go, WaitForReady, and pkg/util/notfoundhandler.
+import { forbidden, StatusError, serviceUnavailable } from '@wherry/api';
+import type { WatchCache } from '../cache/watch-cache.ts';
+import type { ApiResponse } from '../request/exchange.ts';
+import { isMutating, type RequestInfo } from '../request/request-info.ts';
+import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../resources/object-store.ts';
+
+const ADMISSION_WAIT_MS_MAX = 10_000;
+const RETRY_AFTER_SECONDS = 5;
+
+/**
+ * Keeps the empty cache from being taken for the truth. A write would pass no webhook, and a client that is told that a
+ * custom resource does not exist might delete what depends on it.
+ */
+export async function serveWhileLoading(
+  watchCache: WatchCache,
+  info: RequestInfo,
+  serve: () => Promise<ApiResponse>,
+): Promise<ApiResponse> {
+  if (info.isResourceRequest && isMutating(info.verb)) {
+    await withStatusErrors(watchCache.fresh(ADMISSION_WAIT_MS_MAX));
+    if (!watchCache.hasLoaded) throw forbidden(info, info.name, 'not yet ready to handle request');
+  } else if (!info.isResourceRequest && info.path.startsWith('/apis')) {
+    await watchCache.reached(0, REVISION_WAIT_MS_MAX);
+  }
+  const response = await serve();
+  if (response.status !== 404 || watchCache.hasLoaded) return response;
+  const { status } = serviceUnavailable(
+    'the request has been made before all known HTTP paths have been installed, please try again',
+  );
+  throw new StatusError({ ...status, details: { retryAfterSeconds: RETRY_AFTER_SECONDS } });
+}
