@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { ENGINE_IS_DOWN, logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { ensureProgram } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
-import { succeed } from '../harness/run.ts';
+import { type Finished, run, succeed } from '../harness/run.ts';
 
 /**
  * PID 1 of the namespace: reaps orphans, and exits, taking all other processes along, when the test's end of the pipe
@@ -53,14 +53,23 @@ export class OwnMachine {
     this.#holder = holder;
   }
 
-  run(...command: readonly string[]): Promise<string> {
-    const environment = {
+  get #environment(): Readonly<Record<string, string | undefined>> {
+    return {
       WHERRY_HOME: this.#folder,
       WHERRY_CLUSTER: this.clusterName,
       KUBECONFIG: join(this.#folder, this.clusterName, 'kubeconfig'),
       DOCKER_HOST: undefined,
     };
-    return succeed('nsenter', this.#inside(command), { environment, timeoutMs: 220_000 });
+  }
+
+  run(...command: readonly string[]): Promise<string> {
+    return succeed('nsenter', this.#inside(command), { environment: this.#environment, timeoutMs: 220_000 });
+  }
+
+  /** Runs a `wherry` command that may fail. */
+  attempt(args: readonly string[], timeoutMs: number): Promise<Finished> {
+    const command = this.#inside(['sh', join(repository, 'wherry'), ...args]);
+    return run('nsenter', command, { environment: this.#environment, timeoutMs });
   }
 
   /**

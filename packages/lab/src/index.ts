@@ -55,7 +55,7 @@ export { compareRuns, describePrograms } from './report/compare.ts';
 export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';
 export { splitArguments, substituteVariables } from './run/command-line.ts';
 export { describeFault, describeStep } from './run/describe.ts';
-export { describeObserved } from './run/evaluate.ts';
+export { describeObserved, formatMeasured, isTime, isWithinBounds } from './run/evaluate.ts';
 export { type DoneStep, type FaultTarget, perform, undo } from './run/perform-fault.ts';
 export { restartExitedDaemons } from './run/restart-exited.ts';
 export type { Outage, RunResult, StepResult } from './run/result.ts';

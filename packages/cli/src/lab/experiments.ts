@@ -5,18 +5,20 @@ import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 
+type Checkout = Pick<Context, 'root'>;
+
 const EXTENSION = '.yaml';
 /** The numeric prefix of a file name, which sets the suggested order. */
 const NUMBER = /^\d+-/;
 
-const experimentsFolder = (context: Context): string => join(context.root, 'packages/lab/experiments');
+const experimentsFolder = (context: Checkout): string => join(context.root, 'packages/lab/experiments');
 
 const nameOf = (path: string): string =>
   basename(path)
     .replace(/\.ya?ml$/, '')
     .replace(NUMBER, '');
 
-function builtInFiles(context: Context): readonly string[] {
+function builtInFiles(context: Checkout): readonly string[] {
   const folder = experimentsFolder(context);
   return readdirSync(folder)
     .filter((file) => file.endsWith(EXTENSION))
@@ -25,7 +27,7 @@ function builtInFiles(context: Context): readonly string[] {
 }
 
 /** The built-in experiments, in order. */
-export function allExperiments(context: Context): readonly Experiment[] {
+export function allExperiments(context: Checkout): readonly Experiment[] {
   return builtInFiles(context).map((path) => readExperimentFile(path));
 }
 

@@ -1,9 +1,9 @@
 import { table } from '@wherry/kubectl';
-import { describeObserved, describeStep, type Experiment, experimentSchema } from '@wherry/lab';
+import { describeObserved, describePrograms, describeStep, type Experiment, experimentSchema } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
-import { upstreamText, withMeasured } from './measured.ts';
+import { observedIn, officialRuns, upstreamText, withMeasured } from './measured.ts';
 import { openBrowser } from './open-browser.ts';
 import { allRuns, findRun } from './runs.ts';
 
@@ -36,8 +36,14 @@ export function show(context: Context, name: string): void {
   out([title, learn, origin, 'Steps:'].filter(Boolean).join('\n\n'));
   for (const line of steps.flatMap(stepLines)) out(`  ${line}`);
   if (expect.length > 0) out('\nExpected, and what upstream says:');
-  for (const each of withMeasured(context.root, { experiment: name, profile: 'upstream' }, expect))
+  for (const each of withMeasured(context.root, name, expect))
     out(`  ${[each.what, upstreamText(each)].filter(Boolean).join(': ')}`);
+  const runs = officialRuns(context.root, name);
+  if (runs.length === 0) return;
+  const programs = describePrograms(runs[0]?.official ?? {});
+  out(`\nObserved in ${runs.length === 1 ? 'one run' : `${runs.length} runs`} on the official ${programs}:`);
+  const observed = observedIn(runs);
+  for (const fact of observed.length > 0 ? observed : ['none of the facts']) out(`  ${fact}`);
 }
 
 function stepLines(step: Experiment['steps'][number]): readonly string[] {
@@ -62,7 +68,7 @@ export function results(context: Context): void {
   const runs = allRuns(context).filter(({ result }) => !result.simulated);
   const rows = allExperiments(context).flatMap(({ name, title }) => {
     const run = runs.findLast(({ result }) => result.experiment === name && result.official === undefined)?.result;
-    return (run === undefined ? [] : withMeasured(context.root, run, run.expectations)).map((each, index) => {
+    return (run === undefined ? [] : withMeasured(context.root, name, run.expectations)).map((each, index) => {
       const { what, held } = each;
       const observed = describeObserved(each);
       return [index === 0 ? title : '', what, `${observed}${held ? '' : ' ✗'} (${run?.profile})`, upstreamText(each)];

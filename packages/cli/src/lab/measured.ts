@@ -1,42 +1,89 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { formatDuration } from '@wherry/formats';
-import { describePrograms, type RunResult } from '@wherry/lab';
+import { formatDuration, omit, sha256, withSortedKeys } from '@wherry/formats';
+import { describePrograms, type Experiment, type Facts, isTime, isWithinBounds, type RunResult } from '@wherry/lab';
 
 type Expectation = RunResult['expectations'][number];
+type Step = Experiment['steps'][number];
 
-/** One run of a built-in experiment with `--official all`: a line of the file that `npm run measure` writes. */
-export interface MeasuredRun extends Pick<RunResult, 'experiment' | 'profile'> {
-  readonly official: NonNullable<RunResult['official']>;
-  readonly cores: number;
-  readonly load: number;
-  /** By the name of the expectation. */
-  readonly observedMs: Readonly<Record<string, number>>;
+/** One run of a built-in experiment, passed or failed: a line of the file that `npm run measure` writes. */
+export interface MeasuredRun extends Pick<RunResult, 'experiment' | 'profile' | 'official' | 'simulated'> {
+  /** The `contentHash` of the experiment as it was run. */
+  readonly content: string;
+  readonly failures: NonNullable<RunResult['failures']>;
+  /** The machine's cores and mean load. A simulated run has none. */
+  readonly cores?: number;
+  readonly load?: number;
+  readonly facts: Facts;
+  /** What each expectation measured, by its name: milliseconds, percent, or a metric's unit. */
+  readonly figures: Readonly<Record<string, number>>;
+  /** The IDs of the invariants that it violated. */
+  readonly violated: readonly string[];
 }
 
 export const measuredFile = (root: string): string => join(root, 'packages/lab/measured.jsonl');
 
-export const readMeasuredRuns = (root: string): readonly MeasuredRun[] =>
-  readFileSync(measuredFile(root), 'utf8')
+export const readRuns = (file: string): readonly MeasuredRun[] =>
+  readFileSync(file, 'utf8')
     .split('\n')
     .flatMap((line) => (line === '' ? [] : JSON.parse(line)));
 
-/** Adds what the official programs took, with this profile if that was measured. */
-export function withMeasured<T extends { readonly what: string }>(
+/** The runs of a built-in experiment with `--official all`. */
+export const officialRuns = (root: string, experiment: string): readonly MeasuredRun[] =>
+  readRuns(measuredFile(root)).filter((run) => run.experiment === experiment);
+
+/** Changes with all that decides how a run goes, and not with titles, notes, quotes or the bounds of expectations. */
+export function contentHash({ cluster, steps, expect, allowDataLoss }: Experiment): string {
+  const measures = expect.map((each) => omit(each, 'atLeast', 'atMost', 'upstream', 'source'));
+  const content = { cluster, steps: steps.map(withoutNotes), measures, allowDataLoss };
+  return sha256(JSON.stringify(withSortedKeys(content)))
+    .toString('hex')
+    .slice(0, 12);
+}
+
+function withoutNotes(step: Step): object {
+  const branches = step.kind === 'parallel' ? step.branches.map((branch) => branch.map(withoutNotes)) : undefined;
+  return { ...omit(step, 'note', 'phase'), branches };
+}
+
+/** A run's facts, with its figures judged by the bounds that the experiment has now. */
+export function currentFacts({ expect }: Experiment, { facts, figures, profile }: MeasuredRun): Facts {
+  const verdicts = expect.flatMap((expectation) => {
+    const figure = figures[expectation.what];
+    return figure === undefined ? [] : [[expectation.what, isWithinBounds(expectation, profile, figure)]];
+  });
+  return { ...facts, expectations: { ...facts.expectations, ...Object.fromEntries(verdicts) } };
+}
+
+/** The median of what an expectation measured in these runs; undefined if none got that far. */
+export function medianFigure(runs: readonly MeasuredRun[], what: string): number | undefined {
+  const sorted = runs.flatMap(({ figures }) => figures[what] ?? []).sort((a, b) => a - b);
+  return sorted[Math.floor(sorted.length / 2)];
+}
+
+/** What was observed in any of these runs, and in how many of them if not in all. */
+export function observedIn(runs: readonly MeasuredRun[]): readonly string[] {
+  const all = runs.flatMap(({ facts }) => facts.observed).sort();
+  return [...Map.groupBy(all, (fact) => fact)].map(([fact, { length }]) =>
+    length === runs.length ? fact : `${fact} (${length} of ${runs.length} runs)`,
+  );
+}
+
+/** Adds the times that the official programs took. */
+export function withMeasured<T extends Pick<Expectation, 'what' | 'measure'>>(
   root: string,
-  { experiment, profile }: Pick<RunResult, 'experiment' | 'profile'>,
+  experiment: string,
   expectations: readonly T[],
 ): readonly (T & Pick<Expectation, 'measured'>)[] {
-  const runs = readMeasuredRuns(root).filter((run) => run.experiment === experiment);
+  const runs = officialRuns(root, experiment);
+  const [first] = runs;
+  if (first === undefined) return expectations;
+  const programs = describePrograms(first.official ?? {});
   return expectations.map((expectation) => {
-    const found = runs.flatMap((run) => {
-      const observedMs = run.observedMs[expectation.what];
-      return observedMs === undefined
-        ? []
-        : { observedMs, profile: run.profile, programs: describePrograms(run.official) };
-    });
-    const measured = found.find((each) => each.profile === profile) ?? found[0];
-    return { ...expectation, ...(measured && { measured }) };
+    const { what, measure = 'time' } = expectation;
+    const observedMs = isTime(measure) ? medianFigure(runs, what) : undefined;
+    if (observedMs === undefined) return expectation;
+    return { ...expectation, measured: { observedMs, profile: first.profile, programs } };
   });
 }
 

@@ -253,7 +253,7 @@ async function report(
   });
   const expectations = isExperimentFile(name)
     ? observed.expectations
-    : withMeasured(context.root, observed, observed.expectations);
+    : withMeasured(context.root, name, observed.expectations);
   const result = { ...observed, ...mode, expectations, ...(official && { official }) };
   const { run, page } = await saveRun(context, { ...result, bugs });
   printResult(progress(context, flags), result);

@@ -65,11 +65,15 @@ function checkExpectation(
     if (toMs < fromMs) throw new Error(`"${to}" came before "${from}"`);
     const exact = measureBetween(expectation, fromMs, toMs, observed);
     const value = isTime(measure) ? Math.round(exact) : exact;
-    const held = value >= (least ?? value) && value <= (most ?? value);
+    const held = isWithinBounds(expectation, profile, value);
     return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };
   } catch (error) {
     return { ...description, problem: messageOf(error), held: false };
   }
+}
+
+export function isWithinBounds({ atLeast, atMost }: Expectation, profile: 'upstream' | 'fast', value: number): boolean {
+  return value >= timeFor(atLeast ?? value, profile) && value <= timeFor(atMost ?? value, profile);
 }
 
 /** @throws Error if there is nothing to measure */
@@ -90,9 +94,9 @@ function measureBetween(expectation: Expectation, fromMs: number, toMs: number, 
   return latencyMs;
 }
 
-const isTime = (measure: Expectation['measure']): boolean => ['time', 'writeGap', 'latency'].includes(measure);
+export const isTime = (measure: Expectation['measure']): boolean => ['time', 'writeGap', 'latency'].includes(measure);
 
-function formatMeasured(measure: Expectation['measure'], value: number): string {
+export function formatMeasured(measure: Expectation['measure'], value: number): string {
   if (isTime(measure)) return formatDuration(value);
   const digits = Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value);
   return `${digits}${measure === 'errorRate' ? '%' : ''}`;

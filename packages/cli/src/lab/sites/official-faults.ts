@@ -38,11 +38,6 @@ export function checkOfficialExperiment(
 ): void {
   for (const step of allSteps(steps)) {
     if (step.kind === 'fault') checkOfficialFault(host, step.request, official);
-    const event = step.kind === 'until' && 'event' in step.condition ? step.condition.event : '';
-    if (event === 'watch resumed' && official.includes('scheduler') && official.includes('controller-manager'))
-      throw new Failure(
-        `Cannot run ${name} on the official programs: it waits for "${event}", which only Wherry's daemons log`,
-      );
     const command = step.kind === 'run' ? /^store (recover|snapshot restore)/.exec(step.command)?.[0] : undefined;
     if (command !== undefined && official.includes('etcd'))
       throw new Failure(`Cannot run ${name} on the official etcd: "wherry ${command}" works on Wherry's store only`);

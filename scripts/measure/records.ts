@@ -1,0 +1,65 @@
+import { existsSync, writeFileSync } from 'node:fs';
+import { messageOf } from '@wherry/formats';
+import type { Experiment, RunResult } from '@wherry/lab';
+import { allExperiments } from '../../packages/cli/src/lab/experiments.ts';
+import { contentHash, type MeasuredRun, readRuns } from '../../packages/cli/src/lab/measured.ts';
+import { checkOfficialExperiment } from '../../packages/cli/src/lab/sites/official-faults.ts';
+import { chosenComponents } from '../../packages/cli/src/state/official.ts';
+import { repository } from '../../tests/harness/repository.ts';
+
+/** What `wherry lab run -o json` prints, as far as a record needs it. */
+export type Summary = Omit<RunResult, 'events' | 'writes' | 'traffic' | 'spans' | 'lanes'>;
+
+export const experiments = allExperiments({ root: repository });
+
+/** @throws Error for an unknown name */
+export function experimentNamed(name: string): Experiment {
+  const found = experiments.find((each) => each.name === name);
+  if (found === undefined) throw new Error(`There is no experiment "${name}": see "wherry lab list"`);
+  return found;
+}
+
+/** Why `--official all` refuses the experiment even for root; undefined if it does not. */
+export function whyNotOfficial(experiment: Experiment): string | undefined {
+  try {
+    checkOfficialExperiment({ userId: 0, platform: 'linux' }, experiment, chosenComponents('all'));
+    return undefined;
+  } catch (error) {
+    return messageOf(error);
+  }
+}
+
+export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun {
+  const { profile, failures = 'mitigated', official, simulated, host, facts, expectations, invariants } = summary;
+  if (facts === undefined) throw new Error(`The run of ${experiment.name} has no facts`);
+  const figures = expectations.flatMap(({ what, observedMs, observed = observedMs }) =>
+    observed === undefined ? [] : [[what, observed]],
+  );
+  return {
+    experiment: experiment.name,
+    content: contentHash(experiment),
+    profile,
+    failures,
+    ...(official && { official }),
+    ...(simulated && { simulated }),
+    ...(host && { cores: host.cores, load: host.load }),
+    facts,
+    figures: Object.fromEntries(figures),
+    violated: invariants.flatMap(({ id = '', verdict }) => (verdict === 'violated' ? id : [])),
+  };
+}
+
+/** Whether the run's experiment still exists, with the steps that it had then. */
+export function isCurrent(run: MeasuredRun): boolean {
+  const experiment = experiments.find(({ name }) => name === run.experiment);
+  return experiment !== undefined && contentHash(experiment) === run.content;
+}
+
+export const currentRuns = (file: string): readonly MeasuredRun[] =>
+  existsSync(file) ? readRuns(file).filter(isCurrent) : [];
+
+/** Writes them in the order of the experiments. */
+export function writeRuns(file: string, runs: readonly MeasuredRun[]): void {
+  const ordered = experiments.flatMap(({ name }) => runs.filter(({ experiment }) => experiment === name));
+  writeFileSync(file, ordered.map((run) => `${JSON.stringify(run)}\n`).join(''));
+}
