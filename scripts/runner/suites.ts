@@ -58,6 +58,7 @@ const full: Queue = [
     name: 'scenarios',
     ...among('control-plane', [
       'scenarios/api-server',
+      'scenarios/clients',
       'scenarios/dual-stack',
       'scenarios/servers',
       'scenarios/workloads',

@@ -38,6 +38,7 @@ export { readConnection } from './kubeconfig/read-connection.ts';
 export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
 export { leaderElectionFlags } from './leader/leader-flags.ts';
+export { onLeaseLost } from './leader/lease-lost.ts';
 export { logPlan, type PlanRecord } from './plans/log-plan.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';

@@ -1,4 +1,4 @@
-import { leaderElectionFlags, securePortFlags } from '@wherry/client';
+import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry/client';
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
 import { controllerNames, isKnownController } from './controllers.ts';
@@ -16,9 +16,13 @@ const workers = (count: number, subject: string) =>
 const maskSize = (max: number, subject: string) =>
   ({ kind: 'integer', default: 0, min: 0, max, help: `prefix length of a node's ${subject}` }) as const;
 
+/** Upstream's default, for each controller. */
+export const REQUEST_LIMIT = { qps: 20, burst: 30 };
+
 /** Names, units and defaults follow upstream. Durations are in milliseconds once parsed. */
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
+  ...requestLimitFlags(REQUEST_LIMIT),
   'bind-address': {
     kind: 'list',
     default: ['127.0.0.1'],

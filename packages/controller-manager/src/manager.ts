@@ -1,13 +1,16 @@
-import { type ApiClient, InformerFactory, QueueMetrics } from '@wherry/client';
+import { InformerFactory, QueueMetrics } from '@wherry/client';
 import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
 import { Caches } from './runtime/caches.ts';
 import { type ControllerContext, recorders, type StartController } from './runtime/context.ts';
+import type { ControllerClients } from './runtime/controller-clients.ts';
 import type { RunHostCommand } from './runtime/host-commands.ts';
 import type { Options } from './runtime/options.ts';
 import { ServedResources } from './runtime/served-resources.ts';
 
-export interface ManagerOptions extends Mitigated, Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines'> {
-  readonly client: ApiClient;
+export interface ManagerOptions
+  extends Mitigated,
+    Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines' | 'retryRate' | 'discountsOutages'> {
+  readonly clients: ControllerClients;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -21,15 +24,13 @@ export interface ManagerOptions extends Mitigated, Pick<ControllerContext, 'part
 
 /** Starts the chosen controllers on shared caches. */
 export function startControllers(manager: ManagerOptions): void {
-  const { controllers, ...shared } = manager;
-  const { logger, metrics } = shared;
-  const factory = new InformerFactory(shared);
-  const caches = new Caches(factory);
-  const queues = new QueueMetrics(metrics);
-  const base = { ...shared, caches, queues };
-  const context: ControllerContext = { ...base, served: new ServedResources(base, factory), recorder: recorders(base) };
+  const { controllers, clients, ...shared } = manager;
+  const factory = new InformerFactory({ ...shared, client: clients.informers() });
+  const base = { ...shared, caches: new Caches(factory), queues: new QueueMetrics(shared.metrics) };
+  const served = new ServedResources({ ...base, client: clients.discovery() }, factory);
   for (const [name, start] of controllers) {
-    logger.info({ controller: name }, 'starting controller');
-    start(context);
+    shared.logger.info({ controller: name }, 'starting controller');
+    const own = { ...base, client: clients.of(name) };
+    start({ ...own, served, recorder: recorders(own) });
   }
 }

@@ -1,12 +1,14 @@
-import { type ApiClient, LeaderElector, type Platform, serveSecurePort } from '@wherry/client';
+import { ClientThrottle, LeaderElector, onLeaseLost, type Platform, serveSecurePort } from '@wherry/client';
 import { bugParts, Health, type Host } from '@wherry/daemon';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, parseOptions } from './flags.ts';
 import { startControllers } from './manager.ts';
+import { failureChoices } from './mitigations.ts';
 import type { ControllerContext } from './runtime/context.ts';
+import { ControllerClients, USER_AGENT } from './runtime/controller-clients.ts';
 
-export const NAME = 'kube-controller-manager';
+export const NAME = USER_AGENT;
 /** More concurrent requests cost the API server memory without completing sooner. */
 const CONNECTIONS_MAX = 32;
 
@@ -20,7 +22,10 @@ export async function runControllerManager(
   const { runHostCommand, cryptography, listMachines } = platform;
   const options = parseOptions(values, readFiles(values, platform), host.disabledGates);
   const parts = bugParts(bugs, values.bug, host.faults);
+  const { limit, releasesLease, ...choices } = failureChoices(values, host);
   const client = platform.connect(values.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
+  const throttle = new ClientThrottle(host);
+  const clients = new ControllerClients({ client, throttle, limit });
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
   leading.set({ name: NAME }, 0);
   await serveSecurePort(values, host, platform, new Health());
@@ -28,7 +33,17 @@ export async function runControllerManager(
   const controllers = chosenControllers([...values.controllers, ...gated]);
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
-    startControllers({ ...host, parts, client, options, controllers, runHostCommand, cryptography, listMachines });
+    startControllers({
+      ...host,
+      ...choices,
+      parts,
+      clients,
+      options,
+      controllers,
+      runHostCommand,
+      cryptography,
+      listMachines,
+    });
   };
   if (!values['leader-elect']) {
     lead();
@@ -36,25 +51,18 @@ export async function runControllerManager(
   }
   // A separate client, as upstream: lease renewals must not queue behind thousands of pod creations.
   const electionClient = platform.connect(values.kubeconfig, { userAgent: `${NAME}/leader-election` });
-  elect(values, host, platform, electionClient, lead);
-}
-
-/** Losing the lease stops all controllers at once, because another leader may already be running. */
-function elect(values: Flags, host: Host, { hostname }: Platform, client: ApiClient, lead: () => void): void {
-  const { clock, random, logger, scope } = host;
   const elector = new LeaderElector({
-    client,
-    clock,
-    random,
-    logger,
+    ...host,
+    client: throttle.limited(electionClient, limit),
     namespace: values['leader-elect-resource-namespace'],
     name: values['leader-elect-resource-name'],
-    identity: `${hostname}_${random.uuid()}`,
+    identity: `${platform.hostname}_${host.random.uuid()}`,
     leaseDurationMs: values['leader-elect-lease-duration'],
     renewDeadlineMs: values['leader-elect-renew-deadline'],
     retryPeriodMs: values['leader-elect-retry-period'],
+    releasesLease,
   });
-  elector.run(scope, lead, (reason) => host.restart(`leader election lost: ${reason}`));
+  elector.run(host.scope, lead, onLeaseLost(host));
 }
 
 function readFiles(values: Flags, { readFile }: Platform): Files {

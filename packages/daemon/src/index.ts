@@ -1,5 +1,5 @@
 export { type Clock, type Loaded, pause, sleepOn, type Timer } from './clock/clock.ts';
-export { TokenBucket } from './clock/token-bucket.ts';
+export { TokenBucket, type TokenRate } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';
 export { bugFlag, bugParts } from './faults/bugs.ts';

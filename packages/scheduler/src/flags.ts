@@ -1,9 +1,13 @@
-import { leaderElectionFlags, securePortFlags } from '@wherry/client';
+import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry/client';
 import type { FlagSpec, FlagValues } from '@wherry/daemon';
+
+/** Upstream's default. */
+export const REQUEST_LIMIT = { qps: 50, burst: 100 };
 
 export const flags = {
   config: { kind: 'string', optional: true, help: 'KubeSchedulerConfiguration file; its settings override flags' },
   kubeconfig: { kind: 'string', optional: true, help: 'kubeconfig of the API server' },
+  ...requestLimitFlags(REQUEST_LIMIT),
   'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses of /healthz, /livez, /readyz and /metrics' },
   'secure-port': {
     kind: 'integer',

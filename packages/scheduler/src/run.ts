@@ -1,9 +1,12 @@
 import {
+  ClientThrottle,
   DelegatedAccess,
   InformerFactory,
   type LeaderElectionOptions,
   LeaderElector,
+  onLeaseLost,
   type Platform,
+  type RequestLimit,
   SeriesRecorder,
   serveSecurePort,
 } from '@wherry/client';
@@ -14,6 +17,7 @@ import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import type { Flags } from './flags.ts';
+import { schedulerLimit } from './mitigations.ts';
 import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
 import type { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
@@ -36,13 +40,21 @@ export interface SchedulerPlatform extends Platform {
 export async function runScheduler(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host, platform);
-  const client = platform.connect(settings.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
+  const connection = platform.connect(settings.kubeconfig, {
+    userAgent: NAME,
+    connectionsMax: CONNECTIONS_MAX,
+    metrics,
+  });
+  const throttle = new ClientThrottle(host);
+  const client = throttle.limited(connection, settings.limit);
+  // Events have a limit of their own, as upstream, so they take nothing from the bindings.
+  const eventClient = throttle.limited(connection, settings.limit);
   const informers = new InformerFactory({ ...host, client });
   const isBusy = (): boolean => scheduling.isBinding();
   const events = new Map(
     settings.profiles.map(({ schedulerName: component }) => [
       component,
-      new SeriesRecorder({ client, clock, logger, scope, component, host: platform.hostname, isBusy }),
+      new SeriesRecorder({ client: eventClient, clock, logger, scope, component, host: platform.hostname, isBusy }),
     ]),
   );
   const attempts = new AttemptLog();
@@ -52,7 +64,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
   await serveSecurePort(flags, host, platform, health, (clientCa) =>
-    platform.attemptsEndpoint?.(attempts, new DelegatedAccess(client, clock), clientCa),
+    platform.attemptsEndpoint?.(attempts, new DelegatedAccess(connection, clock), clientCa),
   );
   const { election } = settings;
   if (!election.enabled) {
@@ -62,19 +74,17 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   // A separate client, as upstream: lease renewals must not queue behind thousands of bindings.
   const electionClient = platform.connect(settings.kubeconfig, { userAgent: `${NAME}/leader-election` });
   const elector = new LeaderElector({
-    client: electionClient,
-    clock,
-    random,
-    logger,
+    ...host,
+    client: throttle.limited(electionClient, settings.limit),
     identity: `${platform.hostname}_${random.uuid()}`,
     ...election.lease,
   });
-  // Restart after losing the lease: a follower must not keep pods that were assumed but never bound.
-  elector.run(scope, scheduling.lead, (reason) => host.restart(reason));
+  elector.run(scope, scheduling.lead, onLeaseLost(host));
 }
 
 interface Settings extends SchedulingSettings {
   readonly kubeconfig: string;
+  readonly limit: RequestLimit | undefined;
   readonly election: { readonly enabled: boolean; readonly lease: LeaseSettings };
 }
 
@@ -83,7 +93,8 @@ type LeaseSettings = Pick<
   'namespace' | 'name' | 'leaseDurationMs' | 'renewDeadlineMs' | 'retryPeriodMs'
 >;
 
-async function readSettings(flags: Flags, { disabledGates }: Host, platform: SchedulerPlatform): Promise<Settings> {
+async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<Settings> {
+  const { disabledGates } = host;
   // Most schedulers have no configuration file, so its parser is loaded on demand.
   const read =
     flags.config === undefined
@@ -98,6 +109,7 @@ async function readSettings(flags: Flags, { disabledGates }: Host, platform: Sch
   const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') ?? given;
   return {
     kubeconfig,
+    limit: schedulerLimit(flags, read?.configuration, host),
     profiles: read?.profiles ?? [disabledGates?.size ? makeProfile({}, { disabledGates }) : defaultProfile],
     extenders: await platform.connectExtenders(extenders),
     limits: { ...QUEUE_LIMITS, ...read?.limits },

@@ -51,7 +51,7 @@ describe('LeaderElector', () => {
   });
   afterEach(() => Promise.all(scopes.splice(0).map((scope) => scope.close())));
 
-  function candidate(identity: string, logger = silentLogger): Scope {
+  function candidate(identity: string, logger = silentLogger, options = {}): Scope {
     const scope = new Scope(identity, silentLogger);
     scopes.push(scope);
     const elector = new LeaderElector({
@@ -62,6 +62,7 @@ describe('LeaderElector', () => {
       namespace: 'kube-system',
       name: 'kube-scheduler',
       identity,
+      ...options,
     });
     const note = (what: string) => log.push(`${identity} ${what} at ${Math.round(clock.monotonicMs() / 1000)}`);
     elector.run(
@@ -180,6 +181,37 @@ describe('LeaderElector', () => {
     server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
     await clock.advance(2_000);
     expect(log).toEqual(['a leads at 0', 'a lost at 2']);
+  });
+
+  const upstream = { mitigations: new Set() };
+
+  it.each([
+    'down',
+    'silent',
+  ])('without step-down-at-once too, gives up after 12 s when the server is %s', async (state) => {
+    candidate('a', silentLogger, upstream);
+    await clock.advance(1_000);
+    server[state] = true;
+    await clock.advance(30_000);
+    expect(log).toEqual(['a leads at 0', 'a lost at 12']);
+  });
+
+  it('without step-down-at-once, leads on beside another holder until the deadline, and leaves its lease alone', async () => {
+    candidate('a', silentLogger, upstream);
+    await clock.advance(1_000);
+    server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
+    await clock.advance(30_000);
+    expect(log).toEqual(['a leads at 0', 'a lost at 12']);
+    expect(server.lease.spec.holderIdentity).toBe('thief');
+  });
+
+  it('does not release a lease that it knows to have another holder', async () => {
+    const scope = candidate('a', silentLogger, upstream);
+    await clock.advance(1_000);
+    server.lease = { ...server.lease, spec: { holderIdentity: 'thief' }, metadata: named('x') };
+    await clock.advance(2_000);
+    await scope.close();
+    expect(server.lease.spec.holderIdentity).toBe('thief');
   });
 
   it('releases the lease when it stops, so that the next one need not wait', async () => {

@@ -1,11 +1,21 @@
 // Upstream: k8s.io/client-go/tools/leaderelection/leaderelection.go.
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
-import { type Clock, jitter, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
+import {
+  type Clock,
+  isMitigated,
+  jitter,
+  type Logger,
+  type Mitigated,
+  pause,
+  type Random,
+  type Scope,
+} from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { withTimeout } from '../transport/timeout.ts';
+import { type HeldLease, type RenewUntilLost, renewUntilDeadline, renewUntilInDoubt } from './renewal.ts';
 
-export interface LeaderElectionOptions {
+export interface LeaderElectionOptions extends Mitigated {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly random: Random;
@@ -30,6 +40,11 @@ export interface LeaderElectionOptions {
    * @default 2000
    */
   readonly retryPeriodMs?: number;
+  /**
+   * Whether the leader gives up the lease when it stops, as client-go's ReleaseOnCancel.
+   * @default true
+   */
+  readonly releasesLease?: boolean;
 }
 
 const JITTER_FACTOR = 1.2;
@@ -40,13 +55,21 @@ const REQUEST_TIMEOUT_MS_MIN = 1_000;
  * on this process's monotonic clock. That tolerates any clock skew between candidates, but not different clock rates.
  */
 export class LeaderElector {
-  readonly #options: Required<LeaderElectionOptions>;
+  readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations'>>;
+  readonly #renewUntilLost: RenewUntilLost;
   #observed: { readonly record: string; readonly atMs: number } | undefined;
   #lease: Lease | undefined;
   #leading = false;
 
   constructor(options: LeaderElectionOptions) {
-    this.#options = { leaseDurationMs: 15_000, renewDeadlineMs: 10_000, retryPeriodMs: 2_000, ...options };
+    this.#options = {
+      leaseDurationMs: 15_000,
+      renewDeadlineMs: 10_000,
+      retryPeriodMs: 2_000,
+      releasesLease: true,
+      ...options,
+    };
+    this.#renewUntilLost = isMitigated(options, 'step-down-at-once') ? renewUntilInDoubt : renewUntilDeadline;
   }
 
   get isLeader(): boolean {
@@ -55,7 +78,7 @@ export class LeaderElector {
 
   /**
    * Waits for leadership, calls `lead`, and renews until the scope closes or the lease is lost. `onLost` must stop all
-   * work at once. When the scope closes, the lease is released and `onLost` is not called.
+   * work at once. It is not called when the scope closes.
    */
   run(scope: Scope, lead: () => void, onLost: (reason: string) => void): void {
     scope.run('leader election', async (signal) => {
@@ -63,10 +86,10 @@ export class LeaderElector {
       this.#leading = true;
       this.#options.logger.info({ lease: this.#options.name, identity: this.#options.identity }, 'became leader');
       lead();
-      const lost = await this.#renewUntilLost(signal);
+      const lost = await this.#renewUntilLost(this.#held(signal), signal);
       this.#leading = false;
-      if (lost === undefined) await this.#release();
-      else onLost(lost);
+      if (lost !== undefined) onLost(`lease ${this.#options.name} ${lost}`);
+      else if (this.#options.releasesLease) await this.#release();
     });
   }
 
@@ -84,19 +107,17 @@ export class LeaderElector {
     return false;
   }
 
-  /** @returns why leadership was lost; undefined when the scope closed */
-  async #renewUntilLost(signal: AbortSignal): Promise<string | undefined> {
-    const { clock, retryPeriodMs, renewDeadlineMs, name, identity } = this.#options;
-    let renewedMs = clock.monotonicMs();
-    const leftMs = () => Math.max(0, renewedMs + retryPeriodMs + renewDeadlineMs - clock.monotonicMs());
-    const renew = (deadline: AbortSignal) => this.#tryAcquireOrRenew(signal, AbortSignal.any([signal, deadline]));
-    while (await pause(clock, Math.min(retryPeriodMs, leftMs()), signal)) {
-      if (leftMs() === 0) return `lease ${name} was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
-      if (await withTimeout(clock, leftMs(), renew)) renewedMs = clock.monotonicMs();
-      const holder = this.#lease?.spec?.holderIdentity;
-      if (!signal.aborted && holder !== identity) return `lease ${name} is held by ${holder ?? '<none>'}`;
-    }
-    return undefined;
+  #held(closed: AbortSignal): HeldLease {
+    return {
+      ...this.#options,
+      renew: (signal) => this.#tryAcquireOrRenew(closed, signal),
+      otherHolder: () => (this.#isHolder() ? undefined : (this.#lease?.spec?.holderIdentity ?? '<none>')),
+    };
+  }
+
+  /** Whether the lease named this process when it was last read or written. */
+  #isHolder(): boolean {
+    return this.#lease?.spec?.holderIdentity === this.#options.identity;
   }
 
   /**
@@ -110,7 +131,8 @@ export class LeaderElector {
         logger.warn({ err: error, lease: name }, 'leader election: request failed');
       return false;
     };
-    if (this.#leading && (await this.#renewOptimistically(signal).catch(failed))) return true;
+    const isValid = this.#leading && this.#isHolder() && !this.#isExpired();
+    if (isValid && (await this.#renewOptimistically(signal).catch(failed))) return true;
     return !signal.aborted && this.#readAndUpdate(signal).catch(failed);
   }
 
@@ -118,7 +140,7 @@ export class LeaderElector {
   #request<T>(signal: AbortSignal, send: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { clock, renewDeadlineMs } = this.#options;
     const timeoutMs = Math.max(REQUEST_TIMEOUT_MS_MIN, renewDeadlineMs / 2);
-    return withTimeout(clock, timeoutMs, (timeout) => send(AbortSignal.any([signal, timeout])));
+    return withTimeout(clock, timeoutMs, send, signal);
   }
 
   async #update(lease: Lease, signal: AbortSignal): Promise<void> {
@@ -129,7 +151,7 @@ export class LeaderElector {
   }
 
   async #readAndUpdate(signal: AbortSignal): Promise<boolean> {
-    const { client, clock, namespace, name, identity } = this.#options;
+    const { client, clock, namespace, name } = this.#options;
     const lease = await this.#read(signal);
     const now = rfc3339Micro(clock.now());
     if (lease === undefined) {
@@ -143,7 +165,7 @@ export class LeaderElector {
         throw error;
       }
     }
-    const isHolder = lease.spec?.holderIdentity === identity;
+    const isHolder = this.#isHolder();
     const isVacant = (lease.spec?.holderIdentity ?? '') === '';
     if (!isHolder && !isVacant && !this.#isExpired()) return false;
     const spec = {
@@ -204,7 +226,7 @@ export class LeaderElector {
    */
   async #release(): Promise<void> {
     const { client, clock, name, logger, retryPeriodMs } = this.#options;
-    if (this.#lease === undefined) return;
+    if (this.#lease === undefined || !this.#isHolder()) return;
     const now = rfc3339Micro(clock.now());
     const { holderIdentity: _, ...rest } = this.#lease.spec ?? {};
     const spec = { ...rest, leaseDurationSeconds: 1, renewTime: now, acquireTime: now };

@@ -13,6 +13,11 @@ describe('WorkQueue', () => {
     expect([await queue.take(), await queue.take()]).toEqual(['a', 'b']);
   });
 
+  it('delays the retries of many keys by the bucket that they share', () => {
+    const queue = new WorkQueue(new VirtualClock(), { retryRate: { burst: 2, refillMs: 100 } });
+    expect(['a', 'b', 'c', 'd'].map((key) => queue.addRateLimited(key))).toEqual([5, 5, 100, 200]);
+  });
+
   it('returns a key again only after `done`', async () => {
     const queue = new WorkQueue(new VirtualClock());
     queue.add('a');

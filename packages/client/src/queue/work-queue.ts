@@ -15,7 +15,7 @@
 //
 // Upstream: k8s.io/client-go/util/workqueue/queue.go, with its delaying and rate-limiting queues.
 
-import type { Clock, Timer } from '@wherry/daemon';
+import { type Clock, type Timer, TokenBucket, type TokenRate } from '@wherry/daemon';
 import { exponentialBackoffMs, Fifo } from '@wherry/formats';
 
 export interface BackoffLimits {
@@ -29,6 +29,8 @@ export interface BackoffLimits {
    * @default 1,000,000, as in client-go
    */
   readonly maxMs?: number;
+  /** A bucket that the retries of all keys share, so that many failing keys delay each other. None by default. */
+  readonly retryRate?: TokenRate | undefined;
 }
 
 interface Entry {
@@ -47,6 +49,7 @@ export class WorkQueue {
   readonly #clock: Clock;
   readonly #baseMs: number;
   readonly #maxMs: number;
+  readonly #retries: TokenBucket | undefined;
   /** The keys that wait for a worker. Invariant: none of them is in `#processing`. */
   readonly #queue = new Fifo<string, Entry>();
   /** The keys that were taken and are not done. */
@@ -67,6 +70,7 @@ export class WorkQueue {
     this.#clock = clock;
     this.#baseMs = limits.baseMs ?? 5;
     this.#maxMs = limits.maxMs ?? 1_000_000;
+    this.#retries = limits.retryRate && new TokenBucket(limits.retryRate);
   }
 
   /** Number of keys that wait for a worker, not counting delayed ones. */
@@ -119,13 +123,14 @@ export class WorkQueue {
   }
 
   /**
-   * Counts a failure and adds the key after its backoff.
+   * Counts a failure and adds the key after its backoff, or when the shared bucket has a token for it if that is later.
    * @returns the delay in milliseconds
    */
   addRateLimited(key: string): number {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
-    const waitMs = exponentialBackoffMs(this.#baseMs, this.#maxMs, failures);
+    const tokenMs = this.#retries?.reserve(this.#clock.monotonicMs()) ?? 0;
+    const waitMs = Math.max(tokenMs, exponentialBackoffMs(this.#baseMs, this.#maxMs, failures));
     this.addAfter(key, waitMs);
     return waitMs;
   }

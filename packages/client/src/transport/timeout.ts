@@ -7,17 +7,19 @@ export function deadlineMsOf(signal: AbortSignal | undefined): number {
   return (signal && deadlines.get(signal)) ?? Infinity;
 }
 
-/** Runs `request` with a signal that aborts after `ms`. */
+/** Runs `request` with a signal that aborts after `ms`, or with `parent`. */
 export async function withTimeout<T>(
   clock: Clock,
   ms: number,
   request: (signal: AbortSignal) => Promise<T>,
+  parent?: AbortSignal,
 ): Promise<T> {
   const deadline = new AbortController();
-  deadlines.set(deadline.signal, clock.monotonicMs() + ms);
+  const signal = parent === undefined ? deadline.signal : AbortSignal.any([parent, deadline.signal]);
+  deadlines.set(signal, Math.min(deadlineMsOf(parent), clock.monotonicMs() + ms));
   const timer = clock.setTimer(ms, () => deadline.abort(new Error(`No answer in ${Math.round(ms)} ms`)));
   try {
-    return await request(deadline.signal);
+    return await request(signal);
   } finally {
     timer.cancel();
   }

@@ -4,9 +4,11 @@ import type { PlannedEvent } from '../status/events.ts';
 import type { RuntimeContext } from './controller.ts';
 import type { ServedResources } from './served-resources.ts';
 
-/** The dependencies that all controllers share. */
+/** The dependencies of a controller. Its client and its recorders are its own, and the rest is shared. */
 export interface ControllerContext extends RuntimeContext {
   readonly served: ServedResources;
+  /** Whether the mitigation `discount-outage` is on. */
+  readonly discountsOutages: boolean;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;
 }

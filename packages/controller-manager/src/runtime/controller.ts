@@ -60,6 +60,8 @@ export type Reconciler = (key: string, sync: Sync) => Promise<Outcome | undefine
 
 export interface RuntimeContext extends SyncContext {
   readonly parts?: ControllerParts | undefined;
+  /** For each work queue, unless its controller says otherwise. */
+  readonly retryRate: BackoffLimits['retryRate'];
 }
 
 /** Classes that `--bug` replaces. */
@@ -88,7 +90,7 @@ export class Controller {
     this.#context = context;
     this.#name = name;
     this.logger = context.logger.child({ controller: name });
-    this.queue = new WorkQueue(context.clock, backoff);
+    this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...backoff });
     this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
       this.queue.add(key),
     );

@@ -1,10 +1,11 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type Node, type Pod, resources } from '@wherry/api';
-import { ApiClient, type PlanRecord, type Transport } from '@wherry/client';
+import { ApiClient, ClientThrottle, type PlanRecord, type Transport } from '@wherry/client';
 import { createMetrics, type Logger, Scope, seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { startControllers } from '../manager.ts';
+import { ControllerClients } from '../runtime/controller-clients.ts';
 import type { Machine } from '../runtime/machines.ts';
 import { nodeCryptography } from '../runtime/node-cryptography.ts';
 import type { Options } from '../runtime/options.ts';
@@ -123,8 +124,12 @@ export class World {
       info: ({ plan }) => plan && this.plans.push(plan as PlanRecord),
       child: () => logger,
     };
+    const client = new ApiClient(this.#crashingTransport());
+    const throttle = new ClientThrottle({ clock: this.clock, logger });
     startControllers({
-      client: new ApiClient(this.#crashingTransport()),
+      clients: new ControllerClients({ client, throttle, limit: undefined }),
+      retryRate: undefined,
+      discountsOutages: true,
       clock: this.clock,
       random: this.#random,
       logger,

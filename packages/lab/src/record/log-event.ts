@@ -21,6 +21,7 @@ const kinds: Readonly<Record<string, EventKind>> = {
   'leader changed': 'leader',
   'became leader': 'leader',
   'starting anew': 'leader',
+  'leaderelection lost': 'leader',
   listening: 'life',
   serving: 'life',
   ready: 'life',

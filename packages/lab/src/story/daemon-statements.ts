@@ -135,6 +135,12 @@ const rules: readonly Rule[] = [
   },
   {
     phase: 'detection',
+    pattern: /^leaderelection lost/,
+    label: 'exits',
+    say: () => 'Has not renewed its Lease in time, and exits.',
+  },
+  {
+    phase: 'detection',
     pattern: /^starting anew/,
     label: 'restarts',
     say: (_, event) => `Gives up and restarts: ${field(event, 'reason')}.`,

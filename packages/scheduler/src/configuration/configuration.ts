@@ -4,7 +4,7 @@ import type { PluginArguments } from '../plugins/arguments.ts';
 export interface SchedulerConfiguration {
   readonly apiVersion: 'kubescheduler.config.k8s.io/v1';
   readonly kind: 'KubeSchedulerConfiguration';
-  readonly clientConnection?: { readonly kubeconfig?: string };
+  readonly clientConnection?: { readonly kubeconfig?: string; readonly qps?: number; readonly burst?: number };
   readonly leaderElection?: LeaderElectionConfiguration;
   /** @default 1 */
   readonly podInitialBackoffSeconds?: number;

@@ -18,7 +18,7 @@ import { type JobPlan, planJob } from './plan.ts';
 import { isTracked } from './tracking.ts';
 
 /** Back-off after a failed reconcile, as upstream. */
-const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
+const BACKOFF = { baseMs: 1_000, maxMs: 60_000, retryRate: undefined };
 /** The value of spec.managedBy for this controller. */
 const MANAGED_BY = 'kubernetes.io/job-controller';
 

@@ -13,7 +13,7 @@ import {
   type Taint,
   zoneKeyOf,
 } from '@wherry/api';
-import { type EventRecorder, type Informer, type Outcome, unlessNotFound } from '@wherry/client';
+import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
@@ -23,6 +23,7 @@ import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
+import { outageMs } from './outage-discount.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
 import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
 
@@ -82,7 +83,7 @@ class NodeLifecycle {
     scope.run('node monitor', async (signal) => {
       await Promise.all(needed.map((cache) => cache.synced(signal)));
       do {
-        await this.#discountOutage(signal);
+        if (this.#context.discountsOutages) await this.#discountOutage(signal);
         this.#monitor();
       } while (await pause(this.#context.clock, this.#context.options.nodeMonitorPeriodMs, signal));
     });
@@ -93,47 +94,23 @@ class NodeLifecycle {
     this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, text);
   }
 
-  /**
-   * Extends all grace periods by the time in which no heartbeat could reach this process. Once a node has used half of
-   * its grace period, its Lease is read from the API server. The wait for the response does not count as silence, nor
-   * does the whole monitor period if the read fails or shows that the cache is stale.
-   */
+  /** Extends all grace periods by the time in which no heartbeat could reach this process. */
   async #discountOutage(signal: AbortSignal): Promise<void> {
     const { clock } = this.#context;
-    const startedMs = clock.monotonicMs();
-    const late = this.#lateNode(startedMs);
-    if (late === undefined) return;
-    const sinceMs = (await this.#isLeaseCurrent(late, signal)) ? startedMs : this.#monitoredMs;
+    const probedMs = new Map<string, number>();
+    for (const node of this.#nodes.list()) {
+      const health = this.#observe(node, clock.monotonicMs());
+      const isMarked = getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
+      if (!isMarked) probedMs.set(node.metadata.name, health.probedMs);
+    }
+    const cachedLease = (name: string) => this.#cachedLease(name);
+    const monitored = { monitoredMs: this.#monitoredMs, probedMs, cachedLease };
+    const unseenMs = await outageMs(this.#context, this.#controller.logger, monitored, signal);
+    if (unseenMs === 0) return;
     const nowMs = clock.monotonicMs();
     for (const [name, health] of this.#health) {
-      this.#health.set(name, { ...health, probedMs: Math.min(nowMs, health.probedMs + nowMs - sinceMs) });
+      this.#health.set(name, { ...health, probedMs: Math.min(nowMs, health.probedMs + unseenMs) });
     }
-  }
-
-  /** Of the late nodes that are not yet marked, the one that was heard last: it is the most likely to be alive. */
-  #lateNode(monotonicMs: number): string | undefined {
-    const lateMs = monotonicMs - this.#context.options.nodeMonitorGracePeriodMs / 2;
-    let last: { readonly name: string; readonly probedMs: number } | undefined;
-    for (const node of this.#nodes.list()) {
-      const { probedMs } = this.#observe(node, monotonicMs);
-      if (probedMs > lateMs || getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown') continue;
-      if (last === undefined || probedMs > last.probedMs) last = { name: node.metadata.name, probedMs };
-    }
-    return last?.name;
-  }
-
-  async #isLeaseCurrent(name: string, signal: AbortSignal): Promise<boolean> {
-    const { client } = this.#context;
-    const { logger } = this.#controller;
-    try {
-      const live = await unlessNotFound(client.get(resources.leases, name, { namespace: LEASE_NAMESPACE, signal }));
-      if (live?.metadata.resourceVersion === this.#cachedLease(name)?.metadata.resourceVersion) return true;
-      logger.info({ node: name }, 'the Lease cache is stale, extending the grace periods of nodes');
-    } catch (error) {
-      signal.throwIfAborted();
-      logger.warn({ node: name, err: error }, 'cannot read the Lease, extending the grace periods of nodes');
-    }
-    return false;
   }
 
   #cachedLease(name: string): Stored<Lease> | undefined {
@@ -154,7 +131,9 @@ class NodeLifecycle {
     const wasDown = this.#zones.allDown;
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
-    if (wasDown && !this.#zones.allDown) {
+    // Upstream counts a node only once its status is written, so an outage in which that failed is no disruption.
+    const isMarked = (node: Node) => !isConditionTrue(node.status?.conditions, 'Ready');
+    if (wasDown && !this.#zones.allDown && nodes.some(isMarked)) {
       // The control plane was probably partitioned from the nodes: give each of them a full grace period.
       for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: monotonicMs });
     }

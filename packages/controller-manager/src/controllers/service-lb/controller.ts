@@ -27,7 +27,7 @@ const ALL_ROUTES = 'routes';
 const CHECK_MS = 30_000;
 /** Retry delay after an allocation fails; an address may have been freed by then. */
 const REFUSED_MS = 30_000;
-const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
+const BACKOFF = { baseMs: 1_000, maxMs: 60_000, retryRate: undefined };
 
 interface Allocation {
   readonly key: string;

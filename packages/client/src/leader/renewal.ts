@@ -1,0 +1,53 @@
+// How long a leader goes on when it cannot renew its Lease.
+//
+// Upstream: renew in k8s.io/client-go/tools/leaderelection/leaderelection.go.
+import { type Clock, pause } from '@wherry/daemon';
+import { withTimeout } from '../transport/timeout.ts';
+
+/** A Lease that this process has acquired. */
+export interface HeldLease {
+  readonly clock: Clock;
+  readonly retryPeriodMs: number;
+  readonly renewDeadlineMs: number;
+  /** One attempt, which ends when `signal` aborts. */
+  renew(signal: AbortSignal): Promise<boolean>;
+  /** Who held the Lease when it was last read, if that is not this process. */
+  otherHolder(): string | undefined;
+}
+
+/** @returns what became of the Lease; undefined when `closed` aborted first */
+export type RenewUntilLost = (lease: HeldLease, closed: AbortSignal) => Promise<string | undefined>;
+
+/**
+ * client-go's way. Each renewal has the whole deadline, counted from its first attempt, and nothing else ends the
+ * leadership. So a leader that was paused works on for that long, even when it reads that another one leads.
+ */
+export const renewUntilDeadline: RenewUntilLost = async (lease, closed) => {
+  const { clock, retryPeriodMs, renewDeadlineMs } = lease;
+  const renew = async (signal: AbortSignal): Promise<boolean> => {
+    for (;;) {
+      const nextMs = clock.monotonicMs() + retryPeriodMs;
+      if (await lease.renew(signal)) return true;
+      if (!(await pause(clock, Math.max(0, nextMs - clock.monotonicMs()), signal))) return false;
+    }
+  };
+  while (await pause(clock, retryPeriodMs, closed)) {
+    if (await withTimeout(clock, renewDeadlineMs, renew, closed)) continue;
+    if (!closed.aborted) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+  }
+  return undefined;
+};
+
+/** The mitigation `step-down-at-once`: the deadline counts from the last renewal, and another holder ends it early. */
+export const renewUntilInDoubt: RenewUntilLost = async (lease, closed) => {
+  const { clock, retryPeriodMs, renewDeadlineMs } = lease;
+  let renewedMs = clock.monotonicMs();
+  const leftMs = () => Math.max(0, renewedMs + retryPeriodMs + renewDeadlineMs - clock.monotonicMs());
+  while (await pause(clock, Math.min(retryPeriodMs, leftMs()), closed)) {
+    if (leftMs() === 0) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+    if (await withTimeout(clock, leftMs(), lease.renew, closed)) renewedMs = clock.monotonicMs();
+    const holder = lease.otherHolder();
+    if (!closed.aborted && holder !== undefined) return `is held by ${holder}`;
+  }
+  return undefined;
+};

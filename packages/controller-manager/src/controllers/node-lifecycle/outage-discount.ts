@@ -1,0 +1,50 @@
+// The mitigation `discount-outage`. Upstream's grace periods run on while no heartbeat can reach the controller, so an
+// outage of the API server, or a watch that is slow to come back after it, makes healthy nodes NotReady.
+import { type Lease, resources, type Stored } from '@wherry/api';
+import { unlessNotFound } from '@wherry/client';
+import type { Logger } from '@wherry/daemon';
+import type { ControllerContext } from '../../runtime/context.ts';
+
+/** What the discount needs to know of the monitor. */
+export interface Monitored {
+  /** When the monitor last ran. */
+  readonly monitoredMs: number;
+  /** When each node that is not yet marked as unreachable was last heard. */
+  readonly probedMs: ReadonlyMap<string, number>;
+  cachedLease(name: string): Stored<Lease> | undefined;
+}
+
+/**
+ * The time since the last monitor pass in which no heartbeat could reach this process. Once a node has used half of its
+ * grace period, its Lease is read from the API server. The wait for the response does not count as silence, nor does
+ * the whole monitor period if the read fails or shows that the cache is stale.
+ */
+export async function outageMs(
+  { client, clock, options }: ControllerContext,
+  logger: Logger,
+  monitored: Monitored,
+  signal: AbortSignal,
+): Promise<number> {
+  const startedMs = clock.monotonicMs();
+  const node = lateNode(monitored.probedMs, startedMs - options.nodeMonitorGracePeriodMs / 2);
+  if (node === undefined) return 0;
+  try {
+    const live = await unlessNotFound(client.get(resources.leases, node, { namespace: 'kube-node-lease', signal }));
+    const isCurrent = live?.metadata.resourceVersion === monitored.cachedLease(node)?.metadata.resourceVersion;
+    if (isCurrent) return clock.monotonicMs() - startedMs;
+    logger.info({ node }, 'the Lease cache is stale, extending the grace periods of nodes');
+  } catch (error) {
+    signal.throwIfAborted();
+    logger.warn({ node, err: error }, 'cannot read the Lease, extending the grace periods of nodes');
+  }
+  return clock.monotonicMs() - monitored.monitoredMs;
+}
+
+/** Of the nodes that have been silent since `lateMs`, the one that was heard last: it is the most likely to be alive. */
+function lateNode(heard: Monitored['probedMs'], lateMs: number): string | undefined {
+  let last: { readonly name: string; readonly probedMs: number } | undefined;
+  for (const [name, probedMs] of heard) {
+    if (probedMs <= lateMs && (last === undefined || probedMs > last.probedMs)) last = { name, probedMs };
+  }
+  return last?.name;
+}

@@ -1,0 +1,21 @@
+import { type RequestLimit, requestLimit } from '@wherry/client';
+import { isMitigated, type Mitigated } from '@wherry/daemon';
+import type { SchedulerConfiguration } from './configuration/configuration.ts';
+import { type Flags, REQUEST_LIMIT } from './flags.ts';
+
+/**
+ * The limit of each of the scheduler's clients. As upstream, a configuration file takes the place of both flags, and 0
+ * in it stands for the default.
+ */
+export function schedulerLimit(
+  flags: Flags,
+  configuration: SchedulerConfiguration | undefined,
+  host: Mitigated,
+): RequestLimit | undefined {
+  const connection = configuration?.clientConnection;
+  const given =
+    configuration === undefined
+      ? { qps: flags['kube-api-qps'], burst: flags['kube-api-burst'] }
+      : { qps: connection?.qps || undefined, burst: connection?.burst || undefined };
+  return requestLimit(given, REQUEST_LIMIT, isMitigated(host, 'no-request-limit'));
+}
