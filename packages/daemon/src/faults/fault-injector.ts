@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import type { Clock } from '../clock/clock.ts';
 import { shortSocketPath } from '../ops/socket-path.ts';
 import type { Random } from '../random/random.ts';
@@ -21,20 +21,20 @@ export function createFaultInjector(
   clock: Clock,
   random: Random,
 ): FaultInjector {
-  const relayPaths = new Map<string, string>();
+  const relays = new Map<string, () => Socket>();
   return {
     registry,
     connect(target) {
       const peer = 'path' in target ? target.path : `${target.host}:${target.port}`;
-      let path = relayPaths.get(peer);
-      if (path === undefined) {
+      let connect = relays.get(peer);
+      if (connect === undefined) {
         // A relay lasts as long as the process.
-        path = shortSocketPath(`${socketPrefix}.${relayPaths.size}`).path;
-        relayPaths.set(peer, path);
+        const { path } = shortSocketPath(`${socketPrefix}.${relays.size}`);
         const queue = (direction: Direction) => new DelayQueue(registry, peer, direction, clock, random);
-        relay(path, target, () => ({ in: queue('in'), out: queue('out') }));
+        connect = relay(path, target, () => ({ in: queue('in'), out: queue('out') }));
+        relays.set(peer, connect);
       }
-      return connect({ path });
+      return connect();
     },
   };
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { connect, createSecureServer } from 'node:http2';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls } from 'node:tls';
@@ -41,4 +42,19 @@ test('an HTTP/2 session ends when its link heals after the server has reset the 
   await new Promise((closed) => client.on('close', closed));
 
   expect(request.destroyed).toBe(true);
+});
+
+test('a connection that the peer refuses is refused for each caller', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-relay-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const registry = new FaultRegistry(systemClock, seededRandom(1));
+  const faults = createFaultInjector(registry, join(folder, 'relay'), systemClock, seededRandom(1));
+  const server = createServer().listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const target = { host: '127.0.0.1', port: server.address().port };
+  await new Promise((closed) => server.close(closed));
+
+  const failures = [1, 2].map(() => once(connectTls({ ...target, socket: faults.connect(target) }), 'error'));
+
+  expect((await Promise.all(failures)).map(([error]) => error.code)).toEqual(['ECONNREFUSED', 'ECONNREFUSED']);
 });
