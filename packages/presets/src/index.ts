@@ -18,5 +18,6 @@ export {
   failureOptions,
   mitigations,
 } from './mitigations.ts';
+export { defaultRevisionBump } from './revision-bump.ts';
 export { applets, samples } from './samples.ts';
 export { type Profile, scrapeFlags, timings } from './timings.ts';

@@ -11,6 +11,7 @@ import {
   type Survivor,
 } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { defaultRevisionBump } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans, stopDaemon } from '../daemons/stop.ts';
@@ -59,7 +60,7 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
       if (daemon.record.spec.kind === 'store' && daemon.state !== 'gone') await stopDaemon(context, daemon);
     }
     await killOrphans(context, layout);
-    await forceNewCluster(context, newest, flags.bumpRevision, (draft, suffix) => {
+    await forceNewCluster(context, newest, flags.bumpRevision ?? defaultRevisionBump(config), (draft, suffix) => {
       // Re-added members must start empty. Their old data is kept in case it is needed.
       const present = dataDirs.filter(({ dataDir }) => existsSync(dataDir)).map(({ dataDir }) => basename(dataDir));
       return switchData(layout, {
@@ -100,7 +101,7 @@ async function recoverDirectory(
   const endpoints = flags.endpoints?.split(',') ?? urls;
   const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
   const newest = await confirmRecovery(site, flags, [own], statuses, false);
-  await forceNewCluster(context, newest, flags.bumpRevision, async (draft, suffix) => {
+  await forceNewCluster(context, newest, flags.bumpRevision ?? defaultRevisionBump({}), async (draft, suffix) => {
     await renameDurably(dataDir, dataDir + suffix);
     await renameDurably(draft, dataDir);
   });

@@ -3,6 +3,7 @@ import { rm } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { Progress, type RestoreFlags, reportRestore } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { defaultRevisionBump, type FailureSettings } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans } from '../daemons/stop.ts';
@@ -35,17 +36,23 @@ interface Restored {
 /** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
   if (flags.dataDir !== undefined)
-    return reportRestore(context.terminal, file, await restoreInto(context, file, flags, memberTarget(flags)));
+    return reportRestore(context.terminal, file, await restoreInto(context, file, flags, memberTarget(flags), {}));
   const layout = clusterLayout(context.home, flags.name);
   await withLock(layout, context.pid, () => restoreCluster(context, layout, file, flags));
 }
 
-function restoreInto(context: Context, file: string, flags: RestoreFlags, target: Target): Promise<Restored> {
+function restoreInto(
+  context: Context,
+  file: string,
+  flags: RestoreFlags,
+  target: Target,
+  settings: FailureSettings,
+): Promise<Restored> {
   return operate<Restored>(context, {
     kind: 'snapshotRestore',
     file: resolve(file),
     skipHashCheck: flags.skipHashCheck === true,
-    bumpRevisions: flags.bumpRevision,
+    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(settings),
     valuePattern: ENCRYPTED_VALUE,
     ...target,
   });
@@ -73,10 +80,12 @@ async function restoreCluster(
   const drafts = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored` }));
   const removeDrafts = () => Promise.all(drafts.map(({ dataDir }) => rm(dataDir, { recursive: true, force: true })));
   await removeDrafts();
-  const restored = await restoreInto(context, file, flags, { ...target, members: drafts }).catch(async (error) => {
-    await removeDrafts();
-    throw error;
-  });
+  const restored = await restoreInto(context, file, flags, { ...target, members: drafts }, config).catch(
+    async (error) => {
+      await removeDrafts();
+      throw error;
+    },
+  );
   await restoreBackupKeys(context, layout, restored.matches, brought);
   const progress = new Progress(terminal, clock);
   if (isRunning) await down(context, layout, false, progress);

@@ -56,7 +56,7 @@ export interface StoreFlags {
 
 export interface RecoverFlags extends StoreFlags {
   readonly dataDir?: string;
-  readonly bumpRevision: number;
+  readonly bumpRevision?: number;
   readonly yes?: true;
 }
 
@@ -66,7 +66,7 @@ export interface RestoreFlags {
   readonly member?: string;
   readonly initialCluster?: string;
   readonly initialClusterToken: string;
-  readonly bumpRevision: number;
+  readonly bumpRevision?: number;
   readonly skipHashCheck?: true;
   readonly keysFile?: string;
   readonly restart?: true;

@@ -3,6 +3,7 @@
 import { messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import * as kubectl from '@wherry/kubectl/portable';
+import { defaultRevisionBump } from '@wherry/presets';
 import { type Command, Option } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import type { SimulatedProcess } from '../process/process.ts';
@@ -71,7 +72,12 @@ async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags
   const { members } = await site.operate<{ members: readonly kubectl.MemberHealth[] }>({ kind: 'status' });
   const { name } = await kubectl.confirmRecovery(site, flags, dataDirs, members, true);
   for (const process of runningMembers(cluster)) await process.stop();
-  const request = { kind: 'recover', dataDir: name, draft: name, bumpRevisions: flags.bumpRevision };
+  const request = {
+    kind: 'recover',
+    dataDir: name,
+    draft: name,
+    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(cluster.settings),
+  };
   const { revision, keys } = await site.operate<Written>(request);
   store.switchToDrafts(revision);
   site.terminal.out(`${name} continues with ${keys} keys at revision ${revision}`);
@@ -94,7 +100,7 @@ async function restore(
     kind: 'snapshotRestore',
     file,
     skipHashCheck: flags.skipHashCheck === true,
-    bumpRevisions: flags.bumpRevision,
+    bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(cluster.settings),
     initialCluster: store.initialCluster,
     initialClusterToken: CLUSTER_TOKEN,
     members: store.slots.map(({ name }) => ({ name, dataDir: name })),
