@@ -64,6 +64,26 @@ export async function compactStore(site: StoreSite, wanted?: number): Promise<vo
   site.terminal.out(`Compacted the history before revision ${revision}`);
 }
 
+type Defragmented = { readonly endpoint: string } & (
+  | { readonly beforeBytes: number; readonly afterBytes: number }
+  | { readonly error: string }
+);
+
+/** @throws Failure if a member could not be defragmented, after trying all */
+export async function defragmentStore(site: StoreSite): Promise<void> {
+  const { members } = await site.operateOnStore<{ members: readonly Defragmented[] }>({ kind: 'defragment' });
+  const problems: string[] = [];
+  for (const member of members) {
+    if ('error' in member) {
+      problems.push(`Cannot defragment ${member.endpoint}: ${member.error}`);
+      continue;
+    }
+    const { endpoint, beforeBytes, afterBytes } = member;
+    site.terminal.out(`Defragmented ${endpoint} from ${formatSize(beforeBytes)} to ${formatSize(afterBytes)}`);
+  }
+  if (problems.length > 0) throw new Failure(problems.join('\n'));
+}
+
 interface Alarms {
   readonly alarms: readonly { readonly member: string; readonly alarm: string }[];
 }

@@ -30,10 +30,13 @@ export const storeCommands: Definition = (parent, parts) => {
     .description('transfer leadership to a member, given by name or ID')
     .action(async (member: string, flags: StoreFlags) => actions.moveLeader(await parts.open(flags), member));
   withStoreConnection(group.command('compact [revision]'), parts)
-    .description('discard the history before a revision (default: the current one) and free its space')
+    .description('discard the history before a revision (default: the current one)')
     .action(async (revision: string | undefined, flags: StoreFlags) =>
       actions.compactStore(await parts.open(flags), revision === undefined ? undefined : parseRevisions(revision)),
     );
+  withStoreConnection(group.command('defrag'), parts)
+    .description('return the space that compactions have freed to the quota, one member after the other')
+    .action(async (flags: StoreFlags) => actions.defragmentStore(await parts.open(flags)));
   defineAlarm(group, parts);
   defineMember(group, parts);
   defineSnapshot(group, parts);
@@ -119,11 +122,6 @@ const defineSnapshot: Definition = (group, parts) => {
     .action(async (file: string, flags: RestoreFlags) => (await parts.open(flags)).restore(file, flags));
 };
 
-/**
- * More revisions than a store writes between a backup and its loss: a month at 385 writes a second, as etcd advises.
- */
-const SAFE_BUMP_REVISIONS = 1_000_000_000;
-
 function parseRevisions(text: string): number {
   if (!/^\d{1,12}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
   return Number(text);
@@ -141,9 +139,8 @@ function withStoreConnection(command: Command, parts: StoreCommandParts): Comman
 function withBump(command: Command): Command {
   return command.option(
     '--bump-revision <revisions>',
-    'raise the revision by this much, so that no client sees a revision twice',
+    'raise the revision by this much, so that no client sees a revision twice (default: 1000000000; 0 in a cluster with --failures upstream)',
     parseRevisions,
-    SAFE_BUMP_REVISIONS,
   );
 }
 

@@ -138,6 +138,25 @@ export async function hashOfAll(clients: readonly Channel[]): Promise<object> {
   return { members };
 }
 
+/** One member after the other, because each blocks meanwhile. */
+export async function defragmentAll(clients: readonly Channel[]): Promise<object> {
+  const defragment = async (client: Channel) => {
+    const status = () => client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse);
+    const before = await status();
+    await client.unary('Maintenance/Defragment', nothing, {}, empty);
+    return { beforeBytes: before.dbSizeBytes, afterBytes: (await status()).dbSizeBytes };
+  };
+  const { members: statuses } = await statusOfAll(clients);
+  const members: object[] = [];
+  for (const [index, client] of clients.entries()) {
+    const status = statuses[index];
+    // A member that is paused would hold up the others for ever.
+    if (status !== undefined && 'error' in status) members.push(status);
+    else members.push(...(await callEach([client], defragment)));
+  }
+  return { members };
+}
+
 /** Calls every endpoint. A failed call yields its error instead of a result. */
 function callEach<T extends object>(clients: readonly Channel[], call: (client: Channel) => Promise<T>) {
   return Promise.all(

@@ -6,6 +6,7 @@ import {
   callLeader,
   changeMembers,
   compact,
+  defragmentAll,
   hashOfAll,
   moveLeader,
   statusOfAll,
@@ -50,6 +51,8 @@ async function execute(machine: OperatorMachine, operation: Operation): Promise<
       return withClients(machine, operation.connection, statusOfAll);
     case 'hashKv':
       return withClients(machine, operation.connection, hashOfAll);
+    case 'defragment':
+      return withClients(machine, operation.connection, defragmentAll);
     case 'readPrefix':
       return withClients(machine, operation.connection, (clients) => readPrefix(clients, operation.prefix));
     case 'readHistory':

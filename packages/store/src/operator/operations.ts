@@ -14,7 +14,7 @@ export interface RestoredMember {
 
 /** An administrative operation. The CLI passes it as JSON and reads a JSON result. */
 export type Operation =
-  | { readonly kind: 'status' | 'hashKv'; readonly connection: Connection }
+  | { readonly kind: 'status' | 'hashKv' | 'defragment'; readonly connection: Connection }
   | { readonly kind: 'readPrefix'; readonly connection: Connection; readonly prefix: string }
   | {
       readonly kind: 'readHistory';
@@ -42,7 +42,7 @@ export type Operation =
   | { readonly kind: 'memberPromote'; readonly connection: Connection; readonly member: string }
   | { readonly kind: 'moveLeader'; readonly connection: Connection; readonly member: string }
   | { readonly kind: 'alarmList' | 'alarmDisarm'; readonly connection: Connection }
-  /** Compacts history before `revision`, by default the current one, and frees the space. */
+  /** Compacts history before `revision`, by default the current one. */
   | { readonly kind: 'compact'; readonly connection: Connection; readonly revision?: number }
   /** Describes a data directory. Its member may be running. */
   | { readonly kind: 'inspect'; readonly dataDir: string }

@@ -73,6 +73,8 @@ interface UnpersistedOutput {
  * again before the last output is persisted, but it must persist outputs in order.
  */
 export class Raft {
+  /** While this is above zero, committed entries stay in the log and are not handed out for applying. */
+  applyPauses = 0;
   readonly #state: RaftState;
   readonly #elections: Elections;
   #sequence = 0;
@@ -210,8 +212,7 @@ export class Raft {
       const { lastIndex, lastTerm } = log;
       this.#unpersisted.push({ sequence, term: state.term, lastIndex, lastTerm, commit: this.#lastHardState.commit });
     }
-    const apply =
-      state.configuring === undefined ? log.takeApplicable(state.config.applyBytesMax, state.durableCommit) : [];
+    const apply = this.#mayApply ? log.takeApplicable(state.config.applyBytesMax, state.durableCommit) : [];
     const last = apply.at(-1);
     if (last?.kind === 'configuration') state.configuring = last.index;
     return { sequence, hardState, entries, apply, ...outbox };
@@ -223,7 +224,7 @@ export class Raft {
     return (
       broadcastDue ||
       log.unstableFrom <= log.lastIndex ||
-      (this.#state.configuring === undefined && log.applicableTo(this.#state.durableCommit) > log.applied) ||
+      (this.#mayApply && log.applicableTo(this.#state.durableCommit) > log.applied) ||
       leaveIsDue(this.#state) ||
       this.#mustStoreHardState ||
       outbox.install !== undefined ||
@@ -234,6 +235,10 @@ export class Raft {
         outbox.refusedReads.length >
         0
     );
+  }
+
+  get #mayApply(): boolean {
+    return this.#state.configuring === undefined && this.applyPauses === 0;
   }
 
   /**

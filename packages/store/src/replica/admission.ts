@@ -4,6 +4,7 @@ import { LEASES_MAX } from '../schema/limits.ts';
 import type { Wal } from '../wal/wal.ts';
 import type { ClusterState } from './cluster-state.ts';
 import type { Command } from './command.ts';
+import type { DatabaseSize } from './database-size.ts';
 import type { State } from './snapshots.ts';
 
 /** Limits on pending proposals and their bytes; beyond them new proposals are refused. */
@@ -13,6 +14,7 @@ const PROPOSED_BYTES_MAX = 256 << 20;
 export interface AdmissionParts {
   readonly memberId: NodeId;
   readonly quotaBytes: number;
+  readonly database: DatabaseSize;
   readonly wal: Wal;
   readonly state: () => State;
   /** Proposes the alarm command. */
@@ -31,16 +33,18 @@ export class Admission {
   }
 
   get hasSpace(): boolean {
-    return !this.#isFull && !this.#parts.state().cluster.hasAlarm('NOSPACE');
+    const { database, quotaBytes, wal, state } = this.#parts;
+    return database.bytes < quotaBytes && !wal.full && !state().cluster.hasAlarm('NOSPACE');
   }
 
   /** Why the command is refused; undefined if it may be proposed. */
   check(command: Command): StoreErrorKind | undefined {
-    const { mvcc, cluster } = this.#parts.state();
+    const { database, wal, state } = this.#parts;
+    const { mvcc, cluster } = state();
     if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';
     // Checked here rather than on apply, where members with different limits would diverge.
     if (command.kind === 'leaseGrant' && mvcc.leases.size >= LEASES_MAX) return 'tooManyRequests';
-    if (this.#isFull && grows(command)) {
+    if (grows(command) && (wal.full || database.refuses(command))) {
       this.raiseNoSpace();
       return 'noSpace';
     }
@@ -66,12 +70,6 @@ export class Admission {
     propose({ kind: 'alarm', request: { ...alarm, on: true } }, () => {
       this.#raising = false;
     });
-  }
-
-  /** Whether the quota is reached or the disk is full. */
-  get #isFull(): boolean {
-    const { state, quotaBytes, wal } = this.#parts;
-    return state().mvcc.sizeBytes >= quotaBytes || wal.full;
   }
 }
 

@@ -1,5 +1,6 @@
 import type { LogIndex } from '../raft/types.ts';
 import type { Wal } from '../wal/wal.ts';
+import type { DatabaseSize } from './database-size.ts';
 import type { Snapshots, State } from './snapshots.ts';
 import type { TaskQueue } from './task-queue.ts';
 
@@ -11,6 +12,9 @@ export interface MaintenanceParts {
   readonly wal: Wal;
   readonly snapshots: Snapshots;
   readonly tasks: TaskQueue;
+  readonly database: DatabaseSize;
+  /** The last entry of the log that the member started with. */
+  readonly recoveredIndex: LogIndex;
   readonly state: () => State;
   readonly applied: () => LogIndex;
   readonly takeSnapshot: () => void;
@@ -29,7 +33,7 @@ export class Maintenance {
   }
 
   tick(): void {
-    const { wal, snapshots, state, applied, takeSnapshot, raiseNoSpace } = this.#parts;
+    const { wal, snapshots, state, applied, takeSnapshot, raiseNoSpace, database, recoveredIndex } = this.#parts;
     if (wal.full) {
       // Without the alarm, the leader would keep replicating writes that add data.
       raiseNoSpace();
@@ -39,6 +43,7 @@ export class Maintenance {
     if (snapshots.isDue(applied(), mvcc.sizeBytes)) takeSnapshot();
     if (!snapshots.taking) mvcc.defragment(DEFRAGMENT_VERSIONS);
     this.#prune();
+    if (applied() >= recoveredIndex && !this.#pruning && !snapshots.taking) database.measure();
   }
 
   /** Runs one compaction step per event loop iteration until none is left. */

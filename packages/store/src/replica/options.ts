@@ -3,6 +3,7 @@ import type { Raft } from '../raft/raft.ts';
 import type { NodeId, RaftConfig } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import type { Disk } from '../wal/disk.ts';
+import type { DatabaseSize, DatabaseSizeParts } from './database-size.ts';
 import type { LeaderLoss, LeaderLossParts } from './leader-loss.ts';
 import type { Peers } from './peers.ts';
 
@@ -47,6 +48,8 @@ export interface ReplicaParts {
   readonly LeaderLoss?: new (
     parts: LeaderLossParts,
   ) => LeaderLoss;
+  /** By default the quota counts live data. */
+  readonly databaseSize?: (parts: DatabaseSizeParts) => DatabaseSize;
   readonly disk: Disk;
   /** Without them, all values and log entries stay in memory. */
   readonly files?: SlabFiles | undefined;

@@ -18,6 +18,7 @@ import { BlockingWrites } from './blocking-writes.ts';
 import type { ClusterState } from './cluster-state.ts';
 import { type Command, type CommandResponse, encodeCommand } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
+import { type DatabaseSize, type DatabaseSizeParts, LiveDataSize } from './database-size.ts';
 import { type LeaderLoss, RefuseAtOnce } from './leader-loss.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
@@ -48,6 +49,7 @@ const APPLY_BYTES_MAX = 32 << 10;
 export class Replica {
   readonly options: ReplicaOptions;
   readonly leases: LeaseTimer;
+  readonly database: DatabaseSize;
   /** Queue for work that may be deferred. */
   readonly tasks: TaskQueue;
   /** Counters for metrics. */
@@ -175,8 +177,18 @@ export class Replica {
       full: () => this.#admission.raiseNoSpace(),
     });
     const { wal } = recovered;
+    const sizeParts: DatabaseSizeParts = {
+      quotaBytes: options.quotaBytes,
+      mvcc: () => this.mvcc,
+      disk,
+      clock,
+      pauseApplying: () => this.#pauseApplying(),
+      saveFailed: (error) => logger.warn({ err: error }, 'cannot save the size of the database'),
+    };
+    this.database = parts.databaseSize?.(sizeParts) ?? new LiveDataSize(sizeParts);
     this.#admission = new Admission({
       memberId,
+      database: this.database,
       quotaBytes: options.quotaBytes,
       wal,
       state: () => this.#applier.state,
@@ -186,6 +198,8 @@ export class Replica {
       wal,
       snapshots: this.#snapshots,
       tasks: this.tasks,
+      database: this.database,
+      recoveredIndex: this.#raft.lastIndex,
       state: () => this.#applier.state,
       applied: () => this.applied,
       takeSnapshot: () => this.#takeSnapshot(),
@@ -294,7 +308,16 @@ export class Replica {
     this.#refuseAll('stopped');
     await this.#writer.stop();
     await this.#snapshotTransfers.close();
+    await this.database.close();
     await this.#wal.close();
+  }
+
+  #pauseApplying(): () => void {
+    this.#raft.applyPauses++;
+    return () => {
+      this.#raft.applyPauses--;
+      this.#guard(() => this.#pump());
+    };
   }
 
   #enqueue(data: Buffer): void {

@@ -1,13 +1,16 @@
 import { isMitigated, type Mitigated } from '@wherry/daemon';
+import { FileSize, LiveDataSize, readSavedSize } from '../replica/database-size.ts';
 import { RefuseAtOnce, WaitForTimeout } from '../replica/leader-loss.ts';
 import type { ReplicaParts } from '../replica/options.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { Disk } from '../wal/disk.ts';
 import { caughtUp, handOverLeadership } from './start-and-stop.ts';
 
 /** The parts of a member that its mitigations replace. */
 export interface FailureParts {
   readonly earlyElection: boolean;
   readonly LeaderLoss: NonNullable<ReplicaParts['LeaderLoss']>;
+  readonly openDatabaseSize: (disk: Disk) => Promise<NonNullable<ReplicaParts['databaseSize']>>;
   /** Resolves when a member that has just started may serve clients. */
   readonly mayServe: (replica: Replica) => Promise<void>;
   readonly beforeStop: (replica: Replica) => Promise<void>;
@@ -15,12 +18,20 @@ export interface FailureParts {
 
 const atOnce = (): Promise<void> => Promise.resolve();
 
+const openFileSize: FailureParts['openDatabaseSize'] = async (disk) => {
+  const savedBytes = await readSavedSize(disk);
+  return (parts) => new FileSize(parts, savedBytes);
+};
+
+const openLiveDataSize: FailureParts['openDatabaseSize'] = async () => (parts) => new LiveDataSize(parts);
+
 export function failureParts(host: Mitigated): FailureParts {
   const earlyElection = isMitigated(host, 'early-election');
   const leaderOnly = isMitigated(host, 'leader-only');
   return {
     earlyElection,
     LeaderLoss: leaderOnly ? RefuseAtOnce : WaitForTimeout,
+    openDatabaseSize: isMitigated(host, 'quota-counts-live-data') ? openLiveDataSize : openFileSize,
     mayServe: leaderOnly ? atOnce : caughtUp,
     beforeStop: earlyElection ? atOnce : handOverLeadership,
   };

@@ -44,7 +44,7 @@ export function addStoreMetrics(metrics: Metrics, replica: Replica): void {
     'Current backend storage quota size in bytes.',
     () => replica.options.quotaBytes,
   );
-  gauge('etcd_mvcc_db_total_size_in_bytes', 'Size of the state in bytes.', () => replica.mvcc.sizeBytes);
+  gauge('etcd_mvcc_db_total_size_in_bytes', 'Size that the quota counts, in bytes.', () => replica.database.bytes);
   gauge('etcd_mvcc_db_total_size_in_use_in_bytes', 'Size of the state in use in bytes.', () => replica.mvcc.sizeBytes);
   gauge('etcd_debugging_mvcc_keys_total', 'Total number of keys.', () => replica.mvcc.index.size);
   gauge('etcd_debugging_mvcc_watcher_total', 'Total number of watchers.', () => replica.mvcc.watches.size);

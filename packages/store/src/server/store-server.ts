@@ -96,6 +96,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     opened.push(() => wal.close());
     checkDirectory(options, recovered);
     const { identity } = recovered;
+    const databaseSize = await failures.openDatabaseSize(disk);
     const hub = await openPeers(options, recovered, parts);
     opened.push(() => hub.close());
     const peers = platform.wrapPeers?.(hub) ?? hub;
@@ -125,6 +126,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
         onFatal: platform.onFatal,
         Raft: bugs.Raft,
         LeaderLoss: failures.LeaderLoss,
+        databaseSize,
       },
       { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );

@@ -157,7 +157,7 @@ export class Requests {
       raftIndex: raft.lastIndex,
       raftTerm: raft.term,
       raftAppliedIndex: applied,
-      dbSizeBytes: mvcc.sizeBytes,
+      dbSizeBytes: this.#replica.database.bytes,
       isLearner: this.#replica.isLearner,
       errors,
     };

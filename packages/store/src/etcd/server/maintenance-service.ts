@@ -26,8 +26,6 @@ import { type GrpcMethod, settle, unary } from './method.ts';
 import type { ServiceParts } from './service-parts.ts';
 import { snapshotMethod } from './snapshot-method.ts';
 
-const VERSIONS_PER_SLICE = 2000;
-
 export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string, GrpcMethod>> {
   const { cluster, context, logger, replica, clock } = parts;
   const yieldToLoop = () => clock.sleep(0);
@@ -47,7 +45,7 @@ export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string,
     }),
     Defragment: unary(context, nothing, empty, (_, answer) => {
       const defragment = async () => {
-        while (!replica.mvcc.defragment(VERSIONS_PER_SLICE)) await yieldToLoop();
+        await replica.database.defragment();
         return { revision: replica.mvcc.revision };
       };
       return settle(defragment(), answer, logger);
@@ -73,7 +71,7 @@ function memberStatus({ cluster, replica }: ServiceParts): GrpcStatusResponse {
     revision,
     version: `${ETCD_VERSION}+wherry.${version}`,
     dbSizeBytes,
-    dbSizeInUseBytes: dbSizeBytes,
+    dbSizeInUseBytes: replica.mvcc.sizeBytes,
   };
 }
 
