@@ -37,6 +37,10 @@ export class SwitchingTransport implements Transport {
     return this.#current.request(request);
   }
 
+  closeIdleConnections(): void {
+    this.#current.closeIdleConnections?.();
+  }
+
   async close(): Promise<void> {
     const all = [...this.#draining, this.#current];
     this.#draining.clear();

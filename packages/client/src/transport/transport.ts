@@ -29,6 +29,8 @@ export interface ApiResponse {
 export interface Transport {
   /** Rejects only when no response arrives. Any HTTP status resolves. */
   request(request: ApiRequest): Promise<ApiResponse>;
+  /** Makes later requests use new connections, where the transport has a pool of them. Open watches stay. */
+  closeIdleConnections?(): void;
   close(): Promise<void>;
 }
 

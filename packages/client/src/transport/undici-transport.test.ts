@@ -84,3 +84,19 @@ test.each([
   expect((await transport.request({ method: 'GET', path: '/' })).status).toBe(200);
   expect(failures).toMatchObject([{ message }, { message }]);
 });
+
+test('after closeIdleConnections a request has a new connection, and one in flight still ends', async () => {
+  const ports = [];
+  const note = ({ socket }) => ports.push(socket.remotePort);
+  server.on('request', note);
+  const get = async (meanwhile = () => {}) => {
+    const response = await transport.request({ method: 'GET', path: '/logs' });
+    meanwhile();
+    finish();
+    return String(await readBody(response));
+  };
+  expect(await get(() => transport.closeIdleConnections())).toBe('{"metadata":{}}');
+  await get();
+  server.off('request', note);
+  expect(new Set(ports).size).toBe(2);
+});

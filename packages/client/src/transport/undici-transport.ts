@@ -52,6 +52,8 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     keepAliveMs: KEEP_ALIVE_MS,
   };
   let agent: Promise<Agent> | undefined;
+  /** Pools that close when their last request has ended. */
+  const retired = new Set<Promise<Agent>>();
   let isClosed = false;
   let shared: Promise<SharedConnections> | undefined;
   const sharedOptions = {
@@ -85,10 +87,19 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       const response = await (await agent).request({ ...sent, signal: signal ?? null });
       return { status: response.statusCode, headers: response.headers, body: response.body };
     },
+    closeIdleConnections() {
+      const old = agent;
+      if (old === undefined || isClosed) return;
+      agent = undefined;
+      retired.add(old);
+      // It fails only if the transport is closed meanwhile.
+      const forget = () => retired.delete(old);
+      old.then((pool) => pool.close()).then(forget, forget);
+    },
     async close() {
       isClosed = true;
       (await shared)?.close();
-      await (await agent)?.destroy();
+      for (const pool of [agent, ...retired]) await (await pool)?.destroy();
     },
   };
 }
