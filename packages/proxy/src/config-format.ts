@@ -11,6 +11,8 @@ export const proxyConfigFormat: ConfigFormat = {
   overrides: (flag) => flag !== 'hostname-override' && flag !== 'v',
   fields: {
     'clientConnection.kubeconfig': { flag: 'kubeconfig' },
+    'clientConnection.qps': { flag: 'kube-api-qps', isFloat: true },
+    'clientConnection.burst': { flag: 'kube-api-burst' },
     hostnameOverride: { flag: 'hostname-override' },
     mode: { flag: 'proxy-mode' },
     clusterCIDR: { flag: 'cluster-cidr', isJoined: true },
@@ -20,6 +22,9 @@ export const proxyConfigFormat: ConfigFormat = {
     'nftables.syncPeriod': { flag: 'nftables-sync-period' },
     'iptables.syncPeriod': { flag: 'iptables-sync-period' },
     'ipvs.syncPeriod': { flag: 'ipvs-sync-period' },
+    'nftables.minSyncPeriod': { flag: 'nftables-min-sync-period' },
+    'iptables.minSyncPeriod': { flag: 'iptables-min-sync-period' },
+    'ipvs.minSyncPeriod': { flag: 'ipvs-min-sync-period' },
     'ipvs.scheduler': { flag: 'ipvs-scheduler' },
     'logging.verbosity': { flag: 'v' },
     featureGates: featureGatesField,

@@ -1,10 +1,14 @@
+import { type RequestLimit, requestLimitFlags } from '@wherry/client';
 import type { FlagSpec, FlagValues } from '@wherry/daemon';
 
 const CHECK_PERIOD_MS = 10_000;
 
+export const upstreamRequestLimit: RequestLimit = { qps: 5, burst: 10 };
+
 export const proxyFlags = {
   config: { kind: 'string', optional: true, help: 'KubeProxyConfiguration file; its fields override flags' },
   kubeconfig: { kind: 'string', default: '', help: 'kubeconfig of the API server' },
+  ...requestLimitFlags(upstreamRequestLimit),
   'hostname-override': { kind: 'string', default: '', help: 'name of this node in the cluster' },
   'proxy-mode': {
     kind: 'string',
@@ -48,6 +52,17 @@ export const proxyFlags = {
     default: CHECK_PERIOD_MS,
     help: 'how often IPVS rules are checked and restored, and endpoints without connections are deleted',
   },
+  'nftables-min-sync-period': {
+    kind: 'duration',
+    optional: true,
+    help: 'pause after each change of the nftables rules, and in userspace mode (default --iptables-min-sync-period)',
+  },
+  'iptables-min-sync-period': {
+    kind: 'duration',
+    optional: true,
+    help: 'pause after each change of the iptables rules (default 1s, or 0s with the mitigation immediate-rules)',
+  },
+  'ipvs-min-sync-period': { kind: 'duration', default: 0, help: 'pause after each change of the IPVS rules' },
   'network-policy': {
     kind: 'boolean',
     default: true,

@@ -16,6 +16,7 @@ import { familyOf } from '@wherry/formats';
 import { proxyConfigFormat } from './config-format.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
 import { type Flags, PRIMARY, proxyFlags } from './flags.ts';
+import { failureChoices, flagsInForce } from './mitigations.ts';
 import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
 import { cidrOf, familiesOf } from './plan/addresses.ts';
 import { startEnforcement } from './policy/enforcement.ts';
@@ -29,6 +30,8 @@ runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigForm
 function check(flags: Flags): readonly string[] {
   if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler']))
     throw new Error(`--ipvs-scheduler is "${flags['ipvs-scheduler']}", which is not a name such as rr, lc or sh`);
+  // It throws for a limit of requests that is not valid.
+  failureChoices(flags, {});
   checkCidrs('cluster-cidr', flags['cluster-cidr']);
   checkCidrs(
     'nodeport-addresses',
@@ -57,6 +60,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     dataplane: (ranges) =>
       chooseDataplane(flags['proxy-mode'] as ProxyMode | 'auto', {
         ranges,
+        sweepsTcp: failureChoices(flags, host).sweepsTcp,
         ipvsScheduler: flags['ipvs-scheduler'],
         run,
         localAddresses,
@@ -83,7 +87,11 @@ function checkCidrs(flag: string, given: readonly string[]): void {
   if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is not a CIDR`);
 }
 
-async function serve(flags: Flags, { metrics, scope }: Host, currentHealth: () => ProxyHealth): Promise<void> {
+async function serve(
+  flags: Flags,
+  { metrics, mitigations, scope }: Host,
+  currentHealth: () => ProxyHealth,
+): Promise<void> {
   // As in Go, `:10256` means all addresses. As upstream, an address alone has the default port.
   const addressOf = (flag: 'healthz-bind-address' | 'metrics-bind-address') => {
     const given = flags[flag].replace(/^:(?=\d+$)/, '0.0.0.0:');
@@ -101,7 +109,10 @@ async function serve(flags: Flags, { metrics, scope }: Host, currentHealth: () =
       const { proxyMode: mode } = currentHealth();
       if (request.url === '/proxyMode') response.end(mode);
       else if (request.url === '/configz') {
-        const configuration = { ...configurationOf(proxyConfigFormat, proxyFlags, flags), mode };
+        const configuration = {
+          ...configurationOf(proxyConfigFormat, proxyFlags, flagsInForce(flags, { mitigations })),
+          mode,
+        };
         response.writeHead(200, { 'content-type': 'application/json' });
         response.end(JSON.stringify({ 'kubeproxy.config.k8s.io': configuration }));
       } else response.writeHead(404).end('404 page not found\n');

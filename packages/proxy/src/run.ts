@@ -2,11 +2,12 @@
 // Upstream: cmd/kube-proxy/app/server.go.
 
 import { type Node, resources, type Stored, serviceKeyOf } from '@wherry/api';
-import { type ApiClient, type Informer, InformerFactory } from '@wherry/client';
+import { type ApiClient, ClientThrottle, type Informer, InformerFactory } from '@wherry/client';
 import type { Host } from '@wherry/daemon';
 import { bitsOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from './dataplane/dataplane.ts';
 import { type Flags, PRIMARY } from './flags.ts';
+import { failureChoices } from './mitigations.ts';
 import type { chooseDataplane } from './mode/choose-dataplane.ts';
 import { addressesOf } from './plan/addresses.ts';
 import type { Enforcement } from './policy/enforcement.ts';
@@ -30,7 +31,8 @@ export interface ProxyPlatform {
 
 export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform): Promise<void> {
   const { clock, logger, metrics, scope } = host;
-  const { client } = platform;
+  const choices = failureChoices(flags, host);
+  const client = new ClientThrottle(host).limited(platform.client, choices.requestLimit);
   const nodeName = flags['hostname-override'];
   const informers = new InformerFactory({ ...host, client });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
@@ -61,6 +63,7 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
     logger,
   });
   const healthChecks = platform.healthChecks(() => servicesProblem(proxy) === undefined);
+  const periodsOf = dataplane.mode === 'userspace' ? 'nftables' : dataplane.mode;
   const proxy: ServiceProxy = new ServiceProxy({
     services,
     slices,
@@ -68,7 +71,8 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
     dataplane,
     healthChecks,
     nodeName,
-    checkPeriodMs: flags[`${dataplane.mode === 'userspace' ? 'nftables' : dataplane.mode}-sync-period`],
+    checkPeriodMs: flags[`${periodsOf}-sync-period`],
+    minSyncMs: choices.minSyncMs[periodsOf],
     clock,
     logger,
     metrics: createSyncMetrics(metrics, dataplane.mode, () =>

@@ -62,9 +62,11 @@ const goKind = (value: Json): string => (isList(value) ? 'array' : typeof value 
 
 function textsOf(field: FlagField, kind: Flag['kind'], value: Json, expect: Expect): readonly string[] {
   const scalar = (found: Json, type: string): string => {
-    expect(type === 'int32' ? Number.isInteger(found) : goKind(found) === type, found, type);
+    const jsonKind = type === 'float32' ? 'number' : type;
+    expect(type === 'int32' ? Number.isInteger(found) : goKind(found) === jsonKind, found, type);
     return String(found);
   };
+  if (field.isFloat) return [scalar(value, 'float32')];
   if (kind !== 'list') return [scalar(value, kind === 'integer' ? 'int32' : kind === 'boolean' ? 'bool' : 'string')];
   const { separator, item, values = 'string' } = field;
   if (separator !== undefined) {

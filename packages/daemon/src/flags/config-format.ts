@@ -13,6 +13,8 @@ export interface FlagField {
   readonly isJoined?: true;
   /** The field is a list of objects, each of which is one item of the list flag. */
   readonly item?: { toFlag(item: JsonObject): string; toField(item: string): object };
+  /** The field is a number that may have a fraction, although the flag is a string. */
+  readonly isFloat?: true;
   /** A relative path is relative to the folder of `--config`. */
   readonly isPath?: true;
   /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
@@ -61,6 +63,7 @@ export function configurationOf(
 
 function fieldValue(field: FlagField, spec: FlagSpec, value: FlagValue | undefined): Json {
   if (typeof value === 'number' && spec[field.flag]?.kind === 'duration') return formatDuration(value);
+  if (field.isFloat && value !== undefined) return Number(value);
   if (typeof value !== 'object') return value ?? null;
   const { separator, item } = field;
   if (field.isJoined) return value.join();

@@ -13,6 +13,11 @@ const selectors = { udp: ['-p', 'udp'], tcp: ['-p', 'tcp', '--state', 'SYN_SENT'
 interface FlowSweeperOptions {
   readonly run: RunCommand;
   readonly localAddresses: () => ReadonlySet<string>;
+  /**
+   * Upstream deletes only UDP entries, and leaves those of TCP to their timeout of two minutes.
+   * @default true
+   */
+  readonly sweepsTcp?: boolean;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -40,8 +45,10 @@ export class FlowSweeper {
   async after(changed: readonly ServiceRule[], removed: readonly ServiceRule[] = []): Promise<void> {
     const familiesWith = (wanted: string) =>
       new Set(changed.flatMap(({ protocol, clusterIp }) => (protocol === wanted ? [familyOf(clusterIp)] : [])));
-    for (const family of familiesWith('tcp')) this.#tcpDue.add(family);
-    this.#sweepTcpSoon();
+    if (this.#options.sweepsTcp !== false) {
+      for (const family of familiesWith('tcp')) this.#tcpDue.add(family);
+      this.#sweepTcpSoon();
+    }
     for (const family of familiesWith('udp')) await this.#sweep('udp', family, removed);
   }
 

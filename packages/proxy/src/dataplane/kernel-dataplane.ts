@@ -12,6 +12,8 @@ export interface KernelDataplaneOptions {
   readonly ranges: Ranges;
   readonly run: RunCommand;
   readonly localAddresses: () => ReadonlySet<string>;
+  /** @default true */
+  readonly sweepsTcp?: boolean;
   readonly clock: Clock;
   readonly logger: Logger;
 }

@@ -42,7 +42,7 @@ describe('ServiceProxy', () => {
   let plans: PlanRecord[];
   let during: () => void = () => undefined;
 
-  beforeEach(() => {
+  beforeEach(({ task }) => {
     clock = new VirtualClock();
     scope = new Scope('test', silentLogger);
     services = new InformerCache<Service>({}, (object) => object);
@@ -82,6 +82,7 @@ describe('ServiceProxy', () => {
       dataplane,
       nodeName: 'node-1',
       checkPeriodMs: 30_000,
+      minSyncMs: task.name.includes('minimum sync period') ? 1_000 : 0,
       clock,
       logger: { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) },
       metrics: createSyncMetrics(metrics),
@@ -95,6 +96,21 @@ describe('ServiceProxy', () => {
     slices.replace([slice('a', '10.244.0.1')], '1');
     await clock.advance(0);
   };
+
+  it('programs a change at once after a quiet time, and the next ones after the minimum sync period', async () => {
+    await start();
+    await clock.advance(2_000);
+    slices.replace([slice('a', '10.244.0.2')], '2');
+    await clock.advance(0);
+    expect(calls.length).toBe(2);
+    slices.replace([slice('a', '10.244.0.3')], '3');
+    await clock.advance(500);
+    slices.replace([slice('a', '10.244.0.4')], '4');
+    await clock.advance(499);
+    expect(calls.length).toBe(2);
+    await clock.advance(1);
+    expect(calls.length).toBe(3);
+  });
 
   it('writes nothing before its caches have synced, then writes all rules', async () => {
     services.replace([service], '1');

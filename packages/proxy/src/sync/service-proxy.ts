@@ -1,4 +1,4 @@
-// Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go.
+// Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go; pkg/proxy/runner.
 import { type EndpointSlice, type Node, objectKey, type Service, type Stored, serviceKeyOf } from '@wherry/api';
 import { type Informer, logPlan } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
@@ -39,14 +39,19 @@ export interface ServiceProxyOptions {
   readonly nodeName: string;
   /** How often to check that the rules were not flushed. */
   readonly checkPeriodMs: number;
+  /**
+   * The pause after each sync.
+   * @default 0
+   */
+  readonly minSyncMs?: number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: SyncMetrics;
 }
 
 /**
- * Syncs the data plane with Services and EndpointSlices. Changes that arrive during a transaction are batched into the
- * next, so there is no delay on a quiet cluster and fewer transactions on a busy one.
+ * Syncs the data plane with Services and EndpointSlices. The first change after a quiet time is programmed at once. Those
+ * that arrive during a sync, or in the pause after it, wait for the next. Until then the rules may lead to a pod that is gone.
  */
 export class ServiceProxy {
   readonly #options: ServiceProxyOptions;
@@ -119,7 +124,7 @@ export class ServiceProxy {
   }
 
   async #loop(signal: AbortSignal): Promise<void> {
-    const { services, slices, nodes, clock, logger, metrics } = this.#options;
+    const { services, slices, nodes, minSyncMs = 0, clock, logger, metrics } = this.#options;
     signal.addEventListener('abort', () => this.#wake(), { once: true });
     // Rules made from a partial list would cut off working Services.
     await Promise.all([services.synced(signal), slices.synced(signal), nodes.synced(signal)]);
@@ -127,9 +132,11 @@ export class ServiceProxy {
     while (!signal.aborted) {
       try {
         if (this.#isCheckDue) await this.#check();
-        if (this.#dirty.size > 0 || this.#needsResync) await this.#sync();
+        const isDue = this.#dirty.size > 0 || this.#needsResync;
+        if (isDue) await this.#sync();
         retryMs = RETRY_MS_MIN;
         this.#problem = undefined;
+        if (isDue && minSyncMs > 0) await pause(clock, minSyncMs, signal);
       } catch (error) {
         // A failed incremental change is not reported: the rules may have been flushed, and the next resync restores
         // them.
