@@ -11,6 +11,7 @@ import type { Exchanges } from './forward/exchange.ts';
 import { createForwardMetrics } from './forward/forward-metrics.ts';
 import { Forwarder } from './forward/forwarder.ts';
 import { type Upstream, upstreamsOf } from './forward/upstreams.ts';
+import { failureChoices } from './mitigations.ts';
 import { PeerWatch } from './peers/peer-watch.ts';
 import type { DnsServer, DnsServerOptions } from './server/dns-server.ts';
 import { Handler, type Protocol } from './server/handler.ts';
@@ -21,6 +22,7 @@ import type { Address } from './zone/names.ts';
 const TTL_SECONDS = 30;
 /** How often resolv.conf is read again, since a laptop changes networks. */
 const RESOLV_CONF_MS = 5_000;
+const SYNC_CHECK_MS = 100;
 
 export interface DnsPlatform extends Platform {
   /** For queries to upstream servers and peers. */
@@ -31,6 +33,7 @@ export interface DnsPlatform extends Platform {
 export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): Promise<void> {
   const { exchanges } = platform;
   const { clock, random, logger, metrics, scope } = host;
+  const choices = failureChoices(host);
   const published = publishedAddresses(flags['publish-address'] ?? flags['bind-address']);
   const client = platform.connect(flags.kubeconfig, { userAgent: 'wherry-dns' });
   const informers = new InformerFactory({ ...host, client });
@@ -43,6 +46,7 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
   const config = followConfig(informers, logger);
   const forwarder = new Forwarder({
     upstreams: (name) => serversFor(name, config(), resolvers()),
+    policy: choices.forward,
     exchanges,
     clock,
     random,
@@ -63,6 +67,7 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
     logger,
     metrics: createServerMetrics(metrics, label),
   });
+  await waitForCaches(view, choices.startupMsMax, host);
   let { port } = flags;
   for (const address of flags['bind-address']) {
     const handle = (request: Buffer, protocol: Protocol) => handler.handle(request, protocol);
@@ -78,12 +83,25 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
   }
   const own = ownSlices(flags['publish-name'], usable, port, flags['metrics-port']);
   if (own.length === 0) return;
+  const { silentMsMax, lameDuckMs } = choices;
+  const ownKeys = own.map(objectKey);
+  const watch = new PeerWatch({ client, slices, ownKeys, exchange: exchanges.udp, silentMsMax, clock, random, logger });
+  // Closing goes in reverse order: the endpoint is withdrawn, the proxies get time to notice, and the listeners close.
+  scope.onClose(async () => {
+    if (lameDuckMs > 0 && watch.peers.length > 0) await clock.sleep(lameDuckMs);
+  });
   for (const wanted of own) {
     new EndpointPublisher({ name: 'dns-endpoint', client, slices, wanted, clock, logger }).run(scope);
   }
-  new PeerWatch({ client, slices, ownKeys: own.map(objectKey), exchange: exchanges.udp, clock, random, logger }).run(
-    scope,
-  );
+  watch.run(scope);
+}
+
+/** As CoreDNS's kubernetes plugin, which then serves with what it has. */
+async function waitForCaches(view: InformerView, waitMsMax: number, { clock, logger, scope }: Host): Promise<void> {
+  for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += SYNC_CHECK_MS) {
+    if (!(await pause(clock, SYNC_CHECK_MS, scope.signal)) || view.isComplete) return;
+  }
+  if (waitMsMax > 0) logger.warn({}, 'starting server with unsynced Kubernetes API');
 }
 
 /** Watches the ConfigMap with stub domains and upstream servers. Without it, the host's resolvers are used. */

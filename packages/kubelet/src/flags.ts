@@ -1,6 +1,8 @@
 // The kubelet's flags. They have upstream's names where upstream has them; the others serve virtual nodes.
 import type { FlagSpec } from '@wherry/daemon';
+import { apiLimitFlags, eventLimitFlags } from './apiclient/request-limits.ts';
 import { healthzFlags } from './config/healthz.ts';
+import { pullFlags } from './config/pull-flags.ts';
 import { cniFlags, criFlags } from './config/runtime-flags.ts';
 import { defaultVerification, verificationPolicies } from './images/plan/pull-verification.ts';
 
@@ -22,6 +24,8 @@ export const kubeletFlags = {
     optional: true,
     help: 'kubeconfig with a bootstrap token, used to request a client certificate; --kubeconfig is then written',
   },
+  ...apiLimitFlags,
+  ...eventLimitFlags,
   'cert-dir': {
     kind: 'string',
     optional: true,
@@ -141,7 +145,11 @@ export const kubeletFlags = {
   },
   'tls-private-key-file': { kind: 'string', optional: true, help: 'private key of --tls-cert-file' },
   'client-ca-file': { kind: 'string', help: 'CA that client certificates are verified against' },
-  'node-status-update-frequency': { kind: 'duration', default: 10_000, help: 'how often the node status is computed' },
+  'node-status-update-frequency': {
+    kind: 'duration',
+    default: 10_000,
+    help: 'how often the node status is computed; also the timeout of a heartbeat',
+  },
   'node-lease-duration-seconds': {
     kind: 'integer',
     default: 40,
@@ -169,6 +177,7 @@ export const kubeletFlags = {
     default: false,
     help: 'mention "wherry image load" in the events of a pod whose image is missing',
   },
+  ...pullFlags,
   'image-gc-high-threshold': {
     kind: 'integer',
     default: 100,
@@ -248,7 +257,7 @@ export const kubeletFlags = {
   },
   'service-drain-period': {
     kind: 'duration',
-    default: 2_000,
-    help: 'delay of SIGTERM for ready pods behind a Service, so that proxies remove them first; 0s behaves as upstream',
+    optional: true,
+    help: 'delay of SIGTERM for ready pods behind a Service (default 0s, or 2s with the mitigation drain-before-stop)',
   },
 } as const satisfies FlagSpec;

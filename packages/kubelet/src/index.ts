@@ -1,4 +1,5 @@
 // What the simulation needs to run kubelets and hollow nodes. None of it imports a module of Node.js.
+export { kubeletClients } from './apiclient/request-limits.ts';
 export type { KubeletAdapters } from './assembly/adapters.ts';
 export { processServices } from './assembly/process-services.ts';
 export { kubeletFlags } from './flags.ts';

@@ -8,10 +8,11 @@ import { Health } from '@wherry/daemon';
 import { boundPods } from './apiclient/pod-source.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { assemble } from './assembly/assemble.ts';
+import { failureChoices } from './assembly/mitigations.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
 import { syncRoutes } from './network/sync-routes.ts';
-import { keepNodeLease } from './node/node-lease.ts';
+import { heartbeatTimeoutMs, keepNodeLease } from './node/node-lease.ts';
 import { NodeStatusManager } from './node/node-status-manager.ts';
 import { newNode, nodeResources } from './node/plan/node-object.ts';
 import { MergedPodSource } from './pods/merged-pod-source.ts';
@@ -33,6 +34,7 @@ export interface Kubelet {
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
   const { client, runtime, machine, statics, clock, logger, metrics } = adapters;
+  const { eventClient = client, heartbeatClient = client } = adapters;
   // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
@@ -40,6 +42,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   metrics
     .gauge('kubelet_node_name', "The node's name. The count is always 1.", ['node'])
     .set({ node: config.nodeName }, 1);
+  const choices = failureChoices(adapters);
   const description = describeNode(config, machine);
   const factory = new InformerFactory({ ...adapters, scope });
   const informers = {
@@ -47,18 +50,29 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     nodes: factory.informer(resources.nodes),
     services: factory.informer(resources.services),
   };
-  const events = new EventRecorder({ client, clock, logger, scope, component: 'kubelet', host: config.nodeName });
+  const events = new EventRecorder({
+    client: eventClient,
+    clock,
+    logger,
+    scope,
+    component: 'kubelet',
+    host: config.nodeName,
+  });
   const pods = statics === undefined ? informers.pods : new MergedPodSource(informers.pods, statics);
   const uidInApi = (key: string) =>
     statics?.get(key) === undefined ? undefined : informers.pods.get(key)?.metadata.uid;
-  const status = new StatusManager({ client: () => client, pods, uidInApi, clock, logger, scope });
+  const status = new StatusManager({ client: () => client, pods, uidInApi, clock, logger, scope, ...choices.status });
   let pressures = (): readonly string[] => [];
   let isShuttingDown = (): boolean => false;
   const shared = {
     pods,
     statics,
-    // Service environment variables need the list of Services.
-    apiReady: (signal: AbortSignal) => informers.services.synced(signal),
+    Pleg: choices.Pleg,
+    // Service environment variables need the list of Services, and admission needs the Node.
+    async apiReady(signal: AbortSignal) {
+      await informers.services.synced(signal);
+      await informers.nodes.synced(signal);
+    },
     services: () => informers.services.list(),
     events,
     status,
@@ -69,14 +83,20 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       freshNode: () => client.get(resources.nodes, config.nodeName),
       allowedUnsafeSysctls: config.allowedUnsafeSysctls,
       hasAppArmor: machine.hasAppArmor,
+      admitsAgain: choices.admitsAgain,
       pressures: () => pressures(),
       isShuttingDown: () => isShuttingDown(),
     }),
   };
   const parts = await assemble(config, adapters, description, shared, scope);
   const { workers, cache, network, probes, devices, volumes } = parts;
+  const heartbeat = {
+    client: heartbeatClient,
+    timeoutMs: heartbeatTimeoutMs(config.statusCheckMs, config.leaseSeconds),
+    onRepeatedFailure: adapters.closeIdleConnections,
+  };
   const nodeStatus = new NodeStatusManager({
-    client,
+    ...heartbeat,
     nodes: informers.nodes,
     runtime,
     clock,
@@ -84,6 +104,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     events,
     description,
     register: config.register,
+    registersAgain: choices.registersAgain,
     checkMs: config.statusCheckMs,
     systemInfo: async () => machine.systemInfo(await runtime.version()),
     volumesInUse: () => volumes.inUse,
@@ -92,8 +113,8 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
       Promise.resolve({
         pressures: pressures(),
         problems: [
+          ...cache.problems,
           network.problem ?? runtime.networkProblem,
-          cache.problem,
           isShuttingDown() ? 'node is shutting down' : undefined,
         ].filter((problem) => problem !== undefined),
       }),
@@ -130,7 +151,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   scope.run('node status', (signal) => nodeStatus.run(signal));
   scope.run('node lease', async (signal) => {
     await nodeStatus.registered;
-    await keepNodeLease({ client, clock, logger, ...lease }, signal);
+    await keepNodeLease({ clock, logger, ...lease, ...heartbeat, retry: choices.leaseRetry }, signal);
   });
   status.start();
   cache.start();
@@ -147,7 +168,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const place = adapters.meters?.(volumes);
   const stats = nodeStats({ description, directory, runtime, clock, logger, probes: () => probes.families(), place });
   const health = new Health();
-  health.addLive('runtime', () => cache.problem);
+  health.addLive('runtime', () => cache.problems[0]);
   return { health, directory, stats };
 }
 

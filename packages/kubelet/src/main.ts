@@ -4,6 +4,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandRunner, type Host, pause, runDaemon } from '@wherry/daemon';
+import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
 import { connectToApi } from './certificates/client-credentials.ts';
@@ -83,7 +84,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
 
 async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
-  const client = await connectToApi({
+  const { client: unlimited, closeIdleConnections } = await connectToApi({
     ...host,
     nodeName: config.nodeName,
     kubeconfig: flags.kubeconfig,
@@ -94,7 +95,8 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
   const { manifestPath: path, nodeName } = config;
   const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
   const machine = await machineInfo(config.rootDirectory);
-  const common = { client, machine, statics, clock, random, logger, metrics, scope };
+  const api = { ...kubeletClients(unlimited, flags, host), closeIdleConnections };
+  const common = { ...api, mitigations: host.mitigations, machine, statics, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
     const runtime = meteredRuntime(new HollowRuntime({ clock, random }), metrics, clock);
     return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
@@ -131,7 +133,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits } = criOptions(flags);
   const config: KubeletConfig = {
-    ...configOf(flags),
+    ...configOf(flags, host),
     rootDirectory,
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
     logs: { directories: { node: resolve(flags['node-log-dir']), pods: podLogsDirectory }, limits: logLimits },

@@ -1,12 +1,15 @@
 // The kubelet, apart from its machine and sockets.
 
-import { configurationOf, FlagError, type FlagValues } from '@wherry/daemon';
+import { configurationOf, FlagError, type FlagValues, type Mitigated } from '@wherry/daemon';
 import { pick } from '@wherry/formats';
+import { ratesInForce } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
+import { failureChoices } from './assembly/mitigations.ts';
 import type { KubeletConfig } from './config/kubelet-config.ts';
 import { configz } from './config/plan/configz.ts';
 import { isExternalProvider, listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
 import { configurationProblems } from './config/plan/validation.ts';
+import { pullLimitsOf, pullProblems, withPullDefaults } from './config/pull-flags.ts';
 import { parseReserved } from './config/reservation.ts';
 import { kubeletConfigFormat } from './config-format.ts';
 import { parseThresholds } from './eviction/plan/eviction.ts';
@@ -28,7 +31,8 @@ export async function runKubelet(
   const { client, runtime, clock, logger, metrics } = adapters;
   const { nodeName } = config;
   const { directory, stats, health } = await startKubelet(config, adapters);
-  const configuration = { ...configz(config), ...configurationOf(kubeletConfigFormat, kubeletFlags, flags) };
+  const inForce = { ...withPullDefaults(flags, failureChoices(adapters).pulls), ...ratesInForce(flags, adapters) };
+  const configuration = { ...configz(config), ...configurationOf(kubeletConfigFormat, kubeletFlags, inForce) };
   const isHollow = flags.runtime === 'hollow';
   const logFolder = isHollow ? undefined : flags['node-log-dir'];
   const servedAt = () => ({ nodeName, directory, runtime, stats, configuration, logFolder, isHollow });
@@ -43,13 +47,15 @@ export async function runKubelet(
 export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
-  const problems = configurationProblems(settings, disabledGates);
+  const problems = [...configurationProblems(settings, disabledGates), ...pullProblems(flags)];
   if (problems.length > 0) throw new FlagError(problems);
   const reservesPids = [...flags['kube-reserved'], ...flags['system-reserved']].some((item) => /^\s*pid\b/.test(item));
   return reservesPids ? ['reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes'] : [];
 }
 
-export function configOf(flags: Flags): KubeletConfig {
+/** @param host its mitigations decide the defaults of some flags */
+export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
+  const defaults = failureChoices(host);
   const hardThresholds = parseThresholds(flags['eviction-hard']);
   return {
     nodeName: flags['hostname-override'],
@@ -74,10 +80,11 @@ export function configOf(flags: Flags): KubeletConfig {
     port: flags.port,
     statusCheckMs: flags['node-status-update-frequency'],
     leaseSeconds: flags['node-lease-duration-seconds'],
-    drainMs: flags['service-drain-period'],
+    drainMs: flags['service-drain-period'] ?? defaults.drainMs,
     allowedUnsafeSysctls: flags['allowed-unsafe-sysctls'],
     manifestPath: flags['pod-manifest-path'],
     suggestsImageLoad: flags['suggest-image-load'],
+    pulls: pullLimitsOf(withPullDefaults(flags, defaults.pulls)),
     imageGc: {
       high: flags['image-gc-high-threshold'] / 100,
       low: flags['image-gc-low-threshold'] / 100,

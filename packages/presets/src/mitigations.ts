@@ -136,9 +136,9 @@ export const mitigations: readonly MitigationRow[] = [
   // Nodes, Services and DNS.
   {
     name: 'drain-before-stop',
-    daemons: kubelets,
+    daemons: ['kubelet'],
     experiment: 'bad-rollout',
-    what: 'a pod gets SIGTERM 2 s after it has left its Services',
+    what: 'SIGTERM waits 2 s, so that a pod leaves its Services first',
   },
   {
     name: 'immediate-rules',
@@ -154,7 +154,7 @@ export const mitigations: readonly MitigationRow[] = [
   },
   {
     name: 'runtime-events',
-    daemons: kubelets,
+    daemons: ['kubelet'],
     experiment: 'engine-hangs',
     what: "the kubelet follows the runtime's events",
   },
@@ -166,15 +166,21 @@ export const mitigations: readonly MitigationRow[] = [
   },
   {
     name: 'admit-once',
-    daemons: kubelets,
+    daemons: ['kubelet'],
     experiment: 'node-label-removed',
     what: 'a restarted kubelet keeps the pods that run',
   },
   {
-    name: 'dns-peer-watch',
+    name: 'register-again',
+    daemons: kubelets,
+    experiment: 'node-dies',
+    what: 'a kubelet creates its deleted Node again',
+  },
+  {
+    name: 'dns-failover',
     daemons: ['dns'],
     experiment: 'names-and-rules',
-    what: "DNS servers remove each other's dead endpoints",
+    what: 'DNS avoids dead peers and resolvers within seconds',
   },
 ];
 

@@ -31,7 +31,8 @@ export const mitigationNames = [
   'runtime-events',
   'quick-status-retry',
   'admit-once',
-  'dns-peer-watch',
+  'register-again',
+  'dns-failover',
 ] as const;
 
 export type Mitigation = (typeof mitigationNames)[number];

@@ -29,7 +29,8 @@ describe('AnswerCache', () => {
     ['an alias to nothing as a denial', { answers: [cname(4)], authorities: [soa(20, 10)] }, 4],
     ['a denial without SOA not at all', { flags: NXDOMAIN }, 0],
     ['an alias that leads nowhere not at all', { answers: [cname(7)] }, 0],
-    ['SERVFAIL not at all', { flags: 2, authorities: [soa(20, 10)] }, 0],
+    ['SERVFAIL for five seconds', { flags: 2, authorities: [soa(20, 10)] }, 5],
+    ['REFUSED not at all', { flags: 5 }, 0],
   ])('keeps %s', async (_, packet, seconds) => {
     const clock = new VirtualClock();
     const cache = new AnswerCache(clock);

@@ -6,7 +6,8 @@ import { RCODE } from '../wire/query.ts';
 import { scanMessage } from '../wire/scan.ts';
 
 /** `cache 30` of kubeadm's Corefile. */
-const TTL_SECONDS_MAX = 30;
+export const TTL_SECONDS_MAX = 30;
+const SERVFAIL_SECONDS = 5;
 const ENTRIES_MAX = 9984;
 /** Larger responses are not cached. */
 const ENTRY_BYTES_MAX = 16 * 1024;
@@ -62,13 +63,15 @@ export class AnswerCache {
 }
 
 /**
- * RFC 2308: an answer is cached for its smallest TTL, a negative answer for its SOA's. Other responses are not cached.
+ * RFC 2308: an answer is cached for its smallest TTL, a negative answer for its SOA's, and SERVFAIL briefly.
+ * Other responses are not cached.
  */
 function lifetimeOf(message: Buffer): { readonly kind: CachedAnswer['kind']; readonly ttlSeconds: number } | undefined {
   const scanned = scanMessage(message);
   if (scanned === undefined) return undefined;
   const { records, question, flags } = scanned;
   const rcode = flags & 0xf;
+  if (rcode === RCODE.SERVFAIL) return { kind: 'denial', ttlSeconds: SERVFAIL_SECONDS };
   const answers = records.filter(({ section }) => section === 'answer');
   const ttls = answers.map(({ ttl }) => ttl);
   const isAnswered = answers.some(({ type }) => type === question?.type);

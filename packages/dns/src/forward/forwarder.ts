@@ -2,12 +2,13 @@
 
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { FLAG, type Query, RCODE, TYPE_OPT } from '../wire/query.ts';
+import { FLAG, type Query, TYPE_OPT } from '../wire/query.ts';
 import { EDNS_BYTES, optRecord, withRecords } from '../wire/response.ts';
 import { HEADER_BYTES, scanMessage } from '../wire/scan.ts';
 import { AnswerCache } from './answer-cache.ts';
 import type { Exchanges } from './exchange.ts';
 import type { ForwardMetrics } from './forward-metrics.ts';
+import type { ForwardPolicy } from './forward-policy.ts';
 import type { Upstream } from './upstreams.ts';
 
 /** Concurrent upstream queries, as `max_concurrent` in kubeadm's Corefile. Further ones get REFUSED. */
@@ -15,7 +16,7 @@ const IN_FLIGHT_MAX = 1000;
 /** Timeouts of one attempt and of all attempts, as in CoreDNS. Clients give up after 5 s. */
 const TRY_MS_MAX = 2_000;
 const TOTAL_MS_MAX = 5_000;
-/** How long an upstream that failed is tried last. */
+/** How long an upstream that failed counts as unhealthy. */
 const UNHEALTHY_MS = 10_000;
 
 export type Forwarded =
@@ -31,6 +32,7 @@ export type ForwardQuestion = Pick<Query, 'question' | 'name' | 'type' | 'edns' 
 export interface ForwarderOptions {
   /** The upstreams for a name, in order of preference. Called for each query. */
   readonly upstreams: (name: string) => readonly Upstream[];
+  readonly policy: ForwardPolicy;
   readonly exchanges: Exchanges;
   readonly clock: Clock;
   readonly random: Random;
@@ -42,11 +44,13 @@ export interface ForwarderOptions {
   readonly tryMsMax?: number;
 }
 
-/** Resolves names outside the cluster through upstream resolvers. Identical concurrent queries are sent once. */
+/** Resolves names outside the cluster through upstream resolvers. */
 export class Forwarder {
   readonly #options: ForwarderOptions;
   readonly #cache: AnswerCache;
-  readonly #inFlight = new Map<string, Promise<Forwarded>>();
+  /** The queries that identical ones may join. */
+  readonly #shared = new Map<string, Promise<Forwarded>>();
+  #inFlight = 0;
   readonly #unhealthyUntilMs = new Map<string, number>();
 
   constructor(options: ForwarderOptions) {
@@ -56,7 +60,7 @@ export class Forwarder {
   }
 
   async resolve(question: ForwardQuestion): Promise<Forwarded> {
-    const { metrics, inFlightMax = IN_FLIGHT_MAX } = this.#options;
+    const { policy, metrics, inFlightMax = IN_FLIGHT_MAX } = this.#options;
     const key = keyOf(question);
     const cached = this.#cache.get(key);
     if (cached !== undefined) {
@@ -64,23 +68,27 @@ export class Forwarder {
       return { kind: 'answer', message: cached.message, ageSeconds: cached.ageSeconds };
     }
     metrics.missed();
-    const pending = this.#inFlight.get(key);
+    const pending = this.#shared.get(key);
     if (pending !== undefined) return pending;
-    if (this.#inFlight.size >= inFlightMax) {
+    if (this.#inFlight >= inFlightMax) {
       metrics.rejected();
       return { kind: 'overloaded' };
     }
-    const asked = this.#forward(key, question).finally(() => this.#inFlight.delete(key));
-    this.#inFlight.set(key, asked);
+    this.#inFlight++;
+    const asked = this.#forward(key, question).finally(() => {
+      this.#inFlight--;
+      this.#shared.delete(key);
+    });
+    if (policy.mergesQueries) this.#shared.set(key, asked);
     return asked;
   }
 
   async #forward(key: string, question: ForwardQuestion): Promise<Forwarded> {
-    const { clock, logger, tryMsMax = TRY_MS_MAX } = this.#options;
+    const { policy, clock, logger, tryMsMax = TRY_MS_MAX } = this.#options;
     const deadlineMs = clock.monotonicMs() + TOTAL_MS_MAX;
     let refusal: Buffer | undefined;
     let reason = '';
-    const upstreams = this.#inOrder(question.name.join('.'));
+    const upstreams = this.#attempts(question.name.join('.'));
     if (upstreams.length === 0) return { kind: 'noUpstream' };
     for (const upstream of upstreams) {
       const leftMs = deadlineMs - clock.monotonicMs();
@@ -88,8 +96,7 @@ export class Forwarder {
       try {
         const message = await this.#queryUpstream(upstream, question, Math.min(tryMsMax, leftMs));
         const rcode = message.readUInt16BE(2) & 0xf;
-        // After SERVFAIL or REFUSED the next upstream may still have an answer.
-        if (rcode === RCODE.SERVFAIL || rcode === RCODE.REFUSED) {
+        if (policy.passedOver.includes(rcode)) {
           refusal ??= message;
           continue;
         }
@@ -105,11 +112,13 @@ export class Forwarder {
     return refusal === undefined ? { kind: 'failed', reason } : { kind: 'answer', message: refusal, ageSeconds: 0 };
   }
 
-  #inOrder(name: string): readonly Upstream[] {
-    const nowMs = this.#options.clock.monotonicMs();
+  #attempts(name: string): readonly Upstream[] {
+    const { policy, clock, random } = this.#options;
+    const nowMs = clock.monotonicMs();
     const isUnhealthy = (upstream: Upstream) => (this.#unhealthyUntilMs.get(hostPort(upstream)) ?? 0) > nowMs;
     const upstreams = this.#options.upstreams(name);
-    return [...upstreams.filter((upstream) => !isUnhealthy(upstream)), ...upstreams.filter(isUnhealthy)];
+    const healthy = upstreams.filter((upstream) => !isUnhealthy(upstream));
+    return policy.attempts(healthy, upstreams.filter(isUnhealthy), random);
   }
 
   /**

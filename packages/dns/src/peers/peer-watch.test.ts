@@ -36,6 +36,7 @@ it('removes only the name server that does not respond', async () => {
     slices,
     ownKeys,
     exchange: exchangeUdp,
+    silentMsMax: 0,
     clock,
     random: seededRandom(1),
     logger: silentLogger,
@@ -51,4 +52,22 @@ it('removes only the name server that does not respond', async () => {
   expect(removed).toEqual(['DELETE dead']);
   await scope.close();
   await Promise.all([alive.close(), dead.close()]);
+});
+
+it.each([
+  ['refuses', 0, 3_000],
+  ['is silent', 1_000, 32_000],
+])('as a kubelet, removes a name server that %s', async (_, failsAfterMs, expectedMs) => {
+  const clock = new VirtualClock();
+  const slices = new InformerCache<EndpointSlice>({}, (object) => object);
+  slices.replace([slice('dead', 53)], '1');
+  const removedAtMs = [];
+  const client = { delete: async () => removedAtMs.push(clock.monotonicMs()) };
+  const exchange = () => clock.sleep(failsAfterMs).then(() => Promise.reject(new Error('no answer')));
+  const scope = new Scope('test', silentLogger);
+  const options = { client, slices, ownKeys: [], exchange, silentMsMax: 30_000, clock };
+  new PeerWatch({ ...options, random: seededRandom(1), logger: silentLogger }).run(scope);
+  await clock.advance(40_000);
+  await scope.close();
+  expect(removedAtMs[0]).toBe(expectedMs);
 });

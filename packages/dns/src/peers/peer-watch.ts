@@ -20,6 +20,8 @@ export interface PeerWatchOptions {
   readonly ownKeys: readonly string[];
   /** Over UDP. */
   readonly exchange: Exchange;
+  /** A peer that is silent stays at least this long. One whose port is closed does not, as a kubelet would see its exit. */
+  readonly silentMsMax: number;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -31,7 +33,7 @@ export interface PeerWatchOptions {
  */
 export class PeerWatch {
   readonly #options: PeerWatchOptions;
-  readonly #failures = new Map<string, number>();
+  readonly #failures = new Map<string, { readonly count: number; readonly sinceMs: number }>();
 
   constructor(options: PeerWatchOptions) {
     this.#options = options;
@@ -44,28 +46,38 @@ export class PeerWatch {
     });
   }
 
-  async #probeAll(signal: AbortSignal): Promise<void> {
+  /** The slices of the other servers. */
+  get peers(): readonly Stored<EndpointSlice>[] {
     const { slices, ownKeys } = this.#options;
-    const peers = slices
+    return slices
       .list()
       .filter((slice) => slice.metadata.labels?.[MANAGED_BY_LABEL] === MANAGER && !ownKeys.includes(objectKey(slice)));
+  }
+
+  async #probeAll(signal: AbortSignal): Promise<void> {
+    const { peers } = this;
     const known = new Set(peers.map(objectKey));
     for (const key of this.#failures.keys()) if (!known.has(key)) this.#failures.delete(key);
     await Promise.all(peers.map((slice) => this.#probe(slice, signal)));
   }
 
   async #probe(slice: Stored<EndpointSlice>, signal: AbortSignal): Promise<void> {
+    const { clock, silentMsMax } = this.#options;
     const key = objectKey(slice);
     const address = slice.endpoints?.[0]?.addresses[0];
     const port = slice.ports?.find(({ protocol }) => protocol === 'UDP')?.port;
     if (address === undefined || port === undefined) return;
+    const askedAtMs = clock.monotonicMs();
     if (await this.#responds({ address, port })) {
       this.#failures.delete(key);
       return;
     }
-    const failures = (this.#failures.get(key) ?? 0) + 1;
-    this.#failures.set(key, failures);
-    if (failures >= FAILURES_MAX && !signal.aborted) await this.#remove(slice, signal);
+    const { count = 0, sinceMs = askedAtMs } = this.#failures.get(key) ?? {};
+    this.#failures.set(key, { count: count + 1, sinceMs });
+    const nowMs = clock.monotonicMs();
+    const isRefused = nowMs - askedAtMs < ANSWER_MS_MAX / 2;
+    const isGone = count + 1 >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
+    if (isGone && !signal.aborted) await this.#remove(slice, signal);
   }
 
   async #responds(upstream: Upstream): Promise<boolean> {
@@ -93,7 +105,7 @@ export class PeerWatch {
         controller: 'dns-peers',
         key,
         inputs: [{ key: `endpointslices/${key}`, resourceVersion }],
-        why: `this name server has not answered ${FAILURES_MAX} times`,
+        why: `this name server has not answered ${FAILURES_MAX} times or more`,
         actions: [{ verb: 'delete', key: `endpointslices/${key}` }],
       });
     } catch (error) {

@@ -3,6 +3,7 @@ import { decode } from 'dns-packet';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { socketExchanges } from '../forward/exchange.ts';
 import { createForwardMetrics } from '../forward/forward-metrics.ts';
+import { failoverPolicy } from '../forward/forward-policy.ts';
 import { Forwarder } from '../forward/forwarder.ts';
 import type { Upstream } from '../forward/upstreams.ts';
 import {
@@ -41,6 +42,7 @@ describe('DNS over sockets', () => {
     const common = { clock, random: seededRandom(1), logger: silentLogger };
     const forwarder = new Forwarder({
       ...common,
+      policy: failoverPolicy,
       exchanges: socketExchanges,
       upstreams: () => upstreams,
       metrics: createForwardMetrics(metrics, 'dns://:53'),
@@ -167,6 +169,14 @@ describe('DNS over sockets', () => {
       expect(text).toContain('coredns_cache_hits_total{server="dns://:53",zones=".",type="success"} 1');
       expect(text).toContain(`coredns_forward_requests_total{to="127.0.0.1:${upstream.port}"} 1`);
       expect(text).toMatch(/coredns_dns_requests_total\{server="dns:\/\/:53",zone=".",proto="udp",type="A"\} 2/);
+    });
+
+    it('limits the TTL to 30 s', async () => {
+      upstream.answer = () => ({
+        flags: 0x0180,
+        answers: [{ type: 'A', name: 'example.com', ttl: 300, data: '192.0.2.1' }],
+      });
+      expect(await ask('A', 'example.com')).toBe('NOERROR rd ra | A 30 192.0.2.1 | ');
     });
 
     it('sends one upstream query for identical concurrent queries', async () => {

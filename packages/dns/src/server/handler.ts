@@ -1,5 +1,6 @@
 import { type Clock, type Logger, type Random, shuffled } from '@wherry/daemon';
 import { type Answer, decode } from 'dns-packet';
+import { TTL_SECONDS_MAX } from '../forward/answer-cache.ts';
 import type { Forwarder } from '../forward/forwarder.ts';
 import { parseQuery, type Query, RCODE } from '../wire/query.ts';
 import { encodeRefusal, encodeResponse, finish, relayed } from '../wire/response.ts';
@@ -11,7 +12,7 @@ import type { ServerMetrics } from './server-metrics.ts';
 
 export interface HandlerOptions {
   readonly view: ClusterView;
-  /** Whether the informers have synced. Until then, cluster names get SERVFAIL. */
+  /** Whether the informers have synced. Until then, cluster names that are not found get SERVFAIL. */
   readonly isComplete: () => boolean;
   readonly zone: ZoneConfig;
   readonly forwarder: Forwarder;
@@ -57,15 +58,15 @@ export class Handler {
 
   async #answer(query: Query): Promise<Buffer> {
     const { view, zone, isComplete, forwarder } = this.#options;
-    const needsView = labelsBelow(query.name, this.#zoneLabels) !== undefined || addressOfReverseName(query.name);
-    if (needsView && !isComplete()) return failure(query, RCODE.SERVFAIL);
     const answer = answerQuestion({ name: query.name, type: typeName(query.type) }, view, zone);
+    if (!isComplete() && answer.kind !== 'records' && this.#mayBeInCluster(query))
+      return failure(query, RCODE.SERVFAIL);
     if (answer.kind === 'alias') return this.#chase(query, answer);
     if (answer.kind !== 'elsewhere') return this.#local(query, answer);
     const forwarded = await forwarder.resolve(query);
     switch (forwarded.kind) {
       case 'answer':
-        return relayed(forwarded.message, query, forwarded.ageSeconds);
+        return relayed(forwarded.message, query, forwarded.ageSeconds, TTL_SECONDS_MAX);
       case 'overloaded':
         return failure(query, RCODE.REFUSED);
       case 'failed':
@@ -74,6 +75,10 @@ export class Handler {
       case 'noUpstream':
         return failure(query, RCODE.SERVFAIL);
     }
+  }
+
+  #mayBeInCluster({ name }: Query): boolean {
+    return labelsBelow(name, this.#zoneLabels) !== undefined || addressOfReverseName(name) !== undefined;
   }
 
   #local(query: Query, answer: Exclude<ZoneAnswer, { kind: 'elsewhere' | 'alias' }>): Buffer {

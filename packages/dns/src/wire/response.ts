@@ -70,12 +70,12 @@ export function encodeRefusal(rcode: number, header: Header, query: Query | unde
   return finish(bytes, header, query, 'udp', rcode);
 }
 
-/** Adapts an upstream's response to this client: copies its question, and subtracts the cache age from the TTLs. */
-export function relayed(message: Buffer, query: Query, ageSeconds: number): Buffer {
+/** Adapts an upstream's response to this client: copies its question, limits the TTLs and subtracts the cache age. */
+export function relayed(message: Buffer, query: Query, ageSeconds: number, ttlSecondsMax = Infinity): Buffer {
   const bytes = Buffer.from(message);
   query.question.copy(bytes, HEADER_BYTES);
   for (const { type, ttl, ttlOffset } of scanMessage(bytes)?.records ?? []) {
-    if (type !== TYPE_OPT) bytes.writeUInt32BE(Math.max(0, ttl - ageSeconds), ttlOffset);
+    if (type !== TYPE_OPT) bytes.writeUInt32BE(Math.max(0, Math.min(ttl, ttlSecondsMax) - ageSeconds), ttlOffset);
   }
   return bytes;
 }

@@ -1,11 +1,12 @@
 // The adapters through which a kubelet reaches the API, the runtime and its machine.
 import type { Node, Service } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
 import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { DeviceManager } from '../devices/device-manager.ts';
 import type { MachineInfo } from '../host/plan/machine.ts';
 import type { StateFile } from '../host/state-file.ts';
+import type { PullLimits } from '../images/pull-queue.ts';
 import type { Cni } from '../network/cni.ts';
 import type { NetworkPlugin } from '../network/network-plugin.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
@@ -34,9 +35,14 @@ export interface NodeAdapters {
 }
 
 /** Those of a kubelet that has a process to itself. It goes without the feature of one that is absent. */
-export interface KubeletAdapters extends NodeAdapters {
+export interface KubeletAdapters extends NodeAdapters, Mitigated {
+  /** These two have limits of their own. By default they are `client`. */
+  readonly eventClient?: ApiClient;
+  readonly heartbeatClient?: ApiClient;
   readonly machine: MachineInfo;
   readonly statics?: StaticPods | undefined;
+  /** Of the client. Called when heartbeats fail repeatedly, since those connections may be dead too. */
+  readonly closeIdleConnections?: () => void;
   /** For graceful node shutdown. */
   readonly inhibitor?: ShutdownInhibitor;
   /** @returns a getter for the current pressure conditions */
@@ -53,6 +59,7 @@ export interface ServiceParts {
   readonly services: () => readonly Service[];
   /** Whether the pod has ended and has no containers left. */
   readonly isOver: (podUid: string) => boolean;
+  readonly pulls?: PullLimits | undefined;
   readonly scope: Scope;
 }
 
@@ -62,7 +69,7 @@ export interface ContainerServices
     PodEnvironment,
     'runtimeHandler' | 'volumes' | 'claims' | 'files' | 'logs' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
   > {
-  /** Absent for a runtime that never loses an event. */
+  /** Of `EventedPleg`. Absent for a runtime that never loses an event. */
   readonly relistMs?: number;
   /** Holds the pod address that was allocated last. */
   readonly lastAddress?: StateFile;

@@ -8,8 +8,8 @@ import type { KubeletConfig } from '../config/kubelet-config.ts';
 import type { DeviceManager } from '../devices/device-manager.ts';
 import { PodNetwork } from '../network/pod-network.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
-import { Pleg } from '../pods/pleg.ts';
 import type { PodAdmission } from '../pods/pod-admission.ts';
+import type { PodCache } from '../pods/pod-cache.ts';
 import type { PodEnvironment } from '../pods/pod-environment.ts';
 import type { PodTimings } from '../pods/pod-timings.ts';
 import { PodWorkers } from '../pods/pod-workers.ts';
@@ -17,11 +17,14 @@ import type { RunningCounts } from '../pods/running-counts.ts';
 import type { StaticPods } from '../pods/static-pods.ts';
 import type { StatusManager } from '../pods/status-manager.ts';
 import { ProbeManager } from '../probes/probe-manager.ts';
+import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { PodVolumes } from '../volumes/pod-volumes.ts';
 import type { NodeAdapters } from './adapters.ts';
+import type { FailureChoices } from './mitigations.ts';
 
 /** Dependencies that all nodes of one process share. */
 export interface SharedDependencies {
+  readonly Pleg: FailureChoices['Pleg'];
   readonly pods: PodSource;
   readonly services: () => readonly Service[];
   readonly events: EventSink;
@@ -36,7 +39,7 @@ export interface SharedDependencies {
 
 export interface Parts {
   readonly workers: PodWorkers;
-  readonly cache: Pleg;
+  readonly cache: PodCache;
   readonly network: PodNetwork;
   readonly probes: ProbeManager;
   /** Undefined on hollow nodes. */
@@ -55,20 +58,11 @@ export async function assemble(
   const { services, status, counts, timings } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
-  const parts = { description, events, services, isOver, scope };
+  const parts = { description, events, services, isOver, pulls: config.pulls, scope };
   const { relistMs, lastAddress, devices, ...containerServices } = await adapters.startServices(parts);
   const wake = (uid: string): void => workers.wake(uid);
-  const cache = new Pleg({
-    runtime,
-    clock,
-    logger,
-    scope,
-    counts,
-    timings,
-    relistMs,
-    complete: cni && ((pod) => cni.withAddresses(pod)),
-    onChange: wake,
-  });
+  const complete = cni && ((pod: RuntimePod) => cni.withAddresses(pod));
+  const cache = new shared.Pleg({ runtime, clock, logger, scope, counts, timings, complete, onChange: wake }, relistMs);
   const network = new PodNetwork({
     networkPlugin: adapters.networkPlugin,
     cni,

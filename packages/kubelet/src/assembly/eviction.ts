@@ -8,7 +8,7 @@ import { memoryObservation, type Observations } from '../eviction/plan/eviction.
 import type { RunCommand } from '../host/commands.ts';
 import { measureHost } from '../host/machine-info.ts';
 import { ImageGcManager } from '../images/image-gc-manager.ts';
-import type { Pleg } from '../pods/pleg.ts';
+import type { PodCache } from '../pods/pod-cache.ts';
 import type { PodWorkers } from '../pods/pod-workers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { DiskUsage } from '../stats/disk-usage.ts';
@@ -31,7 +31,7 @@ async function observe(directory: string, runtime: Runtime): Promise<Observation
 
 export interface EvictionDependencies {
   readonly workers: PodWorkers;
-  readonly cache: Pleg;
+  readonly cache: PodCache;
   readonly events: EventSink;
   /** Called when the node's pressure conditions change. */
   readonly onConditions: () => void;

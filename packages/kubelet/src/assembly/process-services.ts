@@ -12,7 +12,7 @@ import type { NodeAdapters, ServiceParts } from './adapters.ts';
 /** @param images its `keys` hold the `PullRecords` */
 export function processServices(
   { client, runtime, clock, random }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'>,
-  { description, events, services }: ServiceParts,
+  { description, events, services, pulls }: ServiceParts,
   files: ContainerFiles,
   images: { readonly keys?: StateFile } & Pick<
     ImagePullerOptions,
@@ -26,7 +26,15 @@ export function processServices(
   return {
     /** For the contents of volumes. */
     sources: { ...node, tokens: new ServiceAccountTokens(client, clock, random) },
-    puller: new ImagePuller({ ...images, runtime, references, events, clock, keys: new PullRecords(images.keys) }),
+    puller: new ImagePuller({
+      ...images,
+      runtime,
+      references,
+      events,
+      clock,
+      limits: pulls,
+      keys: new PullRecords(images.keys),
+    }),
     makeSpec: (inputs: ContainerInputs) => containerSpec(inputs, sources),
     runtimeHandler,
   };

@@ -81,7 +81,7 @@ const connect = (more = {}) =>
     ...more,
   });
 
-const asNode = async (client: Awaited<ReturnType<typeof connect>>) => {
+const asNode = async ({ client }: Awaited<ReturnType<typeof connect>>) => {
   await client.get(resources.certificatesigningrequests, 'csr-0');
   return calls.at(-1)?.who;
 };

@@ -11,6 +11,8 @@ import {
   readConnection,
   type ServerConnection,
   SwitchingTransport,
+  type Transport,
+  undiciTransport,
   withRetryAfter,
 } from '@wherry/client';
 import {
@@ -43,6 +45,11 @@ export interface ClientCredentialsOptions {
   readonly faults?: FaultInjector | undefined;
 }
 
+export interface ApiConnection {
+  readonly client: ApiClient;
+  readonly closeIdleConnections: () => void;
+}
+
 const USAGES = ['digital signature', 'client auth'];
 const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
 
@@ -51,17 +58,14 @@ const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
  * with the bootstrap kubeconfig, however long that takes, and then writes the kubeconfig.
  * @throws when there is neither a usable kubeconfig nor a bootstrap kubeconfig
  */
-export async function connectToApi(options: ClientCredentialsOptions): Promise<ApiClient> {
+export async function connectToApi(options: ClientCredentialsOptions): Promise<ApiConnection> {
   const { kubeconfig, clock, scope, logger, rotate, faults } = options;
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-client', clock);
   const found = await initialCredentials(options, store);
   const metrics = certificateMetrics('client', options.metrics, clock);
   metrics.use(found.pair);
-  if (found.kind === 'ready' && !rotate) {
-    const client = createClient({ ...found.connection, faults }, options.metrics);
-    scope.onClose(() => client.close());
-    return client;
-  }
+  if (found.kind === 'ready' && !rotate)
+    return connectionOn(undiciTransport({ ...found.connection, faults }), found.connection.server, options);
   let transport: SwitchingTransport | undefined;
   const manager = newCertificateManager(options, store, found, metrics, (pair) =>
     transport?.use({ ...withPair(found.connection, pair), faults }),
@@ -73,11 +77,16 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     await writeKubeconfig(kubeconfig, found.connection, store.path);
   }
   const first = found.kind === 'ready' ? found.connection : kubeletConnection(kubeconfig);
-  const switching = new SwitchingTransport({ ...first, faults }, clock);
-  transport = switching;
-  scope.onClose(() => switching.close());
+  transport = new SwitchingTransport({ ...first, faults }, clock);
   if (rotate) scope.run('client certificate', (signal) => manager.run(signal));
-  return new ApiClient(withRetryAfter(countedTransport(switching, first.server, options.metrics, clock), clock));
+  return connectionOn(transport, first.server, options);
+}
+
+function connectionOn(transport: Transport, server: string, options: ClientCredentialsOptions): ApiConnection {
+  const { clock, metrics, scope } = options;
+  const client = new ApiClient(withRetryAfter(countedTransport(transport, server, metrics, clock), clock));
+  scope.onClose(() => client.close());
+  return { client, closeIdleConnections: () => transport.closeIdleConnections?.() };
 }
 
 type InitialCredentials =

@@ -7,6 +7,7 @@ import type { HostCapacity, MachineInfo } from '../host/plan/machine.ts';
 import type { CredentialPlaces } from '../images/node-credentials.ts';
 import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
 import type { PullVerification } from '../images/plan/pull-verification.ts';
+import type { PullLimits } from '../images/pull-queue.ts';
 import type { PodLogsSettings } from '../logs/pod-logs.ts';
 import type { NodeAmounts, NodeDescription } from '../node/plan/node-object.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
@@ -43,6 +44,7 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   /** File or folder with manifests of static pods. */
   readonly manifestPath: string | undefined;
   readonly suggestsImageLoad?: boolean;
+  readonly pulls?: PullLimits;
   readonly pullVerification?: PullVerification;
   /** Where the node's own registry credentials may be. Absent on a node without a disk. */
   readonly credentialPlaces?: CredentialPlaces;

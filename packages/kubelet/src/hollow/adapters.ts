@@ -25,11 +25,18 @@ export function hollowAdapters(
     runtime,
     networkPlugin: hollowNetworkPlugin,
     prober: hollowProber(runtime),
-    startServices: async ({ events }) => ({
+    startServices: async ({ events, pulls }) => ({
       volumes: hollowVolumes,
       claims: new ClaimManager({ client, findDriver: () => hollowDriver, checkpointFile: undefined }),
       files: undefined,
-      puller: new ImagePuller({ runtime, references: noReferences, events, clock, keys: new PullRecords(undefined) }),
+      puller: new ImagePuller({
+        runtime,
+        references: noReferences,
+        events,
+        clock,
+        limits: pulls,
+        keys: new PullRecords(undefined),
+      }),
       makeSpec: (inputs) => hollowSpec(inputs, events),
       runtimeHandler: () => Promise.resolve(undefined),
       httpGet: hollowHttpGet,

@@ -1,6 +1,8 @@
 // The flags of a hollow-nodes process. They have the kubelet's names where the kubelet has them.
 import type { FlagSpec } from '@wherry/daemon';
+import { apiLimitFlags } from '../apiclient/request-limits.ts';
 import { healthzFlags } from '../config/healthz.ts';
+import { pullFlags } from '../config/pull-flags.ts';
 
 export const hollowFlags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of an identity that may impersonate each of the nodes' },
@@ -21,6 +23,7 @@ export const hollowFlags = {
   cpu: { kind: 'string', default: '32', help: 'CPU of a node as a quantity' },
   memory: { kind: 'string', default: '256Gi', help: 'memory of a node as a quantity' },
   'image-pull-time': { kind: 'duration', default: 0, help: 'time to pull an image that the node lacks' },
+  ...pullFlags,
   'container-start-time': { kind: 'duration', default: 20, help: 'time to start a container' },
   'container-stop-time': { kind: 'duration', default: 10, help: 'time a container takes to exit after SIGTERM' },
   'node-lease-duration-seconds': {
@@ -29,6 +32,7 @@ export const hollowFlags = {
     min: 1,
     help: 'duration of a node lease, which is renewed every quarter of it',
   },
+  ...apiLimitFlags,
   'status-writers': { kind: 'integer', default: 64, min: 1, max: 256, help: 'number of concurrent pod status writes' },
   'event-qps': {
     kind: 'integer',

@@ -22,11 +22,14 @@ export interface HollowKubeletOptions {
   readonly defaults: HollowDefaults;
   /** Impersonates this node. */
   readonly client: ApiClient;
+  /** The same without a limit. */
+  readonly heartbeatClient: ApiClient;
   /** Shared by all nodes of the process. */
   readonly nodes: Informer<Node>;
   readonly shared: SharedDependencies;
   /** Limits concurrent writes of Node objects, across all nodes. */
   readonly nodeWrites: Semaphore;
+  readonly registersAgain: boolean;
   readonly architecture: string;
   readonly systemInfo: () => Promise<NodeSystemInfo>;
   readonly clock: Clock;
@@ -66,7 +69,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   const adapters = { client, ...hollowAdapters(runtime, options), clock, random, logger, metrics, scope };
   const { workers, cache, network, probes } = await assemble(config, adapters, description, shared, scope);
   const nodeStatus = new NodeStatusManager({
-    client,
+    client: options.heartbeatClient,
     nodes,
     runtime,
     clock,
@@ -74,6 +77,7 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     events: discardEvents,
     description,
     register: true,
+    registersAgain: options.registersAgain,
     // Every change on a hollow node triggers `checkNow`, so there is no need to poll.
     checkMs: ownReportMs + 1_000,
     reportMs: ownReportMs,
@@ -88,8 +92,9 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node lease', async (signal) => {
     await nodeStatus.registered;
-    const timing = { firstWaitMs: random.next() * periodMs, retryMs: RETRY_MS, alignMs: periodMs / LEASE_GROUPS };
-    await keepNodeLease({ client, clock, logger, ...lease, ...timing }, signal);
+    const retry = () => Math.min(periodMs, RETRY_MS);
+    const timing = { firstWaitMs: random.next() * periodMs, retry, alignMs: periodMs / LEASE_GROUPS };
+    await keepNodeLease({ client: options.heartbeatClient, clock, logger, ...lease, ...timing }, signal);
   });
   cache.start();
   scope.run('pods', (signal) => workers.start(signal));

@@ -2,11 +2,21 @@
 // writers and one event recorder.
 
 import { type Node, type NodeSystemInfo, resources, type Stored, type Taint } from '@wherry/api';
-import { ApiClient, EventRecorder, InformerFactory, type Transport } from '@wherry/client';
-import { type Clock, Health, type Logger, type Metrics, type Random, type Scope } from '@wherry/daemon';
+import {
+  ApiClient,
+  ClientThrottle,
+  EventRecorder,
+  InformerFactory,
+  type RequestLimit,
+  type Transport,
+} from '@wherry/client';
+import { type Clock, Health, type Logger, type Metrics, type Mitigated, type Random, type Scope } from '@wherry/daemon';
 import { boundPods } from '../apiclient/pod-source.ts';
+import { failureChoices } from '../assembly/mitigations.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
+import type { PullLimits } from '../images/pull-queue.ts';
+import { EventedPleg } from '../pods/evented-pleg.ts';
 import { podTimings } from '../pods/pod-timings.ts';
 import { RunningCounts } from '../pods/running-counts.ts';
 import { StatusManager } from '../pods/status-manager.ts';
@@ -35,11 +45,14 @@ export interface HollowNodesConfig {
   readonly port: number;
   readonly leaseSeconds: number;
   readonly defaults: HollowDefaults;
+  readonly pulls?: PullLimits;
+  /** Of each node. */
+  readonly requestLimit?: RequestLimit | undefined;
   readonly statusWriters: number;
   readonly events: EventBudget;
 }
 
-export interface HollowNodesAdapters {
+export interface HollowNodesAdapters extends Mitigated {
   readonly transport: Transport;
   readonly clock: Clock;
   readonly random: Random;
@@ -78,7 +91,8 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const clients = new Map(names.map((name) => [name, impersonateNode(transport, name)]));
   const own = new ApiClient(transport);
   const clientOf = (name: string): ApiClient => clients.get(name) ?? own;
-  const statusClientOf = (name: string): ApiClient => impersonateNode(statusTransport, name);
+  const limited = limitedClients(names, statusTransport, config.requestLimit, { clock, logger, metrics });
+  const statusClientOf = (name: string): ApiClient => limited.get(name) ?? impersonateNode(statusTransport, name);
   const isOurs = (name: string): boolean => clients.has(name);
   const factory = new InformerFactory({ ...adapters, client: new ApiClient(adapters.transport), logger, scope });
   const pods = factory.informer(boundPods, {
@@ -89,8 +103,9 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   });
   const nodes = factory.informer(resources.nodes, { project: nodeProjection(isOurs), interned: true });
   const recorder = new EventRecorder({ client: own, clock, logger, scope, component: 'kubelet' });
-  const writers = config.statusWriters;
-  const status = new StatusManager({ client: statusClientOf, pods, clock, logger, scope, writers });
+  const { status: statusChoices, registersAgain } = failureChoices(adapters);
+  const writing = { ...statusChoices, writers: config.statusWriters };
+  const status = new StatusManager({ client: statusClientOf, pods, clock, logger, scope, ...writing });
   status.start();
   let info: Promise<NodeSystemInfo> | undefined;
   const systemInfo = () => {
@@ -100,8 +115,21 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
   const podsByNode = new PodsByNode(pods);
   const nodeWrites = new Semaphore(NODE_WRITES_MAX);
   const { defaults } = config;
-  const common = { nodes, nodeWrites, defaults, architecture, systemInfo, clock, random, logger, metrics };
+  const common = {
+    nodes,
+    nodeWrites,
+    registersAgain,
+    defaults,
+    architecture,
+    systemInfo,
+    clock,
+    random,
+    logger,
+    metrics,
+  };
   const shared = {
+    // A hollow runtime is in this process. Polling it would only cost a timer for each idle node.
+    Pleg: EventedPleg,
     services: () => [],
     status,
     counts: new RunningCounts(metrics),
@@ -122,7 +150,8 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
       const kubelet = await startHollowKubelet({
         ...common,
         config: kubeletConfig(config, name, ip),
-        client: clientOf(name),
+        client: limited.get(name) ?? clientOf(name),
+        heartbeatClient: clientOf(name),
         shared: { ...shared, pods: podsByNode.of(name), events: { event: sink } },
         scope: scope.child(name),
       });
@@ -134,6 +163,18 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     });
   });
   return { health: createHealth(config.count, kubelets), servedAt: (address) => byAddress.get(address)?.served };
+}
+
+/** A client with a token bucket for each node, or none if there is no limit. */
+function limitedClients(
+  names: readonly string[],
+  transport: Transport,
+  limit: RequestLimit | undefined,
+  host: Pick<HollowNodesAdapters, 'clock' | 'logger' | 'metrics'>,
+): ReadonlyMap<string, ApiClient> {
+  if (limit === undefined) return new Map();
+  const throttle = new ClientThrottle(host);
+  return new Map(names.map((name) => [name, throttle.limited(impersonateNode(transport, name), limit)]));
 }
 
 /** Ready once all nodes have been Ready at the same time. Later failures of single nodes show in the API. */
@@ -180,6 +221,7 @@ function kubeletConfig(config: HollowNodesConfig, nodeName: string, nodeIp: stri
     drainMs: 0,
     allowedUnsafeSysctls: [],
     manifestPath: undefined,
+    ...(config.pulls && { pulls: config.pulls }),
     imageGc: { high: 1, low: 1, ageMsMin: 0 },
     eviction: { thresholds: [], transitionMs: 0, softGraceMs: 0 },
     shutdown: { allMs: 0, criticalMs: 0 },

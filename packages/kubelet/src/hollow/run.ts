@@ -1,7 +1,10 @@
 // The hollow-nodes daemon, apart from its files and sockets.
 import { ApiClient } from '@wherry/client';
-import type { FlagValues, Host } from '@wherry/daemon';
+import { FlagError, type FlagValues, type Host } from '@wherry/daemon';
+import { apiLimitOf } from '../apiclient/request-limits.ts';
+import { failureChoices } from '../assembly/mitigations.ts';
 import { parseLabels, parseTaint } from '../config/plan/node-flags.ts';
+import { pullLimitsOf, pullProblems, withPullDefaults } from '../config/pull-flags.ts';
 import { kubeletAccess } from '../server/authorize.ts';
 import type { Serving } from '../server/routes.ts';
 import type { hollowFlags } from './flags.ts';
@@ -20,7 +23,9 @@ export interface HollowNodesPlatform extends Pick<HollowNodesAdapters, 'transpor
 
 export async function runHollowNodes(flags: Flags, host: Host, platform: HollowNodesPlatform): Promise<void> {
   const { clock, logger, metrics } = host;
-  const config = configOf(flags);
+  const problems = pullProblems(flags);
+  if (problems.length > 0) throw new FlagError(problems);
+  const config = configOf(withPullDefaults(flags, failureChoices(host).pulls), host);
   const { servedAt, health } = startHollowNodes(config, { ...host, ...platform });
   const access = kubeletAccess(new ApiClient(platform.transport), clock);
   const count = flags['listen-on-node-addresses'] ? config.count : 0;
@@ -29,7 +34,7 @@ export async function runHollowNodes(flags: Flags, host: Host, platform: HollowN
   logger.info({ nodes: config.count, port: flags.port }, 'hollow nodes started');
 }
 
-function configOf(flags: Flags): HollowNodesConfig {
+function configOf(flags: Flags, host: Host): HollowNodesConfig {
   return {
     count: flags['hollow-nodes'],
     prefix: flags['hollow-node-prefix'],
@@ -46,6 +51,8 @@ function configOf(flags: Flags): HollowNodesConfig {
       startMs: flags['container-start-time'],
       stopMs: flags['container-stop-time'],
     },
+    pulls: pullLimitsOf(flags),
+    requestLimit: apiLimitOf(flags, host),
     statusWriters: flags['status-writers'],
     events: { perSecond: flags['event-qps'], burst: flags['event-burst'] },
   };

@@ -6,7 +6,6 @@ import type { Clock } from '@wherry/daemon';
 import { formatDuration, messageOf, setNewest } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
-import { Semaphore } from '../concurrency/semaphore.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
 import type { StartFailure } from '../runtime/plan/runtime-state.ts';
 import { type ImageInfo, identityOf, type RegistryAuth, type Runtime } from '../runtime/runtime.ts';
@@ -14,6 +13,7 @@ import { imageAdvice } from './plan/image-advice.ts';
 import { type ImageReference, imageNameProblem, parseImageReference, pullPolicy } from './plan/image-reference.ts';
 import { credentialsIn, dockerConfigOf, lookUp, type PullCredential, serverAddress } from './plan/keyring.ts';
 import { defaultVerification, needsVerification, type PullVerification } from './plan/pull-verification.ts';
+import { type PullLimits, PullQueue } from './pull-queue.ts';
 import { accessKeys, type PullRecords } from './pull-records.ts';
 
 /** An image that a container or an image volume needs. */
@@ -41,6 +41,8 @@ export interface ImagePullerOptions {
   readonly references: References;
   readonly events: PodEvents;
   readonly clock: Clock;
+  /** By default four pulls at a time, at any rate. */
+  readonly limits?: PullLimits | undefined;
   /** Whether to mention `wherry image load` when an image is missing. */
   readonly suggestsLoad?: boolean | undefined;
   readonly verification?: PullVerification | undefined;
@@ -48,8 +50,7 @@ export interface ImagePullerOptions {
   readonly nodeCredentials?: (() => Promise<readonly PullCredential[]>) | undefined;
 }
 
-/** Concurrent pulls; more would only share the same bandwidth. */
-const PULLS_MAX = 4;
+const defaultLimits: PullLimits = { concurrentMax: 4, perSecond: 0, burst: 0 };
 /** How long ErrImagePull stays in the status before ImagePullBackOff replaces it, however often the pod is synced. */
 const FAILURE_SHOWN_MS = 2_000;
 /** Retry interval for an image that cannot be pulled because of its name or its pull policy. */
@@ -58,7 +59,7 @@ const ENTRIES_MAX = 2_000;
 
 export class ImagePuller {
   readonly #options: ImagePullerOptions;
-  readonly #semaphore = new Semaphore(PULLS_MAX);
+  readonly #queue: PullQueue;
   readonly #failures = new Map<
     string,
     { readonly entry: BackoffEntry; readonly failedAtMs: number; readonly message: string }
@@ -66,6 +67,7 @@ export class ImagePuller {
 
   constructor(options: ImagePullerOptions) {
     this.#options = options;
+    this.#queue = new PullQueue(options.limits ?? defaultLimits, options.clock);
   }
 
   async ensure(pod: BoundPod, request: ImageRequest, signal: AbortSignal): Promise<ImageOutcome> {
@@ -131,7 +133,7 @@ export class ImagePuller {
         ...(await this.#credentials(pod, reference)),
         ...ofNode.map((found) => ({ auth: authOf(found, reference), keys: [] })),
       ];
-      const { keys, pullMs } = await this.#semaphore.run(async () => {
+      const { keys, pullMs } = await this.#queue.run(async () => {
         const startedAtMs = clock.monotonicMs();
         const keys = await pullWithAny(candidates, signal, (auth) =>
           runtime.pullImage(reference.text, auth, signal, { pod: identityOf(pod), container }),

@@ -2,7 +2,7 @@ import { ApiClient } from '@wherry/client';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { FakeApi } from '../testing/fake-api.ts';
-import { keepNodeLease } from './node-lease.ts';
+import { keepNodeLease, upstreamLeaseRetry } from './node-lease.ts';
 
 it.each([
   [undefined, [1_130, 11_160, 21_190]],
@@ -46,4 +46,26 @@ it.each([
   stop.abort();
   await running;
   expect(sentAtMs.slice(0, 2)).toEqual(expected);
+});
+
+it('as upstream, tries five times at once, then backs off, and reports each failure after the first', async () => {
+  const clock = new VirtualClock();
+  const stop = new AbortController();
+  const sentAtMs: number[] = [];
+  let reports = 0;
+  const client = new ApiClient({
+    close: async () => undefined,
+    async request() {
+      sentAtMs.push(clock.monotonicMs());
+      throw new Error('connection refused');
+    },
+  });
+  const lease = { nodeName: 'a', durationSeconds: 40, node: () => undefined };
+  const failing = { retry: upstreamLeaseRetry, onRepeatedFailure: () => reports++ };
+  const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease, ...failing }, stop.signal);
+  await clock.advance(27_000);
+  stop.abort();
+  await running;
+  expect(sentAtMs).toEqual([0, 0, 0, 0, 0, 0, 200, 600, 1_400, 3_000, 6_200, 12_600, 19_600, 26_600]);
+  expect(reports).toBe(sentAtMs.length - 1);
 });

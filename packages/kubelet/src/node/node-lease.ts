@@ -1,17 +1,43 @@
 // The node's heartbeat: a Lease in kube-node-lease that is renewed four times in its duration (KEP-589).
+// Upstream: k8s.io/component-helpers/apimachinery/lease/controller.go.
 
 import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, withoutManagedFields, withTimeout } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
-import { rfc3339Micro } from '@wherry/formats';
+import { exponentialBackoffMs, rfc3339Micro } from '@wherry/formats';
 
 const NAMESPACE = 'kube-node-lease';
 const RENEWALS_PER_DURATION = 4;
-const RETRY_MS_DEFAULT = 1_000;
-/** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
-export const HEARTBEAT_MS_MAX = 10_000;
+/** The default of --node-status-update-frequency. */
+export const STATUS_CHECK_MS_DEFAULT = 10_000;
+const ATTEMPTS_WITHOUT_BACKOFF = 5;
+const BACKOFF_MS_MIN = 200;
+const BACKOFF_MS_MAX = 7_000;
 
-export interface NodeLeaseOptions {
+/** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
+export const heartbeatTimeoutMs = (statusCheckMs: number, leaseSeconds: number): number =>
+  Math.min(statusCheckMs, leaseSeconds * 1000);
+
+/** The wait after a number of failures in a row. */
+export type LeaseRetry = (failures: number, periodMs: number) => number;
+
+export const upstreamLeaseRetry: LeaseRetry = (failures) =>
+  failures <= ATTEMPTS_WITHOUT_BACKOFF
+    ? 0
+    : exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - ATTEMPTS_WITHOUT_BACKOFF - 1);
+
+/** With the mitigation `quick-reconnect`. */
+export const quickLeaseRetry: LeaseRetry = (_failures, periodMs) => Math.min(periodMs, 1_000);
+
+/** How the lease and the node's status are written. */
+export interface Heartbeat {
+  /** By default that of the default flags. */
+  readonly timeoutMs?: number;
+  /** Called at each failure that follows another. */
+  readonly onRepeatedFailure?: (() => void) | undefined;
+}
+
+export interface NodeLeaseOptions extends Heartbeat {
   readonly client: ApiClient;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -24,11 +50,8 @@ export interface NodeLeaseOptions {
    * @default the period
    */
   readonly firstWaitMs?: number;
-  /**
-   * Wait after a failure, at most the period.
-   * @default 1 s
-   */
-  readonly retryMs?: number;
+  /** @default quickLeaseRetry */
+  readonly retry?: LeaseRetry;
   /** Renewals are brought forward to a multiple of this time, so that those of one process are sent together. */
   readonly alignMs?: number;
 }
@@ -78,13 +101,16 @@ async function renew(
 /** Renews until the signal aborts. */
 export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSignal): Promise<void> {
   const periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
-  const timeoutMs = Math.min(HEARTBEAT_MS_MAX, options.durationSeconds * 1000);
+  const { timeoutMs = heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds), retry = quickLeaseRetry } =
+    options;
   let lease: Lease | undefined;
   let isFirst = true;
+  let failures = 0;
   while (!signal.aborted) {
     let waitMs = periodMs;
     try {
       lease = await withTimeout(options.clock, timeoutMs, (timeout) => renew(options, lease, timeout));
+      failures = 0;
       if (lease === undefined) waitMs = Math.min(periodMs, 200);
       else if (isFirst) waitMs = options.firstWaitMs ?? periodMs;
       if (lease !== undefined) isFirst = false;
@@ -92,7 +118,9 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
         waitMs = Math.max(0, waitMs - ((options.clock.monotonicMs() + waitMs) % options.alignMs));
     } catch (error) {
       options.logger.warn({ err: error }, 'cannot renew the node lease');
-      waitMs = Math.min(periodMs, options.retryMs ?? RETRY_MS_DEFAULT);
+      failures++;
+      if (failures > 1) options.onRepeatedFailure?.();
+      waitMs = retry(failures, periodMs);
     }
     if (!(await pause(options.clock, waitMs, signal))) return;
   }

@@ -21,7 +21,7 @@ import { waitAtMost } from '../concurrency/deadline.ts';
 import type { Semaphore } from '../concurrency/semaphore.ts';
 import type { DeviceAmounts } from '../devices/device-manager.ts';
 import type { ImageInfo, Runtime } from '../runtime/runtime.ts';
-import { HEARTBEAT_MS_MAX } from './node-lease.ts';
+import { type Heartbeat, STATUS_CHECK_MS_DEFAULT } from './node-lease.ts';
 import { withExtendedResources } from './plan/extended-resources.ts';
 import { conditionEvents, type NodeHealth, nodeConditions, sameConditions } from './plan/node-conditions.ts';
 import {
@@ -34,7 +34,7 @@ import {
   withDevices,
 } from './plan/node-object.ts';
 
-export interface NodeStatusManagerOptions {
+export interface NodeStatusManagerOptions extends Heartbeat {
   readonly client: ApiClient;
   readonly nodes: Pick<Informer<Node>, 'get'>;
   readonly runtime: Runtime;
@@ -43,6 +43,11 @@ export interface NodeStatusManagerOptions {
   readonly events: EventSink;
   readonly description: NodeDescription;
   readonly register: boolean;
+  /**
+   * Whether a Node that is deleted is created again. Upstream's kubelet must be restarted for that.
+   * @default true
+   */
+  readonly registersAgain?: boolean;
   /** Devices that plugins advertise, by resource name. */
   readonly devices?: () => DeviceAmounts;
   /** How often the status is computed. */
@@ -116,14 +121,18 @@ export class NodeStatusManager {
     await this.#register(signal);
     this.#registration.resolve();
     signal.addEventListener('abort', () => this.#wake.resolve(), { once: true });
+    let hasFailed = false;
     while (!signal.aborted) {
       // Reset before the report, so that a change during the report triggers another one.
       this.#wake = Promise.withResolvers<void>();
       let waitMs = checkMs;
       try {
         await this.#report();
+        hasFailed = false;
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'cannot update the status of the node');
+        if (hasFailed) this.#options.onRepeatedFailure?.();
+        hasFailed = true;
         waitMs = Math.min(checkMs, REPORT_RETRY_MS);
       }
       const tick = clock.setTimer(waitMs, this.#wake.resolve);
@@ -213,6 +222,7 @@ export class NodeStatusManager {
 
   async #report(): Promise<void> {
     const { client, clock, description, reportMs = REPORT_MS_DEFAULT } = this.#options;
+    const { timeoutMs = STATUS_CHECK_MS_DEFAULT, register, registersAgain = true } = this.#options;
     const known = this.node;
     const { status: next, patch } = withExtendedResources(await this.#status(), known?.status);
     this.#recordChanges(known, next);
@@ -248,9 +258,9 @@ export class NodeStatusManager {
       const body = { ...(!(hasLabels && isAnnotated) && { metadata }), status };
       const write = (signal: AbortSignal) =>
         client.patch(resources.nodes, description.name, body, { ...options, signal });
-      this.#registered = await this.#limited(() => withTimeout(clock, HEARTBEAT_MS_MAX, write));
+      this.#registered = await this.#limited(() => withTimeout(clock, timeoutMs, write));
     } catch (error) {
-      if (!isNotFound(error) || !this.#options.register) throw error;
+      if (!isNotFound(error) || !register || !registersAgain) throw error;
       // The Node was deleted while its kubelet runs, so it registers again.
       this.#registered = await client.create(resources.nodes, newNode(description, next));
     }

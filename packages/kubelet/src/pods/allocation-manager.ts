@@ -30,6 +30,8 @@ const preempted: TerminationReason = {
     message: 'Pod was preempted by Kubelet to accommodate a critical pod.',
   },
 };
+/** Upstream stops the containers of a pod that it has rejected like those of an orphan. */
+const REJECTED_GRACE_MS = 1_000;
 const noReservation: Reservation = { requests: {}, hostPorts: [] };
 
 export class AllocationManager {
@@ -44,8 +46,9 @@ export class AllocationManager {
     this.#hooks = hooks;
   }
 
-  /** A pod that was started before the kubelet restarted needs no new admission. */
+  /** A pod that was started before the kubelet restarted keeps its room, unless it has to be admitted again. */
   adopt(state: PodState, pod: BoundPod): void {
+    if (this.#environment.admission?.admitsAgain === true && isPodActive(pod)) return;
     const runtime = this.#environment.cache.get(state.identity.uid);
     if (pod.status?.startTime !== undefined || runtime !== undefined) state.reservation = this.#reservationOf(pod);
   }
@@ -112,21 +115,32 @@ export class AllocationManager {
     return true;
   }
 
-  /** A pod is admitted once. Later changes of the node do not affect pods that run. */
-  async admit(state: PodState, pod: BoundPod): Promise<'admitted' | 'rejected' | 'preempting'> {
+  /**
+   * A kubelet admits a pod when it first sees it, so a change of the node reaches running pods only with its restart.
+   * @returns `stopping` for a rejected pod that has containers
+   */
+  async admit(state: PodState, desired: BoundPod): Promise<'admitted' | 'rejected' | 'stopping' | 'preempting'> {
     if (state.reservation !== undefined) return 'admitted';
-    const { admission, events, status, clock, logger } = this.#environment;
+    const { admission, cache, events, status, clock, logger } = this.#environment;
+    const hasContainers = cache.get(state.identity.uid) !== undefined;
+    // A resize that is pending takes no room.
+    const pod = hasContainers ? allocatedPod(desired, knownAllocation(desired)) : desired;
     const take = (reservation: Reservation) => {
       state.reservation = reservation;
     };
     if (admission === undefined) take(this.#reservationOf(pod));
-    const found = await admission?.admit(pod, () => this.#reservations(), take);
+    const found = await admission?.admit(pod, () => this.#reservations(), take, hasContainers);
     if (admission === undefined || found === undefined) return 'admitted';
     const mayPreempt = found.reason.startsWith('OutOf') && isCriticalPod(pod);
     const rejection = mayPreempt ? this.#preemptFor(pod, admission.node) : found;
     if (rejection === undefined) return 'preempting';
     logger.info({ pod: state.identity, ...rejection }, 'the node rejected a pod');
     events.pod(pod, 'Warning', rejection.reason, rejection.message);
+    if (hasContainers) {
+      state.termination = { reason: rejection.reason, message: `Pod was rejected: ${rejection.message}` };
+      state.graceMsMax = REJECTED_GRACE_MS;
+      return 'stopping';
+    }
     status.set(pod, rejectedStatus(pod, rejection, clock.now()));
     return 'rejected';
   }

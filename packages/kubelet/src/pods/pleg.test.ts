@@ -1,39 +1,72 @@
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
-import { expect, test } from 'vitest';
-import type { Runtime } from '../runtime/runtime.ts';
+import { expect, onTestFinished, test } from 'vitest';
 import { Pleg } from './pleg.ts';
 import { podTimings } from './pod-timings.ts';
 import { RunningCounts } from './running-counts.ts';
 
-test('an engine that hangs or refuses makes the node not ready, until it answers again', async () => {
+const podWith = (uid, phase) => ({ uid, name: uid, namespace: 'n', sandboxes: [], containers: [{ id: uid, phase }] });
+
+function startPleg() {
   const clock = new VirtualClock();
-  let list: () => Promise<readonly []> = async () => [];
-  const runtime = { list: () => list(), watch: () => new Promise<void>(() => undefined) };
   const scope = new Scope('test', silentLogger);
-  const cache = new Pleg({
-    runtime: runtime as unknown as Runtime,
+  onTestFinished(() => scope.close());
+  const pods = new Map([['a', podWith('a', 'running')]]);
+  const woken = [];
+  const runtime = {
+    list: async () => [...pods.values()],
+    pod: async ({ uid }) => pods.get(uid) ?? { uid, sandboxes: [], containers: [] },
+    version: async () => 'test://1',
+    watch: async (onHint) => onHint({ kind: 'container', podUid: 'a', id: 'a', action: 'die' }),
+  };
+  const metrics = { counts: new RunningCounts(createMetrics()), timings: podTimings(createMetrics()) };
+  const pleg = new Pleg({
+    runtime,
     clock,
     logger: silentLogger,
     scope,
-    counts: new RunningCounts(createMetrics()),
-    timings: podTimings(createMetrics()),
-    relistMs: 30_000,
-    onChange: () => undefined,
+    ...metrics,
+    onChange: (uid) => woken.push(uid),
   });
-  await cache.refreshAll();
-  expect(cache.problem).toBeUndefined();
-  const hung = Promise.withResolvers<readonly []>();
-  list = () => hung.promise;
-  const asked = cache.refreshAll();
-  await clock.advance(29_000);
-  expect(cache.problem).toBeUndefined();
+  pleg.start();
+  return { clock, pods, woken, runtime, pleg };
+}
+
+test('wakes a pod at the next relist, also if a worker has read the change before', async () => {
+  const { clock, pods, woken, pleg } = startPleg();
+  await clock.advance(2_500);
+  expect(woken).toEqual(['a']);
+  pods.set('a', podWith('a', 'exited'));
+  await pleg.refresh(pods.get('a'));
+  const noticed = pleg.noticed(new AbortController().signal).then(() => clock.monotonicMs());
+  await clock.advance(600);
+  expect([woken, await noticed]).toEqual([['a', 'a'], 3_000]);
+  pods.clear();
+  await clock.advance(1_000);
+  expect([woken.length, pleg.list()]).toEqual([3, []]);
+});
+
+test('one inspection that hangs stops the news of all pods, and after three minutes the node', async () => {
+  const { clock, pods, woken, runtime, pleg } = startPleg();
+  const hung = Promise.withResolvers();
+  const inspect = runtime.pod;
+  runtime.pod = (pod) => (pod.uid === 'a' ? hung.promise : inspect(pod));
+  pods.set('b', podWith('b', 'running'));
+  await clock.advance(181_000);
+  expect([woken, pleg.problems, pleg.holdsSyncs]).toEqual([[], [], false]);
+  await clock.advance(500);
+  expect(pleg.problems).toEqual(['PLEG is not healthy: pleg was last seen active 3m0.5s ago; threshold is 3m0s']);
+  expect(pleg.holdsSyncs).toBe(true);
+  hung.resolve(pods.get('a'));
   await clock.advance(2_000);
-  expect(cache.problem).toBe('container runtime is down');
-  hung.resolve([]);
-  await asked;
-  expect(cache.problem).toBeUndefined();
-  list = () => Promise.reject(new Error('connection refused'));
-  await expect(cache.refreshAll()).rejects.toThrow('refused');
-  await clock.advance(31_000);
-  expect(cache.problem).toBe('container runtime is down');
+  expect([woken, pleg.problems]).toEqual([['a', 'b'], []]);
+});
+
+test('the runtime is down 30 s after its last health check', async () => {
+  const { clock, runtime, pleg } = startPleg();
+  await clock.advance(7_000);
+  runtime.version = () => Promise.reject(new Error('connection refused'));
+  await clock.advance(27_000);
+  expect(pleg.problems).toEqual([]);
+  await clock.advance(1_000);
+  expect(pleg.problems).toEqual(['container runtime is down']);
 });

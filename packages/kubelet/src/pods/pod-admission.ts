@@ -9,6 +9,8 @@ export interface PodAdmissionOptions {
   readonly freshNode: () => Promise<Node>;
   readonly allowedUnsafeSysctls: readonly string[];
   readonly hasAppArmor: boolean;
+  /** Whether pods that ran before the kubelet started are admitted too. */
+  readonly admitsAgain: boolean;
   /** The current pressure conditions. */
   readonly pressures: () => readonly string[];
   /** Whether a graceful node shutdown is in progress. */
@@ -23,6 +25,11 @@ const shutdownRejection: Rejection = {
 /** Rejections that an outdated Node object may cause. They are checked again with a fresh one. */
 const staleNodeReasons: readonly string[] = ['NodeAffinity', 'TaintToleration'];
 
+function withoutExtendedResources(reservation: Reservation): Reservation {
+  const native = Object.entries(reservation.requests).filter(([name]) => !name.includes('/'));
+  return { ...reservation, requests: Object.fromEntries(native) };
+}
+
 export class PodAdmission {
   readonly #options: PodAdmissionOptions;
 
@@ -34,21 +41,28 @@ export class PodAdmission {
     return this.#options.node();
   }
 
+  get admitsAgain(): boolean {
+    return this.#options.admitsAgain;
+  }
+
   /**
    * @param others what the admitted pods occupy
    * @param take called synchronously on admission, so that two pods cannot get the same resources
+   * @param hasDevices whether the pod holds its devices already, while their plugin may not have registered again
    * @returns the rejection; undefined if the pod is admitted
    */
   async admit(
     pod: Pod,
     others: () => readonly Reservation[],
     take: (reservation: Reservation) => void,
+    hasDevices: boolean,
   ): Promise<Rejection | undefined> {
     if (this.#options.isShuttingDown()) return shutdownRejection;
     const reservation = reservationOf(pod);
+    const needed = hasDevices ? withoutExtendedResources(reservation) : reservation;
     const pressures = this.#options.pressures();
     const check = (node: Node) => {
-      const rejection = admissionRejection(pod, reservation, { ...this.#options, node, others: others(), pressures });
+      const rejection = admissionRejection(pod, needed, { ...this.#options, node, others: others(), pressures });
       if (rejection === undefined) take(reservation);
       return rejection;
     };

@@ -18,15 +18,15 @@ import type { ContainerInputs } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
 import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';
 import type { Allocation, PendingResize, ResizeInProgress } from './plan/resize.ts';
-import type { Pleg } from './pleg.ts';
 import type { PodAdmission } from './pod-admission.ts';
+import type { PodCache } from './pod-cache.ts';
 import type { SyncOperation } from './pod-timings.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 import type { StatusManager } from './status-manager.ts';
 
 export interface PodEnvironment {
   readonly runtime: Runtime;
-  readonly cache: Pleg;
+  readonly cache: PodCache;
   readonly network: PodNetwork;
   readonly volumes: PodVolumes;
   readonly claims: ClaimManager;

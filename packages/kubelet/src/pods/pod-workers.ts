@@ -56,6 +56,7 @@ const LIST_RETRY_MS = 500;
 const REPORT_DELAY_MS = 100;
 const PREEMPTION_CHECK_MS = 500;
 const PREDECESSOR_CHECK_MS = 500;
+const RUNTIME_CHECK_MS = 1_000;
 
 export class PodWorkers {
   readonly #options: PodWorkersOptions;
@@ -247,6 +248,7 @@ export class PodWorkers {
   }
 
   async #sync(uid: string, stop: AbortSignal): Promise<number | undefined> {
+    if (this.#environment.cache.holdsSyncs) return RUNTIME_CHECK_MS;
     const state = this.#states.get(uid) ?? this.#orphan(uid);
     if (state === undefined) return undefined;
     if (state.phase === 'running') {
@@ -281,6 +283,7 @@ export class PodWorkers {
     if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
     if (this.#hasPredecessor(state)) return PREDECESSOR_CHECK_MS;
     const admitted = await this.#allocations.admit(state, pod);
+    if (admitted === 'stopping') return undefined;
     if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : PREEMPTION_CHECK_MS;
     assert(state.phase === 'running', () => `Pod ${pod.metadata.uid} is synced, but is ${state.phase}`);
     assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);

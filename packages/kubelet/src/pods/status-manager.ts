@@ -15,6 +15,7 @@ import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import { statusPatch } from './plan/pod-status.ts';
+import type { StatusRetries, StatusRetriesClass } from './status-retries.ts';
 
 export interface StatusManagerOptions {
   /** The client that acts as the given node. */
@@ -28,11 +29,9 @@ export interface StatusManagerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
-  /**
-   * Concurrent writes.
-   * @default 8
-   */
-  readonly writers?: number;
+  /** Concurrent writes. Upstream has one, so a write that hangs holds back the statuses of all pods. */
+  readonly writers: number;
+  readonly Retries: StatusRetriesClass;
 }
 
 /** The relevant parts of the API's copy of a pod. */
@@ -55,9 +54,7 @@ interface Entry {
   written: ApiState | undefined;
 }
 
-const WRITERS_DEFAULT = 8;
-/** Minimum delay before another client's change of our fields is reverted. */
-const REVERT_DELAY_MS = 50;
+/** Of `QuickRetries`. */
 const backoff = { baseMs: 200, maxMs: 3_000 };
 
 function apiStateOf(pod: Pod): ApiState {
@@ -72,14 +69,16 @@ export class StatusManager {
   readonly #options: StatusManagerOptions;
   readonly #entries = new Map<string, Entry>();
   readonly #queue: WorkQueue;
+  readonly #retries: StatusRetries;
 
   constructor(options: StatusManagerOptions) {
     this.#options = options;
     this.#queue = new WorkQueue(options.clock, backoff);
+    this.#retries = new options.Retries(this.#queue, options.clock, options.logger);
   }
 
   start(): void {
-    const { scope, logger, writers = WRITERS_DEFAULT } = this.#options;
+    const { scope, logger, writers } = this.#options;
     const reconcile = (uid: string) => this.#write(uid);
     runWorkers({ name: 'pod-status', queue: this.#queue, workers: writers, scope, logger, reconcile });
   }
@@ -99,7 +98,9 @@ export class StatusManager {
       const progress = { finished: false, removed: false, written: undefined };
       this.#entries.set(uid, { namespace, name, nodeName, status, ...progress });
     }
-    if (statusPatch(this.#current(uid)?.status, status) !== undefined) this.#queue.add(uid);
+    if (statusPatch(this.#current(uid)?.status, status) === undefined) return;
+    this.#queue.add(uid);
+    this.#retries.changed(pod.spec?.nodeName ?? '');
   }
 
   /** Marks the pod as terminated and cleaned up, so that its object may be deleted. */
@@ -111,6 +112,7 @@ export class StatusManager {
   }
 
   forget(uid: string): void {
+    this.#retries.forget(uid, this.#entries.get(uid)?.nodeName ?? '');
     this.#entries.delete(uid);
     this.#queue.forget(uid);
   }
@@ -126,7 +128,7 @@ export class StatusManager {
     entry.written = undefined;
     // A terminal phase that another client set is final.
     if (isPodTerminal(pod) && entry.status.phase !== known.status?.phase) return;
-    if (statusPatch(known.status, entry.status) !== undefined) this.#queue.addAfter(pod.metadata.uid, REVERT_DELAY_MS);
+    if (statusPatch(known.status, entry.status) !== undefined) this.#retries.overwritten(pod.metadata.uid);
     // Shares the API's copy to save memory, unless it has conditions of other clients.
     else if (known.status?.conditions?.length === entry.status.conditions?.length) entry.status = known.status ?? {};
   }
@@ -168,10 +170,10 @@ export class StatusManager {
       await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid } });
       entry.removed = true;
     } catch (error) {
-      // The pod is gone, or another one has its name, so there is nothing to update.
-      if (!isNotFound(error) && !isConflict(error)) throw error;
       const stillExists = this.#options.pods.get(`${namespace}/${name}`)?.metadata.uid === uid;
-      if (isConflict(error) && stillExists) throw error;
+      // The pod is gone, or another one has its name, so there is nothing to update.
+      if (isNotFound(error) || (isConflict(error) && !stillExists)) return;
+      this.#retries.failed(uid, nodeName, error);
     }
   }
 }

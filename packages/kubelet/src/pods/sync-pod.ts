@@ -226,7 +226,8 @@ async function executeActions(
     const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
     if (!(await sandbox.runs)) return SANDBOX_RETRY_MS;
-    // Step 9: Report the new state and remove old containers.
+    // Step 9: Once the PLEG has seen the new state, report it and remove old containers.
+    await environment.cache.noticed(signal);
     const after = await readRuntimeState(state, environment);
     environment.probes.sync(pod, after, sandbox.podIps[0] ?? '');
     const phase = reportStatus(state, pod, after, environment);

@@ -1,7 +1,15 @@
 // The counterparts of the kubelet's two `main.ts`.
 import { ApiClient } from '@wherry/client';
 import { parseFlags } from '@wherry/daemon';
-import { checkFlags, configOf, hollowFlags, kubeletFlags, runHollowNodes, runKubelet } from '@wherry/kubelet';
+import {
+  checkFlags,
+  configOf,
+  hollowFlags,
+  kubeletClients,
+  kubeletFlags,
+  runHollowNodes,
+  runKubelet,
+} from '@wherry/kubelet';
 import { HOLLOW_USER, timings } from '@wherry/presets';
 import { apiAddress, CLUSTER_CIDR, CLUSTER_DNS, type ClusterSettings } from '../daemons/settings.ts';
 import { simulatedTransport } from '../process/platform.ts';
@@ -31,10 +39,12 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
     async run(args, host) {
       const flags = parseFlags(kubeletFlags, args);
       for (const warning of checkFlags(flags)) host.logger.warn({}, warning);
-      const config = configOf(flags);
+      const config = configOf(flags, host);
       if (config.manifestPath !== undefined) throw new Error('A simulated kubelet has no files, and so no static pods');
       const client = new ApiClient(simulatedTransport(host, apiAddress(settings), identity, 'kubelet'));
-      await runKubelet(flags, config, machineAdapters(host, client, node, routes), async (serving) =>
+      const clients = kubeletClients(client, flags, host);
+      const adapters = { ...machineAdapters(host, clients.client, node, routes), ...clients };
+      await runKubelet(flags, config, adapters, async (serving) =>
         serveKubeletPort(host, serving, [node.ip], flags.port),
       );
     },

@@ -29,7 +29,7 @@ describe('nodeConditions', () => {
       PIDPressure: 'True KubeletHasInsufficientPID',
     });
     const ready = nodeConditions(undefined, { ...well, problems: ['no network', 'no runtime'] }, nowMs).at(-1);
-    expect(ready).toMatchObject({ status: 'False', reason: 'KubeletNotReady', message: 'no network, no runtime' });
+    expect(ready).toMatchObject({ status: 'False', reason: 'KubeletNotReady', message: '[no network, no runtime]' });
   });
 
   it('moves the transition time only with the status, and the heartbeat always', () => {

@@ -36,9 +36,13 @@ function conditionStates({ pressures, problems }: NodeHealth): readonly Conditio
   const ready =
     problems.length === 0
       ? { status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
-      : { status: 'False', reason: 'KubeletNotReady', message: problems.join(', ') };
+      : { status: 'False', reason: 'KubeletNotReady', message: aggregate(problems) };
   return [...states, { type: 'Ready', ...ready }];
 }
+
+/** As Go's aggregate of errors. */
+const aggregate = (problems: readonly string[]): string =>
+  problems.length > 1 ? `[${problems.join(', ')}]` : problems.join();
 
 /** The current conditions. An unchanged status keeps its transition time. */
 export function nodeConditions(

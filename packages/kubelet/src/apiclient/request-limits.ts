@@ -1,0 +1,71 @@
+// A kubelet has three clients on the same connections: one for events, one for heartbeats, and one for all the rest.
+// Heartbeats are never limited, so a busy kubelet delays its pods but keeps its node.
+// Upstream: cmd/kubelet/app/server.go, run.
+import { type ApiClient, ClientThrottle, type RequestLimit, requestLimit } from '@wherry/client';
+import { type FlagSpec, type FlagValues, type Host, isMitigated, type Mitigated } from '@wherry/daemon';
+
+const upstreamLimit: RequestLimit = { qps: 50, burst: 100 };
+
+export const apiLimitFlags = {
+  'kube-api-qps': {
+    kind: 'integer',
+    optional: true,
+    min: 0,
+    help: 'requests a second of a node, apart from events and heartbeats; 0 means 5 (default 50, or no limit with the mitigation no-request-limit)',
+  },
+  'kube-api-burst': {
+    kind: 'integer',
+    default: upstreamLimit.burst,
+    min: 1,
+    help: 'requests that may be sent at once above --kube-api-qps',
+  },
+} as const satisfies FlagSpec;
+
+export const eventLimitFlags = {
+  'event-qps': {
+    kind: 'integer',
+    optional: true,
+    min: 0,
+    help: 'events a second; 0 means 5 (default 50, or no limit with the mitigation no-request-limit)',
+  },
+  'event-burst': {
+    kind: 'integer',
+    default: upstreamLimit.burst,
+    min: 1,
+    help: 'events that may be sent at once above --event-qps',
+  },
+} as const satisfies FlagSpec;
+
+export interface KubeletClients {
+  readonly client: ApiClient;
+  readonly eventClient: ApiClient;
+  readonly heartbeatClient: ApiClient;
+}
+
+function limitOf(qps: number | undefined, burst: number, host: Mitigated): RequestLimit | undefined {
+  return requestLimit({ qps, burst }, upstreamLimit, isMitigated(host, 'no-request-limit'));
+}
+
+/** @returns undefined for no limit */
+export function apiLimitOf(flags: FlagValues<typeof apiLimitFlags>, host: Mitigated): RequestLimit | undefined {
+  return limitOf(flags['kube-api-qps'], flags['kube-api-burst'], host);
+}
+
+export function kubeletClients(
+  unlimited: ApiClient,
+  flags: FlagValues<typeof apiLimitFlags & typeof eventLimitFlags>,
+  host: Pick<Host, 'clock' | 'logger' | 'metrics' | 'mitigations'>,
+): KubeletClients {
+  const throttle = new ClientThrottle(host);
+  return {
+    client: throttle.limited(unlimited, apiLimitOf(flags, host)),
+    eventClient: throttle.limited(unlimited, limitOf(flags['event-qps'], flags['event-burst'], host)),
+    heartbeatClient: unlimited,
+  };
+}
+
+/** The rates in force, for /configz. They are undefined where there is no limit. */
+export function ratesInForce(flags: FlagValues<typeof apiLimitFlags & typeof eventLimitFlags>, host: Mitigated) {
+  const fallback = isMitigated(host, 'no-request-limit') ? undefined : upstreamLimit.qps;
+  return { 'kube-api-qps': flags['kube-api-qps'] ?? fallback, 'event-qps': flags['event-qps'] ?? fallback };
+}

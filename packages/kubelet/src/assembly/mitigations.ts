@@ -1,0 +1,37 @@
+// The parts and defaults in which a kubelet's mitigations differ from upstream's; see docs/learn/lab/mitigations.md.
+import { isMitigated, type Mitigated } from '@wherry/daemon';
+import type { PullDefaults } from '../config/pull-flags.ts';
+import { type LeaseRetry, quickLeaseRetry, upstreamLeaseRetry } from '../node/node-lease.ts';
+import { EventedPleg } from '../pods/evented-pleg.ts';
+import { Pleg } from '../pods/pleg.ts';
+import type { PodCache, PodCacheOptions } from '../pods/pod-cache.ts';
+import { PeriodicRetries, QuickRetries, type StatusRetriesClass } from '../pods/status-retries.ts';
+
+export interface FailureChoices {
+  /** The default of --service-drain-period. */
+  readonly drainMs: number;
+  readonly pulls: PullDefaults;
+  readonly Pleg: new (options: PodCacheOptions, relistMs: number | undefined) => PodCache;
+  readonly status: { readonly Retries: StatusRetriesClass; readonly writers: number };
+  /** Whether a kubelet that starts admits the pods that run already. */
+  readonly admitsAgain: boolean;
+  /** Whether a kubelet whose Node is deleted creates it again. */
+  readonly registersAgain: boolean;
+  readonly leaseRetry: LeaseRetry;
+}
+
+export function failureChoices(host: Mitigated): FailureChoices {
+  return {
+    drainMs: isMitigated(host, 'drain-before-stop') ? 2_000 : 0,
+    pulls: isMitigated(host, 'parallel-pulls')
+      ? { parallelMax: 4, perSecond: 0 }
+      : { parallelMax: undefined, perSecond: 5 },
+    Pleg: isMitigated(host, 'runtime-events') ? EventedPleg : Pleg,
+    status: isMitigated(host, 'quick-status-retry')
+      ? { Retries: QuickRetries, writers: 8 }
+      : { Retries: PeriodicRetries, writers: 1 },
+    admitsAgain: !isMitigated(host, 'admit-once'),
+    registersAgain: isMitigated(host, 'register-again'),
+    leaseRetry: isMitigated(host, 'quick-reconnect') ? quickLeaseRetry : upstreamLeaseRetry,
+  };
+}

@@ -1,0 +1,84 @@
+// When a pod's status is sent again, after its write has failed or another client has changed it.
+// Upstream: pkg/kubelet/status/status_manager.go, syncBatch.
+import type { WorkQueue } from '@wherry/client';
+import type { Clock, Logger } from '@wherry/daemon';
+import { getOrInsert, rethrowBrokenInvariant } from '@wherry/formats';
+
+export interface StatusRetries {
+  /** A pod of the node has a new status. */
+  changed(nodeName: string): void;
+  /** @throws the error, to leave the retry to the back-off of the queue */
+  failed(uid: string, nodeName: string, error: unknown): void;
+  overwritten(uid: string): void;
+  forget(uid: string, nodeName: string): void;
+}
+
+export type StatusRetriesClass = new (queue: WorkQueue, clock: Clock, logger: Logger) => StatusRetries;
+
+const SYNC_PERIOD_MS = 10_000;
+
+/** A status waits for the sync of all statuses, every ten seconds. One that failed also goes out with any new one. */
+export class PeriodicRetries implements StatusRetries {
+  readonly #queue: WorkQueue;
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #startedAtMs: number;
+  /** By node, since hollow nodes share one status manager. */
+  readonly #failed = new Map<string, Set<string>>();
+
+  constructor(queue: WorkQueue, clock: Clock, logger: Logger) {
+    this.#queue = queue;
+    this.#clock = clock;
+    this.#logger = logger;
+    this.#startedAtMs = clock.monotonicMs();
+  }
+
+  changed(nodeName: string): void {
+    for (const uid of this.#failed.get(nodeName) ?? []) this.#queue.add(uid);
+    this.#failed.delete(nodeName);
+  }
+
+  failed(uid: string, nodeName: string, error: unknown): void {
+    rethrowBrokenInvariant(error);
+    this.#logger.warn({ err: error, podUid: uid }, 'cannot update the status of a pod');
+    getOrInsert(this.#failed, nodeName, () => new Set()).add(uid);
+    this.#addAtNextSync(uid);
+  }
+
+  overwritten(uid: string): void {
+    this.#addAtNextSync(uid);
+  }
+
+  forget(uid: string, nodeName: string): void {
+    this.#failed.get(nodeName)?.delete(uid);
+  }
+
+  #addAtNextSync(uid: string): void {
+    const sinceSyncMs = (this.#clock.monotonicMs() - this.#startedAtMs) % SYNC_PERIOD_MS;
+    this.#queue.addAfter(uid, SYNC_PERIOD_MS - sinceSyncMs);
+  }
+}
+
+/** Minimum delay before another client's change of our fields is reverted. */
+const REVERT_DELAY_MS = 50;
+
+/** The mitigation `quick-status-retry`: each pod's write is retried with a back-off of its own. */
+export class QuickRetries implements StatusRetries {
+  readonly #queue: WorkQueue;
+
+  constructor(queue: WorkQueue) {
+    this.#queue = queue;
+  }
+
+  changed(): void {}
+
+  failed(_uid: string, _nodeName: string, error: unknown): void {
+    throw error;
+  }
+
+  overwritten(uid: string): void {
+    this.#queue.addAfter(uid, REVERT_DELAY_MS);
+  }
+
+  forget(): void {}
+}
