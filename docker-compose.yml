@@ -6,6 +6,11 @@ x-image: &image
   # Built for service pki, never fetched.
   pull_policy: never
 
+# How the daemons fail; see docs/learn/lab/mitigations.md.
+x-failures: &failures
+  WHERRY_FAILURES: ${WHERRY_FAILURES:-mitigated}
+  WHERRY_MITIGATION: ${WHERRY_MITIGATION:-}
+
 # The control plane needs no privileges: it only listens and writes its data.
 x-control-plane: &control-plane
   <<: *image
@@ -13,6 +18,7 @@ x-control-plane: &control-plane
   read_only: true
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
+  environment: *failures
   restart: unless-stopped
   depends_on: &after-pki
     pki:
@@ -21,6 +27,7 @@ x-control-plane: &control-plane
 x-worker: &worker
   <<: *image
   command: [worker]
+  environment: *failures
   # An engine inside makes namespaces, mounts and cgroups, and a pod may ask to be privileged itself.
   privileged: true
   # The node forwards for its pods, and replies may take another route than requests.

@@ -4,6 +4,7 @@
 #   HOSTS='host-1=192.0.2.11 host-2=192.0.2.12 host-3=192.0.2.13' sh deploy/systemd/install.sh host-2 store kubelet proxy
 # HOSTS are all hosts with a store. With two addresses each (192.0.2.11,2001:db8::11) the cluster has both IP families.
 # POD_NETWORK=vxlan tunnels the pods' traffic, for networks that drop packets with pod addresses.
+# FAILURES=upstream makes the daemons fail as those of Kubernetes do, and MITIGATIONS=a,b then switches on single mitigations.
 # Environment files that are there already are kept: they may have been changed by hand. The unit is always written.
 # On a host without a store ADDRESS is enough, and JOINED=1 says that "wherry join --out" has let it in:
 #   JOINED=1 ADDRESS=192.0.2.14 sh deploy/systemd/install.sh host-4 kubelet proxy
@@ -13,6 +14,8 @@ ETC=${ETC:-/etc/wherry}
 STATE=${STATE:-/var/lib/wherry}
 UNITS=${UNITS:-/etc/systemd/system}
 POD_NETWORK=${POD_NETWORK:-auto}
+FAILURES=${FAILURES:-mitigated}
+MITIGATIONS=${MITIGATIONS:-}
 
 fail() {
   echo "install.sh: $1" >&2
@@ -24,6 +27,14 @@ fail() {
 case $POD_NETWORK in
   auto | vxlan) ;;
   *) fail "POD_NETWORK is \"$POD_NETWORK\": choose auto or vxlan" ;;
+esac
+case $FAILURES in
+  upstream) ;;
+  mitigated) [ -z "$MITIGATIONS" ] || fail 'MITIGATIONS needs FAILURES=upstream: a mitigated daemon has every mitigation' ;;
+  *) fail "FAILURES is \"$FAILURES\": choose upstream or mitigated" ;;
+esac
+case $MITIGATIONS in
+  *[!a-z,-]*) fail "MITIGATIONS is \"$MITIGATIONS\": give names from \"wherry lab mitigations\", separated by commas" ;;
 esac
 name=$1
 shift
@@ -74,9 +85,15 @@ for daemon in "$@"; do
     -e "s|@PODS@|$pods|g" -e "s|@SERVICES@|$services|g" -e "s|@POD_NETWORK@|$POD_NETWORK|g" \
     -e "s|@MEMBERS@|$members|g" -e "s|@STORE_URLS@|$store_urls|g" -e "s|@ETC@|$ETC|g" -e "s|@STATE@|$STATE|g" \
     "$template" >"$ETC/$daemon.env.new"
+  if [ "$FAILURES" = upstream ]; then
+    printf 'WHERRY_FAILURES=upstream\nWHERRY_MITIGATION=%s\n' "$MITIGATIONS" >>"$ETC/$daemon.env.new"
+  fi
   mv "$ETC/$daemon.env.new" "$ETC/$daemon.env"
   echo "$ETC/$daemon.env: written"
 done
-sed "s|/opt/wherry|$root|" "$here/wherry@.service" >"$UNITS/wherry@.service.new"
+# A crash loop shows only if a daemon stays away for a while, as a static pod does.
+restart=2
+if grep -qsx 'WHERRY_FAILURES=upstream' "$ETC"/*.env; then restart=10; fi
+sed -e "s|/opt/wherry|$root|" -e "s|^RestartSec=2\$|RestartSec=$restart|" "$here/wherry@.service" >"$UNITS/wherry@.service.new"
 mv "$UNITS/wherry@.service.new" "$UNITS/wherry@.service"
 echo "$UNITS/wherry@.service: runs $root/wherry"

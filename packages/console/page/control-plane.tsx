@@ -4,7 +4,14 @@ import { counted, Pick } from './parts.tsx';
 
 const TERM_COLOURS = 4;
 
-export function daemonStatus({ state, healthy, leader, kind, raft }: DaemonView): { status: string; tone: Tone } {
+export function daemonStatus(daemon: DaemonView): { status: string; tone: Tone } {
+  const { status, tone } = presentStatus(daemon);
+  const restarts = daemon.restarts ? counted(daemon.restarts, 'restart') : '';
+  return { status: [status, restarts].filter(Boolean).join(', '), tone };
+}
+
+function presentStatus({ state, backingOff, healthy, leader, kind, raft }: DaemonView): { status: string; tone: Tone } {
+  if (backingOff) return { status: 'in back-off', tone: 'bad' };
   if (state === 'gone') return { status: 'not running', tone: 'bad' };
   if (state === 'paused') return { status: 'paused', tone: 'busy' };
   const role = raft && `${raft.role}${raft.term === undefined ? '' : `, term ${raft.term}`}`;

@@ -33,6 +33,8 @@ function head() {
     run.simulated ? 'simulated' : new Date(run.startedMs).toLocaleString(),
     time(timeline.lengthMs),
     profile,
+    run.failures && `failures ${run.failures}`,
+    ...(run.mitigations ?? []).map((name) => `mitigation ${name}`),
     load,
   ].filter(Boolean);
   const programs = Object.entries(run.official ?? {}).map((program) => program.join(' '));

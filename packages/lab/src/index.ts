@@ -56,7 +56,7 @@ export { type PageAssets, renderComparison, renderLive, renderReport } from './r
 export { splitArguments, substituteVariables } from './run/command-line.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export { describeObserved, formatMeasured, isTime, isWithinBounds } from './run/evaluate.ts';
-export { type DoneStep, type FaultTarget, perform, undo } from './run/perform-fault.ts';
+export { type DoneStep, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
 export { restartExitedDaemons } from './run/restart-exited.ts';
 export type { Outage, RunResult, StepResult } from './run/result.ts';
 export { playExperiment, type RunOptions } from './run/run-experiment.ts';

@@ -12,12 +12,23 @@ export {
 export { faultOptions } from './fault-options.ts';
 export {
   changeFailures,
+  describeFailures,
   type FailureChanges,
   type FailureSettings,
   failureFlagsFor,
   failureOptions,
+  MITIGATED_NOTE,
   mitigations,
 } from './mitigations.ts';
+export {
+  type DaemonExit,
+  EXITED_MESSAGE,
+  RESTARTING_MESSAGE,
+  type Restarts,
+  restartColumns,
+  restartDelayMs,
+  restartRows,
+} from './restarts.ts';
 export { defaultRevisionBump } from './revision-bump.ts';
 export { applets, samples } from './samples.ts';
 export { type Profile, scrapeFlags, timings } from './timings.ts';

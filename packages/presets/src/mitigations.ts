@@ -226,6 +226,16 @@ export function failureFlagsFor(kind: string, settings: FailureSettings): readon
   return ['--failures=upstream', ...own.map(({ name }) => `--mitigation=${name}`)];
 }
 
+/** How a cluster fails, as `wherry status` and the console say it. */
+export function describeFailures({ failures, mitigations: names = [] }: FailureSettings): string {
+  if (failures !== 'upstream') return 'Failures: mitigated';
+  return names.length === 0 ? 'Failures: upstream' : `Failures: upstream, with ${names.join(', ')}`;
+}
+
+/** What `fault` and `console` say on a mitigated cluster. */
+export const MITIGATED_NOTE =
+  'This cluster is mitigated, so it fails more gently than Kubernetes. "wherry up --failures upstream" changes that.';
+
 /** The options that choose these settings, for a command that a user can repeat. */
 export function failureOptions({ failures = 'mitigated', mitigations: names = [] }: FailureSettings): string {
   return [`--failures ${failures}`, ...names.map((name) => `--mitigation ${name}`)].join(' ');

@@ -37,6 +37,13 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
   clusterCommand(group, 'start <daemon>', 'start a stopped daemon with its previous flags').action(
     async (daemon: string, flags: ClusterFlag) => (await actions()).start(context, flags.name, daemon),
   );
+  clusterCommand(group, 'exited <daemon> <code>', 'restart a daemon that has exited, after its back-off', {
+    hidden: true,
+  }).action(async (daemon: string, code: string, flags: ClusterFlag) => {
+    const { restartExited } = await import('../lifecycle/restart-exited.ts');
+    if (!(await restartExited(context, flags.name, daemon, Number(code)))) return;
+    await (await import('../lab/fault-actions.ts')).resume(context, flags.name, daemon);
+  });
   group
     .command('exec <kind> [flags...]')
     .description("run a daemon in the foreground with upstream's flags, for systemd, containers and manual setups")

@@ -12,6 +12,7 @@ const OWN_FAILURE = 125;
 const described: Readonly<Record<string, string>> = {
   'hollow-nodes': 'number of simulated nodes, on which pods get Ready and no container runs (default: 0)',
   nodes: 'number of nodes that run containers; they need Docker (default: 0)',
+  failures: 'upstream fails as Kubernetes does; mitigated fails more gently (default: mitigated)',
 };
 
 /** Takes over the flags of `up`, which must be registered before it. */

@@ -3,6 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, type FaultView, faultView, Refused } from '@wherry/console';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { followLogs, historyText, httpVisit, nodePortUrl, parseFaultFlags } from '@wherry/lab';
+import { describeFailures } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findDaemon, observeDaemons } from '../daemons/records.ts';
 import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
@@ -13,6 +14,7 @@ import { asUserError } from '../lab/sites/user-error.ts';
 import { showLog } from '../operations/daemon-logs.ts';
 import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { readConfig } from '../state/stored-config.ts';
 import { loggedHistory } from '../why/why-site.ts';
 import { listExperiments, runInChild } from './experiments.ts';
 import { podTraffic } from './pod-traffic.ts';
@@ -35,6 +37,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
   };
   return {
     name,
+    failures: () => describeFailures(readConfig(layout) ?? {}),
     cpus: hostCpus(),
     daemons: daemonSampler(layout, context.clock),
     faults: () => faultViews(layout),

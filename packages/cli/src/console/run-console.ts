@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { consoleServer, Monitor } from '@wherry/console';
 import { describeError, Exit } from '@wherry/kubectl/failure';
 import { reloadingClient } from '@wherry/lab';
+import { MITIGATED_NOTE } from '@wherry/presets';
 import { programFile } from '../bundles/programs.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
@@ -38,7 +39,7 @@ export async function runConsole(context: Context, { name, port = 0, open }: Con
     const command = { words: ['console', '--name', name], pagePort: port, changes: 'runs', onOutput } as const;
     throw new Exit(await forward(context, layout, record, command));
   }
-  requireConfig(layout);
+  const { failures } = requireConfig(layout);
   const file = await programFile(context.root, 'console-page');
   const page = { script: await readFile(file, 'utf8'), style: await readFile(file.replace(/mjs$/, 'css'), 'utf8') };
   const client = await reloadingClient(labCluster(context, layout), clock);
@@ -47,6 +48,7 @@ export async function runConsole(context: Context, { name, port = 0, open }: Con
     const link = await servePage(context, port, (token) => consoleServer(token, monitor, page));
     terminal.out(link);
     terminal.err(`The console of cluster "${name}". Whoever has this link is its administrator. Press Ctrl-C to stop.`);
+    if (failures !== 'upstream') terminal.err(MITIGATED_NOTE);
     await Promise.all([monitor.run(signal), show(link)]);
   } finally {
     await client.close();

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readConnection } from '@wherry/client';
 import { type Count, type DaemonView, nextCount, type RaftView, requestCounters } from '@wherry/console';
 import type { Clock } from '@wherry/daemon';
-import { daemonStatuses, requestProbe, SAMPLE_TIMEOUT_MS } from '../daemons/health.ts';
+import { daemonStatuses, requestProbe, restartsOf, SAMPLE_TIMEOUT_MS } from '../daemons/health.ts';
 import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { faultSocket } from '../specs/specs.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -23,7 +23,8 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
     const { state, record } = daemon;
     const { name, kind, node } = record.spec;
     const [last, atMs] = [probed.get(name), clock.monotonicMs()];
-    if (kind !== 'store' && last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS) return last;
+    if (kind !== 'store' && state !== 'gone' && last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS)
+      return last;
     const [[status], { raft, requests }] = await Promise.all([
       daemonStatuses([daemon], SAMPLE_TIMEOUT_MS),
       measure(layout, daemon),
@@ -36,6 +37,7 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
       state,
       healthy: status?.healthy === true,
       leader: status?.leader === true,
+      ...restartsOf(daemon),
       official: record.spec.official !== undefined,
       injectable: existsSync(faultSocket(layout, name)),
       ...(kind === 'kubelet' && { runsContainers: record.spec.namespace !== undefined }),

@@ -3,12 +3,13 @@ import { readFile } from 'node:fs/promises';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { shortSocketPath, withoutRenegotiation } from '@wherry/daemon';
+import type { Restarts } from '@wherry/presets';
 import type { DaemonSpec, Probe } from '../state/daemon-spec.ts';
 import { listeningOn } from './listening.ts';
-import type { ObservedDaemon } from './records.ts';
+import { isBackingOff, type ObservedDaemon } from './records.ts';
 
 /** One line of `wherry status`; the field names are those of `-o json`. */
-export interface DaemonStatus {
+export interface DaemonStatus extends Restarts {
   readonly name: string;
   readonly kind: DaemonSpec['kind'];
   /** 0 if it is not running. */
@@ -33,15 +34,22 @@ export function daemonStatuses(
   timeoutMs?: number,
 ): Promise<readonly DaemonStatus[]> {
   return Promise.all(
-    daemons.map(async ({ record, state }) => {
+    daemons.map(async (daemon) => {
+      const { record, state } = daemon;
       const { name, kind, probe, official } = record.spec;
       const addresses = listeningOn(record.spec);
       const [health, leader = false] =
         state === 'running' ? await Promise.all([requestHealth(probe, timeoutMs), isLeader(probe, timeoutMs)]) : [];
       const pid = state === 'gone' ? 0 : record.process.pid;
-      return { name, kind, pid, addresses, healthy: health?.status === 200, leader, ...(official && { official }) };
+      const healthy = health?.status === 200;
+      return { name, kind, pid, addresses, healthy, leader, ...(official && { official }), ...restartsOf(daemon) };
     }),
   );
+}
+
+export function restartsOf(daemon: ObservedDaemon): Restarts {
+  const { restarts = 0, lastExit } = daemon.record;
+  return lastExit === undefined ? {} : { restarts, lastExit, backingOff: isBackingOff(daemon) };
 }
 
 export function requestHealth(probe: Probe, limit?: number | AbortSignal): Promise<ProbeResponse | undefined> {

@@ -3,11 +3,13 @@ import { open, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LOG_BYTES_MAX, renameDurably } from '@wherry/daemon';
 import { hasCode } from '@wherry/kubectl/failure';
+import { RESTARTING_MESSAGE } from '@wherry/presets';
 import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import type { DaemonSample } from './progress.ts';
 
 const TAIL_BYTES = 8192;
+const REASON_LENGTH_MAX = 300;
 /** As in pino. */
 const WARNING_LEVEL = 40;
 const ERROR_LEVEL = 50;
@@ -35,6 +37,23 @@ export async function lastLogMessage(layout: ClusterLayout, daemon: string): Pro
   // The last message of a daemon that was killed is not the reason.
   return `${level < ERROR_LEVEL ? 'it logged no error; last message: ' : ''}${message} (see ${path})`;
 }
+
+/** Why a daemon has exited, by the last error in its log or by the reason that it gave for stopping. */
+export async function exitReason(layout: ClusterLayout, daemon: string): Promise<string> {
+  const lines = await lastLines(logPath(layout, daemon));
+  const ofLastRun = lines.slice(lines.findLastIndex((line) => line.includes(RESTARTING_MESSAGE)) + 1);
+  const line = ofLastRun.findLast((each) => namesCause.test(each)) ?? ofLastRun.findLast((each) => /^[^{]/.test(each));
+  if (line === undefined) return 'it logged no error';
+  const reason = parseLine(line).message.replace(/^stopping: /, '');
+  return reason
+    .replace(/\p{Cc}+/gu, ' ')
+    .trim()
+    .slice(0, REASON_LENGTH_MAX);
+}
+
+/** An error or a stop in pino's format, an error in etcd's, and one in Kubernetes', which has no verbosity. */
+const namesCause =
+  /^\{"level":(50|"(error|panic|fatal)")|"msg":"stopping"\}$|^\{"ts":(?!.*"v":\d)|^(panic|FATAL ERROR):/;
 
 /** Removes from a text the paths that `lastLogMessage` has put there, for logs that no longer exist. */
 export function withoutLogPaths(layout: ClusterLayout, text: string): string {

@@ -9,6 +9,7 @@ import { unlessCode } from '../host/unless-code.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
 import { type ClusterLayout, commandFor } from '../state/layout.ts';
 import { observeDaemons } from './records.ts';
+import { isRestarter } from './restarter.ts';
 
 /**
  * Finds daemons of this cluster that have no record, because the command that started them was killed before writing
@@ -38,6 +39,7 @@ export function rejectMovedDaemon(layout: ClusterLayout, { pid }: ProcessIdentit
 }
 
 export function isDaemonOf(layout: Pick<ClusterLayout, 'folder'>, command: readonly string[]): boolean {
+  if (isRestarter(command)) return false;
   // Only by a directory of its own, because a user may start one of these by hand with the cluster's kubeconfig.
   if (/\/(etcd|kube-[a-z-]+)$/.test(command[0] ?? ''))
     return command.some((argument) =>

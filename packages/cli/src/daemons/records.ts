@@ -1,6 +1,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
+import type { DaemonExit } from '@wherry/presets';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
 import { folderId, isSameFolder } from '../host/same-folder.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
@@ -17,6 +18,11 @@ export interface DaemonRecord {
   readonly digest: string;
   readonly process: ProcessIdentity;
   readonly startedAt: string;
+  /** The process that starts it again if it exits by itself; see restarter.ts. */
+  readonly restarter?: ProcessIdentity;
+  /** How often that has happened since a command last started it. */
+  readonly restarts?: number;
+  readonly lastExit?: DaemonExit;
   /** The `folderId` of the cluster's folder. Releases up to 0.2.0 did not write it. */
   readonly folderId?: string;
 }
@@ -25,6 +31,11 @@ export interface DaemonRecord {
 export interface ObservedDaemon {
   readonly record: DaemonRecord;
   readonly state: ProcessState;
+}
+
+/** Whether it has exited by itself and will be started again. */
+export function isBackingOff({ record, state }: ObservedDaemon): boolean {
+  return state === 'gone' && record.restarter !== undefined && stateOf(record.restarter) !== 'gone';
 }
 
 const recordPath = (layout: ClusterLayout, daemon: string): string => join(layout.run, `${daemon}.json`);
@@ -68,8 +79,9 @@ export function foreignDaemons(layout: ClusterLayout): readonly ObservedDaemon[]
 /** The path of the folder in which the recorded daemons were started. */
 export const recordedFolder = (layout: ClusterLayout): string | undefined => folderInFlags(observeAll(layout));
 
-function isForeign(layout: ClusterLayout, { record, state }: ObservedDaemon, all: readonly ObservedDaemon[]): boolean {
-  if (state === 'gone') return false;
+function isForeign(layout: ClusterLayout, daemon: ObservedDaemon, all: readonly ObservedDaemon[]): boolean {
+  const { record, state } = daemon;
+  if (state === 'gone' && !isBackingOff(daemon)) return false;
   if (record.folderId !== undefined) return record.folderId !== folderId(layout.folder);
   const started = folderInFlags(all);
   // If nothing is at that path any more, the folder was moved here.

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
+import type { Duplex } from 'node:stream';
 import { rfc3339 } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { isCheckout, programFile } from '../bundles/programs.ts';
 import { readRelease } from '../bundles/release-version.ts';
 import type { Context } from '../context/context.ts';
-import { identify, signalProcess } from '../host/process-identity.ts';
+import { identify, type ProcessIdentity, signalProcess } from '../host/process-identity.ts';
 import { spawnDetached } from '../host/spawn-detached.ts';
 import { type DaemonKind, type DaemonSpec, programOf } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -13,7 +14,9 @@ import { configContents } from './config-files.ts';
 import { lastLogMessage, logPath, rotateLargeLog } from './logs.ts';
 import { daemonSettings, nodeFlags } from './node-flags.ts';
 import type { DesiredDaemon } from './plan.ts';
-import { type DaemonRecord, writeRecord } from './records.ts';
+import { type DaemonRecord, findDaemon, writeRecord } from './records.ts';
+import { belowRestarter, readDaemonPid } from './restarter.ts';
+import { cancelRestart } from './stop.ts';
 
 /** The bundle for a kind of daemon, rebuilt if its sources have changed. */
 export function daemonProgram(context: Context, kind: DaemonKind): Promise<string> {
@@ -54,18 +57,27 @@ export async function desiredDaemon(
   // In a checkout the bundle's path changes with its contents. In a release it does not, so add the release digest.
   if (spec.official !== undefined) hash.update(spec.official.version);
   else if (isBundle && !isCheckout(context.root)) hash.update(readRelease(context.root).digest);
+  if (spec.isRestarted) hash.update('restarted');
   for (const file of spec.files) hash.update(await readFile(file));
   for (const text of await configContents(spec)) hash.update(text);
   return { spec, command, digest: hash.digest('hex') };
 }
 
-/** Starts a daemon in its own session, so that it outlives this process and its terminal, and writes its record. */
+export type RestartHistory = Pick<DaemonRecord, 'restarts' | 'lastExit'>;
+
+/**
+ * Starts a daemon in its own session, so that it outlives this process and its terminal, and writes its record.
+ * @param history for a start after a back-off
+ */
 export async function startDaemon(
   context: Context,
   layout: ClusterLayout,
   daemon: DesiredDaemon,
+  history: RestartHistory = {},
 ): Promise<DaemonRecord> {
-  const { spec, command, digest } = daemon;
+  const { spec } = daemon;
+  const earlier = findDaemon(layout, spec.name);
+  if (earlier !== undefined) await cancelRestart(context, earlier.record);
   await mkdir(layout.logs, { recursive: true, mode: 0o700 });
   const path = logPath(layout, spec.name);
   await rotateLargeLog(path);
@@ -73,19 +85,41 @@ export async function startDaemon(
   // containerd makes the root directories of containers with its umask.
   const umask = spec.kind === 'containerd' ? 0o022 : undefined;
   const options = { cwd: layout.folder, env, gid: groupOf(context, spec), umask };
-  const child = await spawnDetached(command, options, { path, flags: 'a' }).catch((cause: unknown) => {
+  const command = spec.isRestarted ? belowRestarter(context, layout, spec.name, daemon.command) : daemon.command;
+  const channels = spec.isRestarted ? (['pipe'] as const) : [];
+  const child = await spawnDetached(command, options, { path, flags: 'a' }, channels).catch((cause: unknown) => {
     throw new Failure(`Cannot start ${spec.name}`, { cause });
   });
-  const identity = child.pid === undefined ? undefined : identify(child.pid);
+  const first = child.pid === undefined ? undefined : identify(child.pid);
+  const channel = child.stdio[3] as Duplex | undefined;
+  if (channel === undefined) return record(context, layout, daemon, first, history);
+  try {
+    const pid = await readDaemonPid(channel);
+    const identity = pid === undefined ? undefined : identify(pid);
+    return await record(context, layout, daemon, identity, { ...(first && { restarter: first }), ...history });
+  } finally {
+    channel.destroy();
+  }
+}
+
+/** @param identity undefined if the process has ended */
+async function record(
+  context: Context,
+  layout: ClusterLayout,
+  { spec, command, digest }: DesiredDaemon,
+  identity: ProcessIdentity | undefined,
+  restarting: RestartHistory & Pick<DaemonRecord, 'restarter'>,
+): Promise<DaemonRecord> {
   if (identity === undefined)
     throw new Failure(`${spec.name} ended at once: ${await lastLogMessage(layout, spec.name)}`);
-  const record: DaemonRecord = { spec, command, digest, process: identity, startedAt: rfc3339(context.clock.now()) };
-  await writeRecord(layout, record).catch((error: unknown) => {
+  const startedAt = rfc3339(context.clock.now());
+  const written: DaemonRecord = { spec, command, digest, process: identity, startedAt, ...restarting };
+  await writeRecord(layout, written).catch((error: unknown) => {
     // No command would find it, and it would hold its ports.
     signalProcess(identity, 'SIGKILL');
     throw error;
   });
-  return record;
+  return written;
 }
 
 /** This process's environment without WHERRY_* and ETCD_*, which a daemon would read as flags. */

@@ -3,7 +3,7 @@ import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-id
 import type { DaemonKind } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans, rejectMovedDaemon } from './orphans.ts';
-import { damagedRecords, type ObservedDaemon, removeRecord } from './records.ts';
+import { type DaemonRecord, damagedRecords, type ObservedDaemon, removeRecord } from './records.ts';
 
 /** Slightly longer than the daemons' own shutdown deadline. After it they are killed. */
 export const STOP_MS_MAX = 12_000;
@@ -65,6 +65,7 @@ export async function stopDaemons(
  * @returns false if the daemon had to be killed
  */
 export async function stopDaemon(context: Context, { record }: ObservedDaemon): Promise<boolean> {
+  await cancelRestart(context, record);
   if (!signalProcess(record.process, 'SIGTERM')) return true;
   // A paused process handles SIGTERM only after it is resumed.
   signalProcess(record.process, 'SIGCONT');
@@ -75,7 +76,13 @@ export async function stopDaemon(context: Context, { record }: ObservedDaemon): 
 
 /** Kills a daemon with SIGKILL and waits for it to exit. */
 export async function killDaemon(context: Context, { record }: ObservedDaemon): Promise<void> {
+  await cancelRestart(context, record);
   await killProcess(context, record.process);
+}
+
+/** Ends a daemon's restarter, unless that is this process. */
+export async function cancelRestart(context: Context, { restarter }: DaemonRecord): Promise<void> {
+  if (restarter !== undefined && restarter.pid !== context.pid) await killProcess(context, restarter);
 }
 
 export async function killProcess(context: Context, identity: ProcessIdentity): Promise<void> {

@@ -1,15 +1,17 @@
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
-import { Failure } from '@wherry/kubectl/failure';
+import { describeError, Failure } from '@wherry/kubectl/failure';
 import { describeFault, describeFaultKinds, type FaultFlags, parseFaultFlags } from '@wherry/lab';
+import { MITIGATED_NOTE } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { isServer } from '../specs/specs.ts';
 import { damagedFaults, readFaults, removeFaultRecord } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
-import { beginFault, endAllFaults, endFault, keepFaults } from './fault-lifecycle.ts';
+import { readConfig } from '../state/stored-config.ts';
+import { beginFault, endAllFaults, endFault, keepFaults, resumeFaults } from './fault-lifecycle.ts';
 import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
 import { ownSite } from './sites/local-cluster.ts';
@@ -36,6 +38,14 @@ export async function addFault(
   context.terminal.out(
     `${record.id}: ${describeFault(record.request)}; ends in ${ends}, or with "wherry fault clear ${record.id} ${site.flag}"`,
   );
+  const layout = ownLayout(context, flags);
+  const config = layout && readConfig(layout);
+  if (config !== undefined && config.failures !== 'upstream') context.terminal.err(MITIGATED_NOTE);
+}
+
+/** @returns undefined unless the fault is made in a cluster of `wherry up` */
+function ownLayout(context: Context, flags: SiteFlags): ClusterLayout | undefined {
+  return flags.host || flags.compose ? undefined : clusterLayout(context.home, flags.name);
 }
 
 export function listKinds({ terminal }: Context): void {
@@ -64,7 +74,7 @@ export async function clearFaults(
   which: { readonly all: true } | string,
 ): Promise<void> {
   const site = selectSite(context, flags);
-  const layout = flags.host || flags.compose ? undefined : clusterLayout(context.home, flags.name);
+  const layout = ownLayout(context, flags);
   const before = layout === undefined ? [] : observeDaemons(layout);
   const printEnded = (id: string) => context.terminal.out(`${id} ended`);
   if (typeof which !== 'string') await endAllFaults(context, site, printEnded);
@@ -77,7 +87,13 @@ export async function clearFaults(
     throw new Failure(
       `Cannot undo fault ${damaged.join(', ')}: its record was damaged, and is removed. "wherry up" starts and resumes daemons`,
     );
-  if (layout !== undefined) await waitForRecovery(context, layout, before);
+  if (layout !== undefined) {
+    await waitForRecovery(context, layout, before).catch((error: unknown) => {
+      // A daemon that exits as a consequence of the fault comes back by itself.
+      if (!observeDaemons(layout).some(isBackingOff)) throw error;
+      context.terminal.err(`  ! ${describeError(error)}`);
+    });
+  }
   if (typeof which === 'string') printEnded(which);
 }
 
@@ -98,6 +114,9 @@ async function waitForRecovery(
   // Afterwards, because an API server counts as healthy for a moment after it has lost its store.
   if (isWhole) await waitForStarted(context, layout, names(servers), true);
 }
+
+export const resume = (context: Context, name: string, member: string): Promise<void> =>
+  resumeFaults(context, selectSite(context, { name }), member);
 
 export const keep = (context: Context, flags: SiteFlags): Promise<void> =>
   keepFaults(context, selectSite(context, flags));

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { randomSuffix } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { type DoneStep, type FaultRequest, perform, undo } from '@wherry/lab';
+import { type DoneStep, type FaultRequest, injectAgain, perform, undo } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
 import { identify, stateOf } from '../host/process-identity.ts';
@@ -86,15 +86,32 @@ function batches(steps: readonly DoneStep[]): readonly (readonly DoneStep[])[] {
   return isLink ? [steps] : steps.map((step) => [step]);
 }
 
+/** Gives a daemon that was restarted the faults that it had. */
+export async function resumeFaults(context: Context, site: FaultSite, member: string): Promise<void> {
+  const resume = async (id: string): Promise<void> => {
+    const record = readFaults(site).find((fault) => fault.id === id);
+    const leftMs = (record?.endsAt ?? 0) - context.clock.now();
+    if (record === undefined || leftMs <= 0) return;
+    const steps = await injectAgain(site.parts, record.steps, member, `${record.owner} (${id})`, leftMs);
+    await writeFault(site, { ...record, steps });
+  };
+  for (const { id } of readFaults(site))
+    await whenUnlocked(context, () => withSiteLock(context, site, `fault-${id}`, () => resume(id)));
+}
+
 /**
  * Ends a fault, unless it has already ended. Waits for commands that hold the fault's or the cluster's lock.
  * @throws Failure if it cannot be undone now; the record is kept for a retry
  */
-export async function endFault(context: Context, site: FaultSite, id: string): Promise<void> {
+export function endFault(context: Context, site: FaultSite, id: string): Promise<void> {
+  return whenUnlocked(context, () => tryEndFault(context, site, id));
+}
+
+async function whenUnlocked(context: Context, work: () => Promise<void>): Promise<void> {
   const deadlineMs = context.clock.monotonicMs() + LOCKED_MS_MAX;
   for (;;) {
     try {
-      return await tryEndFault(context, site, id);
+      return await work();
     } catch (error) {
       if (!(error instanceof Locked) || context.clock.monotonicMs() > deadlineMs) throw error;
     }

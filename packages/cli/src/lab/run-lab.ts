@@ -18,7 +18,13 @@ import {
   runExperiment,
   type StepResult,
 } from '@wherry/lab';
-import { changeFailures, type FailureChanges, type FailureSettings, failureOptions } from '@wherry/presets';
+import {
+  changeFailures,
+  type FailureChanges,
+  type FailureSettings,
+  failureOptions,
+  MITIGATED_NOTE,
+} from '@wherry/presets';
 import { loadSimulation } from '../bundles/simulation.ts';
 import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
@@ -102,6 +108,8 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const before = keepCluster ? await cluster.members() : [];
   const { profile, bugs = [], official, failures = 'mitigated', mitigations } = requireConfig(layout);
   const mode = { failures, ...(mitigations && { mitigations }) };
+  if (experiment.cluster.failures === 'upstream' && failures !== 'upstream')
+    context.terminal.err(`${MITIGATED_NOTE} This experiment expects Kubernetes' failures.`);
   const swapped = components.length === 0 ? [] : [`--official ${components}`];
   const clusterFlags = [
     `--profile ${profile}`,

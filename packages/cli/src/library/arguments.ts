@@ -5,7 +5,18 @@ import type { ManifestSource, StartRequest } from './protocol.ts';
 import type { ClusterOptions, FaultOptions } from './types.ts';
 
 const counts = ['nodes', 'hollowNodes', 'stores', 'apiservers', 'schedulers', 'controllerManagers'] as const;
-const clusterOptions = [...counts, 'profile', 'disable', 'manifests', 'upArgs', 'signal', 'clock', 'seed'];
+const clusterOptions = [
+  ...counts,
+  'profile',
+  'failures',
+  'mitigations',
+  'disable',
+  'manifests',
+  'upArgs',
+  'signal',
+  'clock',
+  'seed',
+];
 const durations = ['for', 'delay', 'jitter', 'skew'];
 const faultOptions = [...durations, 'percent', 'rate', 'oneWay', 'field'];
 
@@ -23,7 +34,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     profile = 'upstream',
     disable = [],
     manifests = [],
-    upArgs = [],
+    upArgs: otherArgs = [],
     signal,
     clock = 'real',
     seed,
@@ -37,7 +48,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   if (!['upstream', 'fast'].includes(profile)) throw badValue('profile', "'upstream' or 'fast'", profile);
   if (signal !== undefined && typeof signal?.addEventListener !== 'function')
     throw badValue('signal', 'an AbortSignal', signal);
-  const own = checkedStrings('upArgs', upArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
+  const own = checkedStrings('upArgs', otherArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
   if (own !== undefined) throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
   if (!['real', 'virtual'].includes(clock)) throw badValue('clock', "'real' or 'virtual'", clock);
   const disableArgs = checkedStrings('disable', disable).map((name) => `--disable=${name}`);
@@ -45,6 +56,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   if (seed !== undefined && clock === 'real') throw new TypeError("seed needs clock: 'virtual'");
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
     throw badValue('seed', 'a whole number, 0 or more', seed);
+  const upArgs = [...failureArgs(options), ...otherArgs];
   const common = { kind: 'start', cwd, manifests: manifestSources(manifests, cwd) } as const;
   if (clock === 'virtual') {
     const given = Object.fromEntries(
@@ -57,6 +69,13 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     upArgs: [...isolatingArgs(nodes), ...countArgs, `--profile=${profile}`, ...disableArgs, ...upArgs],
     hasRealNodes: nodes > 0,
   };
+}
+
+function failureArgs({ failures, mitigations = [] }: ClusterOptions): readonly string[] {
+  const named = checkedStrings('mitigations', mitigations).map((name) => `--mitigation=${name}`);
+  if (failures === undefined) return named;
+  if (!['upstream', 'mitigated'].includes(failures)) throw badValue('failures', "'upstream' or 'mitigated'", failures);
+  return [`--failures=${failures}`, ...named];
 }
 
 /** Where a cluster for tests differs from the defaults of `up`. Later arguments override these. */

@@ -36,6 +36,13 @@ export interface ClusterOptions {
    * @default 'upstream'
    */
   readonly profile?: 'upstream' | 'fast' | undefined;
+  /**
+   * With `upstream` the cluster fails as Kubernetes does, which suits tests that inject faults.
+   * @default 'mitigated'
+   */
+  readonly failures?: 'upstream' | 'mitigated' | undefined;
+  /** Names from `wherry lab mitigations`, to switch on with `failures: 'upstream'`. */
+  readonly mitigations?: readonly string[] | undefined;
   /** Add-ons that the cluster goes without, so that the test can bring its own. */
   readonly disable?: readonly ('dns' | 'ingress' | 'local-path' | 'metrics-server')[] | undefined;
   /** Applied before the cluster is returned, see `Cluster.apply`. */

@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { findDaemon } from '../daemons/records.ts';
-import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
+import { desiredDaemon, type RestartHistory, specProgram, startDaemon } from '../daemons/start.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -10,12 +10,17 @@ import type { ClusterLayout } from '../state/layout.ts';
  * @returns false if it is already running
  * @throws Failure if its node's anchor is not running, or the Docker engine does not respond
  */
-export async function restartDaemon(context: Context, layout: ClusterLayout, spec: DaemonSpec): Promise<boolean> {
+export async function restartDaemon(
+  context: Context,
+  layout: ClusterLayout,
+  spec: DaemonSpec,
+  history?: RestartHistory,
+): Promise<boolean> {
   const found = findDaemon(layout, spec.name);
   if (found !== undefined && found.state !== 'gone') return false;
   const namespace = spec.namespace === undefined ? undefined : await findAnchorPid(context, layout, spec.namespace);
   const program = await specProgram(context, spec);
-  await startDaemon(context, layout, await desiredDaemon(context, spec, program, namespace));
+  await startDaemon(context, layout, await desiredDaemon(context, spec, program, namespace), history);
   return true;
 }
 

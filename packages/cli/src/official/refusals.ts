@@ -1,5 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { changeBugs, bugs as knownBugs } from '@wherry/presets';
+import { changeBugs, changeFailures, bugs as knownBugs, mitigations as knownMitigations } from '@wherry/presets';
 import type { ClusterConfig, UpFlags } from '../state/config.ts';
 import { chosenComponents, componentOfKind, officialComponents } from '../state/official.ts';
 
@@ -15,6 +15,14 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
     if (component !== undefined && bugs.includes(name))
       throw new Failure(
         `Cannot switch on the bug ${name}: it is in Wherry's ${daemon}, which --official replaces with ${officialComponents[component].program}`,
+      );
+  }
+  const { mitigations = [] } = changeFailures(recorded ?? {}, flags);
+  for (const { name, daemons } of knownMitigations) {
+    const isReplaced = daemons.every((daemon) => componentOfKind(daemon, components) !== undefined);
+    if (isReplaced && mitigations.includes(name))
+      throw new Failure(
+        `Cannot switch on the mitigation ${name}: it is in Wherry's ${daemons.join(' and ')}, which --official replaces`,
       );
   }
   const hasEtcd = components.includes('etcd');

@@ -1,7 +1,7 @@
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { findDaemon, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { findDaemon, isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
@@ -28,7 +28,7 @@ export async function list(context: Context, cluster: string): Promise<void> {
 }
 
 export async function kill(context: Context, cluster: string, name: string, loseData = false): Promise<void> {
-  const daemon = requireRunning(context, cluster, name);
+  const daemon = requireRunning(context, cluster, name, isBackingOff);
   const { spec } = daemon.record;
   if (loseData && spec.kind !== 'store')
     throw new Failure(`${spec.name} has no data to lose: only store members have data`);
@@ -64,14 +64,22 @@ export async function start(context: Context, cluster: string, name: string): Pr
   context.terminal.out(`${own} ${started ? 'started' : 'runs already'}`);
 }
 
-/** @throws Failure if the daemon is not running */
-function requireRunning(context: Context, cluster: string, name: string): ObservedDaemon {
+/**
+ * @param countsAsRunning tells this of a daemon whose process is gone
+ * @throws Failure if the daemon is not running
+ */
+function requireRunning(
+  context: Context,
+  cluster: string,
+  name: string,
+  countsAsRunning?: (daemon: ObservedDaemon) => boolean,
+): ObservedDaemon {
   const layout = clusterLayout(context.home, cluster);
   const daemons = observeDaemons(layout);
   const specs = daemons.map(({ record }) => record.spec);
   const spec = select(specs, name, layout);
   const daemon = daemons.find(({ record }) => record.spec.name === spec.name);
-  if (daemon === undefined || daemon.state === 'gone') {
+  if (daemon === undefined || (daemon.state === 'gone' && !countsAsRunning?.(daemon))) {
     throw new Failure(`${spec.name} does not run: start it with "wherry daemon start ${spec.name}"`);
   }
   return daemon;

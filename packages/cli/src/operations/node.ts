@@ -1,6 +1,6 @@
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
 import { dockerAt } from '../engine/docker.ts';
 import { dockerHost } from '../engine/provider.ts';
@@ -19,7 +19,9 @@ import { requireConfig } from '../state/stored-config.ts';
 /** Simulates a power failure. The daemons are killed first, so that they cannot react to their containers' deaths. */
 export async function killNode(context: Context, cluster: string, node: string): Promise<void> {
   const { config, layout } = requireNode(context, cluster, node);
-  const daemons = observeDaemons(layout).filter(({ record, state }) => record.spec.node === node && state !== 'gone');
+  const daemons = observeDaemons(layout).filter(
+    (daemon) => daemon.record.spec.node === node && (daemon.state !== 'gone' || isBackingOff(daemon)),
+  );
   await Promise.all(daemons.map((daemon) => killDaemon(context, daemon)));
   let containers = config.runtime === 'containerd' ? await powerOff(context, layout, node, 0) : 0;
   if (config.runtime !== 'hollow') containers += await killContainers(dockerAt(dockerHost(context)), layout.name, node);

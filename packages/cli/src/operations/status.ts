@@ -1,5 +1,6 @@
 import { table } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
+import { describeFailures, restartColumns, restartRows } from '@wherry/presets';
 import { hostPorts, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
@@ -40,14 +41,17 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
     }
   }
   const daemons = await daemonStatuses(observeDaemons(layout));
-  const { etcd, disabled } = readConfig(layout) ?? {};
+  const config = readConfig(layout);
+  const { etcd, disabled, mitigations } = config ?? {};
+  const failures = config && (config.failures ?? 'mitigated');
   const damaged = damagedRecords(layout);
   for (const daemon of damaged)
     context.terminal.err(
       `Warning: the record of ${daemon} is damaged: "${commandFor(layout, 'up')}" restarts that daemon`,
     );
   const healthy = damaged.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
-  if (output === 'json') return out(JSON.stringify({ healthy, daemons, etcd, disabled }, undefined, 2));
+  if (output === 'json')
+    return out(JSON.stringify({ healthy, daemons, etcd, disabled, failures, mitigations }, undefined, 2));
   const rows = daemons.map(({ name, kind, pid, addresses, healthy, leader }) => [
     name,
     kind,
@@ -58,10 +62,13 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   ]);
   if (rows.length === 0) out(`Cluster "${name}" is down: "wherry up" resumes it`);
   else out(table(['NAME', 'KIND', 'PID', 'STATUS', 'LEADER', 'ADDRESSES'], rows));
+  const exited = restartRows(daemons, context.clock.now());
+  if (exited.length > 0) out(`\n${table([...restartColumns], exited)}`);
   const official = daemons.flatMap(({ name, official }) => (official ? [[name, official.version, official.path]] : []));
   if (official.length > 0) out(`\n${table(['OFFICIAL', 'VERSION', 'PROGRAM'], official)}`);
   if (etcd !== undefined && rows.length > 0)
     out(`\nObjects are kept below ${etcd.prefix ?? '/registry'} in etcd at ${etcd.servers.join(', ')}`);
+  if (config !== undefined && rows.length > 0) out(`\n${describeFailures(config)}`);
   if (disabled !== undefined) out(`\nDisabled add-ons: ${disabled.join(', ')}`);
   for (const note of await dataPlaneNotes(layout)) out(`\n${note}`);
   if (!healthy) throw new Exit(NOT_HEALTHY);

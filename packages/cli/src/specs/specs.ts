@@ -40,7 +40,7 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
   ]
     .filter(({ kind }) => !config.disabled?.some((addon) => addon === kind))
     .flatMap((spec) => withOfficialProgram(spec, config, layout))
-    .map((spec) => withFailureFlags(spec, config))
+    .map((spec) => withFailureMode(spec, config))
     .map((spec) => withExtraFlags(spec, config.extraFlags));
   if (config.faultInjection !== true) return specs;
   return specs.map((spec) => {
@@ -53,9 +53,10 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
 
 const isOwnProgram = (spec: DaemonSpec): boolean => spec.official === undefined && spec.kind !== 'containerd';
 
-function withFailureFlags(spec: DaemonSpec, config: ClusterConfig): DaemonSpec {
-  if (!isOwnProgram(spec)) return spec;
-  return { ...spec, flags: [...spec.flags, ...failureFlagsFor(spec.kind, config)] };
+function withFailureMode(spec: DaemonSpec, config: ClusterConfig): DaemonSpec {
+  if (config.failures !== 'upstream' || spec.kind === 'containerd') return spec;
+  const flags = isOwnProgram(spec) ? failureFlagsFor(spec.kind, config) : [];
+  return { ...spec, flags: [...spec.flags, ...flags], isRestarted: true };
 }
 
 /** The Unix socket of a daemon's fault injection API. */

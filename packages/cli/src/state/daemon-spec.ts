@@ -48,6 +48,8 @@ export interface DaemonSpec {
   /** The `host:port` addresses that clients dial. */
   readonly addresses: readonly string[];
   readonly probe: Probe;
+  /** Whether it is started again when it exits by itself. */
+  readonly isRestarted?: true;
 }
 
 /** Where a daemon serves health checks and metrics. */

@@ -57,7 +57,7 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
   const newest = await confirmRecovery(site, flags, dataDirs, statuses, true);
   await withLock(layout, context.pid, async () => {
     for (const daemon of observeDaemons(layout)) {
-      if (daemon.record.spec.kind === 'store' && daemon.state !== 'gone') await stopDaemon(context, daemon);
+      if (daemon.record.spec.kind === 'store') await stopDaemon(context, daemon);
     }
     await killOrphans(context, layout);
     await forceNewCluster(context, newest, flags.bumpRevision ?? defaultRevisionBump(config), (draft, suffix) => {

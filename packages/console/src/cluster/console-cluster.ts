@@ -25,6 +25,8 @@ export interface ConsoleCluster {
     /** For a page, which would otherwise show the last sample while time is paused. */
     daemonsNow(): Promise<readonly DaemonView[]>;
   };
+  /** For a page: `View.failures`. */
+  failures?(): string;
   /** Takes a sample. Called once a second. */
   daemons(): Promise<readonly DaemonView[]>;
   /** Also for a page. */

@@ -73,9 +73,11 @@ export class Monitor {
     const isPresent = revision === undefined && atMs === undefined;
     const moment = await (isPresent ? this.#present() : this.#past(revision, atMs));
     const { name, simulation } = this.cluster;
+    const failures = this.cluster.failures?.();
     const run = this.experiments.view;
     return {
       cluster: name,
+      ...(failures !== undefined && { failures }),
       revision: this.objects.revision,
       oldest: this.objects.oldest,
       probeRate: this.traffic.settings.rate,

@@ -4,14 +4,19 @@ const names = (daemons: readonly DaemonView[]): string => daemons.map(({ name })
 
 /** Says what is down, the most fundamental first. */
 export function daemonProblems(daemons: readonly DaemonView[]): readonly string[] {
-  if (daemons.every(({ state }) => state === 'gone')) return ['No daemon of this cluster runs. “wherry up” starts it.'];
+  const backingOff = daemons.filter((daemon) => daemon.backingOff);
+  if (backingOff.length === 0 && daemons.every(({ state }) => state === 'gone'))
+    return ['No daemon of this cluster runs. “wherry up” starts it.'];
   const inState = (state: DaemonView['state'], words: string) => {
-    const found = daemons.filter((daemon) => daemon.state === state);
+    const found = daemons.filter((daemon) => daemon.state === state && !daemon.backingOff);
     return found.length === 0 ? [] : [`${words}: ${names(found)}.`];
   };
   return [
     ...storeProblems(daemons.filter(({ kind }) => kind === 'store')),
     ...inState('gone', 'Not running'),
+    ...backingOff.map(
+      ({ name, lastExit }) => `${name} has exited (${lastExit?.reason}), and restarts after a back-off.`,
+    ),
     ...inState('paused', 'Paused'),
   ];
 }

@@ -62,6 +62,11 @@ export interface DaemonView {
   readonly state: 'running' | 'paused' | 'gone' | 'unknown';
   readonly healthy: boolean;
   readonly leader: boolean;
+  /** How often it was started again after it had exited by itself. */
+  readonly restarts?: number;
+  readonly lastExit?: { readonly code: number; readonly reason: string };
+  /** Whether it is gone, and waits for such a start. */
+  readonly backingOff?: boolean;
   /** Whether it is upstream's program. */
   readonly official?: boolean;
   /** Whether it runs with --enable-fault-injection. */
@@ -177,6 +182,8 @@ export interface RunView {
 
 export interface View {
   readonly cluster: string;
+  /** How the cluster fails, in a few words. */
+  readonly failures?: string;
   readonly nowMs: number;
   /** The newest and the oldest revision that can be shown. */
   readonly revision: number;

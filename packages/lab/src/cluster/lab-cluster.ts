@@ -18,6 +18,10 @@ export interface Member {
   readonly state: 'running' | 'paused' | 'gone';
   /** Whether it is the leader of its kind. False for kinds that elect none. */
   readonly leader: boolean;
+  /** How often it was started again after it had exited by itself. Absent if it never exited by itself. */
+  readonly restarts?: number;
+  /** Whether it is gone for now, and waits for such a start. */
+  readonly backingOff?: boolean;
   /** The group ID that marks the sockets of one of upstream's programs, whose links are broken from outside. */
   readonly group?: number;
 }

@@ -2,7 +2,7 @@ import type { Fault } from '@wherry/daemon';
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import { checkRequest, type FaultRequest, readField } from './request.ts';
-import { running, select } from './select.ts';
+import { killable, running, select } from './select.ts';
 
 /** One reversible action of a fault. It is written to disk before it runs, so that it can be undone after a crash. */
 export type FaultStep =
@@ -46,10 +46,9 @@ export function planFault(
   const { delayMs = 0 } = request;
   switch (request.kind) {
     case 'kill':
-    case 'pause': {
-      const act = request.kind;
-      return running(members, first).map(({ name }) => ({ act, member: name }));
-    }
+      return killable(members, first).map(({ name }) => ({ act: 'kill', member: name }));
+    case 'pause':
+      return running(members, first).map(({ name }) => ({ act: 'pause', member: name }));
     case 'power-loss':
       return running(members, first).map(({ name, node }) =>
         node === undefined ? { act: 'powerOff', member: name } : { act: 'killNode', node },

@@ -20,6 +20,16 @@ export function running(members: readonly Member[], target: string): readonly Me
   return found;
 }
 
+/**
+ * Like `running`, with the daemons that would be started again after their back-off.
+ * @throws Error when there is none
+ */
+export function killable(members: readonly Member[], target: string): readonly Member[] {
+  const found = select(members, target).filter(({ state, backingOff }) => state === 'running' || backingOff);
+  if (found.length === 0) throw new Error(`"${target}" does not run`);
+  return found;
+}
+
 function matchTarget(members: readonly Member[], name: string): readonly Member[] {
   const role = /^(.+)-(leader|followers?)$/.exec(name);
   const found = members.filter((member) => {

@@ -11,7 +11,10 @@ export interface NamedRun {
 
 /** Two runs side by side. Each list in a row has one entry for each run: null where that run has none. */
 export interface Comparison {
-  readonly runs: readonly (Pick<RunResult, 'experiment' | 'profile' | 'host' | 'simulated'> & {
+  readonly runs: readonly (Pick<
+    RunResult,
+    'experiment' | 'profile' | 'host' | 'simulated' | 'failures' | 'mitigations'
+  > & {
     readonly run: string;
     readonly verdict: NonNullable<RunResult['verdict']>;
     readonly official: NonNullable<RunResult['official']>;
@@ -48,12 +51,14 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
     return { name, result, episodes, originMs: episodes[0]?.fromMs ?? result.startedMs };
   });
   const runs = stories.map(({ name, result, originMs }) => {
-    const { experiment, profile, host, official = {}, bugs = [], held, simulated } = result;
+    const { experiment, profile, host, official = {}, bugs = [], held, simulated, failures, mitigations } = result;
     const programs = Object.keys(official).length === 0 ? 'Wherry' : `official ${describePrograms(official)}`;
     const where = result.command.includes(' --kubeconfig ') ? `Kubernetes ${result.server}` : programs;
     const controlPlane = [
       simulated ? `${where}, simulated` : where,
       `profile ${profile}`,
+      ...(failures === undefined ? [] : [`failures ${failures}`]),
+      ...(mitigations ?? []).map((mitigation) => `mitigation ${mitigation}`),
       ...bugs.map((bug) => `bug ${bug}`),
     ].join(', ');
     const verdict = result.verdict ?? (held ? 'passed' : 'failed');
@@ -66,6 +71,8 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
       controlPlane,
       verdict,
       originMs,
+      ...(failures && { failures }),
+      ...(mitigations && { mitigations }),
       ...(host && { host }),
       ...(simulated && { simulated }),
     };

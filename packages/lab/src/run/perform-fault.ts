@@ -65,6 +65,26 @@ export async function perform(cluster: FaultTarget, step: FaultStep, owner: stri
   }
 }
 
+/**
+ * An injected fault ends with its daemon's process, although the partition or the disk that it stands for would not.
+ * So a daemon that is restarted after a back-off gets it again.
+ * @returns the fault's steps, with the new IDs
+ */
+export async function injectAgain(
+  cluster: FaultTarget,
+  steps: readonly DoneStep[],
+  member: string,
+  owner: string,
+  forMs: number,
+): Promise<readonly DoneStep[]> {
+  const again: DoneStep[] = [];
+  for (const done of steps) {
+    const isOwn = done.step.act === 'inject' && done.step.member === member;
+    again.push(isOwn ? await perform(cluster, done.step, owner, forMs) : done);
+  }
+  return again;
+}
+
 /** Reverts a step. Safe to call even if the step never ran. */
 export async function undo(cluster: FaultTarget, { step, id }: DoneStep): Promise<void> {
   switch (step.act) {

@@ -11,6 +11,7 @@ import {
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { eventsOfLogs, historyText, objectHistory, parseFaultFlags } from '@wherry/lab';
+import { describeFailures } from '@wherry/presets';
 import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
 import { SimulatedDaemons } from './simulated-daemons.ts';
 
@@ -33,6 +34,7 @@ export function simulatedConsole(
   };
   return {
     name: 'simulated',
+    failures: () => describeFailures(cluster.settings),
     simulation: {
       lacks: { 'slow-cpu': whyNotSimulatedFault({ kind: 'slow-cpu', targets: [], forMs: 0 }) ?? '' },
       daemonsNow: () => daemons.now(),

@@ -19,6 +19,13 @@ const scenes: Readonly<Record<Scene['kind'], (scene: Fields) => boolean>> = {
   challenge: ({ name }) => isName(name),
 };
 
+/** The cluster checks the names. */
+function isMode(mode: unknown): boolean {
+  if (!isFields(mode)) return false;
+  const { failures = 'upstream', mitigation = [] } = mode;
+  return (failures === 'upstream' || failures === 'mitigated') && Array.isArray(mitigation) && mitigation.every(isName);
+}
+
 /** The console checks its own bodies. */
 const actions: Readonly<Record<Action['kind'], (action: Fields) => boolean>> = {
   console: ({ path, body }) => isName(path) && isFields(body),
@@ -42,10 +49,11 @@ export function checkRecording(value: object, refusal: string): Recording {
   return value as Recording;
 }
 
-function problemOf({ version, seed, scene, actions: list, untilUs }: Fields): string | undefined {
+function problemOf({ version, seed, scene, mode = {}, actions: list, untilUs }: Fields): string | undefined {
   if (!isName(version)) return 'it names no version';
   if (!isWhole(seed, 0, 2 ** 32 - 1)) return 'its seed must be a whole number below 2³²';
   if (!isOneOf(scenes, scene)) return 'this version does not know its scene';
+  if (!isMode(mode)) return 'its failures must be upstream or mitigated, and its mitigations names';
   if (!isWhole(untilUs, 0, LINK_US_MAX)) return 'a link holds at most 24 hours of virtual time';
   if (!Array.isArray(list) || list.length > ACTIONS_MAX) return 'a link holds a list of at most 10,000 actions';
   let lastUs = 0;

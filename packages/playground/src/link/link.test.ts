@@ -29,6 +29,12 @@ test('a link can name a scene, or nothing', async () => {
   expect(await fromLink('', '2')).toBeUndefined();
 });
 
+test('a link can say how the cluster fails', async () => {
+  const recording = await fromLink('#experiment=a&failures=upstream&mitigation=b&mitigation=c', '2');
+  expect(recording.mode).toEqual({ failures: 'upstream', mitigation: ['b', 'c'] });
+  expect(await fromLink(`#${await toFragment(recording)}`, '2')).toEqual(recording);
+});
+
 test('a run beyond the limits gives no link', async () => {
   const actions = [[0, command(randomBytes(30_000).toString('base64'))]];
   await expect(toFragment({ ...start, actions })).rejects.toThrow('at most 32,000 characters');
@@ -48,6 +54,7 @@ test.each([
   [changed({ seed: 1.5 }), 'seed'],
   [changed({ scene: { kind: 'constructor' } }), 'scene'],
   ['#seed=x', 'seed'],
+  ['#failures=none', 'upstream or mitigated'],
   ['#experiment=<b>', 'scene'],
   [changed({ actions: [[1, { kind: 'command', line: 'a', files: { a: 1 } }]] }), 'action 1'],
   [changed({ actions: [null] }), 'action 1'],

@@ -11,6 +11,7 @@ export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED)
   version,
   seed,
   scene,
+  mode: {},
   actions: [],
   untilUs: 0,
 });
@@ -19,8 +20,8 @@ export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED)
  * @returns the fragment, without its `#`
  * @throws Error if the run is too long for a link
  */
-export async function toFragment({ version, seed, scene, actions, untilUs }: Recording): Promise<string> {
-  const run = { seed, scene, actions: actions.filter(([atUs]) => atUs <= untilUs), untilUs };
+export async function toFragment({ version, seed, scene, mode, actions, untilUs }: Recording): Promise<string> {
+  const run = { seed, scene, mode, actions: actions.filter(([atUs]) => atUs <= untilUs), untilUs };
   checkRecording({ version, ...run }, 'This run does not fit in a link');
   const json = new Blob([JSON.stringify(run)]);
   const bytes = await readAtMost(json.stream().pipeThrough(new CompressionStream('deflate')), Infinity);
@@ -32,7 +33,8 @@ export async function toFragment({ version, seed, scene, actions, untilUs }: Rec
 }
 
 /**
- * Also takes `experiment=<name>`, `challenge=<name>` and `seed=<number>`, which people can write by hand.
+ * Also takes `experiment=<name>`, `challenge=<name>`, `seed=<number>`, `failures=<mode>` and `mitigation=<name>`, which
+ * people can write by hand.
  * @param link a URL, or its fragment
  * @param version the one that runs now
  * @returns undefined if the link names no run
@@ -44,9 +46,14 @@ export async function fromLink(link: string, version: string): Promise<Recording
   const refusal = 'This link cannot be opened';
   if (run === null) {
     const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
-    if (kind === undefined && !values.has('seed')) return undefined;
+    if (kind === undefined && !['seed', 'failures', 'mitigation'].some((name) => values.has(name))) return undefined;
     const scene: Scene = kind === undefined ? { kind: 'application' } : { kind, name: values.get(kind) ?? '' };
-    return checkRecording(newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED)), refusal);
+    const mode = {
+      ...(values.has('failures') && { failures: values.get('failures') }),
+      ...(values.has('mitigation') && { mitigation: values.getAll('mitigation') }),
+    };
+    const recording = newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED));
+    return checkRecording({ ...recording, mode }, refusal);
   }
   if (run.length > LINK_CHARACTERS_MAX) throw new Error(`${refusal}: it has more than 32,000 characters.`);
   let parsed: object;

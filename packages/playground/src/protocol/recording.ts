@@ -1,4 +1,5 @@
 // What determines a run. A link holds exactly this.
+import type { FailureChanges } from '@wherry/presets';
 
 /** The cluster on which a run begins. */
 export type Scene =
@@ -28,6 +29,8 @@ export interface Recording {
   readonly version: string;
   readonly seed: number;
   readonly scene: Scene;
+  /** As the options of `lab run`, it changes how the scene's cluster fails. A link of 0.2 has none, and is mitigated. */
+  readonly mode?: FailureChanges | undefined;
   /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];
   /** Where a replay ends. */

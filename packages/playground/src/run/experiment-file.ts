@@ -17,7 +17,8 @@ type Step = Readonly<Record<string, unknown>>;
  * What the user has done, as a file for `wherry lab run`.
  * @throws Error if that is no valid experiment
  */
-export async function experimentFile({ recording, draft, cluster, experiments }: Run): Promise<string> {
+export async function experimentFile(run: Run): Promise<string> {
+  const { recording, draft, cluster, experiments } = run;
   const { scene } = recording;
   if (scene.kind === 'challenge')
     throw new Error(`A challenge is no experiment. On a real cluster: wherry lab challenge start ${scene.name}`);
@@ -43,7 +44,7 @@ export async function experimentFile({ recording, draft, cluster, experiments }:
   const { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes } = cluster.settings;
   const size = { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes };
   const items = steps.map((step) => `  - ${inOrder(step).trimEnd().replaceAll('\n', '\n    ')}\n`);
-  const text = `${inOrder({ title: 'A run of the playground', description: DESCRIPTION, cluster: size })}steps:\n${items.join('')}`;
+  const text = `${inOrder({ title: 'A run of the playground', description: DESCRIPTION, cluster: { ...size, ...run.failures } })}steps:\n${items.join('')}`;
   readExperiment('The saved experiment', text);
   return text;
 }

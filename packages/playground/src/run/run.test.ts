@@ -49,3 +49,13 @@ test('a dropped event is lost; looking and the portions of time do not change th
   expect(again.run.cluster.world.trace.hash).toBe(run.cluster.world.trace.hash);
   expect(again.run.recording).toEqual(run.recording);
 }, 180_000);
+
+test('a link of 0.2 is mitigated, whatever its scene says', async () => {
+  const scene = {
+    kind: 'experiment',
+    name: 'a',
+    text: 'title: t\ncluster: { failures: upstream }\nsteps: [{ wait: 1s }]\n',
+  };
+  const failuresOf = async (mode) => (await start({ ...recording, scene, mode })).run.cluster.settings.failures;
+  expect([await failuresOf({}), await failuresOf(undefined)]).toEqual(['upstream', undefined]);
+});

@@ -1,5 +1,6 @@
 import { type ConsoleApi, consoleApi, Monitor } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
+import { changeFailures, type FailureSettings } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
@@ -32,6 +33,8 @@ export class Run {
   readonly shell: Shell;
   readonly draft: Draft;
   readonly scene: PreparedScene;
+  /** How the cluster fails at the start. A command can change that later. */
+  readonly failures: FailureSettings;
   nowUs = 0;
   readonly #start: Recording;
   readonly #host: RunHost;
@@ -55,7 +58,15 @@ export class Run {
     this.#actions = [...recording.actions];
     this.#host = host;
     this.scene = scene;
-    this.cluster = new SimulatedCluster({ ...scene.settings, seed: recording.seed, nextTurn: host.nextTurn });
+    this.failures = changeFailures(scene.settings, recording.mode ?? { failures: 'mitigated' });
+    const { failures, mitigations } = this.failures;
+    this.cluster = new SimulatedCluster({
+      ...scene.settings,
+      failures,
+      mitigations,
+      seed: recording.seed,
+      nextTurn: host.nextTurn,
+    });
     this.inFlight = new InFlight(this.cluster);
     this.draft = new Draft(this.cluster);
     this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment);

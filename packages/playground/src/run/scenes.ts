@@ -30,7 +30,10 @@ export interface PreparedScene {
 export async function prepareScene(scene: Scene): Promise<PreparedScene> {
   switch (scene.kind) {
     case 'application':
-      return { settings: { stores: 3, nodes: 3, args: { store: SHORT_RAFT_LOG } }, set: startApplication };
+      return {
+        settings: { stores: 3, nodes: 3, failures: 'upstream', args: { store: SHORT_RAFT_LOG } },
+        set: startApplication,
+      };
     case 'experiment': {
       const experiment = (await import('./lab.ts')).loadExperiment(scene.name, scene.text);
       return { settings: experiment.cluster, experiment, set: letConsoleFollow };

@@ -85,10 +85,10 @@ export class SimulatedCluster {
   /** The daemons as the lab sees them. A paused leader does not count, since a real one would not answer. */
   async members(): Promise<readonly Member[]> {
     const members: Member[] = [];
-    for (const { spec, state, host } of this.processes.values()) {
+    for (const { spec, state, host, restarts } of this.processes.values()) {
       const { name, kind, addresses, node } = spec;
       const leader = state === 'running' && (kind === 'store' ? this.store.leads(name) : await holdsLease(host));
-      members.push({ name, kind, addresses, state, leader, ...(node !== undefined && { node }) });
+      members.push({ name, kind, addresses, state, leader, ...(node !== undefined && { node }), ...restarts });
     }
     return members;
   }
@@ -150,7 +150,10 @@ export class SimulatedCluster {
   #updateSpecs(): void {
     for (const spec of this.#specs()) {
       const process = this.processes.get(spec.name) ?? new SimulatedProcess(this.world, spec);
-      this.processes.set(spec.name, Object.assign(process, { spec }));
+      process.spec = spec;
+      process.onRestart = () =>
+        void this.faults.resume(spec.name).catch((error: unknown) => this.world.timeline.fail(error));
+      this.processes.set(spec.name, process);
     }
   }
 
@@ -167,7 +170,8 @@ export class SimulatedCluster {
     return specs.map((spec) => {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));
       const args = [...spec.args, ...failureFlagsFor(spec.kind, settings), ...own.map(({ name }) => `--bug=${name}`)];
-      return { ...spec, args: replaceFlags(args, settings.args[spec.kind] ?? []) };
+      const isRestarted = settings.failures === 'upstream';
+      return { ...spec, args: replaceFlags(args, settings.args[spec.kind] ?? []), isRestarted };
     });
   }
 }

@@ -5,6 +5,7 @@ import {
   type FaultRequest,
   type Faults,
   type FaultTarget,
+  injectAgain,
   killsEngine,
   type PodStep,
   perform,
@@ -72,6 +73,16 @@ export class SimulatedFaults implements Faults {
       if (same.kind === request.kind && same.targets[0] === pod) throw refusal(`it has that fault already (${other})`);
     const loss = { fault: id, device: 'eth0' };
     return [request.kind === 'pause' ? { act: 'pausePod', pod, uid } : { act: 'unplugPod', pod, uid, loss }];
+  }
+
+  /** Gives a daemon that was restarted the faults that it had. */
+  async resume(member: string): Promise<void> {
+    for (const [id, fault] of this.active) {
+      const leftMs = fault.endsAtMs - this.#cluster.world.clock.now();
+      if (leftMs <= 0) continue;
+      const steps = await injectAgain(this.target, fault.steps, member, id, leftMs);
+      if (this.active.has(id)) this.active.set(id, { ...fault, steps });
+    }
   }
 
   /** Does nothing if the fault has ended. */

@@ -7,10 +7,13 @@ import {
   changeBugs,
   changeExtraFlags,
   changeFailures,
+  describeFailures,
   type ExtraFlagChanges,
   type ExtraFlags,
   extraFlagOptions,
   type FailureChanges,
+  restartColumns,
+  restartRows,
 } from '@wherry/presets';
 import { Command, Option } from 'commander';
 import { unreadiness } from '../cluster/readiness.ts';
@@ -21,7 +24,7 @@ import type { CommandSite } from './site.ts';
 const NOT_HEALTHY = 2;
 const FOLLOW_MS = 200;
 
-export function statusCommand(parent: Command, { terminal }: Context, { cluster }: CommandSite): void {
+export function statusCommand(parent: Command, { terminal, clock }: Context, { cluster }: CommandSite): void {
   parent
     .command('status')
     .description('Show every daemon and whether it is healthy; the exit code is 2 if one is not')
@@ -31,7 +34,9 @@ export function statusCommand(parent: Command, { terminal }: Context, { cluster 
       for (const member of await cluster.members())
         daemons.push({ ...member, healthy: (await unreadiness(cluster.process(member.name))) === undefined });
       const healthy = daemons.every((daemon) => daemon.healthy);
-      if (output === 'json') return terminal.out(JSON.stringify({ healthy, daemons }, undefined, 2));
+      const { failures = 'mitigated', mitigations } = cluster.settings;
+      if (output === 'json')
+        return terminal.out(JSON.stringify({ healthy, daemons, failures, mitigations }, undefined, 2));
       const rows = daemons.map(({ name, kind, state, healthy, leader, addresses }) => [
         name,
         kind,
@@ -41,6 +46,9 @@ export function statusCommand(parent: Command, { terminal }: Context, { cluster 
         addresses.join(','),
       ]);
       terminal.out(table(['NAME', 'KIND', 'PID', 'STATUS', 'LEADER', 'ADDRESSES'], rows));
+      const exited = restartRows(daemons, clock.now());
+      if (exited.length > 0) terminal.out(`\n${table([...restartColumns], exited)}`);
+      terminal.out(`\n${describeFailures(cluster.settings)}`);
       if (!healthy) throw new Exit(NOT_HEALTHY);
     });
 }
@@ -78,7 +86,7 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
     .description('kill a daemon, as SIGKILL does; it is not restarted automatically')
     .option('--lose-data', 'for a store member: also lose its disk')
     .action((name: string, { loseData }: { readonly loseData?: true }) => {
-      const process = running(name);
+      const process = cluster.process(name).restarts.backingOff ? cluster.process(name) : running(name);
       if (loseData && process.spec.kind !== 'store')
         throw new Failure(`${process.name} has no data to lose: only store members have data`);
       process.kill();

@@ -1,8 +1,8 @@
-import { formatDuration } from '@wherry/formats';
+import { formatDuration, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Context, table } from '@wherry/kubectl/portable';
 import { describeFault, describeFaultKinds, type FaultFlags, parseFaultFlags } from '@wherry/lab';
-import { faultOptions } from '@wherry/presets';
+import { faultOptions, MITIGATED_NOTE } from '@wherry/presets';
 import type { Command } from 'commander';
 import { whyNotSimulatedFault } from '../cluster/faults.ts';
 import { NeedsRealCluster } from './needs-real.ts';
@@ -37,6 +37,7 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, { cl
     if (reason !== undefined) throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
     const { id } = await faults.begin(request);
     terminal.out(`${id}: ${describeFault(request)}; ends in ${formatDuration(request.forMs)} of virtual time`);
+    if (cluster.settings.failures !== 'upstream') terminal.err(MITIGATED_NOTE);
   });
   group
     .command('kinds')
@@ -64,6 +65,11 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, { cl
         await faults.end(id);
         terminal.out(`${id} ended`);
       }
-      if (faults.active.size === 0) await cluster.untilReady();
+      if (faults.active.size > 0) return;
+      await cluster.untilReady().catch((error: unknown) => {
+        // A daemon that exits as a consequence of the fault comes back by itself.
+        if (![...cluster.processes.values()].some(({ restarts }) => restarts.backingOff)) throw error;
+        terminal.err(`  ! ${messageOf(error)}`);
+      });
     });
 }

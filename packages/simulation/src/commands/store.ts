@@ -64,7 +64,9 @@ function simulatedSite(
 }
 
 const runningMembers = ({ processes }: SimulatedCluster): readonly SimulatedProcess[] =>
-  [...processes.values()].filter(({ spec, state }) => spec.kind === 'store' && state !== 'gone');
+  [...processes.values()].filter(
+    ({ spec, state, restarts }) => spec.kind === 'store' && (state !== 'gone' || restarts.backingOff),
+  );
 
 async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags: kubectl.RecoverFlags): Promise<void> {
   const { store } = cluster;

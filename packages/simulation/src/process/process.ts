@@ -10,7 +10,10 @@ import {
   Scope,
   SHUTDOWN_MS_MAX,
   seededRandom,
+  type Timer,
 } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+import { type DaemonExit, EXITED_MESSAGE, RESTARTING_MESSAGE, type Restarts, restartDelayMs } from '@wherry/presets';
 import type { NetworkHost } from '../network/network.ts';
 import { Life } from '../time/life.ts';
 import { jsonLogger, Log } from './log.ts';
@@ -28,6 +31,8 @@ export interface DaemonSpec {
   readonly addresses: readonly string[];
   /** Its command line. */
   readonly args: readonly string[];
+  /** Whether it is started again when it exits by itself. */
+  readonly isRestarted?: boolean;
   /** The counterpart of the daemon's `main.ts`. A rejection is a crash. */
   run(args: readonly string[], host: SimulatedHost): Promise<void>;
 }
@@ -63,7 +68,13 @@ export class SimulatedProcess {
   readonly log = new Log();
   /** Called after each death. */
   readonly onEnd = new Set<(host: SimulatedHost) => void>();
+  /** Called after each start that follows a back-off. */
+  onRestart: () => void = () => undefined;
   readonly #world: World;
+  #startedMs = 0;
+  #restarts = 0;
+  #lastExit: DaemonExit | undefined;
+  #backOff: Timer | undefined;
 
   constructor(world: World, spec: DaemonSpec) {
     this.#world = world;
@@ -83,12 +94,25 @@ export class SimulatedProcess {
     return this.host.life.isRunning ? 'running' : 'paused';
   }
 
+  get restarts(): Restarts {
+    if (this.#lastExit === undefined) return {};
+    return { restarts: this.#restarts, lastExit: this.#lastExit, backingOff: this.#backOff !== undefined };
+  }
+
   /**
    * Does nothing if the process exists.
    * @param clockRate see `Life`
    */
   start(clockRate = 1): void {
     if (this.host !== undefined) return;
+    this.#cancelRestart();
+    this.#restarts = 0;
+    this.#lastExit = undefined;
+    this.#begin(clockRate);
+  }
+
+  #begin(clockRate = 1): void {
+    this.#startedMs = this.#world.clock.now();
     const host = this.#newHost(new Life(this.#world.timeline, clockRate));
     this.host = host;
     this.#note('starts');
@@ -106,6 +130,7 @@ export class SimulatedProcess {
 
   /** Like SIGKILL. What it has already sent may still take effect. */
   kill(): void {
+    this.#cancelRestart();
     const { host } = this;
     if (host === undefined) return;
     this.host = undefined;
@@ -117,12 +142,41 @@ export class SimulatedProcess {
   }
 
   /** Like SIGTERM: a leader releases its Lease. Resolves when the process is gone. */
-  async stop(reason = 'SIGTERM'): Promise<void> {
+  async stop(reason = 'SIGTERM', code = 0): Promise<void> {
+    this.#cancelRestart();
     const { host } = this;
     if (host === undefined) return;
     host.logger.info({ reason }, 'stopping');
     await Promise.race([host.scope.close(), this.#world.clock.sleep(SHUTDOWN_MS_MAX)]);
-    if (this.host === host) this.kill();
+    if (this.host === host) this.#exit(code, reason);
+  }
+
+  /** Ends the process, and starts it again after a back-off if the code tells of a failure. */
+  #exit(code: number, reason: string): void {
+    this.kill();
+    if (code === 0 || this.spec.isRestarted !== true) return;
+    const { clock } = this.#world;
+    const delayMs = restartDelayMs(this.#lastExit, clock.now() - this.#startedMs);
+    this.#lastExit = { code, reason, atMs: clock.now(), delayMs };
+    const logger = jsonLogger(this.spec.kind, clock, (line) => this.#print(line));
+    logger.error({ code, reason, delayMs }, EXITED_MESSAGE);
+    this.#backOff = clock.setTimer(delayMs, () => {
+      this.#backOff = undefined;
+      this.#restarts++;
+      logger.info({ restarts: this.#restarts }, RESTARTING_MESSAGE);
+      this.#begin();
+      this.onRestart();
+    });
+  }
+
+  #cancelRestart(): void {
+    this.#backOff?.cancel();
+    this.#backOff = undefined;
+  }
+
+  #print(line: string): void {
+    this.log.write(line);
+    this.#world.trace.line(`${this.name}  ${line}`);
   }
 
   pause(): void {
@@ -144,15 +198,13 @@ export class SimulatedProcess {
     const world = this.#world;
     const random = seededRandom(world.random.integer(2 ** 32));
     const print = (line: string): void => {
-      if (life.isDead) return;
-      this.log.write(line);
-      world.trace.line(`${name}  ${line}`);
+      if (!life.isDead) this.#print(line);
     };
     const logger = jsonLogger(this.spec.kind, world.clock, print);
     const crash = (error: unknown, what = 'uncaught exception'): void => {
       if (life.isDead) return;
       logger.error({ err: error }, what);
-      this.kill();
+      this.#exit(1, `${what}: ${messageOf(error)}`);
       world.onCrash(name, error);
     };
     const registry = new FaultRegistry(world.clock, random);
@@ -170,12 +222,14 @@ export class SimulatedProcess {
       linkFaults: registry,
       faults: { registry, connect: refuseSocket },
       crash,
-      exit: (_code, reason) => void (life.isDead || this.stop(reason)),
+      exit: (code, reason) => {
+        if (!life.isDead) void this.stop(reason, code);
+      },
       restart: (reason) => {
         if (life.isDead) return;
         logger.info({ reason }, 'starting anew');
         this.kill();
-        this.start();
+        this.#begin();
       },
     };
   }

@@ -153,7 +153,12 @@ async function members(context: Context, layout: ClusterLayout): Promise<readonl
   return observed.map(({ record: { spec }, state }, index) => ({
     name: spec.name,
     kind: spec.kind,
-    ...withoutUndefined({ node: spec.node, group: groupOf(context, spec) }),
+    ...withoutUndefined({
+      node: spec.node,
+      restarts: statuses[index]?.restarts,
+      backingOff: statuses[index]?.backingOff,
+      group: groupOf(context, spec),
+    }),
     addresses: spec.addresses,
     state,
     leader: statuses[index]?.leader === true,
