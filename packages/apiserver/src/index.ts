@@ -4,3 +4,4 @@ export type { ApiserverPlatform } from './boot/platform.ts';
 export { startApiserver } from './boot/start.ts';
 export type { Connections, Outbound } from './proxying/outbound.ts';
 export type { ApiRequest, ApiResponse, Handle, StreamResponse } from './request/exchange.ts';
+export type { Shutdown } from './transport/shutdown.ts';

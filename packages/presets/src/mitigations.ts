@@ -63,19 +63,19 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'startup-gate',
     daemons: ['apiserver'],
-    experiment: 'apiservers-restart',
+    experiment: 'apiserver-without-quorum',
     what: 'requests wait until the server is ready',
   },
   {
     name: 'wait-for-store',
     daemons: ['apiserver'],
-    experiment: 'quorum-lost',
+    experiment: 'apiserver-without-store',
     what: 'a server without a store waits instead of exiting',
   },
   {
     name: 'own-writes-skip-admission',
     daemons: ['apiserver'],
-    experiment: 'webhook-lockout',
+    experiment: 'webhook-blocks-start',
     what: "webhooks cannot refuse the server's own writes",
   },
   {
@@ -87,13 +87,13 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'free-watchers',
     daemons: ['apiserver'],
-    experiment: 'flood',
+    experiment: 'many-watchers',
     what: 'a write takes no seats for its watchers',
   },
   {
     name: 'quick-shutdown',
     daemons: ['apiserver'],
-    experiment: 'apiservers-restart',
+    experiment: 'apiserver-stops',
     what: 'a stopping server ends its watches at once',
   },
   // Clients, leaders and controllers.

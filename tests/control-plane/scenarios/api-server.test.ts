@@ -155,3 +155,62 @@ it('reads from the store while the watch cache lags', async () => {
   await client.create(resources.namespaces, { metadata: { name: 'young' } });
   await client.create(resources.configmaps, { metadata: { name: 'first', namespace: 'young' } });
 });
+
+it.each([
+  ['patient-watchers', true],
+  ['nothing', false],
+])('without %s, a watcher that stops reading is closed: %s', async (missing, isClosed) => {
+  const { cluster, client, send, watch, advance } = await without(missing);
+  const stalled = await cluster.run(send(`${CONFIG_MAPS}?watch=true&resourceVersion=0`));
+  const reading = await watch('resourceVersion=0');
+  const data = { text: 'x'.repeat(100_000) };
+  for (let count = 1; count <= 70; count += 1) {
+    await client.create(resources.configmaps, { metadata: { name: `large-${count}`, ...inDefault }, data });
+  }
+  await advance(1);
+  let text = '';
+  const read = async () => {
+    for await (const chunk of stalled.body) {
+      text += chunk;
+      if (text.includes('large-70')) return false;
+    }
+    return true;
+  };
+  expect(await cluster.run(read())).toBe(isClosed);
+  expect(text.includes('ERROR')).toBe(false);
+  expect([reading.hasEnded, reading.text.includes('large-70')]).toEqual([false, true]);
+});
+
+it.each([
+  ['own-writes-skip-admission', 'gone'],
+  ['nothing', 'running'],
+])('without %s, a server that a dead webhook keeps from restoring a default role is %s', async (missing, state) => {
+  const { cluster, client, kill, start, advance } = await without('nothing');
+  await client.delete(resources.clusterroles, 'system:heapster');
+  const webhook = {
+    name: 'dead.example.com',
+    clientConfig: { url: 'https://10.9.9.9/review' },
+    rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['CREATE'], resources: ['clusterroles'] }],
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  };
+  await client.create(resources.validatingwebhookconfigurations, { metadata: { name: 'dead' }, webhooks: [webhook] });
+  const server = cluster.process('apiserver');
+  const dropped = [`--mitigation=${missing}`, '--mitigation=wait-for-store'];
+  server.spec = { ...server.spec, args: server.spec.args.filter((arg) => !dropped.includes(arg)) };
+  kill('apiserver');
+  start('apiserver');
+  await advance(32);
+  expect(server.state).toBe(state);
+});
+
+it.each([
+  // Its supervisor kills it then.
+  ['quick-shutdown', 10],
+  ['nothing', 0],
+])('without %s, an open watch holds a shutdown for %i s', async (missing, seconds) => {
+  const { cluster, watch, until } = await without(missing);
+  const open = await watch('resourceVersion=0');
+  void cluster.process('apiserver').stop();
+  expect(Math.round(await until(() => open.hasEnded, 70))).toBe(seconds);
+});

@@ -23,7 +23,7 @@ export interface RequestAttributes {
   readonly dryRun: boolean;
   /** Warning headers; plugins append to it. */
   readonly warnings: string[];
-  /** Absent for the API server's own writes. */
+  /** Absent for those of the API server's own writes that skip webhooks and policies. */
   readonly context?: AdmissionContext;
   /** The options of a delete; those of other operations are in the query. */
   readonly deleteOptions?: DeleteOptions;

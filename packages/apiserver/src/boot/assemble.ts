@@ -155,6 +155,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     watchCache,
     reader,
     admission,
+    ownWrites: parts.ownWrites,
     authorizer,
     allocation,
     endpoints: kinds.storedKind('', 'endpoints'),
@@ -169,7 +170,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
   };
   const bookmarks = new Bookmarks(watchCache, clock);
   const seats = options.inflight.readOnly + options.inflight.mutating;
-  const flowControl = options.priorityAndFairness ? new FlowControl({ reader, clock, metrics, seats }) : undefined;
+  const flowControl = options.priorityAndFairness
+    ? new FlowControl({ reader, clock, metrics, seats, estimateWrite: parts.estimateWrite })
+    : undefined;
   const dispatcher = new Dispatcher({
     kinds,
     reviews: new Reviews(authorizer, bearerTokens),

@@ -14,18 +14,20 @@ export interface BackgroundOptions {
   readonly port: number;
   /** 0 disables compaction. */
   readonly compactEveryMs: number;
+  /** See FailureParts. */
+  readonly followsLeases: boolean;
 }
 
 /** Starts the background tasks, which run from readiness until the scope closes. */
 export function runBackground(
   server: Apiserver,
   { scope, clock, logger }: Pick<Host, 'scope' | 'clock' | 'logger'>,
-  { storage, address, port, compactEveryMs }: BackgroundOptions,
+  { storage, address, port, compactEveryMs, followsLeases }: BackgroundOptions,
 ): void {
   const { allocation } = server.registry;
   const endpoints = new EndpointReconciler(server, clock, address, port);
   scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
-  scope.run('endpoint lease watch', (signal) => endpoints.followLeases(signal));
+  if (followsLeases) scope.run('endpoint lease watch', (signal) => endpoints.followLeases(signal));
   const { flowControl } = server;
   if (flowControl !== undefined) {
     scope.run('flow control', (signal) => flowControl.run(signal));

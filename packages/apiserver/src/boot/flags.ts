@@ -193,6 +193,11 @@ export const flags = {
     default: 60_000,
     help: 'how long after startup /livez ignores unfinished post-start hooks',
   },
+  'shutdown-watch-termination-grace-period': {
+    kind: 'duration',
+    optional: true,
+    help: 'time over which a stopping server ends its watches; with 0, the default of --failures=upstream, they hold it for up to a minute',
+  },
   'event-ttl': { kind: 'duration', default: 3_600_000, help: 'how long events are kept' },
   'enable-priority-and-fairness': {
     kind: 'boolean',

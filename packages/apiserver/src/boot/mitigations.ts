@@ -1,17 +1,27 @@
 import { type Clock, isMitigated, type Mitigated } from '@wherry/daemon';
 import { keepServing, RetryThenReinitialize } from '../cache/recovery.ts';
+import { RingRetention, retentionByAge } from '../cache/retention.ts';
+import { CloseSlowWatchers, keepSlowWatchers } from '../cache/slow-watchers.ts';
 import type { CacheRules, WatchCache } from '../cache/watch-cache.ts';
+import { type EstimateWrite, freeWatchers, seatsForWatchers } from '../flowcontrol/fairness/write-seats.ts';
+import type { OwnWriteAdmission } from '../registry/context.ts';
+import { admitOwnWrites, skipAdmission } from '../registry/own-writes.ts';
+import { gracefulShutdown, quickShutdown, type Shutdown } from '../transport/shutdown.ts';
 import { exitOnFailure, type Startup, waitForStore } from './startup.ts';
 import { type Gate, noGate, StartupGate } from './startup-gate.ts';
 
 /** The history that `history-at-start` loads, so that the clients of a failed server can resume their watches. */
-export const PAST_REVISIONS = 5_000;
+const PAST_REVISIONS = 5_000;
 
 /** The parts in which the server can fail as upstream's does, or be gentler. */
 export interface FailureParts {
   readonly cache: CacheRules;
   /** For the check `informer-sync` of /readyz. */
   isSynced(watchCache: WatchCache): boolean;
+  readonly estimateWrite: EstimateWrite;
+  readonly ownWrites: OwnWriteAdmission;
+  /** Whether a dead server leaves the endpoints when its lease expires, and not at another server's next renewal. */
+  readonly followsLeases: boolean;
   readonly startup: Startup;
   readonly gate: Gate;
 }
@@ -19,13 +29,25 @@ export interface FailureParts {
 /** Picks upstream's part for each mitigation that is off; see docs/learn/lab/mitigations.md. */
 export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): FailureParts {
   const outlastsQuorum = isMitigated(host, 'cache-without-quorum');
+  const isPatient = isMitigated(host, 'patient-watchers');
   return {
     cache: {
       pastRevisions: isMitigated(host, 'history-at-start') ? PAST_REVISIONS : 0,
       recovery: outlastsQuorum ? keepServing : new RetryThenReinitialize(),
+      slowWatchers: isPatient ? keepSlowWatchers : new CloseSlowWatchers(host.clock),
+      newRetention: isPatient ? () => retentionByAge : () => new RingRetention(),
     },
     isSynced: outlastsQuorum ? ({ live }) => live : ({ hasLoaded }) => hasLoaded,
+    estimateWrite: isMitigated(host, 'free-watchers') ? freeWatchers : seatsForWatchers,
+    ownWrites: isMitigated(host, 'own-writes-skip-admission') ? skipAdmission : admitOwnWrites,
+    followsLeases: isMitigated(host, 'quick-shutdown'),
     startup: isMitigated(host, 'wait-for-store') ? waitForStore : exitOnFailure,
     gate: isMitigated(host, 'startup-gate') ? new StartupGate(host.clock) : noGate,
   };
+}
+
+/** @param watchGraceMs --shutdown-watch-termination-grace-period, if it is given */
+export function shutdownOf(host: Mitigated, watchGraceMs: number | undefined): Shutdown {
+  if (watchGraceMs === undefined && isMitigated(host, 'quick-shutdown')) return quickShutdown;
+  return gracefulShutdown(watchGraceMs ?? 0);
 }

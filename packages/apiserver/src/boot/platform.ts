@@ -8,6 +8,7 @@ import type { HandlerOptions } from '../handler/call.ts';
 import type { Outbound } from '../proxying/outbound.ts';
 import type { TunnelOptions } from '../proxying/pod-tunnel.ts';
 import type { ServerOptions } from '../transport/server.ts';
+import type { Shutdown } from '../transport/shutdown.ts';
 
 /** The part of the platform that `assemble` needs. */
 export interface CorePlatform {
@@ -29,7 +30,9 @@ export interface CorePlatform {
 export interface ApiserverPlatform extends CorePlatform {
   readFile(path: string): Promise<Buffer>;
   storeConnector(tls: StoreTls): StoreConnector;
-  listen(options: ServerOptions): Promise<{ readonly address: { readonly port: number }; close(): Promise<void> }>;
+  listen(
+    options: ServerOptions,
+  ): Promise<{ readonly address: { readonly port: number }; close(shutdown?: Shutdown): Promise<void> }>;
   openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;
   /** From the texts of --service-account-signing-key-file and --service-account-key-file. */
   tokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys;

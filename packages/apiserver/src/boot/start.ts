@@ -1,9 +1,10 @@
-import { bugParts, Health, type Host } from '@wherry/daemon';
+import { bugParts, Health, type Host, Scope } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { Auditor } from '../audit/auditor.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import type { Storage } from '../storage/storage.ts';
+import { abruptShutdown } from '../transport/shutdown.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
@@ -14,7 +15,7 @@ import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { loginFromFlags } from './login.ts';
 import type { Login } from './login-flags.ts';
-import { type FailureParts, failurePartsOf } from './mitigations.ts';
+import { type FailureParts, failurePartsOf, shutdownOf } from './mitigations.ts';
 import type { ApiserverPlatform } from './platform.ts';
 import { PostStartHooks } from './post-start-hooks.ts';
 import { StartupFailure } from './startup.ts';
@@ -23,6 +24,8 @@ import { StoreHealth } from './store-health.ts';
 
 /** The exit code of klog.Fatalf, with which upstream gives up. */
 const FATAL_EXIT_CODE = 255;
+/** The time that a shutdown may take beside the wait for open requests. */
+const CLEANUP_MS_MAX = 5_000;
 
 interface StartOptions {
   readonly flags: ApiserverFlags;
@@ -50,16 +53,24 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const server = assembleFromFlags(options, parts, files, health, auditor, login);
   if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
   addHealthChecks(health, options, () => parts.isSynced(server.watchCache));
+  let shutdown = shutdownOf(host, flags['shutdown-watch-termination-grace-period']);
+  scope.shutdownMsMax = shutdown.graceMs + CLEANUP_MS_MAX;
+  const giveUp = (error: unknown): void => {
+    if (!(error instanceof StartupFailure)) throw error;
+    shutdown = abruptShutdown;
+    host.exit(FATAL_EXIT_CODE, error.message);
+  };
   scope.onClose(() => storage.close());
+  const watchScope = scopeOfWatches(host);
   try {
     await parts.startup.beforeListening(storage, host);
   } catch (error) {
-    giveUp(error, host);
+    giveUp(error);
     return health;
   }
   const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
   const http = await listen(parts.gate.guard(server.handle), options, files);
-  scope.onClose(() => http.close());
+  scope.onClose(() => http.close(shutdown));
   const { port } = http.address;
   const { first, others } = bootstrapHooks(server, {
     serviceRange: flags['service-cluster-ip-range'],
@@ -70,7 +81,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   });
   logger.info({ address: http.address }, 'listening');
   const load = async (): Promise<void> => {
-    await loadFromStore(server, scope);
+    await loadFromStore(server, watchScope);
     hooks.loaded();
     parts.gate.loaded();
   };
@@ -78,19 +89,26 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     try {
       await parts.startup.afterListening({ load, first, others, finished: ({ name }) => hooks.finish(name) }, host);
     } catch (error) {
-      return giveUp(error, host);
+      return giveUp(error);
     }
     parts.gate.bootstrapped();
     logger.info({ revision: server.watchCache.revision }, 'ready');
-    const address = flags['advertise-address'];
-    runBackground(server, host, { storage, address, port, compactEveryMs: flags['etcd-compaction-interval'] });
+    runBackground(server, host, {
+      storage,
+      address: flags['advertise-address'],
+      port,
+      compactEveryMs: flags['etcd-compaction-interval'],
+      followsLeases: parts.followsLeases,
+    });
   });
   return health;
 }
 
-function giveUp(error: unknown, host: Host): void {
-  if (!(error instanceof StartupFailure)) throw error;
-  host.exit(FATAL_EXIT_CODE, error.message);
+/** A scope for the work that open watches need. It closes after the listener, whose `onClose` must come later. */
+function scopeOfWatches({ scope, logger }: Host): Scope {
+  const watches = new Scope('watches', logger, (work, error) => scope.run(work, () => Promise.reject(error)));
+  scope.onClose(() => watches.close());
+  return watches;
 }
 
 function addHealthChecks(health: Health, { flags, host, storage }: StartOptions, isSynced: () => boolean): void {

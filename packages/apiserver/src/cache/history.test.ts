@@ -1,7 +1,16 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
-import { HISTORY_FRESH_MS, HISTORY_KEPT, HISTORY_KEPT_MS, HISTORY_MAX, HISTORY_MIN, History } from './history.ts';
+import { History } from './history.ts';
+import {
+  HISTORY_FRESH_MS,
+  HISTORY_KEPT,
+  HISTORY_KEPT_MS,
+  HISTORY_MAX,
+  HISTORY_MIN,
+  RingRetention,
+  retentionByAge,
+} from './retention.ts';
 import type { WatchEncoder } from './watch-encoder.ts';
 import { zstd } from './zstd.ts';
 
@@ -15,7 +24,7 @@ function change(revision: number): ChangeEvent {
 
 describe('History', () => {
   it('finds the first event after a revision, whether or not it holds that revision', () => {
-    const history = new History(10);
+    const history = new History(10, retentionByAge);
     for (const revision of [12, 15, 20]) {
       history.append(change(revision), 0);
     }
@@ -26,7 +35,7 @@ describe('History', () => {
   });
 
   it('returns old events whole after it has compressed them and dropped older ones', () => {
-    const history = new History(0, zstd);
+    const history = new History(0, retentionByAge, zstd);
     const entry = (revision: number) => {
       const identity = { key: `/k/n/${revision}`, namespace: 'n', name: `${revision}` };
       const bytes = Buffer.from(JSON.stringify({ data: `é${revision}`.repeat(2_000) }));
@@ -47,11 +56,11 @@ describe('History', () => {
   });
 
   it('has no position before its start', () => {
-    expect(new History(10).positionAfter(9)).toBeUndefined();
+    expect(new History(10, retentionByAge).positionAfter(9)).toBeUndefined();
   });
 
   it('keeps the events after a list that is still being read, however old', () => {
-    const history = new History(0, zstd);
+    const history = new History(0, retentionByAge, zstd);
     for (let revision = 1; revision <= HISTORY_KEPT.events * 2; revision += 1) {
       history.append(change(revision), revision * HISTORY_FRESH_MS, 2_000);
     }
@@ -59,7 +68,7 @@ describe('History', () => {
   });
 
   it('drops the oldest events beyond its limit and keeps the positions of the others', () => {
-    const history = new History(0, zstd);
+    const history = new History(0, retentionByAge, zstd);
     const count = HISTORY_KEPT.events * 2;
     for (let revision = 1; revision <= count; revision += 1) {
       history.append(change(revision), revision * HISTORY_FRESH_MS);
@@ -74,7 +83,7 @@ describe('History', () => {
   });
 
   it('drops an old burst of events, even if no event follows it', () => {
-    const history = new History(0, zstd);
+    const history = new History(0, retentionByAge, zstd);
     for (let revision = 1; revision <= 1_000; revision += 1) history.append(change(revision), 0);
     history.sweep(HISTORY_KEPT_MS);
     expect(history.oldestRevision).toBe(0);
@@ -96,7 +105,7 @@ describe('History', () => {
   });
 
   it('keeps recent events beyond its limit, up to a maximum', () => {
-    const history = new History(0, zstd);
+    const history = new History(0, retentionByAge, zstd);
     const appendAll = (from: number, to: number, nowMs: number) => {
       for (let revision = from; revision <= to; revision += 1) history.append(change(revision), nowMs);
     };
@@ -107,4 +116,19 @@ describe('History', () => {
     history.append(change(HISTORY_MAX.events * 3), HISTORY_FRESH_MS + 2);
     expect(history.end - (history.positionAfter(history.oldestRevision) ?? 0)).toBe(HISTORY_KEPT.events);
   });
+});
+
+it("with upstream's ring, keeps 100 events for ever, and more only while they are fresh", () => {
+  const history = new History(0, new RingRetention());
+  let revision = 0;
+  const keptAfter = (count: number, nowMs: number) => {
+    for (let left = count; left > 0; left -= 1) history.append(change(++revision), nowMs);
+    return revision - history.oldestRevision;
+  };
+  expect(keptAfter(100, 0)).toBe(100);
+  expect(keptAfter(100, HISTORY_FRESH_MS)).toBe(100);
+  expect(keptAfter(300, HISTORY_FRESH_MS + 1)).toBe(400);
+  history.sweep(10 * HISTORY_FRESH_MS);
+  expect(keptAfter(0, 10 * HISTORY_FRESH_MS)).toBe(400);
+  expect([1, 1, 1].map((count) => keptAfter(count, 10 * HISTORY_FRESH_MS))).toEqual([200, 100, 100]);
 });

@@ -1,7 +1,7 @@
 import type { Clock } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 import type { Entry } from './entry.ts';
-import { HISTORY_FRESH_MS } from './history.ts';
+import { HISTORY_FRESH_MS } from './retention.ts';
 
 /** Entries in key order, an array for each namespace. */
 export type Snapshot = readonly (readonly Entry[])[];

@@ -2,8 +2,10 @@ import { stallFreeClock } from '@wherry/daemon/testing';
 import { describe, expect, it } from 'vitest';
 import { encodingOf } from './encoding.ts';
 import type { Entry } from './entry.ts';
+import { History } from './history.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import { ResourceCache } from './resource-cache.ts';
+import { retentionByAge } from './retention.ts';
 import { type WatchEnd, Watcher } from './watcher.ts';
 
 const attributesOf = () => ({ labels: {}, fields: {} });
@@ -15,7 +17,7 @@ const resource = {
 };
 
 function fill(messages: ProtobufMessages, count: number): { cache: ResourceCache; entries: readonly Entry[] } {
-  const cache = new ResourceCache(resource, stallFreeClock, messages);
+  const cache = new ResourceCache(resource, stallFreeClock, messages, (start) => new History(start, retentionByAge));
   cache.reset(
     Array.from({ length: count }, (_, index) => stored(`n${index}`, index + 1)),
     count,

@@ -5,10 +5,9 @@ import { decryptionProblem, type StorageEvent, type StoredValue } from '../stora
 import { type Encoding, encodeForStorage, withRevision } from './encoding.ts';
 import { type Attributes, Entry } from './entry.ts';
 import { ChangeEvent } from './event.ts';
-import { History } from './history.ts';
-import type { Compression } from './packed-events.ts';
+import type { History } from './history.ts';
 import { PagedLists, type Snapshot } from './paged-lists.ts';
-import { ProtobufMessages } from './protobuf-messages.ts';
+import type { ProtobufMessages } from './protobuf-messages.ts';
 import { SortedEntries } from './sorted-entries.ts';
 import { readStored } from './stored-object.ts';
 
@@ -41,19 +40,30 @@ export const UNSTORED = 0;
 /** So many of the newest entries keep their decoded object, for watchers and for a further write that follows at once. */
 const DECODED_MAX = 16;
 
+/** The parts of a selection by which upstream indexes its watchers. Undefined selects all. */
+export interface WatchScope {
+  readonly namespace: string | undefined;
+  readonly name: string | undefined;
+  /** The value that the field selector requires of `spec.nodeName`. */
+  readonly nodeName: string | undefined;
+}
+
 /** A watcher, as the cache sees it: `advance` is called when the history has new events. */
 export interface CacheWatcher {
+  readonly scope: WatchScope;
+  /** Whether more events wait for it than its channels would hold; see slow-watchers.ts. */
+  readonly isOverflowing: boolean;
   advance(): void;
   /** Called when the cache is reset, after which the watcher cannot continue from its position. */
   cutOff(): void;
   /** Ends the watch without an error. */
-  terminate(): void;
+  terminate(reason: 'reinitializing' | 'tooSlow'): void;
 }
 
 /** The cache of one resource: its current objects, recent history and watchers. */
 export class ResourceCache {
   #resource: CachedResource;
-  readonly #compression: Compression | undefined;
+  readonly #newHistory: (startRevision: number) => History;
   readonly #clock: Clock;
   readonly protobuf: ProtobufMessages;
   history: History;
@@ -79,12 +89,17 @@ export class ResourceCache {
   #filledAt = 0;
 
   /** @param protobuf shared by all caches of a server */
-  constructor(resource: CachedResource, clock: Clock, protobuf = new ProtobufMessages(), compression?: Compression) {
-    this.#compression = compression;
+  constructor(
+    resource: CachedResource,
+    clock: Clock,
+    protobuf: ProtobufMessages,
+    newHistory: (startRevision: number) => History,
+  ) {
+    this.#newHistory = newHistory;
     this.#resource = resource;
     this.#clock = clock;
     this.protobuf = protobuf;
-    this.history = new History(0, compression);
+    this.history = newHistory(0);
     this.pagedLists = new PagedLists(clock);
   }
 
@@ -214,13 +229,13 @@ export class ResourceCache {
   #forgetHistory(revision: number): void {
     for (const watcher of [...this.watchers]) watcher.cutOff();
     this.#changedAt = revision;
-    this.history = new History(revision, this.#compression);
+    this.history = this.#newHistory(revision);
     this.pagedLists.clear();
   }
 
   /** Ends all watches without an error. Their clients try to resume. */
   terminateWatchers(): void {
-    for (const watcher of [...this.watchers]) watcher.terminate();
+    for (const watcher of [...this.watchers]) watcher.terminate('reinitializing');
   }
 
   /** Drops expired history and list snapshots, also when no events arrive. */

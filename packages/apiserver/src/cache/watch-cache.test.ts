@@ -10,6 +10,8 @@ import {
 } from '../storage/storage.ts';
 import { encodingOf } from './encoding.ts';
 import { keepServing } from './recovery.ts';
+import { retentionByAge } from './retention.ts';
+import { keepSlowWatchers } from './slow-watchers.ts';
 import { WatchCache } from './watch-cache.ts';
 
 const PAST_REVISIONS = 5_000;
@@ -54,7 +56,12 @@ const failures: unknown[] = [];
 
 const cacheOf = (storage: EmptyStorage): WatchCache =>
   new WatchCache({
-    rules: { pastRevisions: PAST_REVISIONS, recovery: keepServing },
+    rules: {
+      pastRevisions: PAST_REVISIONS,
+      recovery: keepServing,
+      slowWatchers: keepSlowWatchers,
+      newRetention: () => retentionByAge,
+    },
     storage: storage as Pick<Storage, keyof EmptyStorage & keyof Storage> as Storage,
     clock: stallFreeClock,
     logger: silentLogger,

@@ -26,12 +26,15 @@ import {
   type StoredValue,
 } from '../storage/storage.ts';
 import type { Entry } from './entry.ts';
+import { History } from './history.ts';
 import { lagging } from './lagging.ts';
 import type { Compression } from './packed-events.ts';
 import { ProtobufMessages } from './protobuf-messages.ts';
 import type { Recovery, RecoveryStep } from './recovery.ts';
 import { type CachedResource, ResourceCache } from './resource-cache.ts';
+import type { Retention } from './retention.ts';
 import { RevisionWaiters } from './revision-waiters.ts';
+import type { SlowWatchers } from './slow-watchers.ts';
 
 /** Page size of the lists that fill the caches. */
 const PAGE_KEYS = 2_000;
@@ -53,6 +56,8 @@ export interface CacheRules {
   /** A starting server fills its caches from this many revisions ago. With upstream's 0, older watches get 410. */
   readonly pastRevisions: number;
   readonly recovery: Recovery;
+  readonly slowWatchers: SlowWatchers;
+  newRetention(): Retention;
 }
 
 export interface WatchCacheOptions {
@@ -99,9 +104,23 @@ export class WatchCache {
     if (this.#byPrefix.has(resource.prefix)) {
       throw new Error(`Two resources under ${resource.prefix}`);
     }
-    const cache = new ResourceCache(resource, this.#options.clock, this.protobuf, this.#options.compression);
+    const cache = this.#newCache(resource);
     this.#byPrefix.set(resource.prefix, cache);
     return cache;
+  }
+
+  #newCache(resource: CachedResource): ResourceCache {
+    const { clock, compression, rules } = this.#options;
+    return new ResourceCache(
+      resource,
+      clock,
+      this.protobuf,
+      (start) => new History(start, rules.newRetention(), compression),
+    );
+  }
+
+  get slowWatchers(): SlowWatchers {
+    return this.#options.rules.slowWatchers;
   }
 
   /**
@@ -117,9 +136,7 @@ export class WatchCache {
       const { items, revision } = await this.#listReached(prefix, signal);
       if (reloads !== this.#reloads || missed.length > MISSED_MAX) continue;
       this.#missed.delete(prefix);
-      const cache =
-        this.#byPrefix.get(prefix) ??
-        new ResourceCache(resource, this.#options.clock, this.protobuf, this.#options.compression);
+      const cache = this.#byPrefix.get(prefix) ?? this.#newCache(resource);
       cache.reset(items, revision, resource);
       for (const event of missed) cache.apply(event);
       this.#byPrefix.set(prefix, cache);
@@ -325,8 +342,12 @@ export class WatchCache {
       for (; next < end; next += 1) {
         all[next]?.advance();
       }
-      if (next < all.length) this.#options.defer(wakeBatch);
-      else for (const event of events) event.dropFrames();
+      if (next < all.length) {
+        this.#options.defer(wakeBatch);
+        return;
+      }
+      for (const event of events) event.dropFrames();
+      this.slowWatchers.check(cache);
     };
     wakeBatch();
   }

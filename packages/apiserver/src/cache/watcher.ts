@@ -1,6 +1,6 @@
 import type { Entry } from './entry.ts';
 import type { ChangeEvent } from './event.ts';
-import type { CacheWatcher, ResourceCache } from './resource-cache.ts';
+import type { CacheWatcher, ResourceCache, WatchScope } from './resource-cache.ts';
 import type { EventType, WatchEncoder } from './watch-encoder.ts';
 
 /** Bytes handed to a connection in one write. */
@@ -12,9 +12,8 @@ export interface WatchOutput {
   end(): void;
 }
 
-/** The objects that a watcher selects. An undefined namespace means all namespaces. */
-export interface Selection {
-  readonly namespace: string | undefined;
+/** The objects that a watcher selects. */
+export interface Selection extends WatchScope {
   matches(entry: Entry): boolean;
   /** Returns a promise if the entries must be converted before `matches` can be called. */
   readonly prepare?: ((entries: Iterable<Entry>) => Promise<void> | undefined) | undefined;
@@ -23,7 +22,7 @@ export interface Selection {
 }
 
 /** Why a watcher stopped on its own. */
-export type WatchEnd = 'fellBehind' | 'cutOff' | 'terminated' | 'failed';
+export type WatchEnd = 'fellBehind' | 'cutOff' | 'reinitializing' | 'tooSlow' | 'failed';
 
 export interface WatcherStart {
   /** Initial state: the entries that match are sent as ADDED first. */
@@ -34,11 +33,13 @@ export interface WatcherStart {
   readonly position: number;
   /** Events at or below this revision are skipped; it may be ahead of the cache. */
   readonly afterRevision: number;
+  /** See SlowWatchers. */
+  readonly backlogMax: number;
 }
 
 /**
- * A cursor over a resource's history. It has no queue: a slow connection stays behind, and gets 410 once its position
- * has left the history. A watcher therefore needs constant memory.
+ * A cursor over a resource's history. It has no queue, and so needs constant memory: a slow connection stays behind,
+ * until slow-watchers.ts closes it or its position has left the history.
  */
 export class Watcher implements CacheWatcher {
   readonly #cache: ResourceCache;
@@ -53,6 +54,10 @@ export class Watcher implements CacheWatcher {
   readonly #afterRevision: number;
   /** The entry of `initial` that is waiting for its conversion. */
   #heldBack: IteratorResult<Entry> | undefined;
+  readonly #backlogMax: number;
+  /** The positions of the unsent events that have arrived since the start, among those before `#countedUpTo`. */
+  #backlog: number[] = [];
+  #countedUpTo: number;
   #waiting = false;
   #full = false;
   #ended = false;
@@ -77,7 +82,30 @@ export class Watcher implements CacheWatcher {
     this.#bookmarkAfterInitial = start.bookmarkAfterInitial;
     this.#position = start.position;
     this.#afterRevision = start.afterRevision;
+    this.#backlogMax = start.backlogMax;
+    this.#countedUpTo = cache.history.end;
     cache.watchers.add(this);
+  }
+
+  get scope(): WatchScope {
+    return this.#selection;
+  }
+
+  get isOverflowing(): boolean {
+    if (this.#canWrite || this.#ended) return false;
+    const { history } = this.#cache;
+    this.#backlog = this.#backlog.filter((position) => position >= this.#position);
+    this.#countedUpTo = Math.max(this.#countedUpTo, this.#position);
+    for (; this.#countedUpTo < history.end && this.#backlog.length <= this.#backlogMax; this.#countedUpTo += 1) {
+      const event = history.at(this.#countedUpTo);
+      if (event === undefined || this.#mayWant(event)) this.#backlog.push(this.#countedUpTo);
+    }
+    return this.#backlog.length > this.#backlogMax;
+  }
+
+  /** Without a conversion, which some selections need in order to decide. */
+  #mayWant(event: ChangeEvent): boolean {
+    return this.#isInScope(event) && (this.#selection.prepare !== undefined || this.#typeOf(event) !== undefined);
   }
 
   /** Continues after the connection has drained. */
@@ -234,8 +262,8 @@ export class Watcher implements CacheWatcher {
     this.#end('cutOff');
   }
 
-  terminate(): void {
-    this.#end('terminated');
+  terminate(reason: 'reinitializing' | 'tooSlow'): void {
+    this.#end(reason);
   }
 
   #end(reason: WatchEnd, error?: unknown): void {

@@ -5,7 +5,7 @@ import { isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing, createOrChange } from './loopback-writes.ts';
 
-/** The TTL of an API server's lease: a dead server leaves the endpoints after this time. */
+/** The TTL of an API server's lease: a dead server can leave the endpoints after this time. */
 const LEASE_SECONDS = 15;
 const RENEW_EVERY_MS = 10_000;
 const WITHDRAW_MS_MAX = 1_000;
@@ -41,7 +41,7 @@ export class EndpointReconciler {
 
   /**
    * Rewrites the endpoints as soon as another server's lease expires, not at this server's next renewal, so that
-   * clients are sent to a dead server no longer than its lease lasts.
+   * clients are sent to a dead server no longer than its lease lasts. Upstream does not.
    */
   async followLeases(signal: AbortSignal): Promise<void> {
     const { storage, logger } = this.#server.registry;

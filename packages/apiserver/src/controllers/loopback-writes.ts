@@ -1,15 +1,12 @@
 // Writes that the API server makes itself, where upstream uses its loopback client.
 import { type ApiObject, isAlreadyExists, isNotFound, type Resource } from '@wherry/api';
 import { parseJson } from '@wherry/formats';
-import { groups, type UserInfo } from '../auth/user.ts';
 import type { Registry } from '../registry/context.ts';
 import { apiServerManager } from '../registry/field-tracking.ts';
+import { loopbackUser } from '../registry/own-writes.ts';
 import { createObject } from '../registry/verbs/create.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 import type { ControllerContext } from './context.ts';
-
-/** The user of the API server's own writes. */
-const loopbackUser: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
 
 /** Creates an object in the storage version, with admission and validation. Returns false if it already exists. */
 export async function createIfMissing(
@@ -21,8 +18,8 @@ export async function createIfMissing(
 ): Promise<boolean> {
   const kind = kinds.storedVersion(group, resource);
   const storedKind = kinds.storedKind(group, resource);
-  const namespace = object.metadata?.namespace ?? '';
-  if (storedKind.cache.get(namespace, object.metadata?.name ?? '') !== undefined) {
+  const { namespace = '', name = '' } = object.metadata ?? {};
+  if (storedKind.cache.get(namespace, name) !== undefined) {
     return false;
   }
   try {
@@ -37,6 +34,7 @@ export async function createIfMissing(
       dryRun: false,
       warnings: [],
       managed: apiServerManager,
+      ownContext: registry.ownWrites.contextOfCreate(registry, { kind, storedKind, namespace, name }),
     });
     return true;
   } catch (error) {
@@ -86,12 +84,15 @@ export async function changeExisting(
   change: (object: ApiObject) => ApiObject | 'remove' | undefined,
 ): Promise<void> {
   const storedKind = kinds.storedKind(group, resource);
-  await registry.objects.update(storedKind, namespace, name, { dryRun: false }, (current) => {
-    const next = change(current.object());
-    if (next === undefined) {
-      return { kind: 'keep' };
-    }
-    return next === 'remove' ? { kind: 'remove' } : { kind: 'write', object: next };
+  const write = { kind: kinds.storedVersion(group, resource), storedKind, namespace, name };
+  await registry.objects.update(storedKind, namespace, name, { dryRun: false }, async (current) => {
+    const old = current.object();
+    const next = change(old);
+    if (next === undefined) return { kind: 'keep' };
+    if (next !== 'remove')
+      return { kind: 'write', object: await registry.ownWrites.update(registry, write, old, next) };
+    await registry.ownWrites.remove(registry, write, old);
+    return { kind: 'remove' };
   });
 }
 

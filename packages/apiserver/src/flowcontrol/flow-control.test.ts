@@ -5,6 +5,7 @@ import { groups, type UserInfo } from '../auth/user.ts';
 import { runFlowControlController } from '../controllers/flowcontrol-controller.ts';
 import { parseRequestInfo } from '../request/request-info.ts';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
+import { seatsForWatchers } from './fairness/write-seats.ts';
 import { FlowControl } from './flow-control.ts';
 import type { Permit } from './max-in-flight.ts';
 
@@ -44,7 +45,7 @@ function controlOf(test: TestServer) {
   const clock = new VirtualClock();
   const { reader } = test.server.registry;
   const metrics = createMetrics();
-  const control = new FlowControl({ reader, clock, metrics, seats: 2 });
+  const control = new FlowControl({ estimateWrite: seatsForWatchers, reader, clock, metrics, seats: 2 });
   const info = parseRequestInfo('GET', '/version', new URLSearchParams());
   const enter = async (user: UserInfo, signal = new AbortController().signal): Promise<Permit> =>
     control.enter(user, info, new URLSearchParams(), signal);
@@ -95,6 +96,19 @@ describe('priority and fairness', () => {
     expect(text).toContain(
       'apiserver_flowcontrol_current_inqueue_requests{priority_level="slow",flow_schema="testers"} 0',
     );
+  });
+
+  it('keeps the seats of a write with ten watchers for 5 ms after its response', async () => {
+    await using test = await startTestServer();
+    for (let count = 0; count < 10; count += 1) await test.watch('/api/v1/configmaps?watch=true');
+    const { clock, control } = controlOf(test);
+    const info = parseRequestInfo('POST', '/api/v1/namespaces/default/configmaps', new URLSearchParams());
+    const permit = await control.enter(noxu, info, new URLSearchParams(), new AbortController().signal);
+    permit.leave();
+    const seatsInUse = () => control.levels.byName.get('global-default')?.queues?.seatsInUse;
+    expect(seatsInUse()).toBe(1);
+    await clock.advance(5);
+    expect(seatsInUse()).toBe(0);
   });
 
   it('dumps the waiting requests', async () => {

@@ -10,6 +10,7 @@ import { distinguisherOf, schemaFor } from './fairness/flow-schemas.ts';
 import { configureLevels, type Level, type Levels, lend, noLevels } from './fairness/levels.ts';
 import { listSeats } from './fairness/list-seats.ts';
 import type { QueueSet, Ticket } from './fairness/queue-set.ts';
+import type { EstimateWrite, WorkEstimate } from './fairness/write-seats.ts';
 import { FlowMetrics, type RejectionReason } from './flow-metrics.ts';
 import { type Permit, type RequestLimiter, unlimited } from './max-in-flight.ts';
 
@@ -17,6 +18,7 @@ import { type Permit, type RequestLimiter, unlimited } from './max-in-flight.ts'
 const WAIT_MS_MAX = 15_000;
 /** How often seats are redistributed between levels. */
 const LEND_EVERY_MS = 10_000;
+const writeVerbs = new Set(['create', 'update', 'patch', 'delete']);
 
 export interface FlowControlOptions {
   readonly reader: ObjectReader;
@@ -24,12 +26,10 @@ export interface FlowControlOptions {
   readonly metrics: Metrics;
   /** The server's total: --max-requests-inflight plus --max-mutating-requests-inflight. */
   readonly seats: number;
+  readonly estimateWrite: EstimateWrite;
 }
 
-/**
- * API Priority and Fairness (KEP-1040). Unlike upstream, a write takes no extra seats for the watchers that it
- * notifies, because an event is encoded once for all of them.
- */
+/** API Priority and Fairness (KEP-1040). */
 export class FlowControl implements RequestLimiter {
   readonly #options: FlowControlOptions;
   readonly #metrics: FlowMetrics;
@@ -63,7 +63,7 @@ export class FlowControl implements RequestLimiter {
     const { queues } = level;
     const count = this.#metrics.of(schema, level);
     const nowSeconds = this.#now();
-    const seats = this.#seatsOf(info, query, level);
+    const { seats, lingerMs } = this.#estimate(info, query, level);
     const work = { seats, type: info.verb === 'watch' ? 'watch' : 'regular' } as const;
     if (queues === undefined) {
       count.started(work, 0);
@@ -77,11 +77,12 @@ export class FlowControl implements RequestLimiter {
       nowSeconds,
     );
     this.#recordDemand(level);
-    const leave = () => {
+    const release = () => {
       queues.finish(ticket, this.#now());
       this.#recordDemand(level);
       count.ended(work, this.#now() - startSeconds);
     };
+    const leave = lingerMs === 0 ? release : () => this.#options.clock.setTimer(lingerMs, release);
     const reject = (reason: RejectionReason): Permit => {
       count.rejected(reason, this.#now() - nowSeconds);
       return { ...unlimited, headers, admitted: false };
@@ -141,7 +142,12 @@ export class FlowControl implements RequestLimiter {
     return { cancel };
   }
 
-  #seatsOf({ verb, group, resource, name }: RequestInfo, query: URLSearchParams, { seats }: Level): number {
+  #estimate(info: RequestInfo, query: URLSearchParams, level: Level): WorkEstimate {
+    if (!writeVerbs.has(info.verb)) return { seats: this.#seatsOfRead(info, query, level), lingerMs: 0 };
+    return this.#options.estimateWrite(info, () => this.#options.reader.find(info)?.watchers ?? [], level);
+  }
+
+  #seatsOfRead({ verb, group, resource, name }: RequestInfo, query: URLSearchParams, { seats }: Level): number {
     if (name !== '') return 1;
     const resumes = verb === 'watch' && (query.get('resourceVersion') ?? '0') !== '0';
     if ((verb !== 'list' && verb !== 'watch') || (resumes && query.get('sendInitialEvents') !== 'true')) return 1;

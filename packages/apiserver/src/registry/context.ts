@@ -1,3 +1,4 @@
+import type { ApiObject } from '@wherry/api';
 import type { Clock, FaultRegistry, Logger, Random } from '@wherry/daemon';
 import { type CheckSignature, rfc3339 } from '@wherry/formats';
 import type { StrategyContext } from '@wherry/kinds';
@@ -9,7 +10,7 @@ import type { WatchCache } from '../cache/watch-cache.ts';
 import type { Representation } from '../codecs/negotiate.ts';
 import type { ApiRequest } from '../request/exchange.ts';
 import type { ObjectStore } from '../resources/object-store.ts';
-import type { StoredKind } from '../resources/served-kind.ts';
+import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { ServiceAllocation } from './allocation/service-allocation.ts';
 import type { ConsistencyRules } from './consistency-rules.ts';
@@ -22,6 +23,7 @@ export interface Registry {
   readonly watchCache: WatchCache;
   readonly reader: ObjectReader;
   readonly admission: AdmissionChain;
+  readonly ownWrites: OwnWriteAdmission;
   readonly authorizer: Authorizer;
   readonly allocation: ServiceAllocation;
   readonly endpoints: StoredKind;
@@ -33,6 +35,23 @@ export interface Registry {
   readonly consistency: ConsistencyRules;
   readonly watchMetrics: WatchMetrics;
   readonly disabledGates: ReadonlySet<string> | undefined;
+}
+
+/** The object of a write that the API server makes itself, in its storage version. */
+export interface OwnWrite {
+  readonly kind: ServedKind;
+  readonly storedKind: StoredKind;
+  readonly namespace: string;
+  readonly name: string;
+}
+
+/** See own-writes.ts. A refusal is a StatusError. */
+export interface OwnWriteAdmission {
+  /** Webhooks and policies see a create only if it has a context. */
+  contextOfCreate(registry: Registry, write: OwnWrite): AdmissionContext | undefined;
+  /** @returns the object to write */
+  update(registry: Registry, write: OwnWrite, old: ApiObject, desired: ApiObject): Promise<ApiObject>;
+  remove(registry: Registry, write: OwnWrite, old: ApiObject): Promise<void>;
 }
 
 /** An authorized request on a resource. */

@@ -8,8 +8,6 @@ import type { ListOptions } from './options.ts';
 
 /** The objects that a list, watch or deletecollection selects. */
 export interface EntrySelection extends Selection {
-  /** Set when the field selector requires one name. */
-  readonly name: string | undefined;
   readonly selectsAll: boolean;
 }
 
@@ -37,6 +35,7 @@ export function selectionOf(
   return {
     namespace: storedKind.namespaced && info.namespace !== '' ? info.namespace : undefined,
     name: exactFieldValue(fields, 'metadata.name'),
+    nodeName: exactFieldValue(fields, 'spec.nodeName'),
     matches,
     prepare: converter?.prepare,
     byIdentityOnly,

@@ -1,4 +1,4 @@
-import type { ServedResource } from '@wherry/api';
+import type { GroupResource, ServedResource } from '@wherry/api';
 import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 
@@ -14,6 +14,7 @@ interface Sent {
 /** The metrics of watch events. One event may go to thousands of watchers, so recording it is only an addition. */
 export class WatchMetrics {
   readonly #sizes;
+  readonly #terminated;
   readonly #sent = new Map<string, Sent>();
 
   constructor(metrics: Metrics) {
@@ -23,6 +24,11 @@ export class WatchMetrics {
       'Watch event size distribution in bytes',
       SIZE_BUCKETS,
     );
+    this.#terminated = metrics.counter(
+      'apiserver_terminated_watchers_total',
+      'Counter of watchers closed due to unresponsiveness broken by resource type.',
+      ['group', 'resource'],
+    );
     const labelNames = ['group', 'version', 'resource'];
     const total = metrics.counter('apiserver_watch_events_total', 'Number of events sent in watch clients', labelNames);
     Object.assign(total, {
@@ -31,6 +37,11 @@ export class WatchMetrics {
         for (const { labels, count } of this.#sent.values()) total.inc(labels, count);
       },
     });
+  }
+
+  /** A watcher was closed because it did not keep up. */
+  terminated({ group, resource }: GroupResource): void {
+    this.#terminated.inc({ group, resource });
   }
 
   /** Returns the function to call with the size of each event that a watch on this resource sends. */

@@ -9,7 +9,7 @@ let app: ReturnType<typeof createApp>;
 
 beforeAll(async () => {
   api = await startTestServer({ tokenFile: 'root,root,1,system:masters\nguest,guest,2' });
-  const sender = new ResponseSender(systemClock, new AbortController().signal);
+  const sender = new ResponseSender(systemClock);
   app = createApp({ handle: api.server.handle, sender, logger: silentLogger });
   // Marks the responses that fastify sends itself.
   app.addHook('onSend', async (_request, reply) => void reply.header('x-sent-by', 'fastify'));

@@ -15,6 +15,7 @@ import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
 import { listenOnAll, sharedPort, socketOptions } from './listeners.ts';
 import type { ClientAuthorities } from './peer.ts';
+import { quickShutdown, type Shutdown } from './shutdown.ts';
 import { ResponseSender } from './streams.ts';
 import { serveUpgrade } from './upgrade.ts';
 
@@ -42,17 +43,15 @@ const RESETS_PER_SECOND_MAX = 1_000;
 const CONNECTIONS_MAX = 20_000;
 /** Upstream's idle timeout, which clients that keep connections open rely on. */
 const IDLE_MS_MAX = 90_000;
-/** How long requests may go on at shutdown: half of the time in which a daemon must stop. */
-const GRACE_MS = 5_000;
 const SWEEP_EVERY_MS = 50;
 
 /** HTTP/2 and HTTP/1.1 on one TLS port. */
 export class HttpServer {
   readonly address: AddressInfo;
-  /** Stops accepting connections, ends the watches and gives other requests `GRACE_MS` to finish. */
-  readonly close: () => Promise<void>;
+  /** Stops accepting connections and requests, and waits for those in progress. By default it ends the watches. */
+  readonly close: (shutdown?: Shutdown) => Promise<void>;
 
-  private constructor(address: AddressInfo, close: () => Promise<void>) {
+  private constructor(address: AddressInfo, close: HttpServer['close']) {
     this.address = address;
     this.close = close;
   }
@@ -62,7 +61,7 @@ export class HttpServer {
     const options = { ...given, handle };
     const { authorities, logger } = options;
     const drain = new AbortController();
-    const sender = new ResponseSender(options.clock, drain.signal);
+    const sender = new ResponseSender(options.clock);
     // The HTTP/2 server takes these as properties only, though they are options of Node's HTTP/1.
     const http1 = {
       shouldUpgradeCallback: isUpgrade,
@@ -96,9 +95,10 @@ export class HttpServer {
     const otherAddresses = await Promise.all(others.map((other) => sharedPort(other, address.port)));
     await app.listen(address);
     const closeOthers = await listenOnAll(server, [address, ...otherAddresses], CONNECTIONS_MAX);
-    return new HttpServer(server.address() as AddressInfo, async () => {
+    return new HttpServer(server.address() as AddressInfo, async (shutdown = quickShutdown) => {
       drain.abort(new Error('the server is shutting down'));
-      await awaitConnections(Promise.all([app.close(), closeOthers()]), server, destroy, options);
+      sender.endStreams(shutdown);
+      await awaitConnections(Promise.all([app.close(), closeOthers()]), server, destroy, shutdown.graceMs, options);
     });
   }
 }
@@ -108,6 +108,7 @@ async function awaitConnections(
   closed: Promise<unknown>,
   server: Http2SecureServer,
   destroy: () => Promise<void>,
+  graceMs: number,
   { clock, logger }: ServerOptions,
 ): Promise<void> {
   const sweep = (): void => {
@@ -116,7 +117,7 @@ async function awaitConnections(
     next = clock.setTimer(SWEEP_EVERY_MS, sweep);
   };
   let next = clock.setTimer(SWEEP_EVERY_MS, sweep);
-  const deadline = clock.setTimer(GRACE_MS, () => {
+  const deadline = clock.setTimer(graceMs, () => {
     logger.warn({}, 'closing the connections that outlasted the grace period');
     void destroy();
   });

@@ -6,6 +6,7 @@ import { silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { expect, it, vi } from 'vitest';
 import { startTlsServer } from '../testing/tls-server.ts';
+import { gracefulShutdown } from './shutdown.ts';
 
 async function start(clock = stallFreeClock) {
   const logger = { ...silentLogger, warn: vi.fn() };
@@ -63,4 +64,32 @@ it('closes a silent connection after the grace period', async () => {
   const socket = await accepted(started);
   await Promise.all([started.server.close(), once(socket.resume(), 'close')]);
   expect(started.logger.warn).toHaveBeenCalledWith({}, 'closing the connections that outlasted the grace period');
+});
+
+async function startWithWatch() {
+  const output = Promise.withResolvers();
+  const handle = async () => ({ kind: 'stream', status: 200, headers: {}, run: output.resolve });
+  const { server, tls } = await startTlsServer({ handle });
+  const session = connectHttp2(`https://${tls.host}:${tls.port}`, tls);
+  const watch = session.request({ ':path': '/api/v1/pods?watch=true' });
+  return { server, session, watch, output: await output.promise };
+}
+
+it("with upstream's default, serves an open watch until its client leaves", async () => {
+  const { server, session, watch, output } = await startWithWatch();
+  const onClosed = vi.fn();
+  const closed = server.close(gracefulShutdown(0)).then(onClosed);
+  await once(session, 'goaway');
+  output.write(Buffer.from('later'));
+  expect(String(await once(watch, 'data'))).toBe('later');
+  expect(onClosed).not.toHaveBeenCalled();
+  watch.close();
+  await closed;
+});
+
+it('with a grace period for watches, ends them at 200 a second or faster', async () => {
+  const shutdown = gracefulShutdown(10_000);
+  expect([shutdown.watchIntervalMs(100), shutdown.watchIntervalMs(10_000)]).toEqual([5, 1]);
+  const { server, watch } = await startWithWatch();
+  await Promise.all([server.close(shutdown), once(watch.resume(), 'end')]);
 });

@@ -4,6 +4,7 @@ import { badRequest, requestEntityTooLarge, type StatusError } from '@wherry/api
 import type { Clock } from '@wherry/daemon';
 import { drained } from '../request/drained.ts';
 import type { ChunksResponse, StreamResponse } from '../request/exchange.ts';
+import type { Shutdown } from './shutdown.ts';
 import { WriteBudget } from './write-budget.ts';
 
 /**
@@ -36,18 +37,25 @@ export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
   });
 }
 
-/** Sends response bodies with backpressure, and ends the open watches on shutdown. */
+/** Sends response bodies with backpressure, and keeps the open watches for a shutdown. */
 export class ResponseSender {
+  readonly #clock: Clock;
   readonly #budget: WriteBudget;
   /** A set instead of one abort listener per watch: an AbortSignal scans all its listeners on each add and remove. */
   readonly #streams = new Set<Writable>();
 
-  /** @param drain aborts on shutdown */
-  constructor(clock: Clock, drain: AbortSignal) {
+  constructor(clock: Clock) {
+    this.#clock = clock;
     this.#budget = new WriteBudget(clock);
-    drain.addEventListener('abort', () => {
-      for (const output of this.#streams) output.end();
-    });
+  }
+
+  endStreams(shutdown: Shutdown): void {
+    const intervalMs = shutdown.watchIntervalMs(this.#streams.size);
+    if (intervalMs === undefined) return;
+    for (const [index, output] of [...this.#streams].entries()) {
+      if (intervalMs === 0) output.end();
+      else this.#clock.setTimer(index * intervalMs, () => output.end());
+    }
   }
 
   sendBytes(body: Uint8Array, output: Writable): void {

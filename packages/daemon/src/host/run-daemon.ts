@@ -14,7 +14,7 @@ import type { Logger, LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import { registerBuildInfo, versionInfo } from '../ops/version.ts';
 import type { Random } from '../random/random.ts';
-import { Scope, SHUTDOWN_MS_MAX } from '../scope/scope.ts';
+import { Scope } from '../scope/scope.ts';
 import { collectWhenIdle } from './idle-heap.ts';
 import { createLogger } from './pino-logger.ts';
 import { platformName } from './platform-name.ts';
@@ -117,8 +117,8 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
     ending = true;
     logger.info({ reason, code }, 'stopping');
     setTimeout(
-      () => crash(new Error(`still running ${SHUTDOWN_MS_MAX} ms after the stop request`), 'stop failed'),
-      SHUTDOWN_MS_MAX,
+      () => crash(new Error(`still running ${scope.shutdownMsMax} ms after the stop request`), 'stop failed'),
+      scope.shutdownMsMax,
     ).unref();
     const startedMs = systemClock.monotonicMs();
     void scope.close().then(() => {

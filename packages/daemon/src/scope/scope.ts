@@ -1,6 +1,6 @@
 import type { Logger } from '../logging/logger.ts';
 
-/** Deadline for closing a daemon's scope at a graceful shutdown. */
+/** The usual deadline for closing a daemon's scope at a graceful shutdown. */
 export const SHUTDOWN_MS_MAX = 10_000;
 
 /** The abort reason of a scope that closed normally. */
@@ -19,6 +19,8 @@ export type OnFailure = (name: string, error: unknown) => void;
  * reverse order.
  */
 export class Scope {
+  /** For a daemon's own scope: if `close` takes longer, its host ends the process. */
+  shutdownMsMax = SHUTDOWN_MS_MAX;
   readonly #name: string;
   readonly #logger: Logger;
   readonly #onFailure: OnFailure;

@@ -1,14 +1,28 @@
 import { requestEntityTooLarge } from '@wherry/api';
-import type { Handle, ApiRequest as ServerRequest, StreamResponse } from '@wherry/apiserver';
+import type { Handle, ApiRequest as ServerRequest, Shutdown, StreamResponse } from '@wherry/apiserver';
 import { type ApiRequest, WholeBody } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
 import { ChunkQueue } from '../network/chunk-queue.ts';
 import type { HttpService, Identity } from '../network/http.ts';
 
 /** One reason for all streams, because a stack trace for each is costly. */
 const streamEnded = new Error('the stream has ended');
 
-/** The API server's transport in the simulation. */
-export function apiService(handle: Handle): HttpService {
+/** How often a stopping server looks whether its watches have ended. */
+const SWEEP_EVERY_MS = 250;
+
+/** Waits for the watches that a shutdown leaves open. The others end with the process. */
+export async function awaitWatches(open: ReadonlySet<ChunkQueue>, shutdown: Shutdown, clock: Clock): Promise<void> {
+  if (shutdown.watchIntervalMs(open.size) !== undefined) return;
+  const endMs = clock.monotonicMs() + shutdown.graceMs;
+  while (open.size > 0 && clock.monotonicMs() < endMs) await clock.sleep(SWEEP_EVERY_MS);
+}
+
+/**
+ * The API server's transport in the simulation.
+ * @param open kept equal to the streams in progress
+ */
+export function apiService(handle: Handle, open: Set<ChunkQueue>): HttpService {
   return async (request, caller) => {
     const signal = request.signal ?? new AbortController().signal;
     const response = await handle(serverRequest(request, caller), signal);
@@ -21,7 +35,7 @@ export function apiService(handle: Handle): HttpService {
       case 'chunks':
         return { status, headers, body: pulled(response.chunks) };
       case 'stream':
-        return { status, headers, body: pushed(response, signal) };
+        return { status, headers, body: pushed(response, signal, open) };
       case 'upgrade':
         throw new Error('A simulated connection cannot be upgraded');
     }
@@ -32,11 +46,13 @@ async function* pulled(chunks: Iterable<Uint8Array> | AsyncIterable<Uint8Array>)
   yield* chunks;
 }
 
-function pushed(response: StreamResponse, closed: AbortSignal): ChunkQueue {
+function pushed(response: StreamResponse, closed: AbortSignal, open: Set<ChunkQueue>): ChunkQueue {
   const queue = new ChunkQueue(() => undefined);
+  open.add(queue);
   // As with a socket, the handler's signal also aborts after the handler has ended the stream.
   const over = new AbortController();
   const end = (): void => {
+    open.delete(queue);
     queue.end();
     over.abort(streamEnded);
   };

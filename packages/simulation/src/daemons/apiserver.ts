@@ -1,11 +1,12 @@
 import { type ApiserverPlatform, flags, startApiserver } from '@wherry/apiserver';
 import { parseFlags } from '@wherry/daemon';
 import { auditPolicy, timings } from '@wherry/presets';
+import type { ChunkQueue } from '../network/chunk-queue.ts';
 import { loaded, readFile } from '../process/platform.ts';
 import type { DaemonSpec, SimulatedHost } from '../process/process.ts';
 import { simulatedConnector, storeEndpoints } from '../store/connector.ts';
 import { simulatedOutbound } from './api-outbound.ts';
-import { apiService } from './api-service.ts';
+import { apiService, awaitWatches } from './api-service.ts';
 import { checkSignature } from './check-signature.ts';
 import { keyFiles, tokenKeys } from './keys.ts';
 import { apiserverIp, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
@@ -76,8 +77,15 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     readFile: async (path) => Buffer.from(readFile(host, path)),
     storeConnector: () => simulatedConnector(host),
     async listen({ handle, host: ip, port }) {
-      const close = host.world.network.listen(host, `${ip}:${port}`, apiService(handle));
-      return { address: { port }, close: async () => close() };
+      const watches = new Set<ChunkQueue>();
+      const stopListening = host.world.network.listen(host, `${ip}:${port}`, apiService(handle, watches));
+      return {
+        address: { port },
+        async close(shutdown) {
+          stopListening();
+          if (shutdown !== undefined) await awaitWatches(watches, shutdown, host.clock);
+        },
+      };
     },
     openAuditLog: () => ({ write: (event) => void host.print(JSON.stringify(event)), close: () => undefined }),
     tokenKeys,

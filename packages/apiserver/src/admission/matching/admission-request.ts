@@ -29,7 +29,7 @@ export interface AdmissionRequest {
 const ADMISSION_GROUP = 'admissionregistration.k8s.io';
 
 /**
- * Undefined for requests that webhooks and policies do not see: those on their own configuration, and the server's own.
+ * Undefined for requests that webhooks and policies do not see: those on their own configuration, and those without a context.
  * @param exempt matches the exempt resources of admissionregistration.k8s.io; all by default
  */
 export function admissionRequestOf(attributes: RequestAttributes, exempt = /^/): AdmissionRequest | undefined {

@@ -5,7 +5,7 @@ const BYTES_PER_SEAT = 100_000;
 /** As upstream: lists are streamed, so one never holds more than this in memory. */
 const BYTES_AT_ONCE_MAX = 1_000_000;
 /** The largest fraction of a level's seats that one request may take. */
-const LEVEL_FRACTION_MAX = 0.15;
+export const LEVEL_FRACTION_MAX = 0.15;
 
 /**
  * The seats of a list, by its estimated size.

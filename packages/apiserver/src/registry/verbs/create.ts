@@ -28,6 +28,7 @@ import {
 import { randomSuffix } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
+import type { AdmissionContext } from '../../admission/chain.ts';
 import type { UserInfo } from '../../auth/user.ts';
 import type { Entry } from '../../cache/entry.ts';
 import type { Entries } from '../../managedfields/track-update.ts';
@@ -81,6 +82,8 @@ export interface Creation {
   readonly managed: FieldManager | KnownManagers;
   /** Absent for the API server's own writes. */
   readonly context?: RequestContext;
+  /** Stands for it in the admission of such a write. */
+  readonly ownContext?: AdmissionContext | undefined;
 }
 
 /** managedFields computed by server-side apply. */
@@ -145,8 +148,10 @@ function withoutResourceVersion(object: ApiObject, dryRun: boolean): ApiObject {
   return { ...object, metadata };
 }
 
-const admissionAttributes = ({ storedKind, namespace, user, dryRun, warnings, context }: Creation) =>
-  ({
+function admissionAttributes(creation: Creation) {
+  const { storedKind, namespace, user, dryRun, warnings } = creation;
+  const context = creation.context ?? creation.ownContext;
+  return {
     operation: 'CREATE',
     storedKind,
     subresource: '',
@@ -156,7 +161,8 @@ const admissionAttributes = ({ storedKind, namespace, user, dryRun, warnings, co
     dryRun,
     warnings,
     ...(context !== undefined && { context }),
-  }) as const;
+  } as const;
+}
 
 /**
  * Applies defaults, field tracking and mutating admission. The result has no uid yet, and no name if it is generated.

@@ -16,7 +16,7 @@ import { type EntrySelection, selectionOf } from '../selection.ts';
 /** A watch without timeoutSeconds lasts between this and twice this (upstream's --min-request-timeout). */
 const TIMEOUT_SECONDS_MIN = 1_800;
 
-type Start = WatcherStart | { readonly expired: Status };
+type Start = Omit<WatcherStart, 'backlogMax'> | { readonly expired: Status };
 
 export async function watch(context: StoredContext, bookmarks: Bookmarks): Promise<ApiResponse> {
   const options = withName(parseListOptions(context.query, true), context.info.name);
@@ -86,6 +86,7 @@ function run(
     unsubscribeFaults?.();
     watcher.close();
     bookmarks.remove(watcher);
+    if (reason === 'tooSlow' || reason === 'fellBehind') watchMetrics.terminated(context.storedKind);
     if (reason === 'fellBehind' || reason === 'cutOff') {
       output.write(encoder.error(expired('too old resource version: the watch fell behind the history').status));
     } else if (reason === 'failed') {
@@ -96,7 +97,16 @@ function run(
       output.end();
     }
   };
-  const watcher = new Watcher(cache, selection, encoder, output, start, end, watchMetrics.of(context.kind.resource));
+  const backlogMax = watchCache.slowWatchers.backlogMax(cache, selection);
+  const watcher = new Watcher(
+    cache,
+    selection,
+    encoder,
+    output,
+    { ...start, backlogMax },
+    end,
+    watchMetrics.of(context.kind.resource),
+  );
   const timer = clock.setTimer(seconds * 1000, () => {
     if (options.allowWatchBookmarks) {
       watcher.bookmark(watchCache.revision);
