@@ -106,6 +106,7 @@ scheduler() {
 }
 
 controller_manager() {
+  if [ -e "$credentials/controller-accounts" ]; then set -- --use-service-account-credentials=true "$@"; fi
   program controller-manager \
     --kubeconfig="$credentials/kubeconfig" \
     --bind-address=0.0.0.0 \
@@ -167,6 +168,8 @@ pki() {
   pki=$data/pki
   names='--apiserver-address balancer'
   for name in $apiservers "${WHERRY_ADDRESS:-127.0.0.1}"; do names="$names --apiserver-address $name"; done
+  # Only in a new cluster does each controller get its own ServiceAccount.
+  [ -e "$pki/ca.crt" ] || : >"$data/controller-accounts"
   wherry pki init --name compose --out "$data" $names
   for name in $stores; do
     wherry pki store "$name" --out "$data" --address "$name"
@@ -185,6 +188,7 @@ pki() {
     give "$name" "$unprivileged" "$pki/ca.crt"
   done
   give controller-manager "$unprivileged" "$pki/ca.key" "$pki/sa.key"
+  if [ -e "$data/controller-accounts" ]; then give controller-manager "$unprivileged" "$data/controller-accounts"; fi
   give metrics-server "$unprivileged" "$pki/metrics-server.crt" "$pki/metrics-server.key"
   give balancer "$unprivileged" "$pki/ca.crt"
   cp "$pki/etcd/ca.crt" "$credentials/apiserver/etcd-ca.crt"

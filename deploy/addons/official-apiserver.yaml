@@ -39,7 +39,8 @@ roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: 'system:coredn
 subjects:
   - { apiGroup: rbac.authorization.k8s.io, kind: User, name: 'system:coredns' }
 ---
-# Wherry's controllers share one user, and upstream's roles differ from version to version. That user can already
+# Without --use-service-account-credentials Wherry's controllers share one user, and with it that user still approves
+# kubelets' serving certificates. Upstream's roles differ from version to version, and the user can already
 # request a token of every service account. The binding is removed when Wherry's API server returns.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -23,6 +23,11 @@ export const REQUEST_LIMIT = { qps: 20, burst: 30 };
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
   ...requestLimitFlags(REQUEST_LIMIT),
+  'use-service-account-credentials': {
+    kind: 'boolean',
+    default: false,
+    help: 'let each controller act as its own ServiceAccount in kube-system',
+  },
   'bind-address': {
     kind: 'list',
     default: ['127.0.0.1'],

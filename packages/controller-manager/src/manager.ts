@@ -26,7 +26,12 @@ export interface ManagerOptions
 export function startControllers(manager: ManagerOptions): void {
   const { controllers, clients, ...shared } = manager;
   const factory = new InformerFactory({ ...shared, client: clients.informers() });
-  const base = { ...shared, caches: new Caches(factory), queues: new QueueMetrics(shared.metrics) };
+  const base = {
+    ...shared,
+    managerClient: clients.manager,
+    caches: new Caches(factory),
+    queues: new QueueMetrics(shared.metrics),
+  };
   const served = new ServedResources({ ...base, client: clients.discovery() }, factory);
   for (const [name, start] of controllers) {
     shared.logger.info({ controller: name }, 'starting controller');

@@ -157,7 +157,7 @@ describe('time in which heartbeats cannot reach the controller', () => {
   it('does not count for a node that changes while the read of a Lease hangs', async () => {
     const { send } = world;
     world.send = async (request) => {
-      if (request.path.includes(`${namespace}/leases/`)) await world.clock.sleep(600_000, request.signal);
+      if (request.path.includes(`${namespace}/leases`)) await world.clock.sleep(600_000, request.signal);
       return send(request);
     };
     await renewLeases(120);
@@ -182,13 +182,18 @@ describe('time in which heartbeats cannot reach the controller', () => {
 
   it('is judged by the late node that was heard last, because the Lease of a dead one is never stale', async () => {
     await renewLeases(10, 'b');
-    const before = world.api.reads.length;
+    const { send } = world;
+    const read = [];
+    world.send = (request) => {
+      if (request.path.includes(`${namespace}/leases?`)) read.push(request.path.at(-1));
+      return send(request);
+    };
     await renewLeases(35);
-    expect(world.api.reads.slice(before).map((path) => path.split('/').at(-1))).toEqual(['a', 'a', 'b', 'b', 'b']);
+    expect(read).toEqual(['a', 'a', 'b', 'b', 'b']);
   });
 
   it('is measured with one read in each period, and only while a node is late', async () => {
-    const reads = () => world.api.reads.filter((path) => path.includes(`${namespace}/leases/`));
+    const reads = () => world.api.reads.filter((path) => path.includes(`${namespace}/leases`));
     await renewLeases(60, 'a', 'b');
     expect(reads()).toEqual([]);
     await renewLeases(56);

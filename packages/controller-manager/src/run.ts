@@ -23,9 +23,14 @@ export async function runControllerManager(
   const options = parseOptions(values, readFiles(values, platform), host.disabledGates);
   const parts = bugParts(bugs, values.bug, host.faults);
   const { limit, releasesLease, ...choices } = failureChoices(values, host);
-  const client = platform.connect(values.kubeconfig, { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
+  const connection = { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics };
+  const client = platform.connect(values.kubeconfig, connection);
+  // The API server takes a client certificate before a token, so tokens need connections without one.
+  const anonymous = values['use-service-account-credentials']
+    ? platform.connect(values.kubeconfig, { ...connection, isAnonymous: true })
+    : undefined;
   const throttle = new ClientThrottle(host);
-  const clients = new ControllerClients({ client, throttle, limit });
+  const clients = new ControllerClients({ ...host, client, anonymous, throttle, limit });
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
   leading.set({ name: NAME }, 0);
   await serveSecurePort(values, host, platform, new Health());

@@ -75,3 +75,22 @@ it('--kube-api-qps limits each controller with every mitigation on, and the wait
   expect(await until(() => pods('web').length === 100, 40)).toBeGreaterThan(16);
   expect(logOf(cluster, 'controller-manager-1')).toContain('client-side throttling');
 });
+
+it('a policy that exempts the ServiceAccounts of kube-system stops no controller', async () => {
+  const { client, truth, until, advance, deploy } = await scenario({ hollowNodes: 1 });
+  const metadata = { name: 'only-controllers' };
+  const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }];
+  const expression = "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'";
+  const spec = { matchConstraints: { resourceRules }, validations: [{ expression }] };
+  await client.create(resources.validatingadmissionpolicies, { metadata, spec });
+  const binding = { policyName: metadata.name, validationActions: ['Deny'] };
+  await client.create(resources.validatingadmissionpolicybindings, { metadata, spec: binding });
+  await advance(2);
+  const pod = { metadata: { name: 'own', namespace: 'default' }, spec: template('own', 1).spec };
+  await expect(client.create(resources.pods, pod)).rejects.toThrow('only-controllers');
+  await deploy('web', 1);
+
+  await client.delete(resources.serviceaccounts, 'replicaset-controller', { namespace: 'kube-system' });
+  await deploy('second', 1);
+  await until(() => truth.get('ServiceAccount', 'kube-system/replicaset-controller'));
+});

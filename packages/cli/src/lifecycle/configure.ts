@@ -148,6 +148,7 @@ export async function configure(
     ...(reason === undefined ? {} : { hollowReason: reason }),
     profile: flags.profile ?? recorded?.profile ?? 'upstream',
     ...failures,
+    ...(recorded === undefined || recorded.controllerAccounts ? { controllerAccounts: true } : {}),
     ...(faultInjection ? { faultInjection } : {}),
     ...(bugs.length === 0 ? {} : { bugs }),
     ...(disabled.length === 0 ? {} : { disabled }),

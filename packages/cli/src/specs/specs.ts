@@ -130,6 +130,7 @@ function controllerManager(
       ...served.flags,
       '--leader-elect=true',
       '--controllers=*,bootstrapsigner,tokencleaner',
+      ...(config.controllerAccounts ? ['--use-service-account-credentials=true'] : []),
       '--allocate-node-cidrs=true',
       `--cluster-cidr=${clusterCidrFlag(config)}`,
       ...(config.ipv6 === undefined

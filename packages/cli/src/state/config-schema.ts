@@ -138,6 +138,7 @@ const schema: JSONSchemaType<
     hollowReason: { type: 'string', nullable: true },
     profile: { type: 'string', enum: ['upstream', 'fast'] },
     secretsEncryption: { type: 'boolean', nullable: true },
+    controllerAccounts: { type: 'boolean', nullable: true },
     faultInjection: { type: 'boolean', nullable: true },
     failures: { type: 'string', enum: ['upstream', 'mitigated'], nullable: true },
     mitigations: { type: 'array', items: { type: 'string' }, nullable: true },

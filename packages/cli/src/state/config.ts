@@ -47,6 +47,8 @@ export interface ClusterConfig extends FailureSettings {
   readonly verticalPodAutoscaler?: boolean;
   /** Whether Secrets are encrypted at rest; see docs/operate/encryption.md. */
   readonly secretsEncryption?: boolean;
+  /** Whether each controller acts as its own ServiceAccount. The first `up` sets it; absent in clusters of 0.2. */
+  readonly controllerAccounts?: boolean;
   /** Daemon flags that override those that `up` generates. */
   readonly extraFlags?: ExtraFlags;
   /** The address that the API listens on in addition to loopback and the nodes' bridge. Absent: all addresses. */

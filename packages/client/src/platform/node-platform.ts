@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { type Host, startOpsServer } from '@wherry/daemon';
+import { omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { readConnection } from '../kubeconfig/read-connection.ts';
@@ -11,8 +12,10 @@ export function nodePlatform({ scope, faults, logger }: Host): Platform {
     hostname: hostname(),
     callerOf,
     readFile: (path) => readFileSync(path),
-    connect(kubeconfig, { metrics, ...options }) {
-      const client = createClient({ ...readConnection(kubeconfig), faults, ...options }, metrics);
+    connect(kubeconfig, { metrics, isAnonymous, ...options }) {
+      const read = readConnection(kubeconfig);
+      const connection = isAnonymous === true ? omit(read, 'cert', 'key', 'token', 'headers') : read;
+      const client = createClient({ ...connection, faults, ...options }, metrics);
       scope.onClose(() => client.close());
       return client;
     },

@@ -5,6 +5,8 @@ import type { ApiClient } from '../api/api-client.ts';
 export interface ConnectOptions {
   readonly userAgent: string;
   readonly connectionsMax?: number;
+  /** Leaves out the kubeconfig's credentials, for requests that bring their own token. */
+  readonly isAnonymous?: boolean;
   /** The registry that counts its requests. */
   readonly metrics?: Metrics;
 }

@@ -6,23 +6,39 @@ export const DURATION_BUCKETS = [0.005, 0.025, 0.1, 0.25, 0.5, 1, 2, 4, 8, 15, 3
 
 export const isWatch = ({ path }: ApiRequest): boolean => /[?&]watch=/.test(path);
 
+interface RequestMetrics {
+  readonly requests: QuickCounter;
+  readonly duration: QuickHistogram;
+}
+
+/** The transports that count in one registry share its metrics. */
+const registered = new WeakMap<Metrics['registry'], RequestMetrics>();
+
+function metricsOf({ registry }: Metrics): RequestMetrics {
+  const known = registered.get(registry) ?? {
+    requests: new QuickCounter(
+      registry,
+      'rest_client_requests_total',
+      'Number of HTTP requests, partitioned by status code, method, and host.',
+    ),
+    duration: new QuickHistogram(
+      registry,
+      'rest_client_request_duration_seconds',
+      'Request latency in seconds. Broken down by verb, and host.',
+      DURATION_BUCKETS,
+    ),
+  };
+  registered.set(registry, known);
+  return known;
+}
+
 /**
- * Counts requests in client-go's `rest_client_*` metrics. Call it at most once per registry.
+ * Counts requests in client-go's `rest_client_*` metrics.
  * @param clock measures the time until a response's headers, except for watches
  */
 export function countedTransport(transport: Transport, server: string, metrics: Metrics, clock?: Clock): Transport {
   const { host } = new URL(server);
-  const requests = new QuickCounter(
-    metrics.registry,
-    'rest_client_requests_total',
-    'Number of HTTP requests, partitioned by status code, method, and host.',
-  );
-  const duration = new QuickHistogram(
-    metrics.registry,
-    'rest_client_request_duration_seconds',
-    'Request latency in seconds. Broken down by verb, and host.',
-    DURATION_BUCKETS,
-  );
+  const { requests, duration } = metricsOf(metrics);
   const counts = new Map<string, Count>();
   const durations = new Map<string, Observer>();
   return {

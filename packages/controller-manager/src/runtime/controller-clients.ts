@@ -1,49 +1,73 @@
-// Upstream: k8s.io/controller-manager/pkg/clientbuilder, and the calls of NewClient in cmd/kube-controller-manager/app.
+// Upstream: k8s.io/controller-manager/pkg/clientbuilder.
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
+import { getOrInsert } from '@wherry/formats';
+import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
+import { accountOf } from './accounts.ts';
 
 export const USER_AGENT = 'kube-controller-manager';
 
 /** Upstream gives discovery this limit whatever the flags say. */
 const DISCOVERY_LIMIT: RequestLimit = { qps: 20, burst: 200 };
 
-export interface ControllerClientsOptions {
-  /** The manager's own connections and identity. */
-  readonly client: ApiClient;
+export interface ControllerClientsOptions extends AccountTokenOptions {
+  /** Connections without the manager's credentials. With them, each controller acts as its own ServiceAccount. */
+  readonly anonymous?: ApiClient | undefined;
   readonly throttle: ClientThrottle;
   /** The limit of each client; undefined for none. */
   readonly limit: RequestLimit | undefined;
 }
 
-/** Gives each controller a client with its own user agent and limit, so that a busy one delays no other. */
+/** Gives each controller a client with its own identity, user agent and limit, so that a busy one delays no other. */
 export class ControllerClients {
   readonly #options: ControllerClientsOptions;
+  /** The client for tokens and for the few requests that no controller's role allows. */
+  readonly manager: ApiClient;
+  readonly #tokens = new Map<string, AccountToken>();
 
   constructor(options: ControllerClientsOptions) {
     this.#options = options;
+    this.manager = options.throttle.limited(options.client, options.limit);
   }
 
   /** The client of the informers, which all controllers share. */
   informers(): ApiClient {
-    return this.#named('shared-informers', this.#options.limit);
+    return this.#options.throttle.limited(this.#asManager('shared-informers'), this.#options.limit);
   }
 
   discovery(): ApiClient {
-    return this.#named('controller-discovery', this.#options.limit && DISCOVERY_LIMIT);
+    const { throttle, limit } = this.#options;
+    return throttle.limited(this.#asManager('controller-discovery'), limit && DISCOVERY_LIMIT);
   }
 
   /** @param controller its name in `--controllers` */
   of(controller: string): ApiClient {
-    const { limit } = this.#options;
-    return this.#named(controller, limit && limitOf(controller, limit));
+    const { anonymous, throttle, limit } = this.#options;
+    const account = accountOf(controller);
+    const client =
+      anonymous === undefined || account === undefined
+        ? this.#asManager(account ?? 'tokens-controller')
+        : this.#asAccount(anonymous, account);
+    return throttle.limited(client, limit && limitOf(controller, limit));
   }
 
-  #named(name: string, limit: RequestLimit | undefined): ApiClient {
-    const { client, throttle } = this.#options;
-    const headers = { 'user-agent': `${USER_AGENT}/${name}` };
-    const named = client.intercepted((request, send) =>
-      send({ ...request, headers: { ...request.headers, ...headers } }),
+  #asManager(name: string): ApiClient {
+    const userAgent = `${USER_AGENT}/${name}`;
+    return this.#options.client.intercepted((request, send) =>
+      send({ ...request, headers: { ...request.headers, 'user-agent': userAgent } }),
     );
-    return throttle.limited(named, limit);
+  }
+
+  #asAccount(anonymous: ApiClient, account: string): ApiClient {
+    const userAgent = `${USER_AGENT}/system:serviceaccount:${ACCOUNTS_NAMESPACE}:${account}`;
+    const options = { ...this.#options, client: this.manager };
+    const tokens = getOrInsert(this.#tokens, account, () => new AccountToken(account, options));
+    return anonymous.intercepted(async (request, send) => {
+      const token = await tokens.get();
+      const headers = { ...request.headers, 'user-agent': userAgent, authorization: `Bearer ${token}` };
+      const response = await send({ ...request, headers });
+      if (response.status === 401) tokens.discard(token);
+      return response;
+    });
   }
 }
 

@@ -8,7 +8,10 @@ import type { Options } from './options.ts';
 
 /** What a reconcile can use. */
 export interface SyncContext {
+  /** The controller's own, which may have no more rights than upstream's role for that controller. */
   readonly client: ApiClient;
+  /** Acts as the manager, for what upstream's controllers do not do. */
+  readonly managerClient: ApiClient;
   readonly caches: Caches;
   readonly clock: Clock;
   readonly random: Random;

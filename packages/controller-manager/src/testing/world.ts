@@ -127,7 +127,7 @@ export class World {
     const client = new ApiClient(this.#crashingTransport());
     const throttle = new ClientThrottle({ clock: this.clock, logger });
     startControllers({
-      clients: new ControllerClients({ client, throttle, limit: undefined }),
+      clients: new ControllerClients({ client, clock: this.clock, logger, scope, throttle, limit: undefined }),
       retryRate: undefined,
       discountsOutages: true,
       clock: this.clock,

@@ -46,6 +46,7 @@ export function controllerManagerSpecs(
     args: [
       '--kubeconfig=controller-manager.conf',
       '--controllers=*,bootstrapsigner,tokencleaner',
+      '--use-service-account-credentials=true',
       '--root-ca-file=ca.crt',
       '--service-account-private-key-file=sa.key',
       '--cluster-signing-cert-file=ca.crt',

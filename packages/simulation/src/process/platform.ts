@@ -10,8 +10,8 @@ export function simulatedPlatform(host: SimulatedHost, server: string, identity:
   return {
     hostname: host.machine,
     readFile: (path) => Buffer.from(readFile(host, path)),
-    connect(_kubeconfig, { userAgent, metrics }) {
-      const transport = simulatedTransport(host, server, identity, userAgent);
+    connect(_kubeconfig, { userAgent, metrics, isAnonymous }) {
+      const transport = simulatedTransport(host, server, isAnonymous ? undefined : identity, userAgent);
       return new ApiClient(
         metrics === undefined ? transport : countedTransport(transport, `https://${server}`, metrics, host.clock),
       );
@@ -26,7 +26,7 @@ export function simulatedPlatform(host: SimulatedHost, server: string, identity:
 export function simulatedTransport(
   host: SimulatedHost,
   server: string,
-  identity: Identity,
+  identity: Identity | undefined,
   userAgent: string,
 ): Transport {
   const { world } = host;

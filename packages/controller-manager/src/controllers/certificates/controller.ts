@@ -4,6 +4,7 @@ import {
   type CertificateSigningRequest,
   type CertificateSigningRequestCondition,
   type CertificateSigningRequestStatus,
+  groupVersion,
   ignoreErrors,
   isNotFound,
   resources,
@@ -179,9 +180,16 @@ async function writeStatus(
   status: CertificateSigningRequestStatus,
   why: string,
 ): Promise<void> {
-  await sync.update(resources.certificatesigningrequests, { ...request, status }, `update-${subresource}`, {
-    subresource,
-  });
+  const { client, managerClient } = sync.context;
+  // Upstream approves no serving certificates, so the controller's role does not allow it. The manager's user may.
+  const writer = subresource === 'approval' && request.spec.signerName === KUBELET_SERVING ? managerClient : client;
+  const resource = resources.certificatesigningrequests;
+  const body = { apiVersion: groupVersion(resource), kind: resource.kind, ...request, status };
+  sync.wrote(
+    resource,
+    `update-${subresource}`,
+    await writer.update(resource, body, { subresource, signal: sync.signal }),
+  );
   sync.logPlan([request], why);
 }
 

@@ -16,6 +16,7 @@ import {
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
+import { outageMs } from '../../clients/outage-discount.ts';
 import { PodControl } from '../../clients/pod-control.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
@@ -23,7 +24,6 @@ import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { type Health, observe } from './health.ts';
-import { outageMs } from './outage-discount.ts';
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, withEviction } from './plan.ts';
 import { assessZones, type TokenBucket, takeToken, type Zones } from './zones.ts';
 

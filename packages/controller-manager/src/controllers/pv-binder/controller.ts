@@ -128,14 +128,17 @@ class PvBinder {
     switch (plan.kind) {
       case 'bind':
         return this.#bind(sync, claim, plan.volume);
-      case 'assign-class':
-        await sync.patch(persistentvolumeclaims, claim, plan.kind, { spec: { storageClassName: plan.storageClass } });
+      case 'assign-class': {
+        const spec = { ...claim.spec, storageClassName: plan.storageClass };
+        await sync.update(persistentvolumeclaims, { ...claim, spec }, plan.kind);
         return;
+      }
       case 'provision': {
         const annotations = provisionerAnnotations(claim, plan.provisioner);
         this.#recordEvent(persistentvolumeclaims, claim, plan.event);
         if (annotations === undefined) return;
-        await sync.patch(persistentvolumeclaims, claim, plan.kind, { metadata: { annotations } });
+        const metadata = { ...claim.metadata, annotations: { ...claim.metadata.annotations, ...annotations } };
+        await sync.update(persistentvolumeclaims, { ...claim, metadata }, plan.kind);
         return;
       }
       case 'wait':

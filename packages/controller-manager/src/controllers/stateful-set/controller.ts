@@ -73,8 +73,8 @@ async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Prom
     return workload.writeStatus({ ...status, collisionCount: (status.collisionCount ?? 0) + 1 });
   }
   await forEachConcurrently(plan.claimOwners, ({ claim, ownerReferences }) => {
-    const patch = { metadata: { resourceVersion: claim.metadata?.resourceVersion, ownerReferences } };
-    return sync.patch(resources.persistentvolumeclaims, claim, 'set-owner', patch).catch(ignoreErrors(isNotFound));
+    const owned = { ...claim, metadata: { ...claim.metadata, ownerReferences } };
+    return sync.update(resources.persistentvolumeclaims, owned, 'set-owner').catch(ignoreErrors(isNotFound));
   });
   for (const name of plan.claimConflicts) {
     // "manging" is upstream's spelling.

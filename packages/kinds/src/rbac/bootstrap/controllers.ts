@@ -253,8 +253,9 @@ export const controllerBindings: readonly ClusterRoleBinding[] = controllers.map
 );
 
 /**
- * By default all of Wherry's controllers run as system:kube-controller-manager. Upstream's role for that user does not
- * cover their work, so the user is also bound to each controller's role, in bindings that can be removed one by one.
+ * Without --use-service-account-credentials, all controllers run as system:kube-controller-manager. Upstream's role for
+ * that user does not cover their work, so it is also bound to each controller's role, in bindings that can be removed
+ * one by one.
  */
 export const sharedIdentityBindings: readonly ClusterRoleBinding[] = [
   ...controllers.map((name) =>

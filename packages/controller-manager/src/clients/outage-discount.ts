@@ -1,9 +1,8 @@
 // The mitigation `discount-outage`. Upstream's grace periods run on while no heartbeat can reach the controller, so an
 // outage of the API server, or a watch that is slow to come back after it, makes healthy nodes NotReady.
 import { type Lease, resources, type Stored } from '@wherry/api';
-import { unlessNotFound } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import type { ControllerContext } from '../../runtime/context.ts';
+import type { ControllerContext } from '../runtime/context.ts';
 
 /** What the discount needs to know of the monitor. */
 export interface Monitored {
@@ -20,7 +19,7 @@ export interface Monitored {
  * the whole monitor period if the read fails or shows that the cache is stale.
  */
 export async function outageMs(
-  { client, clock, options }: ControllerContext,
+  { managerClient, clock, options }: ControllerContext,
   logger: Logger,
   monitored: Monitored,
   signal: AbortSignal,
@@ -29,7 +28,10 @@ export async function outageMs(
   const node = lateNode(monitored.probedMs, startedMs - options.nodeMonitorGracePeriodMs / 2);
   if (node === undefined) return 0;
   try {
-    const live = await unlessNotFound(client.get(resources.leases, node, { namespace: 'kube-node-lease', signal }));
+    // Neither this controller's role nor the manager's allows a GET of the Lease, but the manager may list.
+    const selection = { namespace: 'kube-node-lease', fieldSelector: `metadata.name=${node}`, signal };
+    const { items } = await managerClient.list(resources.leases, selection);
+    const live = items.find(({ metadata }) => metadata.name === node);
     const isCurrent = live?.metadata.resourceVersion === monitored.cachedLease(node)?.metadata.resourceVersion;
     if (isCurrent) return clock.monotonicMs() - startedMs;
     logger.info({ node }, 'the Lease cache is stale, extending the grace periods of nodes');
