@@ -160,7 +160,12 @@ const full: Queue = [
     packages: ['etcd-server', 'etcd-client'],
     needsKubectl: true,
   },
-  { name: 'official', ...among('integration', ['official-programs']), packages: ['etcd-server'], needsKubectl: true },
+  {
+    name: 'official',
+    ...among('integration', ['official-programs']),
+    packages: ['etcd-server', 'etcd-client'],
+    needsKubectl: true,
+  },
   { name: 'logind', ...among('integration', ['node-shutdown']), packages: ['dbus', 'systemd', 'python3-dbusmock'] },
   { name: 'with-cluster', packages: ['python3-kubernetes', 'openssl'] },
   {

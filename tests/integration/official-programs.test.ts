@@ -16,6 +16,7 @@ describe.skipIf(program === undefined)('wherry up --official all', () => {
 
   beforeAll(async () => {
     await ensureProgram('etcd', 'etcd-server');
+    await ensureProgram('etcdctl', 'etcd-client');
     await cluster.up();
   }, 400_000);
   afterAll(async () => {
@@ -42,10 +43,16 @@ describe.skipIf(program === undefined)('wherry up --official all', () => {
     await cluster.kubectlOk(['delete', 'namespace', 'shop', '--timeout=120s']);
   }, 400_000);
 
-  test('a snapshot of etcd names its revision', async () => {
-    const save = ['store', 'snapshot', 'save', join(cluster.home, 'etcd.db'), '--name', cluster.name];
-    expect(await cluster.wherryOk(save)).toMatch(/^Saved revision [1-9]/);
-  });
+  test('a snapshot of etcd names its revision, and is restored', async () => {
+    const file = [join(cluster.home, 'etcd.db'), '--name', cluster.name];
+    await cluster.kubectlOk(['create', 'configmap', 'before']);
+    expect(await cluster.wherryOk(['store', 'snapshot', 'save', ...file])).toMatch(/^Saved revision [1-9]/);
+    await cluster.kubectlOk(['create', 'configmap', 'after']);
+    await cluster.wherryOk(['store', 'snapshot', 'restore', ...file, '--restart'], { timeoutMs: 300_000 });
+    const names = await cluster.kubectlOk(['get', 'configmaps', '-o', 'name']);
+    expect(names).toContain('configmap/before');
+    expect(names).not.toContain('configmap/after');
+  }, 400_000);
 
   test('the lab records the election after the leader of etcd is killed', async () => {
     const { stdout, stderr } = await cluster.wherry(

@@ -9,6 +9,8 @@ test.each([
   [slowDisk, ['etcd'], 0, '"slow-disk" on the official etcd'],
   [slowDisk, ['apiserver'], 0, undefined],
   [{ run: 'store recover --yes' }, ['etcd'], 0, "works on Wherry's store only"],
+  [{ until: { run: 'store recover', matches: 'alone' } }, ['etcd'], 0, "works on Wherry's store only"],
+  [{ run: 'store snapshot restore a.db' }, ['etcd'], 0, undefined],
   [{ fault: 'kill', target: 'store', for: '1m' }, ['etcd'], 1000, undefined],
   [partition, ['controller-manager'], 0, undefined],
   [partition, ['controller-manager'], 1000, 'takes root'],

@@ -9,7 +9,6 @@ import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { down } from '../lifecycle/down.ts';
 import { up } from '../lifecycle/up.ts';
-import { refuseOnOfficialEtcd } from '../official/refusals.ts';
 import { storeSpecs } from '../specs/server-specs.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';
@@ -19,19 +18,7 @@ import { withLock } from '../state/lock.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { ENCRYPTED_VALUE, keysOfBackup, restoreBackupKeys } from './backup-keys.ts';
 import { operate } from './operate.ts';
-
-interface Target {
-  readonly initialCluster: string;
-  readonly initialClusterToken: string;
-  readonly members: readonly { readonly name: string; readonly dataDir: string }[];
-}
-
-interface Restored {
-  readonly revision: number;
-  readonly keys: number;
-  /** The names of the encryption keys of its values. */
-  readonly matches: readonly string[];
-}
+import { type Restored, type RestoreTarget, restoreWithEtcd } from './restore-etcd.ts';
 
 /** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
@@ -45,17 +32,18 @@ function restoreInto(
   context: Context,
   file: string,
   flags: RestoreFlags,
-  target: Target,
-  settings: FailureSettings,
+  target: RestoreTarget,
+  settings: FailureSettings & Pick<ClusterConfig, 'official'>,
 ): Promise<Restored> {
-  return operate<Restored>(context, {
-    kind: 'snapshotRestore',
+  const request = {
     file: resolve(file),
     skipHashCheck: flags.skipHashCheck === true,
     bumpRevisions: flags.bumpRevision ?? defaultRevisionBump(settings),
-    valuePattern: ENCRYPTED_VALUE,
     ...target,
-  });
+  };
+  const etcd = settings.official?.etcd;
+  if (etcd !== undefined) return restoreWithEtcd(context, etcd.path, request);
+  return operate<Restored>(context, { kind: 'snapshotRestore', ...request, valuePattern: ENCRYPTED_VALUE });
 }
 
 /** Nothing is stopped or renamed until every member's new data is on disk. */
@@ -68,7 +56,6 @@ async function restoreCluster(
   const { terminal, clock } = context;
   await finishDataSwitch(layout);
   const { etcd, storeMembers: _, ...config } = requireConfig(layout);
-  refuseOnOfficialEtcd(config, 'snapshot restore');
   const user = etcd === undefined ? 'store' : 'apiserver';
   const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === user && state !== 'gone');
   if (isRunning && flags.restart !== true)
@@ -111,7 +98,7 @@ async function restoreCluster(
   terminal.out(`Cluster "${layout.name}" is up`);
 }
 
-function clusterTarget(config: ClusterConfig, layout: ClusterLayout): Target {
+function clusterTarget(config: ClusterConfig, layout: ClusterLayout): RestoreTarget {
   const stores = storeSpecs(config, layout);
   const [first] = stores;
   if (first === undefined) throw new Failure(`Cluster "${layout.name}" has no store on this machine`);
@@ -122,7 +109,7 @@ function clusterTarget(config: ClusterConfig, layout: ClusterLayout): Target {
   };
 }
 
-function memberTarget(flags: RestoreFlags): Target {
+function memberTarget(flags: RestoreFlags): RestoreTarget {
   const { dataDir, member, initialCluster, initialClusterToken } = flags;
   if (dataDir === undefined || member === undefined || initialCluster === undefined) {
     throw new Failure('With --data-dir give --member and --initial-cluster too: they are part of what is restored');

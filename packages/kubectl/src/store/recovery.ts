@@ -78,7 +78,7 @@ export function reportRecovery({ terminal, commandFor }: StoreSite, slots: reado
 export function reportRestore(
   terminal: Terminal,
   file: string,
-  { revision, keys }: { readonly revision: number; readonly keys: number },
+  { revision, keys }: { readonly revision: number; readonly keys?: number },
 ): void {
-  terminal.out(`Restored ${keys} keys from ${file}, the store continues at revision ${revision}`);
+  terminal.out(`Restored ${keys ?? 'all'} keys from ${file}, the store continues at revision ${revision}`);
 }

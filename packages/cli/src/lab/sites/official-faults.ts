@@ -38,8 +38,12 @@ export function checkOfficialExperiment(
 ): void {
   for (const step of allSteps(steps)) {
     if (step.kind === 'fault') checkOfficialFault(host, step.request, official);
-    const command = step.kind === 'run' ? /^store (recover|snapshot restore)/.exec(step.command)?.[0] : undefined;
-    if (command !== undefined && official.includes('etcd'))
-      throw new Failure(`Cannot run ${name} on the official etcd: "wherry ${command}" works on Wherry's store only`);
+    if (commandOf(step).startsWith('store recover') && official.includes('etcd'))
+      throw new Failure(`Cannot run ${name} on the official etcd: "wherry store recover" works on Wherry's store only`);
   }
+}
+
+function commandOf(step: Experiment['steps'][number]): string {
+  if (step.kind === 'run') return step.command;
+  return 'condition' in step && 'run' in step.condition ? step.condition.run : '';
 }

@@ -1,0 +1,84 @@
+// `wherry store snapshot restore` for a cluster with `--official etcd`, whose data directories only etcd's tools can write.
+import { createReadStream, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { findSystemProgram, isExecutable } from '@wherry/daemon';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { runProgram } from '../host/run-program.ts';
+import { ENCRYPTED_VALUE } from './backup-keys.ts';
+
+/** The members that a backup is restored into. */
+export interface RestoreTarget {
+  readonly initialCluster: string;
+  readonly initialClusterToken: string;
+  readonly members: readonly { readonly name: string; readonly dataDir: string }[];
+}
+
+export interface RestoreRequest extends RestoreTarget {
+  readonly file: string;
+  readonly skipHashCheck: boolean;
+  readonly bumpRevisions: number;
+}
+
+export interface Restored {
+  readonly revision: number;
+  /** etcd's tools do not count them. */
+  readonly keys?: number;
+  /** The names of the encryption keys of its values. */
+  readonly matches: readonly string[];
+}
+
+/** Longer than the start of an encrypted value, which may lie across two chunks of the file. */
+const OVERLAP_CHARACTERS = 400;
+
+/**
+ * @param etcd the path of the cluster's etcd
+ * @throws Failure without etcdutl or etcdctl, or with the tool's output
+ */
+export async function restoreWithEtcd(context: Context, etcd: string, request: RestoreRequest): Promise<Restored> {
+  const { file, initialCluster, initialClusterToken, members, skipHashCheck, bumpRevisions } = request;
+  const tool = findTool(context, etcd);
+  const snapshot = (...args: readonly string[]) => runProgram(tool, ['snapshot', ...args], context);
+  for (const { name, dataDir } of members) {
+    const peerUrls = initialCluster.split(',').flatMap((entry) => {
+      const [member, url = ''] = entry.split('=');
+      return member === name ? [url] : [];
+    });
+    await snapshot(
+      'restore',
+      file,
+      `--name=${name}`,
+      `--data-dir=${dataDir}`,
+      `--initial-cluster=${initialCluster}`,
+      `--initial-cluster-token=${initialClusterToken}`,
+      `--initial-advertise-peer-urls=${peerUrls.join()}`,
+      ...(skipHashCheck ? ['--skip-hash-check'] : []),
+      ...(bumpRevisions > 0 ? [`--bump-revision=${bumpRevisions}`, '--mark-compacted'] : []),
+    );
+  }
+  const { revision } = JSON.parse(await snapshot('status', file, '--write-out=json')) as { readonly revision: number };
+  return { revision: revision + bumpRevisions, matches: await encryptionKeysIn(file) };
+}
+
+/** etcdutl exists since etcd 3.5, and etcdctl restores until 3.6. One beside the cluster's etcd has its version. */
+function findTool({ environment }: Context, etcd: string): string {
+  const names = ['etcdutl', 'etcdctl'];
+  const beside = [dirname(realpathSync(etcd)), dirname(etcd)].flatMap((folder) =>
+    names.map((name) => join(folder, name)),
+  );
+  const found = beside.find(isExecutable) ?? names.flatMap((name) => findSystemProgram(name, environment) ?? [])[0];
+  if (found !== undefined) return found;
+  throw new Failure(`Cannot restore the data of etcd: there is no etcdutl or etcdctl beside ${etcd} or on PATH`);
+}
+
+/** etcd keeps each value in one piece, so the file can be searched without reading its format. */
+async function encryptionKeysIn(file: string): Promise<readonly string[]> {
+  const pattern = new RegExp(ENCRYPTED_VALUE.replace('^', ''), 'g');
+  const names = new Set<string>();
+  let text = '';
+  for await (const chunk of createReadStream(file, 'latin1')) {
+    text = text.slice(-OVERLAP_CHARACTERS) + chunk;
+    for (const [, name = ''] of text.matchAll(pattern)) names.add(name);
+  }
+  return [...names];
+}
