@@ -31,29 +31,29 @@ export function factRows(runs: readonly (Facts | undefined)[]): readonly FactRow
 /** Whether it is the verdict of a step or of an expectation, and not an observation. */
 export const isVerdict = ({ fact }: Pick<FactRow, 'fact'>): boolean => /^(step|expectation): /.test(fact);
 
-/** A run against the runs of the official programs. */
+/** Wherry's runs of an experiment against those of the official programs. */
 export interface Agreement {
-  /** How many facts the official runs agree on, and this run has too. */
+  /** How many facts both sides have, with the same answer in all runs of a side. */
   readonly compared: number;
   readonly differences: readonly { readonly fact: string; readonly official: boolean }[];
-  /** The facts on which the official runs do not agree. They do not count. */
+  /** The facts that chance decides: the runs of one side do not agree on them. They do not count. */
   readonly unsteady: readonly string[];
 }
 
-/** @param official at least one run */
-export function agreement(official: readonly Facts[], own: Facts): Agreement {
-  const rows = factRows([own, ...official]).map(({ fact, values: [value = null, ...others] }) => ({
+export function agreement(official: readonly Facts[], own: readonly Facts[]): Agreement {
+  // A run that ended earlier says nothing about a step.
+  const answers = (values: FactRow['values']) => [...new Set(values.filter((value) => value !== null))];
+  const rows = factRows([...official, ...own]).map(({ fact, values }) => ({
     fact,
-    value,
-    // An official run that ended earlier says nothing about a step.
-    answers: [...new Set(others.filter((other) => other !== null))],
+    theirs: answers(values.slice(0, official.length)),
+    ours: answers(values.slice(official.length)),
   }));
-  const compared = rows.filter(({ value, answers }) => value !== null && answers.length === 1);
+  const compared = rows.filter(({ theirs, ours }) => theirs.length === 1 && ours.length === 1);
   return {
     compared: compared.length,
     differences: compared
-      .filter(({ value, answers }) => value !== answers[0])
-      .map(({ fact, value }) => ({ fact, official: !value })),
-    unsteady: rows.filter(({ answers }) => answers.length > 1).map(({ fact }) => fact),
+      .filter(({ theirs, ours }) => theirs[0] !== ours[0])
+      .map(({ fact, theirs }) => ({ fact, official: theirs.includes(true) })),
+    unsteady: rows.filter(({ theirs, ours }) => theirs.length > 1 || ours.length > 1).map(({ fact }) => fact),
   };
 }

@@ -51,19 +51,23 @@ test.each([
   expect(factsOf({ ...record, events }).observed).toEqual(observed);
 });
 
-test('a fact counts only if the official runs agree on it', () => {
+test('a fact counts only if the runs of each side agree on it', () => {
   const run = (observed, steps) => ({ observed, steps, expectations: {} });
   const official = [
     run(['a write hung', 'scheduler exited'], { first: true, second: true, third: true }),
     run(['a write hung'], { first: true, second: true }),
   ];
-  expect(agreement(official, run(['a read got 429'], { first: true, second: false }))).toEqual({
+  const own = [
+    run(['a read got 429', 'a write got 504'], { first: true, second: false }),
+    run(['a read got 429'], { first: true, second: false }),
+  ];
+  expect(agreement(official, own)).toEqual({
     compared: 6,
     differences: [
       { fact: 'a read got 429', official: false },
       { fact: 'a write hung', official: true },
       { fact: 'step: second', official: true },
     ],
-    unsteady: ['scheduler exited'],
+    unsteady: ['a write got 504', 'scheduler exited'],
   });
 });
