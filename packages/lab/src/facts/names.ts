@@ -3,6 +3,7 @@
 export const WRITE_HUNG = 'a write hung';
 export const WATCH_ENDED = 'a watch ended';
 export const WATCH_EXPIRED = 'a watch got 410';
+export const REVISION_WENT_BACK = 'the resourceVersion went back';
 
 /** `write` and `read` are requests of the background load, and `client` is one of a `clients` step. */
 export type Sender = 'write' | 'read' | 'client';
@@ -20,6 +21,7 @@ export const FACT_PATTERN = `^(${[
   WRITE_HUNG,
   WATCH_ENDED,
   WATCH_EXPIRED,
+  REVISION_WENT_BACK,
   'a (write|read|client) got [45]\\d\\d',
   `(${daemonKinds}) (exited|was restarted)`,
   '(scheduler|controller-manager|kubelet) listed again',

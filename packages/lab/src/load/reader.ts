@@ -21,6 +21,8 @@ export interface ReaderOptions {
   /** @default 40 */
   readonly everyMs?: number;
   readonly pace?: Pace;
+  /** Called for each entry of `stepsBack`. */
+  readonly onStepBack?: () => void;
 }
 
 /** Reads the object that the writer is updating, alternating get and list, and records the answers in the history. */
@@ -75,7 +77,10 @@ export class Reader {
       const list = await client.list(resources.configmaps, { ...options, fieldSelector: `metadata.name=${name}` });
       this.lists += 1;
       const revision = BigInt(list.metadata?.resourceVersion ?? '0');
-      if (revision < earlier) this.stepsBack.push(`a list at ${revision} came after one at ${earlier}`);
+      if (revision < earlier) {
+        this.stepsBack.push(`a list at ${revision} came after one at ${earlier}`);
+        this.#options.onStepBack?.();
+      }
       if (revision > this.#revision) this.#revision = revision;
       return list.items[0];
     } catch (error) {

@@ -25,3 +25,11 @@ test('a daemon has crashed if an error is its last word, and no fault or command
   expect(found('gone', outage('corrupt-disk', 'store-1'))).toEqual([]);
   expect(found('gone', outage('kill', 'store-1', 'wherry daemon kill store-1'))).toEqual([]);
 });
+
+test('a daemon that is restarted has crashed only if an error came before its exit', () => {
+  const logged = (text, isError) => ({ lane: 'scheduler-1', kind: 'problem', text, isError });
+  const found = (state, before) =>
+    crashes([{ name: 'scheduler-1', state }], [], [before, logged('exited by itself', true)]);
+  expect(found('gone', logged('stopped'))).toEqual([]);
+  expect(found('running', logged('binding failed', true))).toEqual(['scheduler-1 exited: binding failed']);
+});

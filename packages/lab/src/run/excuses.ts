@@ -30,7 +30,13 @@ export function knowsOwnWrites(
   return (atMs) => !doubts.some(({ fromMs, toMs }) => atMs >= fromMs && atMs <= toMs + DOUBT_MS);
 }
 
-/** The daemons that an error ended, although no fault broke their disk and no command stopped them. */
+/** Logged for a daemon that will be restarted after a back-off, whether it has crashed or has stopped in order. */
+const EXITED = 'exited by itself';
+
+/**
+ * The daemons that an error ended, although no fault broke their disk and no command stopped them. One that stops in
+ * order, as after a lost Lease, has not crashed.
+ */
 export function crashes(
   membersAtEnd: readonly Member[],
   outages: readonly Outage[],
@@ -41,8 +47,12 @@ export function crashes(
     .flatMap(({ members }) => members);
   return membersAtEnd.flatMap(({ name, state }) => {
     const own = excused.includes(name) ? [] : events.filter(({ lane, kind }) => lane === name && kind !== 'request');
-    const last = state === 'gone' ? own.at(-1) : undefined;
-    const fatal = own.find((event) => event.isError && (event === last || /^(uncaught|unhandled) /.test(event.text)));
+    const isLastWord = (index: number) =>
+      index === own.length - 1 ? state === 'gone' : own[index + 1]?.text === EXITED;
+    const fatal = own.find(
+      ({ isError, text }, index) =>
+        isError && text !== EXITED && (isLastWord(index) || /^(uncaught|unhandled) /.test(text)),
+    );
     return fatal === undefined
       ? []
       : `${name} exited: ${[fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ')}`;

@@ -1,4 +1,4 @@
-import { resources } from '@wherry/api';
+import { type ApiObject, resources } from '@wherry/api';
 import { ApiClient, type Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { overlaps } from '../checks/container-runs.ts';
@@ -8,9 +8,9 @@ import { misplacedPods } from '../checks/placement.ts';
 import { podProblems } from '../checks/pod-rules.ts';
 import { hashProblems } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
-import { withoutReplays } from '../checks/watch-history.ts';
+import { type WatchHistory, withoutReplays } from '../checks/watch-history.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import { WATCH_ENDED, WATCH_EXPIRED } from '../facts/names.ts';
+import { REVISION_WENT_BACK, WATCH_ENDED, WATCH_EXPIRED } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
 import { observedTransport } from '../facts/observed-transport.ts';
 import { History } from '../load/history.ts';
@@ -32,11 +32,14 @@ export const NAMESPACE = 'wherry-lab';
 const WRITE_MS = 100;
 const READ_MS = 200;
 const WHILE_HEALTHY = 'while the control plane was known to be healthy';
+const REWOUND = 'a restore took the revision back';
 const NO_STORE = 'the store is out of reach';
 
 interface Circumstances {
-  /** Whether 410 is a right answer to a watch of pods: after a restore, or if API servers start without a history. */
-  readonly podsMayExpire: boolean;
+  /** The store is restored from a backup during the run. */
+  readonly forgets: boolean;
+  /** As in Kubernetes, an API server starts without a history, and a restore may take the revision back. */
+  readonly failsAsUpstream: boolean;
   readonly observations: Observations;
   readonly pace: Pace;
 }
@@ -56,6 +59,8 @@ export class InvariantChecker {
   readonly watchers: Watchers;
   readonly #podWriter: PodWriter;
   readonly #pace: Pace;
+  readonly #observations: Observations;
+  readonly #revisionMayGoBack: boolean;
   readonly #history: History;
   readonly #client: ApiClient;
   /** The client of the background load, whose answers are observed. */
@@ -71,9 +76,11 @@ export class InvariantChecker {
     cluster: ExperimentCluster,
     transport: Transport,
     clock: Clock,
-    { podsMayExpire, observations, pace }: Circumstances,
+    { forgets, failsAsUpstream, observations, pace }: Circumstances,
   ) {
     this.#pace = pace;
+    this.#observations = observations;
+    this.#revisionMayGoBack = forgets && failsAsUpstream;
     this.#cluster = cluster;
     this.#clock = clock;
     this.#client = new ApiClient(transport);
@@ -89,7 +96,7 @@ export class InvariantChecker {
       pace,
     });
     this.#podWriter = new PodWriter(this.#client, clock, NAMESPACE);
-    this.watchers = new Watchers(this.#client, clock, NAMESPACE, podsMayExpire);
+    this.watchers = new Watchers(this.#client, clock, NAMESPACE, forgets || failsAsUpstream);
     this.watchers.pods.onBreak = (isExpired) => {
       observations.note(WATCH_ENDED);
       if (isExpired) observations.note(WATCH_EXPIRED);
@@ -106,6 +113,7 @@ export class InvariantChecker {
       readers: this.#readers,
       pace: this.#pace,
       everyMs: READ_MS,
+      onStepBack: () => this.#observations.note(REVISION_WENT_BACK),
     };
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#loadClient }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
@@ -135,10 +143,16 @@ export class InvariantChecker {
   async invariants({ startedMs, events, outages, visits, forgotten }: Happened): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { writer, watchers } = this;
-    const watched = await watchers.check(this.#cluster);
-    const pods = withoutReplays(watchers.pods.events);
-    const nodes = withoutReplays(watchers.nodes.events);
-    const replicaSets = withoutReplays(watchers.replicaSets.events);
+    const stepsBack = this.#readers.flatMap((reader) => reader.stepsBack);
+    // Every watcher then misses changes, so only what the lab's watchers saw before the restore is judged.
+    const rewoundMs = this.#revisionMayGoBack && stepsBack.length > 0 ? forgotten?.fromMs : undefined;
+    const rewound = rewoundMs === undefined ? undefined : { problems: [], unchecked: REWOUND };
+    const watched = rewound ?? (await watchers.check(this.#cluster));
+    const seenBy = <T extends ApiObject>(watcher: WatchHistory<T>) =>
+      withoutReplays(watcher.events).filter(({ atMs }) => rewoundMs === undefined || atMs < rewoundMs);
+    const pods = seenBy(watchers.pods);
+    const nodes = seenBy(watchers.nodes);
+    const replicaSets = seenBy(watchers.replicaSets);
     const members = await this.#cluster.members();
     const [managerKnows, schedulerKnows] = [
       knowsOwnWrites('controller-manager', outages, events, startedMs),
@@ -171,12 +185,16 @@ export class InvariantChecker {
         isForgotten: (name) => forgotten !== undefined && writer.touches(name, forgotten),
       })),
       'one-leader-per-term': finding(duplicateLeaders(events), hasLeader, hasStore ? 'no member led' : NO_STORE),
-      'same-history': hasStore ? await this.#compareMembers() : { problems: [], unchecked: NO_STORE },
-      'monotonic-resource-version': finding(
-        this.#readers.flatMap(({ stepsBack }) => stepsBack),
-        this.#readers.some(({ lists }) => lists > 1),
-        'fewer than two lists were answered',
-      ),
+      'same-history': hasStore
+        ? await this.#compareMembers(rewound ? 0n : (this.#readers[0]?.revision ?? 0n))
+        : { problems: [], unchecked: NO_STORE },
+      'monotonic-resource-version':
+        rewound ??
+        finding(
+          stepsBack,
+          this.#readers.some(({ lists }) => lists > 1),
+          'fewer than two lists were answered',
+        ),
       'ordered-watch': watched,
       'one-node-per-pod': finding(aroundRestore(pods, forgotten).flatMap(podProblems), isBound, 'no pod was bound'),
       'one-pod-per-name': finding(overlaps(runs), runs.length > 0, 'no containers to look at'),
@@ -195,7 +213,7 @@ export class InvariantChecker {
     });
   }
 
-  async #compareMembers(): Promise<Finding> {
+  async #compareMembers(readRevision: bigint): Promise<Finding> {
     const { storeHashes } = this.#cluster;
     if (storeHashes === undefined) return { problems: [], unchecked: NO_STORE };
     let answered = 0;
@@ -204,7 +222,7 @@ export class InvariantChecker {
       answered = hashes.length;
       return hashes;
     };
-    const problems = await hashProblems(fetchHashes, this.#readers[0]?.revision ?? 0n, this.#clock);
+    const problems = await hashProblems(fetchHashes, readRevision, this.#clock);
     return finding(problems, answered > 1, 'there is no second member to compare with');
   }
 }

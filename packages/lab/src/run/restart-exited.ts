@@ -5,7 +5,8 @@ import type { LabCluster, Member } from '../cluster/lab-cluster.ts';
 const EXIT_DELAY_MS = 3_000;
 
 /**
- * Restarts the daemons that exited during an experiment, such as a store member whose disk failed.
+ * Restarts the daemons that exited during an experiment, such as a store member whose disk failed. One that waits for its
+ * restart after a back-off, as in `upstream` mode, is left to that.
  * @param before the members before the experiment
  */
 export async function restartExitedDaemons(
@@ -14,6 +15,7 @@ export async function restartExitedDaemons(
   clock: Clock,
 ): Promise<void> {
   await clock.sleep(EXIT_DELAY_MS);
-  const exited = new Set((await cluster.members()).filter(({ state }) => state === 'gone').map(({ name }) => name));
+  const gone = (await cluster.members()).filter(({ state, backingOff }) => state === 'gone' && backingOff !== true);
+  const exited = new Set(gone.map(({ name }) => name));
   for (const { name, state } of before) if (state === 'running' && exited.has(name)) await cluster.start(name);
 }

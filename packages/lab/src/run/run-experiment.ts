@@ -80,13 +80,14 @@ class Run {
     const client = new ApiClient(transport);
     this.#client = client;
     const { clock, cluster, isOfficial = false, failures, slowsDown = false } = options;
-    const podsMayExpire = experiment.allowDataLoss !== undefined || isOfficial || failures === 'upstream';
+    const forgets = experiment.allowDataLoss !== undefined;
+    const failsAsUpstream = isOfficial || failures === 'upstream';
     const pace = new Pace(clock, () => slowsDown && !this.#measuresWrites());
     // While something is amiss, a simulation has the full load too.
     const observations = new Observations(clock, () => pace.quicken());
     this.#observations = observations;
     this.#absences = new AbsenceObserver(() => cluster.daemons?.() ?? [], clock);
-    this.#checker = new InvariantChecker(cluster, transport, clock, { podsMayExpire, observations, pace });
+    this.#checker = new InvariantChecker(cluster, transport, clock, { forgets, failsAsUpstream, observations, pace });
     this.#recorder = new Recorder(cluster);
     this.#runner = new StepRunner({
       ...options,
