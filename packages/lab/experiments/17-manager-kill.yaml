@@ -3,7 +3,7 @@ description: |
   Of two controller-managers, one leads and the other is a standby. The leader renews a Lease every two seconds. When it
   dies, the standby takes over once the Lease expires. Until then nothing is reconciled: a Deployment created now gets
   its pods later.
-cluster: { stores: 1, controllerManagers: 2 }
+cluster: { stores: 1, controllerManagers: 2, failures: upstream }
 steps:
   - until: { leader: controller-manager }
   - wait: [1s, 2s]
@@ -22,6 +22,8 @@ steps:
     name: led
   - until: { object: serviceaccounts/made-meanwhile/default, exists: true }
     name: reconciled
+  - until: { fact: controller-manager listed again, since: killed }
+    note: a standby has no caches, so the new leader begins with a list of everything
   - delete: namespaces/made-meanwhile
   - until: { object: namespaces/made-meanwhile, exists: false }
 expect:
@@ -36,6 +38,6 @@ expect:
   - name: until objects created in the meantime are reconciled
     from: killed
     to: reconciled
-    atMost: { upstream: 30s, fast: 17s }
-    upstream: right after the standby leads
+    atMost: { upstream: 40s, fast: 20s }
+    upstream: some seconds after the standby leads, when its caches are filled
     source: https://kubernetes.io/docs/concepts/architecture/leases/

@@ -1,9 +1,9 @@
 title: The leading controller-manager cannot reach the API
 description: |
-  The leader is healthy but cannot renew its Lease. It must stop before the Lease expires, so it gives up at its renew
-  deadline and restarts as a candidate; upstream's program exits instead. The standby takes over only after that, so
-  there are never two leaders.
-cluster: { controllerManagers: 2 }
+  The leader is healthy but cannot renew its Lease. It must stop before the Lease expires, so it exits at its renew
+  deadline, with "leaderelection lost". The standby takes over only after that, so there are never two leaders. The
+  process that exited is restarted ten seconds later, as a kubelet would restart its static pod, and stands by.
+cluster: { controllerManagers: 2, failures: upstream }
 steps:
   - until: { leader: controller-manager }
   - wait: [1s, 2s]
@@ -16,13 +16,17 @@ steps:
   - until: { leader: controller-manager, changed: true }
     name: led
   - stop: cut
+  - until: { fact: controller-manager was restarted }
+    note: its count of restarts is the trace that a slow API server or store leaves
+  - until: { fact: controller-manager listed again, since: cut }
+    note: the new leader fills its caches
 expect:
   - name: until the leader gives up
     from: cut
     to: resigned
     atLeast: { upstream: 7s, fast: 2s }
     atMost: { upstream: 14s, fast: 8s }
-    upstream: after 10 s (renew deadline)
+    upstream: 10 s (the renew deadline) after the next renewal was due
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
   - name: until the standby leads
     from: cut

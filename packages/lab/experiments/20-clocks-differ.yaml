@@ -2,8 +2,8 @@ title: A standby's clock is an hour ahead, and then runs too fast
 description: |
   A Lease states its duration, and a standby measures it on its own clock from when it last saw a renewal. Clock skew
   therefore does not matter, but clock rate does: at ten times the speed, a 15-second Lease seems to expire after 1.5
-  seconds, and the standby takes over from a healthy leader.
-cluster: { schedulers: 2 }
+  seconds, and the standby takes over from a healthy leader. That one leads on until its renew deadline, and exits.
+cluster: { schedulers: 2, failures: upstream }
 steps:
   - until: { leader: scheduler }
   - fault: clock
@@ -20,9 +20,12 @@ steps:
     rate: 10
     for: 60s
     name: fast
-  - until: { leader: scheduler, changed: true }
+  - until: { run: status, matches: 'scheduler-1 .* yes .*\nscheduler-2 .* yes ' }
     name: deposed
+    note: two leaders
   - stop: fast
+  - until: { fact: scheduler was restarted }
+  - until: { leader: scheduler, changed: true }
 expect:
   - name: until the standby with the fast clock leads
     from: fast

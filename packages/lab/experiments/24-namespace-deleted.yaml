@@ -2,6 +2,7 @@ title: A namespace with fifty Services is deleted
 description: |
   Deleting a namespace deletes everything in it: pods first, then the rest. Its finalizer keeps the namespace
   Terminating until it is empty. A deletion cannot be undone except from a backup (see the experiment backup-restored).
+cluster: { failures: upstream }
 steps:
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-doomed } }

@@ -4,6 +4,7 @@ description: |
   corrupt the label after validation. The controller then creates a pod, does not count it as its own, and creates more,
   doubling each batch. Every component works as designed while the cluster fills up. A ResourceQuota stops it, and so
   does deleting the ReplicaSet.
+cluster: { failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1
@@ -34,5 +35,5 @@ expect:
     from: asked
     to: drowned
     atMost: 60s
-    upstream: as fast as the controller's rate limit allows
+    upstream: as fast as the controller's request limit allows, which is 30 at once and then 20 a second
     source: https://arxiv.org/abs/2404.11169

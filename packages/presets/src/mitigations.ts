@@ -100,13 +100,13 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'quick-reconnect',
     daemons: apiClients,
-    experiment: 'apiservers-restart',
+    experiment: 'slow-reconnect',
     what: 'informers try again within seconds',
   },
   {
     name: 'no-request-limit',
     daemons: apiClients,
-    experiment: 'endless-pods',
+    experiment: 'request-limit',
     what: 'clients do not limit their own requests',
   },
   {
@@ -118,7 +118,7 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'release-lease',
     daemons: ['controller-manager'],
-    experiment: 'manager-kill',
+    experiment: 'leaders-restarted',
     what: 'a stopping leader releases its Lease',
   },
   {
@@ -130,7 +130,7 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'discount-outage',
     daemons: ['controller-manager'],
-    experiment: 'most-nodes-gone',
+    experiment: 'slow-reconnect',
     what: 'an API outage does not count against nodes',
   },
   // Nodes, Services and DNS.
