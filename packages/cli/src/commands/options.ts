@@ -24,7 +24,7 @@ export function clusterCommand(
 export const officialOptions = (): readonly [Option, Option] => [
   new Option(
     '--official <components>',
-    "run upstream's programs in the place of Wherry's: some of scheduler,controller-manager,apiserver,etcd, or all, or none",
+    "run upstream's programs in the place of Wherry's: some of scheduler,controller-manager,apiserver,etcd, or all of these, or none; also kubelet, on containerd",
   ).argParser((value, earlier: string | undefined) => (earlier === undefined ? value : `${earlier},${value}`)),
   new Option(
     '--official-dir <folder>',

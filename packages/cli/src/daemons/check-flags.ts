@@ -12,6 +12,8 @@ import { daemonEnvironment, daemonProgram } from './start.ts';
  * @throws Failure with its errors
  */
 export async function tryFlags(context: Context, { kind, flags, official }: DaemonSpec): Promise<readonly string[]> {
+  // The script that starts it is not written yet. It reports a wrong flag at its start.
+  if (official !== undefined && kind === 'kubelet') return [];
   const args = official ? [...flags, '--version'] : [await daemonProgram(context, kind), ...flags, '--check-flags'];
   try {
     const { stdout } = await promisify(execFile)(official?.path ?? context.node, args, {

@@ -189,6 +189,7 @@ async function start(
   await runUp(quiet, layout.name, {
     ...cluster,
     ...withoutUndefined({ official, officialDir, yes }),
+    ...(chosenComponents(official).includes('kubelet') && { runtime: 'containerd' }),
     profile,
     mitigation: cluster.mitigations,
     bug,

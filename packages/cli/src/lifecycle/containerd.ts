@@ -5,14 +5,17 @@ import { dirname, join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { architectureOf, type ImageSource, sandboxImage } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
+import { timings } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { missingCapabilities } from '../engine/capabilities.ts';
 import { runtimeWrapper } from '../engine/runtime-wrapper.ts';
 import { runProgram } from '../host/run-program.ts';
 import { endContainers, ensureNodeImages, waitForContainerd } from '../nodes/containerd.ts';
 import { containerdConfigFiles } from '../specs/containerd.ts';
+import { officialKubeletFiles } from '../specs/official-kubelet.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetwork } from '../state/config.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
+import { cniFolderWith } from './node-programs.ts';
 import { removeFolder } from './remove-folder.ts';
 
 /** containerd's limit for a socket's path, less the ".ttrpc" of its second socket. */
@@ -22,13 +25,21 @@ const SOCKET_BYTES_MAX = 104 - 6;
 export async function writeContainerdFiles(layout: ClusterLayout, config: ClusterConfig): Promise<void> {
   const missing = missingCapabilities(readFileSync('/proc/self/status', 'utf8'));
   const runc = missing.length === 0 ? undefined : runtimeWrapper(missing);
+  const program = config.official?.kubelet?.path;
+  const plugins = program === undefined ? undefined : cniFolderWith('ptp');
   for (const [index, node] of nodeNames(config).entries()) {
     const { socket } = containerdFiles(layout, node);
     if (Buffer.byteLength(socket) > SOCKET_BYTES_MAX)
       throw new Failure(
         `Cannot start containerd: ${socket} is too long for a socket. Use a shorter WHERRY_HOME or --name`,
       );
-    for (const [path, text] of containerdConfigFiles(layout, node, nodeAddresses(config, index)[0] ?? '', runc)) {
+    const files = [
+      ...containerdConfigFiles(layout, node, nodeAddresses(config, index)[0] ?? '', runc, plugins),
+      ...(program === undefined
+        ? []
+        : officialKubeletFiles(config, layout, node, { program, timings: timings[config.profile].kubelet })),
+    ];
+    for (const [path, text] of files) {
       if (existsSync(path) && readFileSync(path, 'utf8') === text) continue;
       await mkdir(dirname(path), { recursive: true });
       await writeAtomically(path, text, text.startsWith('#!') ? 0o700 : 0o600);

@@ -20,14 +20,18 @@ export async function ensureNodePrograms(
   if (cni !== 'none' && nodeNetwork(config) === undefined)
     throw new Failure(`Cannot use --cni ${cni}: no node of cluster "${config.name}" runs containers`);
   const lacks = (program: string) => findSystemProgram(program, context.environment) === undefined;
-  const hasPlugin = ['/opt/cni/bin', '/usr/lib/cni'].some((folder) => existsSync(join(folder, cni)));
+  const plugin = config.official?.kubelet === undefined ? cni : 'ptp';
   const usesIpvs = nodeNetwork(config) !== undefined && config.extraFlags?.['proxy']?.['proxy-mode'] === 'ipvs';
   const packages = [
     ...(usesIpvs && lacks('ipvsadm') ? ['ipvsadm'] : []),
     ...(config.runtime === 'containerd' && ['containerd', 'ctr'].some(lacks) ? ['containerd'] : []),
-    ...(cni === 'none' || hasPlugin ? [] : ['containernetworking-plugins']),
+    ...(plugin === 'none' || cniFolderWith(plugin) !== undefined ? [] : ['containernetworking-plugins']),
   ];
   if (packages.length > 0) await installPackages(context, packages, install);
+}
+
+export function cniFolderWith(plugin: string): string | undefined {
+  return ['/opt/cni/bin', '/usr/lib/cni'].find((folder) => existsSync(join(folder, plugin)));
 }
 
 /** Writes or removes the sample configuration. The kubelets give host-local their pod CIDRs as `ipRanges`. */

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { chosenComponents } from '../state/official.ts';
 import { findOfficialPrograms } from './find-programs.ts';
 import { checkOfficialFlags } from './refusals.ts';
 
@@ -44,7 +45,7 @@ test('micromamba installs from conda-forge alone, once, and only after a yes', a
 });
 
 test.each([
-  [{ official: 'kubelet' }, '', '--official has no "kubelet"'],
+  [{ official: 'proxy' }, '', '--official has no "proxy"'],
   [{ official: 'scheduler' }, '', 'Cannot find kube-scheduler: install micromamba'],
   [{ official: 'etcd', officialDir: join(root, 'absent') }, '', 'there is no such folder'],
   [{ official: 'etcd' }, etcd('3.3.9'), '3.4 or newer'],
@@ -60,4 +61,13 @@ test.each([
   [{ official: 'scheduler' }, { official: { etcd: {} } }, "from etcd to Wherry's store"],
 ])('%j cannot work on %j', (flags, recorded, message) => {
   expect(() => checkOfficialFlags(flags, recorded)).toThrow(message);
+});
+
+test('"all" leaves the kubelet out, which needs containerd and a new cluster', () => {
+  expect(chosenComponents('all')).not.toContain('kubelet');
+  expect(chosenComponents('all,kubelet')).toContain('kubelet');
+  expect(() => checkOfficialFlags({ official: 'kubelet' }, undefined)).toThrow('add --runtime containerd');
+  checkOfficialFlags({ official: 'kubelet', runtime: 'containerd' }, undefined);
+  const recorded = { name: 'a', nodes: 1, runtime: 'containerd' };
+  expect(() => checkOfficialFlags({ official: 'kubelet' }, recorded)).toThrow('Cannot swap the kubelets');
 });

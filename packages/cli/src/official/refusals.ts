@@ -25,6 +25,7 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
         `Cannot switch on the mitigation ${name}: it is in Wherry's ${daemons.join(' and ')}, which --official replaces`,
       );
   }
+  checkKubelet(components.includes('kubelet'), flags, recorded);
   const hasEtcd = components.includes('etcd');
   if (hasEtcd && (flags.etcdServers ?? recorded?.etcd) !== undefined)
     throw new Failure(
@@ -37,6 +38,17 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
   throw new Failure(
     `Cannot move cluster "${recorded.name}" from ${from} to ${to}: neither reads the other's data directory, so nothing was changed. ${advice} --official, or use another --name`,
   );
+}
+
+function checkKubelet(isOfficial: boolean, flags: UpFlags, recorded: ClusterConfig | undefined): void {
+  if (isOfficial && (flags.runtime ?? recorded?.runtime) !== 'containerd')
+    throw new Failure(
+      'Cannot run the official kubelet without a CRI runtime: add --runtime containerd to a new cluster',
+    );
+  if (recorded !== undefined && recorded.nodes > 0 && isOfficial !== (recorded.official?.kubelet !== undefined))
+    throw new Failure(
+      `Cannot swap the kubelets of cluster "${recorded.name}": neither takes over the other's containers, so nothing was changed. Use another --name`,
+    );
 }
 
 /**

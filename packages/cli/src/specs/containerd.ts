@@ -24,16 +24,21 @@ export function containerdSpec(layout: ClusterLayout, node: string, address: str
 /**
  * The files that containerd reads, by path.
  * @param runc a script to run in place of runc, if this machine needs one
+ * @param plugins the folder of CNI plugins, if containerd connects the pods; upstream's kubelet leaves that to it
  */
 export function containerdConfigFiles(
   layout: ClusterLayout,
   node: string,
   address: string,
   runc: string | undefined,
+  plugins?: string,
 ): ReadonlyMap<string, string> {
   const { folder, config, socket, state } = containerdFiles(layout, node);
   const at = (path: string): string => JSON.stringify(join(folder, path));
   const cri = 'plugins."io.containerd.grpc.v1.cri"';
+  const byKubelet = `bin_dir = ${at('bin')}\nconf_dir = ${at('net.d')}`;
+  // containerd fills in the template when the kubelet tells it the node's pod CIDRs.
+  const byContainerd = `bin_dir = ${JSON.stringify(plugins)}\nconf_dir = ${at('pods.d')}\nconf_template = ${at('pods.template')}`;
   const toml = `# Written by "wherry up".
 version = 2
 root = ${at('root')}
@@ -58,8 +63,7 @@ restrict_oom_score_adj = ${runc !== undefined}
 [${cri}.registry]
 config_path = ${JSON.stringify(join(folder, '..', 'certs.d'))}
 [${cri}.cni]
-bin_dir = ${at('bin')}
-conf_dir = ${at('net.d')}
+${plugins === undefined ? byKubelet : byContainerd}
 [${cri}.containerd.runtimes.runc]
 runtime_type = "io.containerd.runc.v2"
 [${cri}.containerd.runtimes.runc.options]
@@ -75,9 +79,29 @@ BinaryName = ${runc === undefined ? '"runc"' : at('bin/runc')}
       plugin(':', `{"address":"${PLACEHOLDER_ADDRESS}/32","version":"4","interface":0}`),
     ],
     [join(folder, 'bin', 'loopback'), plugin('nsenter --net="$CNI_NETNS" ip link set lo up', '')],
+    ...(plugins === undefined ? [] : [[join(folder, 'pods.template'), podNetwork(join(state, 'addresses'))] as const]),
     ...(runc === undefined ? [] : [[join(folder, 'bin', 'runc'), runc] as const]),
   ]);
 }
+
+/** Other nodes' pods are reached through the host, which has a route to each pod CIDR. */
+const podNetwork = (dataDir: string): string => `{
+  "cniVersion": "1.0.0",
+  "name": "pods",
+  "plugins": [
+    {
+      "type": "ptp",
+      "ipam": {
+        "type": "host-local",
+        "dataDir": ${JSON.stringify(dataDir)},
+        "ranges": [{{range $i, $cidr := .PodCIDRRanges}}{{if $i}}, {{end}}[{"subnet": "{{$cidr}}"}]{{end}}],
+        "routes": [{{range $i, $route := .Routes}}{{if $i}}, {{end}}{"dst": "{{$route}}"}{{end}}]
+      }
+    },
+    { "type": "portmap", "capabilities": { "portMappings": true } }
+  ]
+}
+`;
 
 const plugin = (onAdd: string, ips: string): string => `#!/bin/sh -e
 # Written by "wherry up". containerd needs a CNI plugin, but the kubelet connects the pods.

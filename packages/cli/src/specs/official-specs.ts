@@ -5,6 +5,7 @@ import { withFlags } from '../state/extra-flags.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { chosenComponents, componentOfKind, type OfficialComponent } from '../state/official.ts';
 import { LOOPBACK } from './addresses.ts';
+import { officialKubelet } from './official-kubelet.ts';
 
 /** Flags of Wherry's daemons that upstream does not have, or has only for cloud providers. */
 const ownFlags =
@@ -25,6 +26,7 @@ export function withOfficialProgram(
   const component = componentOfKind(spec.kind, chosenComponents(undefined, config.official));
   const official = component && config.official?.[component];
   if (component === undefined || official === undefined) return [spec];
+  if (component === 'kubelet') return [officialKubelet(spec, official, layout)];
   const flags = spec.flags.filter((flag) => !ownFlags.test(flag));
   const probe = component === 'etcd' ? { path: '/health' } : { scheme: 'https' as const };
   const replaced = withFlags(

@@ -11,6 +11,7 @@ export const officialComponents = {
     program: 'kube-controller-manager',
     conda: 'kubernetes-server=1.34.3',
   },
+  kubelet: { kind: 'kubelet', program: 'kubelet', conda: 'kubernetes-node=1.34.3' },
 } as const satisfies Readonly<Record<string, { kind: DaemonKind; program: string; conda: string }>>;
 
 export type OfficialComponent = keyof typeof officialComponents;
@@ -20,7 +21,7 @@ const components = Object.keys(officialComponents) as readonly OfficialComponent
 export type OfficialPrograms = { readonly [Component in OfficialComponent]?: NonNullable<DaemonSpec['official']> };
 
 export interface OfficialFlags {
-  /** Components separated by commas, `all` or `none`. */
+  /** Components separated by commas, or `none`. `all` is the control plane, without the kubelet. */
   readonly official?: string;
   readonly officialDir?: string;
 }
@@ -39,7 +40,9 @@ export function chosenComponents(
   const unknown = names.find((name) => name !== 'all' && !Object.hasOwn(officialComponents, name));
   if (unknown !== undefined)
     throw new Failure(`--official has no "${unknown}": name some of ${components.join(',')}, or all, or none`);
-  return components.filter((component) => names.includes(component) || names.includes('all'));
+  return components.filter(
+    (component) => names.includes(component) || (names.includes('all') && component !== 'kubelet'),
+  );
 }
 
 /** The component that replaces this kind of daemon, if it is among these. */

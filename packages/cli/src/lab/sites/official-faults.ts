@@ -18,8 +18,12 @@ export function checkOfficialFault(
 ): void {
   const component = targets
     .flatMap((target) => target.split(','))
-    .map((name) => componentOfKind(name.replace(/-(leader|followers?|\d+)$/, ''), official))
+    .map((name) => componentOfKind(name.replace(/-(leader|followers?|(node-)?\d+)$/, ''), official))
     .find((found) => found !== undefined);
+  if (official.includes('kubelet') && targets.includes('docker'))
+    throw new Failure(
+      'Cannot inject a fault on docker: the official kubelet runs on containerd, which you can kill or pause',
+    );
   if (component === undefined || fromOutside.includes(kind)) return;
   const refusal = `Cannot inject the fault "${alias ?? kind}" on the official ${officialComponents[component].program}`;
   if (kind !== 'cut' && kind !== 'drop')
