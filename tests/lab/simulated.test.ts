@@ -15,7 +15,6 @@ const real = [
   'flood',
   'names-and-rules',
   'certificate-ends',
-  'engine-hangs',
   'flood-without-fairness',
   'engine-dies',
   'webhook-lockout',

@@ -14,6 +14,7 @@ function targetNames({
   controllerManagers,
   nodes,
   hollowNodes,
+  dns = 1,
 }: ClusterSize): string[] {
   const numbered = (kind: string, count: number) => Array.from({ length: count }, (_, index) => `${kind}-${index + 1}`);
   const elected = { store: stores, scheduler: schedulers, 'controller-manager': controllerManagers };
@@ -24,6 +25,7 @@ function targetNames({
       ...(count > 1 ? ['leader', 'follower', 'followers'] : ['leader']).map((role) => `${kind}-${role}`),
     ]),
     ...['apiserver', ...numbered('apiserver', apiservers), ...addOns],
+    ...numbered('dns', dns).slice(1),
     ...(nodes > 0 ? ['kubelet', 'proxy', 'docker'] : []),
     ...['node', 'kubelet-node', 'proxy-node'].flatMap((kind) => numbered(kind, nodes)),
     ...(hollowNodes > 0 ? ['hollow-nodes'] : []),

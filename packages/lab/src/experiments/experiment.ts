@@ -11,6 +11,8 @@ export interface ClusterSize {
   readonly controllerManagers: number;
   readonly nodes: number;
   readonly hollowNodes: number;
+  /** DNS servers; one if absent. */
+  readonly dns?: number;
 }
 
 /** How a cluster fails; see docs/learn/lab/mitigations.md. */
@@ -36,7 +38,8 @@ export function missingFlags(
   needed: ClusterSize,
 ): readonly string[] {
   const parts = Object.keys(defaultClusterSize) as (keyof ClusterSize)[];
-  const missing = parts.filter((part) => (present[part] ?? 0) < needed[part]);
+  const missing = parts.filter((part) => (present[part] ?? 0) < (needed[part] ?? 0));
+  if ((present.dns ?? 1) < (needed.dns ?? 1)) missing.push('dns');
   return missing.map((part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${needed[part]}`);
 }
 

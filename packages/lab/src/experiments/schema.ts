@@ -95,6 +95,7 @@ export const clusterSchema = shape('cluster', {
   controllerManagers: replicas,
   nodes: count,
   hollowNodes: integer(0, 5000),
+  dns: integer(1, 3),
   ...failureKeys,
 });
 

@@ -95,7 +95,7 @@ export class SimulatedFaults implements Faults {
 }
 
 export function whyNotSimulatedFault(request: FaultRequest): string | undefined {
-  if (killsEngine(request) || request.targets.includes('docker')) return 'a simulated node has no Docker engine';
+  if (killsEngine(request)) return 'a simulated node has no Docker engine';
   return request.kind === 'slow-cpu' ? 'computing takes no virtual time' : undefined;
 }
 

@@ -11,6 +11,8 @@ export interface ClusterSettings extends FailureSettings {
   readonly nodes: number;
   /** Nodes of the one `hollow-nodes` daemon. */
   readonly hollowNodes: number;
+  /** DNS servers, if there are nodes; one if absent. */
+  readonly dns?: number;
   readonly profile: Profile;
   /** Names from `wherry lab bugs`. */
   readonly bugs: readonly string[];
@@ -43,6 +45,7 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
   within('API servers', settings.apiservers, 1, 9);
   within('schedulers', settings.schedulers, 1, 9);
   within('controller-managers', settings.controllerManagers, 1, 9);
+  within('DNS servers', settings.dns ?? 1, 1, 3);
   within('nodes', settings.nodes, 0, NODES_MAX);
   within('hollow nodes', settings.hollowNodes, 0, NODES_MAX - settings.nodes);
   const { failures, mitigations } = changeFailures(

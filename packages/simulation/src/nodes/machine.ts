@@ -1,6 +1,7 @@
 // What a simulated kubelet has in place of a machine: the counterpart of the kubelet's `realMachine`.
 import { type BoundPod, quote } from '@wherry/api';
 import { type ApiClient, connectionError } from '@wherry/client';
+import { DelayQueue } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import {
   connectionMessage,
@@ -22,7 +23,6 @@ import {
   volumeUse,
 } from '@wherry/kubelet';
 import type { SimulatedHost } from '../process/process.ts';
-import type { Life } from '../time/life.ts';
 import type { SimulatedNode } from './node.ts';
 import type { Origin, Routes } from './routes.ts';
 
@@ -52,7 +52,7 @@ export function machineAdapters(
   node: SimulatedNode,
   routes: Routes,
 ): KubeletAdapters {
-  const runtime = seenBy(host.life, node.runtime);
+  const runtime = seenBy(host, node.runtime);
   const base = { ...host, client, runtime };
   const hollow = hollowAdapters(runtime, base);
   const sockets = socketsOf({ host, ip: node.ip, node }, routes);
@@ -119,9 +119,18 @@ async function checkVolumes(pod: BoundPod, sources: Parameters<typeof volumePayl
   return { ready: new Map(), failures };
 }
 
-/** The runtime is another process: its results and events reach a kubelet only while that runs. */
-function seenBy<T extends object>(life: Life, runtime: T): T {
-  const delivered = (fn: (value: unknown) => void) => (value: unknown) => life.happen(() => fn(value));
+/** The peer that a link fault names for the target `docker`: a simulated engine has no socket. */
+const ENGINE_ADDRESS = '';
+
+/** The runtime is another process: its results and events reach a kubelet only while that runs, and no fault is between them. */
+function seenBy<T extends object>({ life, linkFaults, world }: SimulatedHost, runtime: T): T {
+  let link: DelayQueue | undefined;
+  const delivered = (fn: (value: unknown) => void) => (value: unknown) => {
+    const deliver = () => life.happen(() => fn(value));
+    if (!linkFaults.isEmpty) link ??= new DelayQueue(linkFaults, ENGINE_ADDRESS, 'in', world.clock, world.random);
+    if (link === undefined) deliver();
+    else link.pass(0, deliver);
+  };
   return new Proxy(runtime, {
     get(target, key) {
       const member = Reflect.get(target, key);

@@ -56,7 +56,7 @@ export class SimulatedNodes {
   specs(settings: ClusterSettings): readonly DaemonSpec[] {
     const nodes = numbers(settings.nodes).map((number) => this.#nodes.get(`node-${number}`) ?? this.#add(number));
     return [
-      ...(nodes.length === 0 ? [] : [dnsSpec(settings)]),
+      ...(nodes.length === 0 ? [] : numbers(settings.dns ?? 1).map((number) => dnsSpec(settings, number))),
       ...(nodes.length + settings.hollowNodes === 0 ? [] : [metricsServerSpec(settings), localPathSpec(settings)]),
       ...nodes.flatMap((node) => [kubeletSpec(settings, node, this.#routes), proxySpec(settings, node)]),
       ...hollowNodesSpecs(settings),

@@ -10,8 +10,6 @@ import type { DaemonSpec } from '../process/process.ts';
 import type { SimulatedNode } from './node.ts';
 import { type DnsService, exchange, udpAddress } from './resolver.ts';
 
-const DNS_IP = '10.0.4.1';
-
 export function proxySpec(settings: ClusterSettings, node: SimulatedNode): DaemonSpec {
   const identity = { name: 'system:kube-proxy', groups: [] };
   const status = { enforced: false, reason: 'a simulated node has no nftables' };
@@ -41,12 +39,18 @@ export function proxySpec(settings: ClusterSettings, node: SimulatedNode): Daemo
   };
 }
 
-export function dnsSpec(settings: ClusterSettings): DaemonSpec {
+export function dnsSpec(settings: ClusterSettings, number: number): DaemonSpec {
+  const ip = `10.0.4.${number}`;
+  const isFirst = number === 1;
   return {
-    name: 'dns',
+    name: isFirst ? 'dns' : `dns-${number}`,
     kind: 'dns',
-    addresses: [`${DNS_IP}:53`],
-    args: ['--kubeconfig=dns.conf', `--bind-address=${DNS_IP}`],
+    addresses: [`${ip}:53`],
+    args: [
+      '--kubeconfig=dns.conf',
+      `--bind-address=${ip}`,
+      ...(isFirst ? [] : [`--publish-name=kube-dns-wherry-${number}`]),
+    ],
     run(args, host) {
       const { network } = host.world;
       const ask: Exchange = async ({ upstream, request, timeoutMs }) => {
@@ -60,9 +64,9 @@ export function dnsSpec(settings: ClusterSettings): DaemonSpec {
         // Its resolv.conf: there are no resolvers outside the cluster.
         readFile: () => Buffer.alloc(0),
         exchanges: { udp: ask, tcp: ask },
-        async listen({ host: ip, port, handle }) {
+        async listen({ host: bound, port, handle }) {
           const service: DnsService = (request) => handle(request, 'udp');
-          const close = network.listen(host, udpAddress(formatHostPort(ip, port)), service);
+          const close = network.listen(host, udpAddress(formatHostPort(bound, port)), service);
           return { port, close: async () => close() };
         },
       });
