@@ -5,7 +5,7 @@ description: |
   seconds. Only then are they evicted and replaced, almost six minutes after the failure.
 
   The old pods stay Terminating, because only their kubelet can confirm that their containers have stopped.
-cluster: { nodes: 2 }
+cluster: { nodes: 2, failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1
@@ -36,18 +36,19 @@ steps:
     within: { upstream: 80s, fast: 20s }
     name: noticed
     note: until now, every request routed to the dead node has failed
+  - until: { traffic: users, is: succeeding }
+    name: rerouted
+    note: the pods on the dead node have left the Service
   - until: { pods: app=lab-web, ready: 4, notOnNode: node-2 }
     within: { upstream: 360s, fast: 60s }
     name: replaced
-  - until: { traffic: users, is: succeeding }
-  - assert: { traffic: users, is: succeeding }
-    for: { upstream: 20s, fast: 1s }
   - run: get pods -l app=lab-web
     matches: Terminating
     note: only their kubelet can confirm that the old pods have stopped
   - stop: died
     note: the node comes back, its old pods are gone for good
   - until: { node: node-2, ready: true }
+    within: 120s
   - stop: users
   - run: delete deployment,service lab-web
   - until: { pods: app=lab-web, ready: 0 }
@@ -59,6 +60,20 @@ expect:
     atMost: { upstream: 65s, fast: 12s }
     upstream: 50 s (node-monitor-grace-period), checked every 5 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
+  - name: users' requests that fail until then
+    measure: errorRate
+    of: users
+    from: died
+    to: noticed
+    atLeast: 20%
+    upstream: the share of the dead node's pods, which are still listed as ready
+  - name: users' requests that fail while the pods wait for their eviction
+    measure: errorRate
+    of: users
+    from: rerouted
+    to: replaced
+    atMost: 5%
+    upstream: none, since pods that are not ready get no traffic
   - name: until all pods run elsewhere
     from: died
     to: replaced

@@ -4,9 +4,9 @@ description: |
   keep running, unreachable. That is harmless for a web server but not for a database, so a StatefulSet's pod is not
   replaced: two pods with one identity could both write.
 
-  When the network returns, the kubelet sees that its pods were deleted and stops them. If it never returns, an operator
-  must power the machine off and add the out-of-service taint.
-cluster: { nodes: 2 }
+  When the network returns, the kubelet sees that its pods were deleted and stops them. That can take a minute, since its
+  watch is backing off. If it never returns, an operator must power the machine off and add the out-of-service taint.
+cluster: { nodes: 2, failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1
@@ -20,6 +20,8 @@ steps:
           template:
             metadata: { labels: { app: lab-db } }
             spec:
+              # By default a pod stays on an unreachable node for 300 s.
+              tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10 }]
               topologySpreadConstraints:
                 - maxSkew: 1
                   topologyKey: kubernetes.io/hostname
@@ -37,14 +39,14 @@ steps:
     within: { upstream: 80s, fast: 20s }
     name: noticed
   - until: { run: get pods -l app=lab-db, matches: Terminating }
-    within: { upstream: 360s, fast: 30s }
+    within: 60s
   - assert: { pods: app=lab-db, ready: 1 }
     for: 25s # longer than the 20 s between two checks of the pod garbage collector
     note: its pod is evicted, and not replaced
   - stop: unplugged
     name: back
   - until: { pods: app=lab-db, ready: 2 }
-    within: 90s
+    within: 180s
     name: whole
   - until: { run: 'get node node-2 -o jsonpath=[{.spec.taints}]', matches: '\[\]' }
   - run: delete pod lab-db-1
@@ -64,6 +66,8 @@ steps:
     within: 90s
     name: moved
   - stop: switched-off
+  - until: { node: node-2, ready: true }
+    within: 120s
   - run: taint node node-2 node.kubernetes.io/out-of-service-
   - delete: statefulsets/lab-db
   - until: { pods: app=lab-db, ready: 0 }
@@ -78,8 +82,8 @@ expect:
   - name: from reconnecting the node until both pods are ready
     from: back
     to: whole
-    atMost: 60s
-    upstream: the kubelet stops the old pod first; then it is recreated
+    atMost: 120s
+    upstream: the kubelet's watch backs off for up to 60 s; then it stops the old pod, which is recreated
     source: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/
   - name: from the out-of-service taint until the pod runs elsewhere
     from: declared

@@ -4,7 +4,7 @@ description: |
   the control plane, and moving every pod to the remaining nodes would overload them. In a small cluster evictions stop
   once more than 55 % of a zone, and more than two nodes, are not ready. A node that was marked unreachable before that
   point may still lose its pods.
-cluster: { nodes: 4 }
+cluster: { nodes: 4, failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1
@@ -16,6 +16,8 @@ steps:
           template:
             metadata: { labels: { app: lab-spread } }
             spec:
+              # By default a pod stays on an unreachable node for 300 s.
+              tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10 }]
               topologySpreadConstraints:
                 - maxSkew: 1
                   topologyKey: kubernetes.io/hostname
@@ -34,18 +36,18 @@ steps:
     within: { upstream: 80s, fast: 20s }
     name: noticed
   - assert: { run: get pods -l app=lab-spread, matches: '(Running[^]*){3}' }
-    for: { upstream: 340s, fast: 30s }
+    for: 45s
     note: at the normal eviction rate, these nodes would have lost their pods by now
   - stop: silent
     name: back
   - until: { pods: app=lab-spread, ready: 4 }
-    within: 90s
+    within: 180s
     name: whole
   - delete: deployments/lab-spread
 expect:
   - name: from the nodes' return until all pods are ready
     from: back
     to: whole
-    atMost: 60s
-    upstream: pods that were not evicted are ready as soon as their kubelets report it
+    atMost: 120s
+    upstream: a kubelet's watch backs off for up to 60 s, and its next sync of statuses makes the pods ready
     source: https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction

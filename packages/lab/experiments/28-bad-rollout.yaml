@@ -5,9 +5,21 @@ description: |
   default, 20 s here) the Deployment reports ProgressDeadlineExceeded.
 
   If a node dies meanwhile, its old pods are recreated from the old template, which works.
-cluster: { nodes: 2 }
+cluster: { nodes: 2, failures: upstream }
 steps:
-  - run: create deployment lab-roll --image wherry/echo:1 --replicas 4
+  - apply:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: lab-roll }
+        spec:
+          replicas: 4
+          selector: { matchLabels: { app: lab-roll } }
+          template:
+            metadata: { labels: { app: lab-roll } }
+            spec:
+              # By default a pod stays on an unreachable node for 300 s.
+              tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10 }]
+              containers: [{ name: echo, image: "wherry/echo:1", imagePullPolicy: Never }]
   - until: { pods: app=lab-roll, ready: 4 }
     within: 90s
   - run: expose deployment lab-roll --type NodePort --port 80 --target-port 8080
@@ -32,9 +44,11 @@ steps:
     for: 15m
     name: died
   - until: { pods: app=lab-roll, ready: 3, notOnNode: node-2 }
-    within: { upstream: 420s, fast: 60s }
+    within: { upstream: 150s, fast: 60s }
   - until: { traffic: users, is: succeeding }
   - stop: died
+  - until: { node: node-2, ready: true }
+    within: 120s
   - run: rollout undo deployment/lab-roll
     name: undone
   - until: { pods: app=lab-roll, ready: 4 }

@@ -3,7 +3,7 @@ description: |
   A drain evicts each pod of a node, and the API server refuses an eviction while a PodDisruptionBudget allows no
   disruption. Here the budget requires all pods, so the drain times out. Once the budget allows one disruption, the
   drain succeeds.
-cluster: { nodes: 2 }
+cluster: { nodes: 2, failures: upstream }
 steps:
   - run: create deployment lab-budget --image wherry/echo:1 --replicas 2
   - until: { pods: app=lab-budget, ready: 2 }
@@ -12,6 +12,7 @@ steps:
   - wait: 2s
   - run: drain node-1 --ignore-daemonsets --delete-emptydir-data --timeout=5s
     fails: true
+    matches: disruption budget
     note: "429: cannot evict pod as it would violate the pod's disruption budget"
   - run: uncordon node-1
   - run: >-

@@ -6,7 +6,7 @@ description: |
 
   With --bug force-delete-pods, as with kubectl delete --force, nothing waits for the kubelet. The StatefulSet's pod
   then runs twice, and a pod that no longer exists in the API answers requests.
-cluster: { nodes: 2 }
+cluster: { nodes: 2, failures: upstream }
 steps:
   - run: cordon node-2
     note: so that both pods start on node-1
@@ -16,6 +16,8 @@ steps:
         metadata: { name: lab-web, labels: { app: lab-web, lab: frozen } }
         spec: &pod
           terminationGracePeriodSeconds: 600
+          # By default a pod stays on an unreachable node for 300 s.
+          tolerations: [{ key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10 }]
           containers: [{ name: app, image: "wherry/echo:1" }]
       - apiVersion: v1
         kind: Service
@@ -44,7 +46,7 @@ steps:
     within: { upstream: 80s, fast: 30s }
     name: noticed
   - until: { run: get pods -l app=lab-db -o wide, matches: 'Terminating .* node-1|Running .* node-2' }
-    within: { upstream: 360s, fast: 90s }
+    within: 90s
     note: the pod is evicted
   - wait: 25s
     note: the pod garbage collector checks every 20 s, and must leave the pod alone
@@ -52,6 +54,6 @@ steps:
   - stop: frozen
     note: the kubelet stops the evicted pods
   - until: { pods: app=lab-db, ready: 1 }
-    within: 90s
+    within: 180s
   - delete: statefulsets/lab-db
   - delete: services/lab-web

@@ -137,19 +137,19 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'drain-before-stop',
     daemons: ['kubelet'],
-    experiment: 'bad-rollout',
+    experiment: 'rollout-loses-requests',
     what: 'SIGTERM waits 2 s, so that a pod leaves its Services first',
   },
   {
     name: 'immediate-rules',
     daemons: ['proxy'],
-    experiment: 'names-and-rules',
+    experiment: 'rollout-loses-requests',
     what: 'the proxy writes each change at once',
   },
   {
     name: 'parallel-pulls',
     daemons: kubelets,
-    experiment: 'bad-rollout',
+    experiment: 'slow-image',
     what: 'four images are pulled at a time',
   },
   {
@@ -161,25 +161,25 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'quick-status-retry',
     daemons: kubelets,
-    experiment: 'node-cut-off',
+    experiment: 'status-overwritten',
     what: "a pod's status is sent again within seconds",
   },
   {
     name: 'admit-once',
     daemons: ['kubelet'],
-    experiment: 'node-label-removed',
+    experiment: 'kubelet-restarts',
     what: 'a restarted kubelet keeps the pods that run',
   },
   {
     name: 'register-again',
     daemons: kubelets,
-    experiment: 'node-dies',
+    experiment: 'kubelet-restarts',
     what: 'a kubelet creates its deleted Node again',
   },
   {
     name: 'dns-failover',
     daemons: ['dns'],
-    experiment: 'names-and-rules',
+    experiment: 'dns-hangs',
     what: 'DNS avoids dead peers and resolvers within seconds',
   },
 ];
