@@ -33,7 +33,7 @@ const evidence = {
   'follower-returns': /No write failed.*Follows the leader of term 1\./,
   'apiserver-kill': /No write failed.*having lasted ([5-9]|1[0-5])(\.\d)?s/,
   'manager-kill': /detection · (1\d|2[0-4])\.\d s · controller-manager-\dFinds the Lease/,
-  'leader-frozen': /Refuses a Binding for pod default\/lab-contested with 409/,
+  'leader-frozen': /Refuses a Binding for pod default\/lab-contested-\d+ with 409/,
   'node-dies': /recovery · 3[3-8]\d\.\d s · pod lab-web\S*The new pod is ready on node-1/,
   'node-cut-off': /Evicts 1 pod.*evicted, and not replaced/,
   'namespace-deleted': /The pod is Terminating, and the Services stay/,

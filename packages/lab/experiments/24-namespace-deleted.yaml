@@ -57,8 +57,8 @@ expect:
   - name: from the last pod's end until its Services are gone
     from: deleted
     to: emptied
-    atMost: 30s
-    upstream: content is deleted in seconds, kind by kind
+    atMost: 45s
+    upstream: at the controller's next attempt, which comes after about half of the pod's grace period
     source: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/
   - name: from the last finalizer's removal until the namespace is gone
     from: freed
