@@ -26,7 +26,7 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'fail-fast',
     daemons: ['apiserver'],
-    experiment: 'quorum-lost',
+    experiment: 'store-down',
     what: 'requests fail after 10 s without a store',
   },
   {
@@ -34,6 +34,18 @@ export const mitigations: readonly MitigationRow[] = [
     daemons: ['store'],
     experiment: 'leader-kill',
     what: 'a closed connection starts an election at once',
+  },
+  {
+    name: 'heartbeats-skip-disk',
+    daemons: ['store'],
+    experiment: 'slow-disk',
+    what: "heartbeats do not wait for the log's fsync",
+  },
+  {
+    name: 'full-disk-alarm',
+    daemons: ['store'],
+    experiment: 'store-full',
+    what: 'a full disk raises an alarm instead of ending the member',
   },
   {
     name: 'quota-counts-live-data',
@@ -44,7 +56,7 @@ export const mitigations: readonly MitigationRow[] = [
   {
     name: 'bump-revision',
     daemons: ['store'],
-    experiment: 'backup-restored',
+    experiment: 'revision-goes-back',
     what: 'a restore moves the revision forward',
   },
   // The API server.

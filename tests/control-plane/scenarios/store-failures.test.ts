@@ -51,6 +51,16 @@ it('a frozen follower holds a third of the writes until their timeout, and is dr
   expect(await creates(6)).toMatchObject(Array(6).fill({ code: 200, seconds: 0 }));
 });
 
+it('a follower whose machine is silent is dropped after 10 s', async () => {
+  const { cluster, creates, followers } = await storeScenario(3);
+  cluster.world.network.setReachable(followers[0], false);
+  const [failed, ...others] = (await creates(3)).filter(({ code }) => code !== 200);
+  expect(others).toEqual([]);
+  expect(failed).toMatchObject({ code: 500, message: expect.stringMatching(/connection timed out$/) });
+  expect(failed.seconds).toBeLessThan(12);
+  expect(await creates(6)).toMatchObject(Array(6).fill({ code: 200, seconds: 0 }));
+});
+
 it('with leader-only a frozen follower delays no write', async () => {
   const { creates, followers, pause } = await storeScenario(3, ['leader-only']);
   pause(followers[0]);

@@ -26,6 +26,7 @@ export interface Profile {
   /** Safety must not depend on these options. */
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
+  readonly failures: 'upstream' | 'mitigated';
 }
 
 const faultWeights: Readonly<Record<FaultKind, number>> = {
@@ -111,5 +112,6 @@ export function drawProfile(random: Random): Profile {
     // Each is off alone in 2 % of the runs, and both in 2 %.
     preVote: percentile >= 4,
     checkQuorum: percentile < 2 || percentile >= 6,
+    failures: percentile % 3 === 1 ? 'upstream' : 'mitigated',
   };
 }

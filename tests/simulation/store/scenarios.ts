@@ -17,6 +17,7 @@ const calm: Partial<Profile> = {
   snapshotCount: 10_000,
   preVote: true,
   checkQuorum: true,
+  failures: 'mitigated',
 };
 
 /** A cluster with no faults other than the scenario's. */

@@ -65,7 +65,7 @@ export class StoreSimulation {
     const parts = { timeline, random, trace };
     const { keys, valueBytes, requests } = profile;
     this.clients = new Clients({ ...parts, history, leases: this.#leases, keys, valueBytes, mix: requests });
-    const { snapshotCount, keptEntries, clockDrift, preVote, checkQuorum } = profile;
+    const { snapshotCount, keptEntries, clockDrift, preVote, checkQuorum, failures } = profile;
     const memberParts = {
       world,
       network: this.network,
@@ -74,6 +74,7 @@ export class StoreSimulation {
         `--snapshot-catchup-entries=${keptEntries}`,
         `--pre-vote=${preVote}`,
         `--check-quorum=${checkQuorum}`,
+        `--failures=${failures}`,
       ],
       diskMs: () => this.#diskMs(),
       clockRate: () => Math.min(CLOCK_RATE_MAX, 1 + (2 * random.next() - 1) * clockDrift),

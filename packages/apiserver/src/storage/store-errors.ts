@@ -1,4 +1,4 @@
-import { StoreError, type StoreErrorKind } from '@wherry/store/client';
+import { MemberSilent, StoreError, type StoreErrorKind } from '@wherry/store/client';
 import { StorageError, type StorageErrorKind } from './storage.ts';
 
 export type TranslateError = (error: StoreError) => StorageError;
@@ -26,8 +26,8 @@ export function isUnknownOutcome(error: unknown): boolean {
 function goMessage({ kind, message, cause }: StoreError): string {
   if (kind === 'proposalDropped') return `rpc error: code = Unknown desc = ${message}`;
   if (kind !== 'connectionLost') return message;
-  const isKeepalive = cause instanceof Error && cause.message.startsWith('keepalive');
-  return `rpc error: code = Unavailable desc = ${isKeepalive ? cause.message : 'error reading from server: EOF'}`;
+  const reason = cause instanceof MemberSilent ? cause.message : 'error reading from server: EOF';
+  return `rpc error: code = Unavailable desc = ${reason}`;
 }
 
 const refusalKinds: Partial<Record<StoreErrorKind, StorageErrorKind>> = {

@@ -86,6 +86,11 @@ export class FaultRegistry {
       .filter((fault): fault is OfKind<K> => fault.kind === kind);
   }
 
+  /** Whether a partition keeps packets from getting to the peer or back. */
+  isCut(peer: string): boolean {
+    return [...this.on(peer, 'in'), ...this.on(peer, 'out')].some(({ effect }) => effect === 'cut');
+  }
+
   /** The link faults for one peer and direction. */
   on(peer: string, direction: Direction): readonly OfKind<'link'>[] {
     return this.all('link').filter(({ peers, directions }) => peers.includes(peer) && directions.includes(direction));

@@ -6,6 +6,8 @@ export const mitigationNames = [
   'leader-only',
   'fail-fast',
   'early-election',
+  'heartbeats-skip-disk',
+  'full-disk-alarm',
   'quota-counts-live-data',
   'bump-revision',
   // The API server.

@@ -102,6 +102,12 @@ export class Network {
     else if (this.#unreachable.delete(machine)) for (const arrive of this.#held.splice(0)) arrive();
   }
 
+  /** Whether the kernel at the address would answer the client. That of a paused or dead process does. */
+  acknowledges(client: NetworkHost, address: string): boolean {
+    const machine = this.#machines.get(address) ?? address;
+    return !this.#isBlocked(client.machine, machine) && client.linkFaults?.isCut(address) !== true;
+  }
+
   connect<Server>(client: NetworkHost, address: string): Connection<Server> {
     const listener = this.#listeners.get(address);
     const server = listener?.host;
@@ -148,6 +154,10 @@ export class Network {
     return connection;
   }
 
+  #isBlocked(one: string, other: string): boolean {
+    return one !== other && !(this.isReachable(one) && this.isReachable(other));
+  }
+
   #track(life: Life, close: () => void): void {
     if (!life.isDead) this.#open.set(life, (this.#open.get(life) ?? new Set()).add(close));
   }
@@ -169,8 +179,7 @@ export class Network {
       if (!lane.isOver) oldest?.();
     };
     const arrive = (): void => {
-      const isBlocked = client.machine !== machine && !(this.isReachable(client.machine) && this.isReachable(machine));
-      if (isBlocked && !lane.isOver) this.#held.push(arrive);
+      if (this.#isBlocked(client.machine, machine) && !lane.isOver) this.#held.push(arrive);
       else if (lane.to === undefined) deliver();
       else lane.to.life.happen(deliver);
     };

@@ -13,7 +13,7 @@ export const storeEndpoints = ({ stores }: { readonly stores: number }): string[
 export function simulatedConnector(
   host: NetworkHost & { readonly world: { readonly network: Network } },
 ): StoreConnector {
-  return (endpoint, signal) =>
+  const connect: StoreConnector = (endpoint, signal) =>
     new Promise((resolve, reject) => {
       const stream = openStream(host.world.network, host, new URL(endpoint).host);
       const abort = () => stream.destroy(signal.reason instanceof Error ? signal.reason : undefined);
@@ -29,4 +29,6 @@ export function simulatedConnector(
         resolve({ protocol: 'frames', stream });
       });
     });
+  connect.probeHost = async (endpoint) => host.world.network.acknowledges(host, new URL(endpoint).host);
+  return connect;
 }

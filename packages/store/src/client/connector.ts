@@ -1,6 +1,7 @@
 import { connect as connectPlain } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
@@ -10,8 +11,13 @@ export type Dialed =
   | { readonly protocol: 'frames'; readonly stream: ByteStream }
   | { readonly protocol: 'grpc'; readonly stream: Duplex; readonly Connection: typeof EtcdConnection };
 
-/** Opens a connection to an endpoint; rejects on failure or abort. Tests inject their own. */
-export type StoreConnector = (endpoint: string, signal: AbortSignal) => Promise<Dialed>;
+/** Tests inject their own. */
+export interface StoreConnector {
+  /** Opens a connection to an endpoint; rejects on failure or abort. */
+  (endpoint: string, signal: AbortSignal): Promise<Dialed>;
+  /** Whether the endpoint's kernel answers before the signal aborts. That of a paused or dead member does. */
+  probeHost?: (endpoint: string, signal: AbortSignal) => Promise<boolean>;
+}
 
 /** PEM texts. */
 export interface StoreTls {
@@ -30,12 +36,10 @@ const DEFAULT_PORT = 2379;
  */
 export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreConnector {
   const client = new TlsClient(tls);
-  return (endpoint, signal) =>
+  const connect: StoreConnector = (endpoint, signal) =>
     new Promise((resolve, reject) => {
-      const { hostname, port, protocol } = new URL(endpoint);
-      const isSecure = protocol === 'https:';
-      const host = hostname.replace(/^\[|\]$/g, '');
-      const address = { host, port: port === '' ? DEFAULT_PORT : Number(port) };
+      const isSecure = new URL(endpoint).protocol === 'https:';
+      const address = addressOf(endpoint);
       const socket = isSecure
         ? client.connect({
             ...address,
@@ -62,4 +66,29 @@ export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreCo
         );
       });
     });
+  connect.probeHost = (endpoint, signal) => probeHost(addressOf(endpoint), faults, signal);
+  return connect;
+}
+
+interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+
+function addressOf(endpoint: string): Address {
+  const { hostname, port } = new URL(endpoint);
+  return { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? DEFAULT_PORT : Number(port) };
+}
+
+/** Opens a TCP connection and closes it again. A refusal is an answer too. */
+async function probeHost(address: Address, faults: FaultInjector | undefined, signal: AbortSignal): Promise<boolean> {
+  if (faults?.registry.isCut(`${address.host}:${address.port}`) === true) return false;
+  return new Promise((resolve) => {
+    const socket = connectPlain({ ...address, signal });
+    socket.once('error', (error) => resolve(hasCode(error, 'ECONNREFUSED')));
+    socket.once('connect', () => {
+      socket.destroy();
+      resolve(true);
+    });
+  });
 }

@@ -37,8 +37,8 @@ export class RoundRobin implements Endpoints {
     for (;;) {
       this.#stop.signal.throwIfAborted();
       signal.throwIfAborted();
-      const ready = this.#subchannels.flatMap((subchannel) => subchannel.ready ?? []);
-      const next = ready[this.#turn++ % ready.length];
+      const ready = this.#subchannels.filter(({ isReady }) => isReady);
+      const next = ready[this.#turn++ % ready.length]?.use();
       if (next !== undefined) return next;
       await this.#change(signal);
     }

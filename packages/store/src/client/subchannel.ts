@@ -1,10 +1,10 @@
-// Upstream: gRPC, clientconn.go (addrConn) and the keepalive of its HTTP/2 client, with the values of
-// k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go.
+// Upstream: gRPC, clientconn.go (addrConn) and its default backoff.
 import { pause } from '@wherry/daemon';
 import { StoreError } from '../schema/errors.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import { methods } from '../transport/methods.ts';
 import { dial, type EndpointsParts } from './endpoints.ts';
+import { Liveness } from './liveness.ts';
 
 const BACKOFF_MS_MIN = 1_000;
 const BACKOFF_MS_MAX = 120_000;
@@ -12,10 +12,6 @@ const BACKOFF_FACTOR = 1.6;
 const BACKOFF_JITTER = 0.2;
 /** An attempt to connect may take this long, or as long as its backoff. */
 const CONNECT_MS_MIN = 20_000;
-/** Silence is counted in ticks, not elapsed time, so that a pause of this process is not blamed on the member. */
-const TICK_MS = 1_000;
-const PING_AFTER_TICKS = 30;
-const PONG_TICKS_MAX = 10;
 
 /** Keeps a connection to one member open. */
 export class Subchannel {
@@ -23,6 +19,7 @@ export class Subchannel {
   readonly #endpoint: string;
   readonly #onReady: () => void;
   #ready: StoreConnection | undefined;
+  #liveness: Liveness | undefined;
 
   constructor(parts: EndpointsParts, endpoint: string, onReady: () => void) {
     this.#parts = parts;
@@ -30,9 +27,15 @@ export class Subchannel {
     this.#onReady = onReady;
   }
 
-  /** The connection, if the member has answered on it and it is still open. */
-  get ready(): StoreConnection | undefined {
-    return this.#ready?.closed === false ? this.#ready : undefined;
+  /** Whether the member has answered on a connection that is still open. */
+  get isReady(): boolean {
+    return this.#ready?.closed === false;
+  }
+
+  /** The connection of a subchannel that is ready, for one request. */
+  use(): StoreConnection | undefined {
+    this.#liveness?.sending();
+    return this.#ready;
   }
 
   /** Reconnects at once when the connection closes, and backs off while that fails. Ends when the signal aborts. */
@@ -56,10 +59,10 @@ export class Subchannel {
       if (failures > 0) logger.info({ endpoint }, 'store endpoint is usable again');
       failures = 0;
       if (signal.aborted) this.#ready.close(signal.reason);
-      const stopKeepalive = this.#keepAlive(this.#ready);
+      this.#liveness = new Liveness(this.#parts, this.#ready);
       this.#onReady();
       await closed.promise;
-      stopKeepalive();
+      this.#liveness.stop();
     }
   }
 
@@ -86,29 +89,5 @@ export class Subchannel {
     } finally {
       timer.cancel();
     }
-  }
-
-  /**
-   * Pings a member that has been silent for 30 s, and closes the connection if it stays so for 10 s more.
-   * @returns a function that ends this
-   */
-  #keepAlive(connection: StoreConnection): () => void {
-    const { clock, logger } = this.#parts;
-    const endpoint = this.#endpoint;
-    let silentTicks = 0;
-    let { received } = connection;
-    const tick = (): void => {
-      silentTicks = connection.received === received ? silentTicks + 1 : 0;
-      received = connection.received;
-      if (silentTicks === PING_AFTER_TICKS) connection.ping();
-      if (silentTicks < PING_AFTER_TICKS + PONG_TICKS_MAX) {
-        timer = clock.setTimer(TICK_MS, tick);
-        return;
-      }
-      logger.warn({ endpoint }, 'store endpoint went silent');
-      connection.close(new Error('keepalive ping failed to receive ACK within timeout'));
-    };
-    let timer = clock.setTimer(TICK_MS, tick);
-    return () => timer.cancel();
   }
 }

@@ -15,6 +15,7 @@ export interface AdmissionParts {
   readonly memberId: NodeId;
   readonly quotaBytes: number;
   readonly database: DatabaseSize;
+  readonly fullDiskAlarm: boolean;
   readonly wal: Wal;
   readonly state: () => State;
   /** Proposes the alarm command. */
@@ -33,19 +34,19 @@ export class Admission {
   }
 
   get hasSpace(): boolean {
-    const { database, quotaBytes, wal, state } = this.#parts;
-    return database.bytes < quotaBytes && !wal.full && !state().cluster.hasAlarm('NOSPACE');
+    const { database, quotaBytes, state } = this.#parts;
+    return database.bytes < quotaBytes && !this.#refusesForDisk && !state().cluster.hasAlarm('NOSPACE');
   }
 
   /** Why the command is refused; undefined if it may be proposed. */
   check(command: Command): StoreErrorKind | undefined {
-    const { database, wal, state } = this.#parts;
+    const { database, state } = this.#parts;
     const { mvcc, cluster } = state();
     if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';
     // Checked here rather than on apply, where members with different limits would diverge.
     if (command.kind === 'leaseGrant' && mvcc.leases.size >= LEASES_MAX) return 'tooManyRequests';
-    if (grows(command) && (wal.full || database.refuses(command))) {
-      this.raiseNoSpace();
+    if (grows(command) && (this.#refusesForDisk || database.refuses(command))) {
+      this.#raiseNoSpace();
       return 'noSpace';
     }
     return refusedByAlarm(cluster, command);
@@ -61,8 +62,16 @@ export class Admission {
     };
   }
 
+  diskIsFull(): void {
+    if (this.#parts.fullDiskAlarm) this.#raiseNoSpace();
+  }
+
+  get #refusesForDisk(): boolean {
+    return this.#parts.fullDiskAlarm && this.#parts.wal.full;
+  }
+
   /** Raises the NOSPACE alarm. All members then refuse writes that add data until an operator disarms it. */
-  raiseNoSpace(): void {
+  #raiseNoSpace(): void {
     const { memberId, state, propose } = this.#parts;
     const alarm = { memberId, alarm: 'NOSPACE' } as const;
     if (this.#raising || state().cluster.isRaised(alarm)) return;

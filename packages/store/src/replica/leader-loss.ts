@@ -59,10 +59,12 @@ export class WaitForTimeout implements LeaderLoss {
   }
 
   proposalRefused(data: Buffer, reason: RefusalReason): void {
-    const { proposals, counts } = this.#parts;
+    const { raft, proposals, counts, proposeAgain } = this.#parts;
     const { sequence } = readProposalId(data);
     if (reason === 'noLeader' && proposals.context(sequence) !== undefined) {
-      this.#held.set(sequence, data);
+      // The refusal may have waited for the disk, while a leader was elected.
+      if (raft.leader === NO_MEMBER) this.#held.set(sequence, data);
+      else proposeAgain(data);
       return;
     }
     counts.failedProposals++;

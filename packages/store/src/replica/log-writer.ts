@@ -34,12 +34,18 @@ export class LogWriter {
   #waiting: Output[] = [];
   /** Invariant: set whenever `#waiting` is not empty. */
   #running: Promise<void> | undefined;
+  #isWriting = false;
   #stopped = false;
 
   constructor(wal: Wal, events: LogWriterEvents, blocking?: BlockingWrites) {
     this.#blocking = blocking;
     this.#wal = wal;
     this.#events = events;
+  }
+
+  /** Whether an output is not yet reported durable. */
+  get isWriting(): boolean {
+    return this.#isWriting;
   }
 
   add(output: Output): void {
@@ -51,6 +57,7 @@ export class LogWriter {
       return;
     }
     this.#waiting.push(output);
+    this.#isWriting = true;
     this.#running ??= this.#run();
   }
 
@@ -71,6 +78,7 @@ export class LogWriter {
         if (outputs.some(needsDisk)) await (this.#blocking?.measure(write) ?? write());
         if (this.#stopped) return;
         for (const output of outputs) for (const message of output.sendAfterPersist) this.#events.send(message);
+        this.#isWriting = this.#waiting.length > 0;
         this.#events.durable((outputs.at(-1) as Output).sequence);
       }
     } catch (error) {

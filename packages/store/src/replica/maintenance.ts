@@ -18,7 +18,7 @@ export interface MaintenanceParts {
   readonly state: () => State;
   readonly applied: () => LogIndex;
   readonly takeSnapshot: () => void;
-  readonly raiseNoSpace: () => void;
+  readonly diskIsFull: () => void;
   /** Does nothing once the member has stopped. */
   readonly guard: (work: () => void) => void;
 }
@@ -33,10 +33,10 @@ export class Maintenance {
   }
 
   tick(): void {
-    const { wal, snapshots, state, applied, takeSnapshot, raiseNoSpace, database, recoveredIndex } = this.#parts;
+    const { wal, snapshots, state, applied, takeSnapshot, diskIsFull, database, recoveredIndex } = this.#parts;
     if (wal.full) {
       // Without the alarm, the leader would keep replicating writes that add data.
-      raiseNoSpace();
+      diskIsFull();
       wal.retryPreallocation();
     }
     const { mvcc } = state();

@@ -22,6 +22,16 @@ export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuoru
    * @default 2 GiB
    */
   readonly quotaBytes: number;
+  /**
+   * Whether Raft's output waits while the log is written, as in etcd's loop. Heartbeats then wait for a slow disk too.
+   * @default false
+   */
+  readonly waitsForDisk: boolean;
+  /**
+   * Whether a full disk raises NOSPACE. Otherwise the member goes on until a write fails, and then exits as etcd does.
+   * @default true
+   */
+  readonly fullDiskAlarm: boolean;
   /** @default 10000 */
   readonly snapshotCount: number;
   /**
@@ -37,6 +47,8 @@ export const replicaDefaults = {
   preVote: true,
   checkQuorum: true,
   earlyElection: true,
+  waitsForDisk: false,
+  fullDiskAlarm: true,
   quotaBytes: 2 * 1024 ** 3,
   snapshotCount: 10_000,
   keptEntries: 5_000,

@@ -174,7 +174,7 @@ export class Replica {
       stop: this.#stop.signal,
       step: (input) => this.#guard(() => this.#step(input)),
       fatal: (error) => this.#fatal(error),
-      full: () => this.#admission.raiseNoSpace(),
+      full: () => this.#admission.diskIsFull(),
     });
     const { wal } = recovered;
     const sizeParts: DatabaseSizeParts = {
@@ -188,6 +188,7 @@ export class Replica {
     this.database = parts.databaseSize?.(sizeParts) ?? new LiveDataSize(sizeParts);
     this.#admission = new Admission({
       memberId,
+      fullDiskAlarm: options.fullDiskAlarm,
       database: this.database,
       quotaBytes: options.quotaBytes,
       wal,
@@ -203,7 +204,7 @@ export class Replica {
       state: () => this.#applier.state,
       applied: () => this.applied,
       takeSnapshot: () => this.#takeSnapshot(),
-      raiseNoSpace: () => this.#admission.raiseNoSpace(),
+      diskIsFull: () => this.#admission.diskIsFull(),
       guard: (work) => this.#guard(work),
     });
   }
@@ -354,18 +355,22 @@ export class Replica {
     try {
       let entries = 0;
       let bytes = 0;
-      while (this.#raft.ready && entries < APPLIED_ENTRIES_PER_TURN && bytes < APPLIED_BYTES_PER_TURN) {
+      while (this.#hasOutput && entries < APPLIED_ENTRIES_PER_TURN && bytes < APPLIED_BYTES_PER_TURN) {
         const output = this.#raft.take();
         this.#handleOutput(output);
         entries += output.apply.length;
         for (const { data } of output.apply) bytes += data.length;
       }
-      if (this.#raft.ready) this.#schedulePump();
+      if (this.#hasOutput) this.#schedulePump();
       this.#checkLeaderChange();
       this.#reads.applied(this.applied);
     } finally {
       this.#pumping = false;
     }
+  }
+
+  get #hasOutput(): boolean {
+    return this.#raft.ready && !(this.options.waitsForDisk && this.#writer.isWriting);
   }
 
   #schedulePump(): void {

@@ -1,14 +1,14 @@
 import { isMitigated, type Mitigated } from '@wherry/daemon';
 import { FileSize, LiveDataSize, readSavedSize } from '../replica/database-size.ts';
 import { RefuseAtOnce, WaitForTimeout } from '../replica/leader-loss.ts';
-import type { ReplicaParts } from '../replica/options.ts';
+import type { ReplicaOptions, ReplicaParts } from '../replica/options.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Disk } from '../wal/disk.ts';
 import { caughtUp, handOverLeadership } from './start-and-stop.ts';
 
 /** The parts of a member that its mitigations replace. */
 export interface FailureParts {
-  readonly earlyElection: boolean;
+  readonly options: Pick<ReplicaOptions, 'earlyElection' | 'waitsForDisk' | 'fullDiskAlarm'>;
   readonly LeaderLoss: NonNullable<ReplicaParts['LeaderLoss']>;
   readonly openDatabaseSize: (disk: Disk) => Promise<NonNullable<ReplicaParts['databaseSize']>>;
   /** Resolves when a member that has just started may serve clients. */
@@ -29,7 +29,11 @@ export function failureParts(host: Mitigated): FailureParts {
   const earlyElection = isMitigated(host, 'early-election');
   const leaderOnly = isMitigated(host, 'leader-only');
   return {
-    earlyElection,
+    options: {
+      earlyElection,
+      waitsForDisk: !isMitigated(host, 'heartbeats-skip-disk'),
+      fullDiskAlarm: isMitigated(host, 'full-disk-alarm'),
+    },
     LeaderLoss: leaderOnly ? RefuseAtOnce : WaitForTimeout,
     openDatabaseSize: isMitigated(host, 'quota-counts-live-data') ? openLiveDataSize : openFileSize,
     mayServe: leaderOnly ? atOnce : caughtUp,

@@ -108,7 +108,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       electionMs,
       preVote,
       checkQuorum,
-      earlyElection: failures.earlyElection,
+      ...failures.options,
       quotaBytes,
       snapshotCount,
       keptEntries,

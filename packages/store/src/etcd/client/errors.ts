@@ -25,10 +25,14 @@ const kinds = new Map<string, StoreErrorKind>(
   Object.entries(storeErrors).flatMap(([kind, { message }]) => (isStoreErrorKind(kind) ? [[message, kind]] : [])),
 );
 
-/** Converts a failed gRPC call to the equivalent StoreError. */
-export function toStoreError(failure: CallFailed): StoreError {
+/**
+ * Converts a failed gRPC call to the equivalent StoreError.
+ * @param closeCause why this side closed the connection, if it did
+ */
+export function toStoreError(failure: CallFailed, closeCause?: unknown): StoreError {
   const { code, message, sent } = failure;
-  if (code === 0) return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: failure, detail: message });
+  if (code === 0)
+    return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: closeCause ?? failure, detail: message });
   const kind = kindOf(code, message);
   if (kind === 'timeout') return new StoreError(kind, { cause: failure, message });
   const isKnown = kinds.get(message) === kind;

@@ -34,6 +34,7 @@ export class EtcdConnection implements StoreConnection {
   readonly #onClose: () => void;
   /** Derived from the member's version, which the client asks for before it uses the connection. */
   #reportsInOrder = false;
+  #closeCause: unknown;
   #touching = false;
   #touchAgain = false;
   #calls = 0;
@@ -78,7 +79,7 @@ export class EtcdConnection implements StoreConnection {
         this.#reportsInOrder = reportsProgressInOrder((answer as StatusResponse).version);
       return answer;
     } catch (error) {
-      throw error instanceof CallFailed ? toStoreError(error) : error;
+      throw error instanceof CallFailed ? toStoreError(error, this.#closeCause) : error;
     } finally {
       this.#calls -= 1;
     }
@@ -116,7 +117,8 @@ export class EtcdConnection implements StoreConnection {
     this.#forget(id);
   }
 
-  close(_cause: unknown): void {
+  close(cause: unknown): void {
+    this.#closeCause = cause;
     this.#channel.close();
   }
 

@@ -1,0 +1,96 @@
+// Upstream: the keepalive of gRPC's HTTP/2 client, with the values of
+// k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go.
+import type { Timer } from '@wherry/daemon';
+import type { StoreConnection } from '../transport/connection.ts';
+import type { EndpointsParts } from './endpoints.ts';
+
+/** Silence is counted in ticks, not elapsed time, so that a pause of this process is not blamed on the member. */
+const TICK_MS = 1_000;
+const PING_AFTER_TICKS = 30;
+const TIMEOUT_TICKS = 10;
+
+/** The cause of a `connectionLost` when the client gave the member up. The message is gRPC's. */
+export class MemberSilent extends Error {
+  override readonly name = 'MemberSilent';
+}
+
+/**
+ * Closes a connection whose member is silent, in two ways:
+ *
+ * - After 30 s without data it pings, and allows 10 s for the answer. That finds a paused member.
+ * - It allows the member's kernel 10 s to acknowledge a request. That finds a partition sooner. gRPC sets
+ *   TCP_USER_TIMEOUT for this, which Node.js cannot, so the kernel is asked with a new connection.
+ */
+export class Liveness {
+  readonly #parts: EndpointsParts;
+  readonly #connection: StoreConnection;
+  #timer: Timer;
+  #received: number;
+  #silentTicks = 0;
+  /** `received` when the last request was sent; undefined once the kernel has answered. */
+  #receivedAtRequest: number | undefined;
+  #unacknowledgedTicks = 0;
+  #probes: AbortController | undefined;
+
+  constructor(parts: EndpointsParts, connection: StoreConnection) {
+    this.#parts = parts;
+    this.#connection = connection;
+    this.#received = connection.received;
+    this.#timer = parts.clock.setTimer(TICK_MS, () => this.#tick());
+  }
+
+  /** A request is about to be sent. */
+  sending(): void {
+    this.#receivedAtRequest = this.#connection.received;
+  }
+
+  stop(): void {
+    this.#timer.cancel();
+    this.#acknowledged();
+  }
+
+  #tick(): void {
+    const { received } = this.#connection;
+    this.#timer = this.#parts.clock.setTimer(TICK_MS, () => this.#tick());
+    if (received !== this.#received) {
+      this.#received = received;
+      this.#silentTicks = 0;
+      this.#endProbes();
+      return;
+    }
+    this.#silentTicks++;
+    if (this.#silentTicks === PING_AFTER_TICKS) this.#connection.ping();
+    if (this.#silentTicks >= PING_AFTER_TICKS + TIMEOUT_TICKS) {
+      this.#giveUp('keepalive ping failed to receive ACK within timeout');
+    } else if (this.#receivedAtRequest === received) this.#checkKernel();
+  }
+
+  #checkKernel(): void {
+    const { probeHost } = this.#parts.connector;
+    if (probeHost === undefined) return;
+    if (++this.#unacknowledgedTicks >= TIMEOUT_TICKS) {
+      this.#giveUp('error reading from server: read: connection timed out');
+      return;
+    }
+    this.#probes ??= new AbortController();
+    void probeHost(this.#connection.endpoint, this.#probes.signal).then((answered) => {
+      if (answered) this.#acknowledged();
+    });
+  }
+
+  #acknowledged(): void {
+    this.#receivedAtRequest = undefined;
+    this.#endProbes();
+  }
+
+  #endProbes(): void {
+    this.#unacknowledgedTicks = 0;
+    this.#probes?.abort();
+    this.#probes = undefined;
+  }
+
+  #giveUp(reason: string): void {
+    this.#parts.logger.warn({ endpoint: this.#connection.endpoint, reason }, 'store endpoint went silent');
+    this.#connection.close(new MemberSilent(reason));
+  }
+}
