@@ -371,19 +371,34 @@ export class WatchCache {
    * used while it keeps up.
    * @throws StorageError; StatusError if the object cannot be decrypted
    */
-  async current(cache: ResourceCache, namespace: string, name: string): Promise<Entry | undefined> {
+  async current(
+    cache: ResourceCache,
+    namespace: string,
+    name: string,
+    signal?: AbortSignal,
+  ): Promise<Entry | undefined> {
     const keepsUp = this.#notReadySinceMs === undefined && this.#overdueRevision <= this.#revision;
-    if (keepsUp && (await this.fresh(CURRENT_WAIT_MS_MAX))) {
+    if (keepsUp && (await this.#mirrorsStore(signal))) {
       cache.checkReadable(namespace, name);
       return cache.get(namespace, name);
     }
-    const found = await this.#options.storage.get(cache.key(namespace, name));
+    const found = await this.#options.storage.get(cache.key(namespace, name), { signal });
     return found && cache.decode(found);
   }
 
   /** Waits until the caches include every write acknowledged before the call. Returns false on timeout. */
-  async fresh(timeoutMs: number): Promise<boolean> {
-    const revision = await this.#options.storage.currentRevision();
+  async fresh(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
+    return this.#catchUp(await this.#options.storage.currentRevision(signal), timeoutMs);
+  }
+
+  /** Like `fresh`, but also false if the caches are ahead of the store, as after a restore. */
+  async #mirrorsStore(signal: AbortSignal | undefined): Promise<boolean> {
+    const cachedRevision = this.#revision;
+    const revision = await this.#options.storage.currentRevision(signal);
+    return revision >= cachedRevision && this.#catchUp(revision, CURRENT_WAIT_MS_MAX);
+  }
+
+  async #catchUp(revision: number, timeoutMs: number): Promise<boolean> {
     if (this.#includes(revision) || (await this.#waiters.wait(revision, timeoutMs))) return true;
     this.#overdueRevision = Math.max(this.#overdueRevision, revision);
     return false;

@@ -17,8 +17,8 @@ export function checkCacheIsReady({ registry }: StoredContext): void {
 }
 
 /** Waits until the cache has every write acknowledged so far. Returns false if it lags by more than 3 s. */
-export function catchesUp({ registry }: StoredContext): Promise<boolean> {
-  return withStatusErrors(registry.watchCache.fresh(REVISION_WAIT_MS_MAX));
+export function catchesUp({ registry, signal }: StoredContext): Promise<boolean> {
+  return withStatusErrors(registry.watchCache.fresh(REVISION_WAIT_MS_MAX, signal));
 }
 
 /**

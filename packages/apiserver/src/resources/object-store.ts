@@ -108,8 +108,8 @@ export class ObjectStore {
   }
 
   /** A consistent read: it sees every write acknowledged before the call. */
-  current(storedKind: StoredKind, namespace: string, name: string): Promise<Entry | undefined> {
-    return withStatusErrors(this.#watchCache.current(storedKind.cache, namespace, name));
+  current(storedKind: StoredKind, namespace: string, name: string, signal?: AbortSignal): Promise<Entry | undefined> {
+    return withStatusErrors(this.#watchCache.current(storedKind.cache, namespace, name, signal));
   }
 
   /**

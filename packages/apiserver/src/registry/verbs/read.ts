@@ -42,7 +42,7 @@ async function findEntry(context: StoredContext, revision: number | undefined): 
   const { info, storedKind, registry } = context;
   const namespace = storedKind.namespaced ? info.namespace : '';
   if (revision === undefined || registry.watchCache.notReadyForMs !== undefined) {
-    return registry.objects.current(storedKind, namespace, info.name);
+    return registry.objects.current(storedKind, namespace, info.name, context.signal);
   }
   await awaitRevision(context, revision);
   storedKind.cache.checkReadable(namespace, info.name);
