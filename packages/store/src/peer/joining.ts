@@ -33,18 +33,24 @@ export async function bootstrapFromPeers(flags: ClusterFlags, parts: JoiningPart
   const { ownPeerUrls, clock, logger } = parts;
   const others = flags.initialCluster.filter(({ name }) => name !== flags.name);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    /** A follower may not have applied the addition yet, so the others are asked too. */
+    let unaware: string | undefined;
     for (const { name, peerUrl } of others) {
       const response = await fetchCluster(addressOf(peerUrl), parts);
       if (response === undefined) continue;
       const own = response.cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
       if (own === undefined) {
-        throw new Error(
-          `Cannot join: member "${name}" knows no member at ${ownPeerUrls.join(', ')}; add it first ("member add")`,
-        );
+        unaware = name;
+        continue;
       }
       const { token, initialMembers } = response.cluster;
       const identity = { clusterId: response.clusterId, memberId: own.id };
       return { identity, cluster: new ClusterState(token, initialMembers) };
+    }
+    if (unaware !== undefined) {
+      throw new Error(
+        `Cannot join: member "${unaware}" knows no member at ${ownPeerUrls.join(', ')}; add it first ("member add")`,
+      );
     }
     logger.info({ members: others.map(({ peerUrl }) => peerUrl) }, 'waiting for a member of the cluster to answer');
     await clock.sleep(RETRY_MS);
