@@ -161,7 +161,12 @@ export interface Experiment {
   readonly steps: readonly Step[];
   readonly expect: readonly Expectation[];
   /** Writes acknowledged between these two steps may be lost, because the store is restored from a backup. */
-  readonly allowDataLoss?: { readonly from: string; readonly to: string };
+  readonly allowDataLoss?: {
+    readonly from: string;
+    readonly to: string;
+    /** The restore does not bump the revision, so the invariants about the order of revisions cannot hold. */
+    readonly revisionGoesBack?: boolean;
+  };
 }
 
 /** The steps, each followed by those of its branches. */

@@ -138,7 +138,7 @@ export const experimentFile = shape(
     ]),
     cluster: clusterSchema,
     steps: stepsSchema,
-    allowDataLoss: shape('period', { from: text, to: text }, ['from', 'to']),
+    allowDataLoss: shape('period', { from: text, to: text, revisionGoesBack: { type: 'boolean' } }, ['from', 'to']),
     expect: listOf(expectation, 0, 200),
   },
   ['title', 'steps'],

@@ -24,6 +24,7 @@ interface CurrentObject {
 export interface LostWriteWindow {
   readonly fromMs: number;
   readonly toMs: number;
+  readonly revisionGoesBack?: boolean | undefined;
 }
 
 export interface WriterOptions {

@@ -210,6 +210,7 @@ export class InvariantChecker {
         `no scheduler logged a binding ${WHILE_HEALTHY}`,
       ),
       'no-crash': finding(crashes(members, outages, events), members.length > 0, 'the daemons are out of reach'),
+      ...(forgotten?.revisionGoesBack === true && unorderedRevisions),
     });
   }
 
@@ -226,6 +227,15 @@ export class InvariantChecker {
     return finding(problems, answered > 1, 'there is no second member to compare with');
   }
 }
+
+const revisionWentBack: Finding = { problems: [], unchecked: 'a restore has taken the revision back' };
+
+/** The invariants that assume that a revision is used only once. */
+const unorderedRevisions = {
+  'same-history': revisionWentBack,
+  'monotonic-resource-version': revisionWentBack,
+  'ordered-watch': revisionWentBack,
+};
 
 /** A restore takes back what it forgets, such as a binding, so the events before and after it are judged apart. */
 function aroundRestore<T extends { readonly atMs: number }>(

@@ -179,7 +179,8 @@ class Run {
     const { allowDataLoss } = this.#experiment;
     if (allowDataLoss === undefined) return undefined;
     const [fromMs, toMs] = [this.#runner.moments.get(allowDataLoss.from), this.#runner.moments.get(allowDataLoss.to)];
-    return fromMs === undefined || toMs === undefined ? undefined : { fromMs, toMs };
+    if (fromMs === undefined || toMs === undefined) return undefined;
+    return { fromMs, toMs, revisionGoesBack: allowDataLoss.revisionGoesBack };
   }
 
   async #result(startedMs: number, server: string): Promise<RunResult> {
