@@ -1,5 +1,6 @@
 title: Everything can be read, and nothing can be changed
 difficulty: hard
+cluster: { failures: upstream }
 complaint: |
   Since last night nobody can create or change anything in the cluster, not even a label. Reading works, and the machine
   has plenty of free disk. The only thing that ran last night is the export job of the namespace "reports", with debugging
@@ -32,14 +33,16 @@ hints:
   - Try "wherry create configmap test". Which component does the error come from? Ask that one for its status.
   - The store has a quota of its own, whatever the disk has. Deletes still work. What takes the space? Look into "reports".
   - >-
-    It takes three steps. Delete what filled the store; compact, because deleted objects stay in its history; then disarm
-    the alarm, which never ends by itself. See "wherry store --help".
+    It takes four steps. Delete what filled the store; compact, because deleted objects stay in its history; defragment,
+    because the quota counts the database's file; then disarm the alarm, which never ends by itself. See "wherry store --help".
 solution:
   cause: |
     The export job wrote its traces into ConfigMaps until the store reached --quota-backend-bytes, here 8 MiB, and raised the
     NOSPACE alarm. The store then allows only reads and deletes, so even Leases are not renewed. A delete frees nothing until
-    the history is compacted, and the alarm stays until it is disarmed. Raising the quota and then disarming works too.
+    the history is compacted, and the file that the quota counts shrinks only by a defragmentation. The alarm stays until it is
+    disarmed. Raising the quota and then disarming works too.
   commands:
     - wherry delete configmaps -n reports -l job=export
     - wherry store compact
+    - wherry store defrag
     - wherry store alarm disarm

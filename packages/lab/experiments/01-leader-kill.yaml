@@ -4,48 +4,39 @@ description: |
   quorum and elect a new one. No acknowledged write is lost, because a write is acknowledged only once a quorum has it
   on disk.
 
-  etcd's followers wait for an election timeout. Wherry's see the leader's connection close and start an election
-  immediately.
-
-  In the second half a member that has missed writes is the first to ask for votes. It must not win.
-cluster: { stores: 3 }
+  The followers notice only by their election timeout, after a second or two. Until then they forward writes to the dead
+  leader. Nothing tells them that those are lost, so each fails after 7 s with "etcdserver: request timed out".
+cluster: { stores: 3, failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: kill
     target: store-leader
-    for: 60s
+    for: 3m
     name: killed
     note: kill -9, as a crash would
-  - until: { writes: acknowledged }
-    name: written
   - until: { leader: store, changed: true }
-  - wait: 1s
+    name: elected
+  - wait: 8s
+    note: the writes that went to the dead leader wait for their timeout
+  - until: { writes: acknowledged }
     name: later
   - stop: killed
     note: it comes back as a follower and catches up
-  - until: { writes: acknowledged }
-  - wait: 1s
-  - fault: kill
-    target: store-follower
-    for: 3m
-    name: behind
-    note: this member misses the next writes
-  - wait: 1s
-  - fault: kill
-    target: store
-    for: 3m
-    name: others
-  - stop: behind
-    note: it is back first, and asks for votes again and again
-  - wait: 2s
-  - stop: others
-    note: they refuse it their votes, because its log is shorter than theirs
+  - until: { run: store status, matches: '(\nstore-\d +\S+ +(leader|follower) .*){3}' }
   - until: { writes: acknowledged }
 expect:
+  - name: until another member leads
+    from: killed
+    to: elected
+    atLeast: 800ms
+    atMost: 6s
+    upstream: a new leader after an election timeout, 1 to 2 s
+    source: https://etcd.io/docs/v3.5/op-guide/failures/
   - name: longest time without an acknowledged write
     measure: writeGap
     from: killed
     to: later
-    atMost: 2s
-    upstream: a new leader after an election timeout, 1 to 2 s
+    atLeast: 800ms
+    atMost: 12s
+    upstream: writes that were sent to the old leader time out, after 7 s
     source: https://etcd.io/docs/v3.5/op-guide/failures/

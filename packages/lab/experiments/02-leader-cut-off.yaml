@@ -3,27 +3,39 @@ description: |
   The leader keeps running but is partitioned from its followers. It cannot commit without a quorum, and steps down when
   it notices. The other two members elect a new leader and continue. When the partition heals, the old leader's
   uncommitted entries are discarded; none of them was acknowledged.
-cluster: { stores: 3 }
+
+  The API server still reaches all three members, and uses them in turn. So a third of its requests go on waiting at the
+  old leader, 7 s each, for as long as the partition lasts.
+cluster: { stores: 3, failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: partition
     target: [store-leader, store-followers]
-    for: 60s
+    for: 3m
     name: cut
   - until: { leader: store, changed: true }
     name: elected
   - until: { writes: acknowledged }
     name: written
-  - wait: 3s
-    name: later
+    note: the writes that the old leader could not commit first wait for their timeout
   - stop: cut
     note: the old leader sees the new term and becomes a follower
+  - until: { run: store status, matches: 'er +\d+ +(\d+) .*(\n.*er +\d+ +\1 .*){2}' }
+    note: all three are in one term
   - until: { writes: acknowledged }
+  - wait: 3s
 expect:
+  - name: until another member leads
+    from: cut
+    to: elected
+    atMost: 6s
+    upstream: the majority elects after an election timeout, 1 to 2 s
+    source: https://etcd.io/docs/v3.5/op-guide/failures/
   - name: longest time without an acknowledged write
     measure: writeGap
     from: cut
-    to: later
-    atMost: 8s
-    upstream: the majority elects after an election timeout, 1 to 2 s; clients of the old leader wait for their own timeouts
+    to: written
+    atLeast: 800ms
+    atMost: 16s
+    upstream: writes that were sent to the old leader time out, after 7 s
     source: https://etcd.io/docs/v3.5/op-guide/failures/

@@ -2,37 +2,38 @@ title: A follower is cut off, and comes back
 description: |
   A partitioned follower times out and tries to start an election. If it incremented its term each time, it would rejoin
   with the highest term and depose a healthy leader. With pre-vote it first asks whether it could win, gets no replies,
-  and keeps its term. Its return therefore has no effect.
-cluster: { stores: 3 }
+  and keeps its term. Its return therefore causes no election.
+
+  Its absence is not harmless, though. The API server sends requests to all members in turn, and those that go to this
+  one wait there. The writes that it still forwards to the leader are lost, and fail after 7 s.
+cluster: { stores: 3, failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: partition
     target: [store-follower, store]
-    for: 60s
+    for: 3m
     name: cut
-    note: one follower is partitioned; the other two members continue
-  - until: { writes: acknowledged }
-  - wait: 5s
+    note: one follower is partitioned; the other two members have a quorum
+  - wait: 8s
     note: several election timeouts
   - stop: cut
     name: back
-  - wait: 3s
+  - wait: 1s
+  - until: { writes: acknowledged }
     name: later
   - assert: { event: '^store.*: (candidate|leader) in term', logged: false }
-    for: 100ms
+    for: 3s
     note: no member started a new term
 expect:
-  - name: longest time without an acknowledged write while it is away
+  - name: writes that fail
+    measure: errorRate
+    from: cut
+    to: later
+    atLeast: 0.5%
+  - name: longest time without an acknowledged write
     measure: writeGap
     from: cut
-    to: back
-    atMost: 1s
-    upstream: none; two of three are a majority
-    source: https://etcd.io/docs/v3.5/op-guide/failures/
-  - name: longest time without an acknowledged write after it returns
-    measure: writeGap
-    from: back
     to: later
-    atMost: 1s
-    upstream: with pre-vote, a returning member causes no election
-    source: https://etcd.io/docs/v3.5/op-guide/configuration/
+    atMost: 15s
+    upstream: the cluster goes on, but requests to the failed member are lost
+    source: https://etcd.io/docs/v3.5/op-guide/failures/

@@ -1,8 +1,10 @@
 title: The store is restored from a backup
 description: |
   A backup is the whole state at one revision. Later writes are lost, and controllers recreate most of them. The risk is
-  in the revisions: a client that has seen revision 900 waits forever if the store restarts at 500. So a restored store
-  jumps to a revision far above any it has used, and marks everything before it as compacted. Clients then relist.
+  in the revisions: a client that has seen revision 900 waits forever if the store restarts at 500. So this restore
+  passes --bump-revision: the store jumps to a revision far above any it has used, and marks everything before it as
+  compacted. Clients then list again. The experiment revision-goes-back shows a restore without it.
+cluster: { failures: upstream }
 steps:
   - run: create namespace lab-precious
   - run: create configmap lab-before -n lab-precious
@@ -14,7 +16,7 @@ steps:
     note: by mistake
   - run: down
     name: stopped
-  - run: store snapshot restore {{folder}}/backup.db
+  - run: store snapshot restore {{folder}}/backup.db --bump-revision 1000000000
   - run: up
     name: restored
   - until: { writes: acknowledged }
@@ -22,7 +24,7 @@ steps:
   - until: { object: configmaps/lab-precious/lab-before, exists: true }
     note: the namespace is back, with all that it held
   - until: { object: configmaps/lab-after, exists: false }
-  - run: delete namespace lab-precious
+  - run: delete namespace lab-precious --wait=false
 allowDataLoss: { from: before, to: restored }
 expect:
   - name: from the stop until the next write

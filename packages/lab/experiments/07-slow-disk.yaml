@@ -1,12 +1,11 @@
 title: The store's disks become slow
 description: |
   Every write waits for an fsync on a quorum of disks, so it takes at least as long as they do: here 10 ms, 100 ms, then
-  one second. etcd misses heartbeats on a disk that slow, and loses its leader. Wherry's store sends heartbeats without
-  waiting for the disk, so its leader stays.
+  three seconds. Heartbeats wait for the same disks, so at last the members lose their leader, and elect again and again.
 
-  In both, anything that must write before a deadline suffers. When a write takes longer than the lease's renew
-  deadline, a healthy scheduler gives up leadership. Give the store a fast disk of its own.
-cluster: { stores: 3 }
+  Anything that must write before a deadline suffers. When no write gets through within the renew deadline of its Lease,
+  a healthy scheduler exits. Give the store a fast disk of its own.
+cluster: { stores: 3, failures: upstream }
 steps:
   - until: { leader: scheduler }
   - wait: [1s, 2s]
@@ -28,24 +27,20 @@ steps:
     for: 6s
     name: slower-measured
   - stop: slower
+  - until: { writes: acknowledged }
   - fault: slow-disk
     target: store
-    delay: 1s
+    delay: 3s
     for: 5m
     name: slowest
-  - assert: { leader: store, changed: false }
-    for: 6s
-    name: slowest-measured
-  - stop: slowest
-  - fault: slow-disk
-    target: store
-    delay: 12s
-    for: 5m
-    name: stuck
-  - until: { event: '^scheduler.*: starting anew', logged: true }
+  - until: { event: '^store.*: (preCandidate|candidate) in term', logged: true }
+    name: campaigned
+    note: a member has missed the heartbeats
+  - until: { fact: scheduler exited }
     name: resigned
-  - stop: stuck
+  - stop: slowest
   - until: { writes: acknowledged }
+  - until: { fact: scheduler was restarted }
   - until: { leader: scheduler }
 expect:
   - name: longest time without an acknowledged write, at 10 ms for each sync
@@ -64,18 +59,16 @@ expect:
     atMost: 2s
     upstream: write latency follows the disk's
     source: https://etcd.io/docs/v3.5/faq/
-  - name: longest time without an acknowledged write, at 1 s for each sync
-    measure: writeGap
+  - name: until a member starts an election, at 3 s for each sync
     from: slowest
-    to: slowest-measured
-    atLeast: 1s
-    atMost: 5s
+    to: campaigned
+    atMost: 10s
     upstream: missed heartbeats, timeouts, and the loss of the leader
     source: https://etcd.io/docs/v3.5/faq/
-  - name: until the scheduler gives up its lease, at 12 s for each sync
-    from: stuck
+  - name: until the scheduler exits
+    from: slowest
     to: resigned
-    atLeast: { upstream: 5s, fast: 1s }
-    atMost: { upstream: 20s, fast: 12s }
+    atLeast: { upstream: 8s, fast: 1s }
+    atMost: 30s
     upstream: after the renew deadline of 10 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-scheduler/

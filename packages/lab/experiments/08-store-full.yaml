@@ -1,9 +1,10 @@
 title: The store's disk is full
 description: |
-  Before the store runs out of space it raises the NOSPACE alarm. Reads and deletes still work, since deletes eventually
-  free space, but other writes are rejected. The alarm stays until an operator disarms it, however much space there is.
-  The usual cause is not the disk but the quota, filled by objects that are never deleted: docs/operate/store.md explains how to
-  find them.
+  A member writes into space that it has preallocated, so a full disk goes unnoticed for a while. When that space is used
+  up, a write fails, and the member exits rather than acknowledge what it cannot store. No alarm is raised: NOSPACE guards
+  the quota, not the disk (see the experiment store-quota). Once there is space again, the member starts with every
+  acknowledged write.
+cluster: { failures: upstream }
 steps:
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-room-$n }, data: { text: $padding } }
@@ -20,29 +21,21 @@ steps:
     times: 60
     padding: 900
     fails: true
-    note: until half of the preallocated space is used
+    note: until the preallocated space is used up
     name: filled
-  - until: { run: store alarm list, matches: NOSPACE }
-  - until: { writes: stopped }
-    name: refused
-  - run: get configmaps -o name
-    matches: lab-full-1
-    note: reads still work
-  - run: delete configmap lab-full-1 lab-full-2
-    note: so do deletes
+  - until: { fact: store exited }
+    within: 10s
   - stop: full
-  - assert: { writes: stopped }
-    for: 3s
-    note: the alarm stays until it is disarmed
-  - run: store compact
-  - run: store alarm disarm
-    name: lifted
+    name: freed
   - until: { writes: acknowledged }
+    within: 120s
     name: written
+  - run: get configmap lab-full-1
+    note: what was acknowledged is there
 expect:
-  - name: from disarming the alarm until the next write
-    from: lifted
+  - name: from freeing the space until the next write
+    from: freed
     to: written
-    atMost: 5s
-    upstream: at once
-    source: https://etcd.io/docs/v3.5/op-guide/maintenance/#space-quota
+    atMost: 60s
+    upstream: a restarted member recovers from its log, and loses no committed write
+    source: https://etcd.io/docs/v3.5/op-guide/failures/

@@ -3,25 +3,31 @@ description: |
   One of three members is lost with its disk. The other two have a quorum but cannot tolerate another failure. The new
   member joins as a learner: it receives the data without a vote, so it does not count towards the quorum while it is
   behind. It is promoted once it has caught up.
-cluster: { stores: 3 }
+cluster: { stores: 3, failures: upstream }
 steps:
+  - run: store status
+    matches: (store-\d) +\S+ +follower
+    saveAs: member
   - run: store member list
-    matches: store-3 .*?(https://\S+)
+    matches: '{{member}} .*?(https://\S+)'
     saveAs: url
-  - run: daemon kill store-3
+  - run: daemon kill {{member}}
     name: lost
-  - run: store member remove store-3
-  - run: store member add {{url}} --learner
-  - run: daemon start store-3
+  - until: { run: 'store member remove {{member}}', matches: voter }
+  - until: { run: 'store member add {{url}} --learner', matches: daemon start }
+  - run: daemon start {{member}}
     name: started
-  - until: { run: store member promote store-3, matches: 'store-3 +started +voter' }
+  - until: { run: 'store member promote {{member}}', matches: '(started +voter[^]*){3}' }
     name: promoted
   - fault: kill
-    target: store-1
-    for: 5s
+    target: store-follower
+    for: 3m
+    name: again
     note: the cluster tolerates one failure again
+  - wait: 2s
   - until: { writes: acknowledged }
     name: written
+  - stop: again
 expect:
   - name: until it votes
     from: started
@@ -33,6 +39,6 @@ expect:
     measure: writeGap
     from: lost
     to: written
-    atMost: 5s
-    upstream: none, as the majority stays
+    atMost: 10s
+    upstream: the majority stays; requests in flight at a member that dies are lost
     source: https://etcd.io/docs/v3.5/op-guide/runtime-configuration/

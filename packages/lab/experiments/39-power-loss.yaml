@@ -1,9 +1,11 @@
 title: The control plane loses power while the store's disk is slow
 description: |
-  The store acknowledges a write only after fsync has returned. On a slow disk clients therefore wait, and when the store
-  dies, the writes that had not reached the disk are exactly those without an answer.
+  The store acknowledges a write only after fsync has returned. On a slow disk clients therefore wait, and when the
+  power fails, the writes that had not reached the disk are exactly those without an answer.
 
-  With --bug ack-before-fsync the clients do not wait, and the same crash loses acknowledged writes.
+  With --bug ack-before-fsync the clients do not wait, and the same failure loses acknowledged writes. Only the
+  simulation can take a machine's power; the experiment store-crash runs on real processes.
+cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
   - fault: slow-disk
@@ -12,7 +14,7 @@ steps:
     for: 60s
     name: slow
   - wait: 2s
-  - fault: kill
+  - fault: power-loss
     target: store,apiserver
     for: 60s
     name: killed
@@ -25,6 +27,6 @@ expect:
   - name: from the restart until the next write
     from: restarted
     to: written
-    atMost: 30s
+    atMost: 60s
     upstream: a restarted member recovers from its log, and loses no committed write
     source: https://etcd.io/docs/v3.5/op-guide/failures/

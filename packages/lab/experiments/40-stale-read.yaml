@@ -2,9 +2,10 @@ title: An API server is cut off together with the store's leader
 description: |
   A leader cannot know from its own state that it still leads. Before it answers a read, it asks a quorum (ReadIndex).
   Cut off, it gets no confirmation, so the API server beside it answers no read while the majority accepts new writes.
+  With kubeadm's local etcd, every partition of a control plane machine is like this.
 
   With --bug read-without-read-index that API server keeps answering, with values that have been overwritten.
-cluster: { stores: 3, apiservers: 2 }
+cluster: { stores: 3, apiservers: 2, failures: upstream }
 steps:
   - fault: kill
     target: apiserver-2
@@ -17,11 +18,13 @@ steps:
   - wait: [2s, 3s]
   - fault: partition
     target: [apiserver-2, store-followers]
-    for: 90s
+    for: 3m
     name: apart
+  - wait: 12s
+    note: apiserver-2 gives up the members that it cannot reach
   - fault: partition
     target: [store-leader, store-followers]
-    for: 90s
+    for: 3m
     name: cut
   - until: { leader: store, changed: true }
   - until: { writes: acknowledged }
@@ -35,6 +38,6 @@ expect:
   - name: until the majority accepts writes
     from: cut
     to: written
-    atMost: 15s
+    atMost: 20s
     upstream: the majority elects a leader and continues; the minority is unavailable
     source: https://etcd.io/docs/v3.5/op-guide/failures/

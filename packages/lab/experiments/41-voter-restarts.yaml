@@ -5,7 +5,10 @@ description: |
   It refuses, and the next leader has a higher term.
 
   With --bug forget-vote it votes again, and the term has two leaders.
-cluster: { stores: 3 }
+
+  The order of these events cannot be left to random election timeouts. So the clocks are slowed down, and the mitigation
+  early-election starts each election when a member dies or returns.
+cluster: { stores: 3, failures: upstream, mitigations: [early-election] }
 steps:
   - wait: [1s, 2s]
   - fault: clock

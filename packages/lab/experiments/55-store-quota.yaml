@@ -6,13 +6,14 @@ description: |
 
   At its quota the store raises the NOSPACE alarm. Reads work and pods keep running, but nothing can be created or
   updated, not even the Lease of a node or a leader. More space is not enough: the alarm stays until it is disarmed.
+  Nor is it enough to delete and compact, because the quota counts the database's file. Only a defragmentation shrinks that.
 incident:
   where: Mattermost
   source: https://mattermost.com/blog/troubleshooting-kubernetes-etcd-server/
   differences: >-
     The quota is 16 MiB, and there is one store member. ConfigMaps of 500 KiB fill it in seconds; they are the replay's
     choice, as are the refused workspace and the steps of the repair. The nodes are hollow.
-cluster: { hollowNodes: 3 }
+cluster: { hollowNodes: 3, failures: upstream }
 steps:
   - run: up --etcd-arg quota-backend-bytes=16777216
   - run: create deployment lab-workspace --image wherry/echo:1 --replicas 3
@@ -40,7 +41,24 @@ steps:
         matches: database space exceeded
         phase: impact
         note: A new workspace is refused with "database space exceeded".
+  - until: { fact: scheduler exited }
     name: refused
+    phase: impact
+    note: The scheduler cannot renew its Lease, and exits.
+  - until: { fact: controller-manager exited }
+
+  - run: delete configmaps -l lab=quota
+    phase: recovery
+    note: An operator deletes the objects, compacts the history and disarms the alarm.
+  - run: store compact
+  - run: store alarm disarm
+  - apply:
+      - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-again }, data: { text: $padding } }
+    padding: 900
+    fails: true
+  - until: { run: store alarm list, matches: NOSPACE }
+    phase: recovery
+    note: The next large write raises the alarm again, because the file is as large as before.
 
   - run: up --etcd-arg quota-backend-bytes=67108864
     fails: true
@@ -58,11 +76,15 @@ steps:
     name: written
   - run: create deployment lab-new --image wherry/echo:1
   - until: { pods: app=lab-new, ready: 1 }
-    within: 120s
+    within: 180s
     phase: recovery
     note: The new workspace runs.
+  - run: store defrag
+    phase: recovery
+    note: A defragmentation returns the free space, so that the old quota would do again.
+  - until: { writes: acknowledged }
+    name: shrunk
   - run: delete deployment lab-workspace lab-new
-  - run: delete configmaps -l lab=quota
   - run: up --etcd-arg quota-backend-bytes-
 expect:
   - name: bytes in the database when the alarm is raised
@@ -70,6 +92,11 @@ expect:
     daemon: store-leader
     to: full
     atLeast: 15000000
+  - name: bytes in the database after the defragmentation
+    metric: etcd_mvcc_db_total_size_in_bytes
+    daemon: store-leader
+    to: shrunk
+    atMost: 8000000
   - name: writes that fail during the alarm
     measure: errorRate
     from: full
@@ -78,4 +105,4 @@ expect:
   - name: from disarming the alarm until the next write
     from: disarmed
     to: written
-    atMost: 10s
+    atMost: 20s

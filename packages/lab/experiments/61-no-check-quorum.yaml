@@ -1,0 +1,31 @@
+title: Without check-quorum, a leader that cannot receive stops all writes
+description: |
+  The leader's heartbeats still arrive, so no follower starts an election. Their answers do not, so it commits nothing.
+  With check-quorum it would step down after an election timeout or two. etcd has no flag to turn that off, and this is why.
+cluster: { stores: 3, failures: upstream }
+steps:
+  - run: up --etcd-arg check-quorum=false
+  - until: { writes: acknowledged }
+  - until: { run: store status, matches: 'er +\d+ +(\d+) .*(\n.*er +\d+ +\1 .*){2}' }
+    note: all three are in one term
+  - fault: partition
+    target: [store-followers, store-leader]
+    oneWay: true
+    for: 3m
+    name: deaf
+  - until: { writes: stopped }
+  - assert: { writes: stopped }
+    for: 10s
+    note: although two of three members are healthy and connected
+  - stop: deaf
+  - until: { writes: acknowledged }
+    name: heard
+  - run: up --etcd-arg check-quorum-
+expect:
+  - name: longest time without an acknowledged write
+    measure: writeGap
+    from: deaf
+    to: heard
+    atLeast: 11s
+    upstream: as long as the cut lasts, which is why etcd always has it on
+    source: https://pkg.go.dev/go.etcd.io/raft/v3#Config
