@@ -206,7 +206,7 @@ it.each([
 
 it.each([
   // Its supervisor kills it then.
-  ['quick-shutdown', 10],
+  ['quick-shutdown', 12],
   ['nothing', 0],
 ])('without %s, an open watch holds a shutdown for %i s', async (missing, seconds) => {
   const { cluster, watch, until } = await without(missing);

@@ -1,12 +1,14 @@
 import type { Context } from '../context/context.ts';
 import { type ProcessIdentity, signalProcess, stateOf } from '../host/process-identity.ts';
-import type { DaemonKind } from '../state/daemon-spec.ts';
+import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { findOrphans, rejectMovedDaemon } from './orphans.ts';
 import { type DaemonRecord, damagedRecords, type ObservedDaemon, removeRecord } from './records.ts';
 
-/** Slightly longer than the daemons' own shutdown deadline. After it they are killed. */
+/** Slightly longer than the daemons' usual shutdown deadline. After it they are killed. */
 export const STOP_MS_MAX = 12_000;
+/** How long the watches of a user's clients may delay the end of an API server that is not started again. */
+const WATCHES_MS_MAX = 2_000;
 const POLL_MS = 10;
 
 /** Clients stop before their servers, so that they can release leases and write a final status. */
@@ -52,12 +54,26 @@ export async function stopDaemons(
   for (const group of inStoppingOrder(daemons)) {
     await Promise.all(
       group.map(async (daemon) => {
+        if (isHeldByWatches(daemon.record.spec)) await hurry(context, daemon);
         if (!(await stopDaemon(context, daemon))) killed.push(daemon.record.spec.name);
         await removeRecord(layout, daemon.record.spec.name);
       }),
     );
   }
   return killed;
+}
+
+/** Whether it is an API server that serves its open watches for a minute after SIGTERM. */
+function isHeldByWatches({ kind, official, flags }: DaemonSpec): boolean {
+  if (kind !== 'apiserver') return false;
+  if (official !== undefined) return !flags.includes('--shutdown-send-retry-after=true');
+  return flags.includes('--failures=upstream') && !flags.includes('--mitigation=quick-shutdown');
+}
+
+/** Sends a first SIGTERM and waits briefly. At a second one the daemon exits at once. */
+async function hurry(context: Context, { record }: ObservedDaemon): Promise<void> {
+  await cancelRestart(context, record);
+  if (signalProcess(record.process, 'SIGTERM')) await waitForExit(context, record.process, WATCHES_MS_MAX);
 }
 
 /**

@@ -65,6 +65,7 @@ function officialFlags(
       }),
     };
   }
+  const stopsQuickly = config.failures !== 'upstream' || config.mitigations?.includes('quick-shutdown') === true;
   const advertised = flagValue(spec, 'advertise-address');
   return {
     ...common,
@@ -81,7 +82,7 @@ function officialFlags(
     // As Wherry's API server writes, so that the lab can read the store itself.
     'storage-media-type': 'application/json',
     // Otherwise open watches delay a shutdown by a minute.
-    'shutdown-send-retry-after': 'true',
+    ...(stopsQuickly && { 'shutdown-send-retry-after': 'true' }),
     // The defaults of Wherry's API server, which kubeadm sets as flags.
     'allow-privileged': 'true',
     'enable-admission-plugins': 'NodeRestriction',

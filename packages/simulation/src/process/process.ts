@@ -8,7 +8,6 @@ import {
   mitigationsOf,
   parseFlags,
   Scope,
-  SHUTDOWN_MS_MAX,
   seededRandom,
   type Timer,
 } from '@wherry/daemon';
@@ -19,6 +18,9 @@ import { Life } from '../time/life.ts';
 import { jsonLogger, Log } from './log.ts';
 import { portableMetrics } from './metrics.ts';
 import type { World } from './world.ts';
+
+/** `wherry up` kills a daemon that still runs this long after SIGTERM. */
+const KILL_AFTER_MS = 12_000;
 
 /** How to run one daemon of a simulated cluster. */
 export interface DaemonSpec {
@@ -147,7 +149,10 @@ export class SimulatedProcess {
     const { host } = this;
     if (host === undefined) return;
     host.logger.info({ reason }, 'stopping');
-    await Promise.race([host.scope.close(), this.#world.clock.sleep(SHUTDOWN_MS_MAX)]);
+    await Promise.race([
+      host.scope.close(),
+      this.#world.clock.sleep(Math.min(host.scope.shutdownMsMax, KILL_AFTER_MS)),
+    ]);
     if (this.host === host) this.#exit(code, reason);
   }
 
