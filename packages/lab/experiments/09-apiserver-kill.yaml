@@ -1,9 +1,9 @@
 title: One of two API servers dies
 description: |
   API servers are stateless, so any number can run side by side. When one dies, its clients connect to another and
-  resume their watches from their last resourceVersion. The dead server is removed from the endpoints of the Service
-  "kubernetes" when its lease expires.
-cluster: { stores: 1, apiservers: 2 }
+  resume their watches from their last resourceVersion. The dead server stays in the endpoints of the Service
+  "kubernetes" until its lease has expired and another server has renewed its own.
+cluster: { stores: 1, apiservers: 2, failures: upstream }
 steps:
   - until: { endpoints: default/kubernetes, count: 2 }
   - wait: [1s, 2s]
@@ -17,6 +17,7 @@ steps:
     name: left
   - stop: killed
   - until: { endpoints: default/kubernetes, count: 2 }
+    within: 120s
 expect:
   - name: longest time without an acknowledged write
     measure: writeGap
@@ -28,6 +29,7 @@ expect:
   - name: until it is removed from the endpoints of "kubernetes"
     from: killed
     to: left
-    atMost: 20s
-    upstream: a lease of 15 s
+    atLeast: 4s
+    atMost: 30s
+    upstream: a lease of 15 s, and a reconciliation every 10 s
     source: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/

@@ -1,10 +1,12 @@
 title: A client pauses in the middle of a long list
 description: |
-  Long lists are paginated, and every page shows the revision of the first. The store keeps that revision only until the
-  next compaction, which runs every five minutes. A later request for the next page gets 410 Expired and a new continue
-  token, which resumes at the same key but at the current revision. A client that needs a consistent list must start
-  over; otherwise it misses changes.
+  Long lists are paginated, and every page shows the revision of the first. The store keeps that revision only until it
+  is compacted. The API servers do that every five minutes, up to the revision of five minutes before; here they do it
+  every ten seconds. A later request for the next page gets 410 Expired and a new continue token, which resumes at the same
+  key but at the current revision. A client that needs a consistent list must start over; otherwise it misses changes.
+cluster: { failures: upstream }
 steps:
+  - run: up --kube-apiserver-arg etcd-compaction-interval=10s
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-page-$n }, data: { n: $n } }
     times: 20
@@ -14,17 +16,17 @@ steps:
     name: paused
   - run: get --raw /api/v1/namespaces/default/configmaps?limit=5&continue={{token}}
     note: the next page works until its revision is compacted
-  - wait: 2s
-  - run: store compact
-    name: compacted
   - until: { run: 'get --raw /api/v1/namespaces/default/configmaps?limit=5&continue={{token}}', matches: 'too old|Expired' }
+    within: 120s
     name: refused
   - run: get --raw /api/v1/namespaces/default/configmaps?limit=500
     note: a new list works
+  - run: up --kube-apiserver-arg etcd-compaction-interval-
 expect:
-  - name: from the compaction until the next page is refused
-    from: compacted
+  - name: from the first page until the next is refused
+    from: paused
     to: refused
-    atMost: 10s
-    upstream: at once, with 410 Expired
+    atLeast: 8s
+    atMost: 60s
+    upstream: a continue token expires after a short time, by default five minutes, and then gets 410
     source: https://kubernetes.io/docs/reference/using-api/api-concepts/#retrieving-large-results-sets-in-chunks

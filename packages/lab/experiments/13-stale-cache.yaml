@@ -1,9 +1,9 @@
 title: A controller restarts and reads an API server that lags behind
 description: |
-  API servers answer most reads from the watch cache, which may be stale. A controller that has just started has no
+  API servers answer watches from the watch cache, which may be stale. A controller that has just started has no
   other information, and might start a second copy of a pod that still runs. For a StatefulSet this cannot happen: each
   pod has a fixed name, and the API server rejects a name that already exists.
-cluster: { nodes: 1 }
+cluster: { nodes: 1, failures: upstream }
 steps:
   - apply:
       - apiVersion: apps/v1

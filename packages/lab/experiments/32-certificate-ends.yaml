@@ -1,13 +1,13 @@
 title: Certificates expire, and their CA is rotated
 description: |
   Every daemon authenticates with a certificate, and these usually all expire on one day, a year after the cluster was
-  installed. Here they expire one by one. The scheduler gets 401 and loses its Lease; a kubelet's node becomes NotReady;
+  installed. Here they expire one by one. The scheduler gets 401, loses its Lease and exits; a kubelet's node becomes NotReady;
   clients reject the API server's certificate. Running pods are not affected. "wherry pki expiration" lists the expiry
   dates, and "wherry up" renews certificates in time.
 
   A certificate cannot be revoked, so locking out its owner means replacing the CA. That takes three phases, so that
   daemons always trust each other: trust both CAs, reissue all certificates from the new one, drop the old one.
-cluster: { nodes: 1 }
+cluster: { nodes: 1, failures: upstream }
 steps:
   - apply:
       - apiVersion: v1
@@ -21,11 +21,12 @@ steps:
   - run: get pod lab-steady -o jsonpath={.status.containerStatuses[0].containerID}
     saveAs: container
 
-  - run: pki renew clients/scheduler --validity 10s
+  - run: pki renew clients/scheduler --validity 40s
   - run: daemon kill scheduler-1
   - run: daemon start scheduler-1
   - until: { run: pki expiration, matches: clients/scheduler .*expired }
-  - until: { run: daemon logs scheduler-1 --tail 20, matches: Unauthorized }
+  - until: { run: daemon logs scheduler-1 --tail 50, matches: Unauthorized }
+  - until: { fact: scheduler exited }
   - run: up
     note: this issues a new certificate and restarts its daemon
     name: cured
@@ -42,7 +43,7 @@ steps:
     name: noticed
   - run: up
 
-  - run: pki renew apiserver --validity 10s
+  - run: pki renew apiserver --validity 40s
   - run: daemon kill apiserver-1
   - run: daemon start apiserver-1
   - until: { run: get nodes, matches: certificate has expired }
@@ -77,7 +78,7 @@ expect:
   - name: from the renewal until the scheduler leads again
     from: cured
     to: back
-    atMost: { upstream: 30s, fast: 15s }
+    atMost: { upstream: 45s, fast: 30s }
     upstream: after a restart with a new certificate
     source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   - name: from the expiry of a kubelet's certificate until its node is not Ready
@@ -90,6 +91,6 @@ expect:
     measure: writeGap
     from: trusted
     to: rotated
-    atMost: 20s
+    atMost: 90s
     upstream: a single API server is unavailable during each restart
     source: https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/

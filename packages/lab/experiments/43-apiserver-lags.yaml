@@ -1,12 +1,12 @@
 title: Clients move to an API server whose cache is behind
 description: |
   Each API server has its own watch cache. Here one cache falls behind, the other API server dies, and the balancer sends
-  its clients to the one that is left. They have seen a newer resourceVersion than it has. It answers no consistent read
-  until its cache has caught up, and a resumed watch gets only what follows the client's resourceVersion.
+  its clients to the one that is left. They have seen a newer resourceVersion than it has. A consistent list waits 3 s for
+  its cache and is then read from the store, and a resumed watch gets only what follows the client's resourceVersion.
 
   With --bug list-from-stale-cache it answers lists at once, and the resourceVersion goes back. With
   --bug replay-watch-events a watcher gets changes a second time.
-cluster: { apiservers: 2 }
+cluster: { apiservers: 2, failures: upstream }
 steps:
   - fault: kill
     target: apiserver-2
@@ -45,5 +45,5 @@ expect:
     from: fresh
     to: written
     atMost: 30s
-    upstream: a consistent read waits until the cache has reached the store's revision
+    upstream: a consistent read never returns data that is older than the store's
     source: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions

@@ -11,9 +11,10 @@ incident:
   where: Jetstack
   source: https://blog.jetstack.io/blog/gke-webhook-outage/
   differences: >-
-    There is no upgrade, no restart of an API server and no auto-repair. The replay shows the refused write to
-    kube-system by itself, and then loses the webhook's pod by deleting it, where the incident lost whole nodes.
-cluster: { nodes: 1 }
+    There is no auto-repair, and the replay loses the webhook's pod by deleting it, where the incident lost whole nodes.
+    Today's API server becomes healthy without that ConfigMap, but not without its default roles. So a role that is
+    deleted before a restart stands for one that an upgrade brings.
+cluster: { nodes: 1, failures: upstream }
 steps:
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-policy } }
@@ -48,12 +49,12 @@ steps:
           - &webhook
             name: policy.lab.example
             clientConfig: { service: { namespace: lab-policy, name: policy }, caBundle: "{{ca}}" }
-            rules: [{ apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: ["*"] }]
+            rules: [{ apiGroups: ["", rbac.authorization.k8s.io], apiVersions: [v1], operations: [CREATE, UPDATE], resources: ["*"] }]
             failurePolicy: Fail
             timeoutSeconds: 2
             sideEffects: None
             admissionReviewVersions: [v1]
-    note: every core resource, in every namespace
+    note: every core resource and RBAC, in every namespace
   - until: &enforced { run: "run lab-denied --image wherry/echo:1 --labels policy=deny --dry-run=server", matches: policy=deny is not allowed }
   - until: { writes: acknowledged }
     name: healthy
@@ -73,11 +74,26 @@ steps:
     phase: reaction
     note: An operator deletes the webhook's pod to restart it.
   - until: { event: 'create pods/lab-policy.*answered with 500', logged: true }
+    within: 120s
     phase: impact
     note: The ReplicaSet cannot create the webhook's pod, because that needs the webhook's approval. Not even an Event about it can be written.
   - assert: { run: get pods -n lab-policy, matches: No resources }
     for: 5s
     name: locked
+
+  - run: delete clusterrole system:heapster
+  - fault: kill
+    target: apiserver
+    for: 1s
+    phase: fault
+    note: The API server is upgraded, and has a default role to create.
+  - until: { fact: apiserver exited }
+    within: 120s
+    phase: impact
+    note: The webhook refuses that role too. The post-start hook fails, and the API server exits.
+  - until: { run: get --raw /readyz, matches: '\[\+\]ping ok' }
+    within: 90s
+    note: until it exits again, it serves a client that does not wait for its readiness
 
   - delete: validatingwebhookconfigurations/lab-policy
     name: deleted
@@ -85,6 +101,9 @@ steps:
     note: An operator deletes the ValidatingWebhookConfiguration.
   - until: { writes: acknowledged }
     name: written
+  - until: { run: get pods -n lab-policy, matches: '1/1 +Running' }
+    within: 300s
+    note: the controller-manager has lost its Lease meanwhile, and the kubelet's informers back off
   - until: { endpoints: lab-policy/policy, count: 1 }
     within: 120s
   - apply:

@@ -11,12 +11,11 @@ incident:
   where: OpenAI, 2024
   source: https://status.openai.com/incidents/ctrsv3lwd797
   differences: >-
-    That the requests are lists of nodes is the replay's choice, and so is the repair.
-    200 clients in the lab's process stand for
-    agents on 50 hollow nodes. To overwhelm the API server but not the host, it has three seats for reads and no
-    Priority and Fairness, and a delay from the store makes each list take half a second. Wherry's DNS server keeps its
-    records without the API, so a restart of it stands for the expiry of the caches.
-cluster: { nodes: 1, hollowNodes: 50 }
+    That the requests are lists of nodes is the replay's choice, and so is the repair. 200 clients in the lab's process
+    stand for the agents. To overwhelm the API server but not the host, it has three seats for reads and no Priority and
+    Fairness, and each list holds its seat for 3 s by waiting for a resourceVersion that does not exist. A DNS server
+    keeps its records without the API, so a restart of it stands for the expiry of the caches.
+cluster: { nodes: 1, failures: upstream }
 steps:
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false --kube-apiserver-arg max-requests-inflight=3
   - apply:
@@ -53,26 +52,20 @@ steps:
         metadata: { name: lab-front, labels: { lab: storm } }
         spec: { type: NodePort, publishNotReadyAddresses: true, selector: { app: lab-front }, ports: [{ port: 8080 }] }
   - until: { pods: lab=storm, ready: 2 }
-    within: 120s
+    within: 240s
   - traffic: default/lab-front
     name: users
   - until: { traffic: users, is: succeeding }
-  - fault: delay
-    target: [store, apiserver]
-    oneWay: true
-    delay: 500ms
-    for: 10m
-    name: expensive
-    note: a consistent list now holds its seat for half a second or more
+    within: 240s
   - until: { writes: acknowledged }
     name: healthy
 
   - clients: 200
-    request: /api/v1/nodes
+    request: /api/v1/nodes?resourceVersion=1000000000000&resourceVersionMatch=NotOlderThan
     user: telemetry
     name: telemetry
     phase: fault
-    note: The telemetry service is rolled out. For each of 50 nodes, four workers list all nodes again and again.
+    note: The telemetry service is rolled out. Its agents list all nodes again and again, and each list takes 3 s.
   - until: { clients: telemetry, status: 429 }
     name: saturated
     phase: detection
@@ -109,9 +102,8 @@ steps:
     within: 120s
     name: recovered
     phase: recovery
-    note: DNS has read the Services again, and names resolve, although the store is as slow as before.
+    note: DNS has read the Services again, and names resolve.
   - stop: users
-  - stop: expensive
   - run: delete pod,service -l lab=storm --wait=false
   - run: delete clusterrolebinding/lab-operator clusterrole/lab-nodes
   - run: up --kube-apiserver-arg enable-priority-and-fairness- --kube-apiserver-arg max-requests-inflight-

@@ -1,4 +1,4 @@
-title: The API server's certificate expires although it was renewed
+title: The API server's certificate expires, and its clients fail one by one
 description: |
   An operator knew that kubeadm's certificates last a year, and renewed them in March. In August the cluster was down
   anyway: kubectl and the control plane's kubelet reported an expired certificate, while kubeadm listed the API
@@ -11,12 +11,12 @@ incident:
   where: Sumarsono, 2020
   source: https://sumarsono.com/kubernetes-cluster-doomsday/
   differences: >-
-    The year is 30 seconds, only the serving certificate expires, and the nodes are hollow. Only the symptoms are
-    the report's. The cause, an API server that is not restarted after the renewal, and the repair are the replay's own.
-    Wherry's API server reads the file only at its start.
-cluster: { hollowNodes: 3 }
+    The year is a minute, only the serving certificate expires, and the nodes are hollow. Only the clients' symptoms are
+    the report's. Today's kube-apiserver reloads a renewed file by itself, so in the replay the file expires too. The
+    repair includes a restart, because Wherry's API server reads the file only at its start.
+cluster: { hollowNodes: 3, failures: upstream }
 steps:
-  - run: pki renew apiserver --validity 30s
+  - run: pki renew apiserver --validity 60s
   - fault: kill
     target: apiserver
     for: 1m
@@ -24,18 +24,15 @@ steps:
   - stop: installation
   - until: { run: get nodes, matches: '( Ready [^]*){3}' }
   - until: { writes: acknowledged }
-  - run: pki renew apiserver
-    name: renewed
-    phase: fault
-    note: An operator renews the API server's certificate on disk, and does not restart the server.
   - until: { run: get nodes, matches: certificate has expired }
+    within: 90s
     name: expired
-    phase: impact
-    note: The old certificate expires. Every new client, such as kubectl, refuses the server.
+    phase: fault
+    note: The certificate expires. Every new client, such as kubectl, refuses the server.
   - run: pki expiration
-    matches: ^apiserver +\S+ +36\d ?d
+    matches: ^apiserver .*expired
     phase: detection
-    note: The list of expiry dates shows nothing wrong, since it reads the files.
+    note: The list of expiry dates shows it, since it reads the files and needs no API.
   - wait: 3s
     name: connected
   - fault: kill
@@ -57,15 +54,16 @@ steps:
     phase: impact
     note: The kubelets run, but a new pod has not been started for 6 s.
 
+  - run: pki renew apiserver
   - fault: kill
     target: apiserver
     for: 1m
     name: repair
     phase: recovery
-    note: An operator restarts the API server, which reads the renewed certificate.
+    note: An operator renews the certificate, and restarts the API server.
   - stop: repair
   - until: { pods: app=lab-new, ready: 1 }
-    within: 120s
+    within: 180s
     name: ready
   - until: { run: get nodes, matches: '( Ready [^]*){3}' }
     phase: recovery
@@ -80,4 +78,4 @@ expect:
   - name: from the restart until the new pod runs
     from: repair
     to: ready
-    atMost: 90s
+    atMost: 120s

@@ -2,7 +2,7 @@ import { allSteps, type Experiment, splitArguments } from '@wherry/lab';
 import { whyNotSimulatedFault } from '../cluster/faults.ts';
 import { whyNotSimulatedCommand } from '../commands/names.ts';
 
-/** More clients than this measure how the API server copes with load. */
+/** More clients than this measure how the API server copes with load, unless they only wait for events. */
 const CLIENTS_MAX = 8;
 
 /** Why an experiment needs real processes, as the end of a sentence; undefined if it can be simulated. */
@@ -25,7 +25,7 @@ function reasonOf(step: Experiment['steps'][number]): string | undefined {
     case 'certificate':
       return 'its webhook needs TLS, which simulated connections do not have';
     case 'clients':
-      return step.request.clients > CLIENTS_MAX
+      return step.request.clients > CLIENTS_MAX && !step.request.path.includes('watch=true')
         ? 'it overloads a daemon, and computing takes no virtual time'
         : undefined;
     case 'run':
