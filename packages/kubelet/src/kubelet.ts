@@ -121,7 +121,9 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   });
   if (devices !== undefined) devices.onChange = () => nodeStatus.checkNow();
   informers.nodes.onChange(({ kind, key, object }) => {
-    if (kind !== 'deleted' && key === config.nodeName) adapters.onNode?.(object);
+    if (key !== config.nodeName) return;
+    if (kind === 'deleted') nodeStatus.nodeDeleted();
+    else adapters.onNode?.(object);
   });
   const onConditions = () => nodeStatus.checkNow();
   pressures = adapters.startEviction?.({ workers, cache, events, onConditions, scope }) ?? pressures;

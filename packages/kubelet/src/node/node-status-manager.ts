@@ -111,6 +111,11 @@ export class NodeStatusManager {
     return Number.isFinite(this.#reportedAtMs);
   }
 
+  /** The informer has seen the Node's deletion, so the result of the last write is out of date. */
+  nodeDeleted(): void {
+    this.#registered = undefined;
+  }
+
   /** Computes the status now, for example because the network has become ready. */
   checkNow(): void {
     this.#wake.resolve();
