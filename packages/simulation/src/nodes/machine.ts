@@ -78,6 +78,7 @@ export function machineAdapters(
       return {
         ...hollowServices,
         ...services,
+        relistMs: RELIST_MS,
         // A hook of a container without a program succeeds, as on a hollow node.
         httpGet: (request, signal) =>
           (runtime.hasProgramAt(request.host) ? sockets : hollowServices).httpGet(request, signal),
@@ -105,6 +106,8 @@ export function machineAdapters(
 }
 
 const LAST_ADDRESS = 'last-pod-address';
+/** As on a real machine. Without it a kubelet that follows events would never notice that its runtime hangs. */
+const RELIST_MS = 30_000;
 
 /** No program reads a volume, but a pod waits for the ConfigMaps and Secrets that it mounts. */
 async function checkVolumes(pod: BoundPod, sources: Parameters<typeof volumePayload>[2], notOlderThanMs: number) {
