@@ -1,5 +1,6 @@
 title: New pods stay Pending, and no event says why
 difficulty: easy
+cluster: { failures: upstream }
 complaint: |
   I scaled the Deployment "blog" in the namespace "blog" from one pod to three. The old pod is fine, but the new ones just
   sit there, Pending. The nodes are almost empty. I need all three, and I don't want to call you for every new pod.
@@ -33,7 +34,7 @@ check:
 hints:
   - Run "wherry describe pods -n blog". A pod that fits on no node has a FailedScheduling event. Do the Pending ones?
   - No event means that nothing has tried to place the pod. Which component does that, and what does "wherry status" say about it?
-  - The scheduler's process is gone, and nothing restarts a dead daemon. See "wherry daemon --help".
+  - The scheduler's process is gone, and nothing restarts a daemon that was killed. See "wherry daemon --help".
 solution:
   cause: |
     The scheduler had died. Controllers still created pods and running pods were not affected, but nothing bound new pods

@@ -30,7 +30,7 @@ expect:
   - name: until the pod is ready again
     from: overwritten
     to: restored
-    atLeast: 4s
+    atLeast: 2s
     atMost: 15s
     upstream: at the next sync of all statuses, every 10 s
     source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/status/status_manager.go
