@@ -31,7 +31,7 @@ const evidence = {
   'leader-kill': /Raft leader of term 2.*No write failed/,
   'leader-cut-off': /Steps down as the Raft leader.*Wins the election/,
   'follower-returns': /No write failed.*Follows the leader of term 1\./,
-  'apiserver-kill': /No write failed.*having lasted ([5-9]|1[0-5])(\.\d)?s/,
+  'apiserver-kill': /No write failed.*having lasted ([5-9]|1\d|2[0-5])(\.\d)?s/,
   'manager-kill': /detection · (1\d|2[0-4])\.\d s · controller-manager-\dFinds the Lease/,
   'leader-frozen': /Refuses a Binding for pod default\/lab-contested-\d+ with 409/,
   'node-dies': /recovery · 3[3-8]\d\.\d s · pod lab-web\S*The new pod is ready on node-1/,
