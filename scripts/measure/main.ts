@@ -3,10 +3,19 @@ import { parseArgs } from 'node:util';
 import { messageOf } from '@wherry/formats';
 import type { Experiment } from '@wherry/lab';
 import { measuredFile } from '../../packages/cli/src/lab/measured.ts';
+import { ensurePackages } from '../../tests/harness/debian.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { playAlone, sideBySide } from './play.ts';
 import { officialFolder } from './programs.ts';
-import { currentRuns, experimentNamed, experiments, recordOf, whyNotOfficial, writeRuns } from './records.ts';
+import {
+  currentRuns,
+  experimentNamed,
+  experiments,
+  officialFlag,
+  recordOf,
+  whyNotOfficial,
+  writeRuns,
+} from './records.ts';
 
 const usage = `npm run measure -- [options] [experiment…]      as root on Linux; by default all experiments
 
@@ -45,6 +54,7 @@ async function measureAll(runs: number, parallel: number): Promise<void> {
     return refusal === undefined;
   });
   const folder = await officialFolder();
+  await ensurePackages(['containerd', 'containernetworking-plugins']);
   const dropped = values.again ? measurable.map(({ name }) => name) : [];
   const kept = currentRuns(file).filter(({ experiment }) => !dropped.includes(experiment));
   writeRuns(file, kept);
@@ -57,7 +67,7 @@ async function measureAll(runs: number, parallel: number): Promise<void> {
 
 async function measure(experiment: Experiment, folder: string): Promise<void> {
   try {
-    const flags = ['--official', 'all', '--official-dir', folder, '--failures', 'upstream'];
+    const flags = ['--official', officialFlag(experiment), '--official-dir', folder, '--failures', 'upstream'];
     const summary = await playAlone(experiment, flags, values.keep);
     const record = recordOf(experiment, summary);
     writeRuns(file, [...currentRuns(file), record]);

@@ -22,9 +22,11 @@ export async function officialFolder(): Promise<string> {
 function fetchPrograms(): Promise<string> {
   return cachedFolder('measured-programs', async (tree) => {
     const kubernetes = await fetchFromConda([officialComponents.apiserver.conda]);
+    const node = await fetchFromConda([officialComponents.kubelet.conda]);
     const server = join(await unpackedPackage('etcd-server', 'trixie'), 'usr/bin');
     const client = join(await unpackedPackage('etcd-client', 'trixie'), 'usr/bin');
     mkdirSync(tree);
+    symlinkSync(join(node, 'kubelet'), join(tree, 'kubelet'));
     for (const folder of [kubernetes, server, client]) {
       const programs = readdirSync(folder).filter((name) => /^(kube-|etcd)/.test(name));
       for (const name of programs) symlinkSync(join(folder, name), join(tree, name));

@@ -19,10 +19,16 @@ export function experimentNamed(name: string): Experiment {
   return found;
 }
 
-/** Why `--official all` refuses the experiment even for root; undefined if it does not. */
-export function whyNotOfficial(experiment: Experiment): string | undefined {
+/** The value of `--official`: with the official kubelet, if the experiment has nodes and can run on it. */
+export function officialFlag(experiment: Experiment): string {
+  const withKubelet = 'all,kubelet';
+  return experiment.cluster.nodes > 0 && whyNotOfficial(experiment, withKubelet) === undefined ? withKubelet : 'all';
+}
+
+/** Why `--official` refuses the experiment even for root; undefined if it does not. */
+export function whyNotOfficial(experiment: Experiment, flag = 'all'): string | undefined {
   try {
-    checkOfficialExperiment({ userId: 0, platform: 'linux' }, experiment, chosenComponents('all'));
+    checkOfficialExperiment({ userId: 0, platform: 'linux' }, experiment, chosenComponents(flag));
     return undefined;
   } catch (error) {
     return messageOf(error);

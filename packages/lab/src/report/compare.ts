@@ -123,9 +123,13 @@ function rows<T extends { readonly what: string }>(runs: readonly (readonly T[])
 const verdictOf = ({ verdict, problems, unchecked }: InvariantResult) =>
   verdict ?? (problems.length > 0 ? 'violated' : unchecked === undefined ? 'held' : 'not-checked');
 
-/** For example `etcd 3.4.23, kube-apiserver and kube-scheduler 1.34.3`; all three of Kubernetes' are `Kubernetes`. */
+/** For example `etcd 3.4.23, kube-apiserver and kube-scheduler 1.34.3`; the whole control plane is `Kubernetes`. */
 export function describePrograms(official: NonNullable<RunResult['official']>): string {
   return [...Map.groupBy(Object.keys(official), (program) => official[program])]
-    .map(([version, programs]) => `${programs.length === 3 ? 'Kubernetes' : programs.join(' and ')} ${version}`)
+    .map(([version, programs]) => {
+      const others = programs.filter((program) => !program.startsWith('kube-'));
+      const names = programs.length - others.length === 3 ? ['Kubernetes', ...others] : programs;
+      return `${names.join(' and ')} ${version}`;
+    })
     .join(', ');
 }
