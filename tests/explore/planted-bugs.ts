@@ -4,7 +4,6 @@ export const plantedBugs = [
     name: "a vote ignores the candidate's log",
     file: 'store/src/raft/election.ts',
     edit: ['state.log.isUpToDate(message.lastIndex, message.lastTerm)', 'true'],
-    experiment: '01-leader-kill',
   },
   {
     name: 'a follower does not compare the term of the previous entry',

@@ -38,7 +38,6 @@ async function run(file, stepsMax) {
 }
 
 test("the invariants hold when the store's leader is killed", async () => {
-  // Its first half: the second restarts all members, which takes long.
   const { code, stderr, result, held } = await run('01-leader-kill.yaml', 7);
   expect(code, stderr).toBe(0);
   expect(held).toEqual(
