@@ -18,15 +18,13 @@ afterAll(async () => {
 });
 
 /** Runs a built-in experiment without its expectations, which are durations. */
-async function run(file, stepsMax) {
+async function run(file) {
   const {
     expect: _,
     steps,
     ...experiment
   } = load(readFileSync(join(repository, 'packages/lab/experiments', file), 'utf8'));
-  const patient = steps
-    .slice(0, stepsMax)
-    .map((step) => ('until' in step ? { ...step, within: `${DEADLINE_MS}ms` } : step));
+  const patient = steps.map((step) => ('until' in step ? { ...step, within: `${DEADLINE_MS}ms` } : step));
   const path = join(cluster.home, file);
   writeFileSync(path, JSON.stringify({ ...experiment, steps: patient }));
   const words = ['lab', 'run', path, '--cluster', cluster.name, '--seed=1', '-o', 'json'];
@@ -38,7 +36,7 @@ async function run(file, stepsMax) {
 }
 
 test("the invariants hold when the store's leader is killed", async () => {
-  const { code, stderr, result, held } = await run('01-leader-kill.yaml', 7);
+  const { code, stderr, result, held } = await run('01-leader-kill.yaml');
   expect(code, stderr).toBe(0);
   expect(held).toEqual(
     expect.arrayContaining(['no-lost-write', 'one-leader-per-term', 'same-history', 'ordered-watch', 'no-crash']),

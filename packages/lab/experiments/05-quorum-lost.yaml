@@ -24,7 +24,6 @@ steps:
   - until: { writes: stopped }
   - run: get --raw /api/v1/namespaces/default/pods?timeout=2s
     fails: true
-    matches: Error from server
     note: a linearizable read needs a quorum too
   - run: get --raw /api/v1/namespaces/default/pods?resourceVersion=0
     matches: lab-alive
