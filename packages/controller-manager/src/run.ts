@@ -1,4 +1,11 @@
-import { ClientThrottle, LeaderElector, onLeaseLost, type Platform, serveSecurePort } from '@wherry/client';
+import {
+  ClientThrottle,
+  LeaderElector,
+  leaderConnections,
+  onLeaseLost,
+  type Platform,
+  serveSecurePort,
+} from '@wherry/client';
 import { bugParts, Health, type Host } from '@wherry/daemon';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
@@ -24,10 +31,11 @@ export async function runControllerManager(
   const parts = bugParts(bugs, values.bug, host.faults);
   const { limit, releasesLease, ...choices } = failureChoices(values, host);
   const connection = { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics };
-  const client = platform.connect(values.kubeconfig, connection);
+  const connections = leaderConnections(host, platform, values.kubeconfig);
+  const client = connections.connect(connection);
   // The API server takes a client certificate before a token, so tokens need connections without one.
   const anonymous = values['use-service-account-credentials']
-    ? platform.connect(values.kubeconfig, { ...connection, isAnonymous: true })
+    ? connections.connect({ ...connection, isAnonymous: true })
     : undefined;
   const throttle = new ClientThrottle(host);
   const clients = new ControllerClients({ ...host, client, anonymous, throttle, limit });
@@ -54,8 +62,7 @@ export async function runControllerManager(
     lead();
     return;
   }
-  // A separate client, as upstream: lease renewals must not queue behind thousands of pod creations.
-  const electionClient = platform.connect(values.kubeconfig, { userAgent: `${NAME}/leader-election` });
+  const electionClient = connections.forElection(client, `${NAME}/leader-election`);
   const elector = new LeaderElector({
     ...host,
     client: throttle.limited(electionClient, limit),

@@ -19,3 +19,11 @@ export function schedulerLimit(
       : { qps: connection?.qps || undefined, burst: connection?.burst || undefined };
   return requestLimit(given, REQUEST_LIMIT, isMitigated(host, 'no-request-limit'));
 }
+
+/**
+ * Upstream's scheduler asks for the Lease only when its caches are filled. After an outage, the 15 s that its
+ * predecessor's Lease takes to expire therefore come on top of its informers' back-off.
+ */
+export function syncsBeforeElection(host: Mitigated): boolean {
+  return !isMitigated(host, 'restart-in-place');
+}

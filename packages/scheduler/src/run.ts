@@ -4,6 +4,7 @@ import {
   InformerFactory,
   type LeaderElectionOptions,
   LeaderElector,
+  leaderConnections,
   onLeaseLost,
   type Platform,
   type RequestLimit,
@@ -17,7 +18,7 @@ import { defaultProfile, makeProfile } from './configuration/profiles.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import type { Flags } from './flags.ts';
-import { schedulerLimit } from './mitigations.ts';
+import { schedulerLimit, syncsBeforeElection } from './mitigations.ts';
 import { QUEUE_LIMITS } from './queue/scheduling-queue.ts';
 import type { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 import { type SchedulingSettings, startScheduling } from './start-scheduling.ts';
@@ -40,11 +41,8 @@ export interface SchedulerPlatform extends Platform {
 export async function runScheduler(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host, platform);
-  const connection = platform.connect(settings.kubeconfig, {
-    userAgent: NAME,
-    connectionsMax: CONNECTIONS_MAX,
-    metrics,
-  });
+  const connections = leaderConnections(host, platform, settings.kubeconfig);
+  const connection = connections.connect({ userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
   const throttle = new ClientThrottle(host);
   const client = throttle.limited(connection, settings.limit);
   // Events have a limit of their own, as upstream, so they take nothing from the bindings.
@@ -71,15 +69,17 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
     scheduling.lead();
     return;
   }
-  // A separate client, as upstream: lease renewals must not queue behind thousands of bindings.
-  const electionClient = platform.connect(settings.kubeconfig, { userAgent: `${NAME}/leader-election` });
+  const electionClient = connections.forElection(connection, `${NAME}/leader-election`);
   const elector = new LeaderElector({
     ...host,
     client: throttle.limited(electionClient, settings.limit),
     identity: `${platform.hostname}_${random.uuid()}`,
     ...election.lease,
   });
-  elector.run(scope, scheduling.lead, onLeaseLost(host));
+  scope.run('stand for election', async (signal) => {
+    if (syncsBeforeElection(host)) await scheduling.synced(signal);
+    elector.run(scope, scheduling.lead, onLeaseLost(host));
+  });
 }
 
 interface Settings extends SchedulingSettings {

@@ -46,6 +46,7 @@ export interface SchedulingOptions {
 }
 
 export interface Scheduling {
+  synced(signal: AbortSignal): Promise<void>;
   hasSynced(): boolean;
   isBinding(): boolean;
   /** Starts scheduling once the caches have synced. */
@@ -139,13 +140,17 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   });
   metrics.leading(false);
 
+  const synced = async (signal: AbortSignal): Promise<void> => {
+    await Promise.all(all.map((informer) => informer.synced(signal)));
+  };
   return {
+    synced,
     hasSynced: () => all.every((informer) => informer.hasSynced),
     isBinding: () => scheduler.isBinding,
     lead() {
       metrics.leading(true);
       scope.run('schedule', async (signal) => {
-        await Promise.all(all.map((informer) => informer.synced(signal)));
+        await synced(signal);
         await scheduler.run(scope);
       });
     },

@@ -194,6 +194,11 @@ export class ApiClient {
     return new ApiClient({ request: (request) => intercept(request, send), close: () => this.close() });
   }
 
+  /** A client on the same connections that adds these headers to each request. */
+  withHeaders(headers: Readonly<Record<string, string>>): ApiClient {
+    return this.intercepted((request, send) => send({ ...request, headers: { ...request.headers, ...headers } }));
+  }
+
   close(): Promise<void> {
     return this.#transport.close();
   }

@@ -51,6 +51,13 @@ describe('multiplexed requests', () => {
     server.close();
   });
 
+  it('may be writes, which then share the connection of the watches', async () => {
+    await transport.request(watch);
+    await transport.request({ method: 'PUT', path: '/lease', body: '{"a":1}', whole: true, multiplexed: true });
+    const [body] = await once(streams[1], 'data');
+    expect([sessions.length, String(body)]).toEqual([1, '{"a":1}']);
+  });
+
   it('share a connection, and others have their own', async () => {
     const responses = await Promise.all(Array.from({ length: 30 }, () => transport.request(watch)));
     expect(responses.map(({ status }) => status)).toEqual(Array(30).fill(200));
@@ -150,7 +157,7 @@ describe('multiplexed requests', () => {
     it('end, and the next one opens another connection', async () => {
       const timers = vi.spyOn(Socket.prototype, 'setTimeout');
       onTestFinished(() => timers.mockRestore());
-      const { body } = (await connections.get(watch)) as ApiResponse;
+      const { body } = (await connections.request(watch)) as ApiResponse;
       const socket = timers.mock.contexts[timers.mock.calls.findIndex(([ms]) => ms === timeouts.silentMsMax)];
       /** Shortens the timer that is running, and waits for it. */
       const expire = () => {
@@ -165,7 +172,7 @@ describe('multiplexed requests', () => {
       silence();
       await expire();
       await Promise.all([expect(text(body)).rejects.toThrow('No response to PING in 3600000 ms'), expire()]);
-      const again = (await connections.get(watch)) as ApiResponse;
+      const again = (await connections.request(watch)) as ApiResponse;
       expect(await first(again.body)).toBe('one\n');
     });
 
@@ -195,7 +202,7 @@ describe('multiplexed requests', () => {
         ...timeouts,
         connectTimeoutMs: 100,
       });
-      await expect(nowhere.get(watch)).rejects.toThrow('No connection in 100 ms');
+      await expect(nowhere.request(watch)).rejects.toThrow('No connection in 100 ms');
       mute.close();
     });
   });

@@ -48,9 +48,11 @@ export class SharedConnections {
   }
 
   /** @returns undefined when the server does not support HTTP/2 */
-  async get({
+  async request({
+    method,
     path,
     headers,
+    body,
     signal,
   }: Omit<ApiRequest, 'headers'> & { readonly headers?: OutgoingHttpHeaders }): Promise<ApiResponse | undefined> {
     signal?.throwIfAborted();
@@ -58,8 +60,12 @@ export class SharedConnections {
     if (session === undefined) return undefined;
     try {
       signal?.throwIfAborted();
-      const stream = session.http2.request({ ...headers, ':method': 'GET', ':path': path }, { endStream: true });
+      const stream = session.http2.request(
+        { ...headers, ':method': method, ':path': path },
+        { endStream: body === undefined },
+      );
       stream.once('close', () => session.streams--);
+      if (body !== undefined) stream.end(body);
       return this.#response(stream, signal);
     } catch (error) {
       // No stream was created: release the reservation.

@@ -9,7 +9,7 @@ export interface ApiRequest {
   readonly headers?: Readonly<Record<string, string | string[]>>;
   readonly body?: string | Uint8Array;
   readonly signal?: AbortSignal;
-  /** The request may share an HTTP/2 connection with others. Only for GETs that are numerous or long-lived. */
+  /** The request may share an HTTP/2 connection with others. It pays for GETs that are numerous or long-lived. */
   readonly multiplexed?: boolean;
   /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;

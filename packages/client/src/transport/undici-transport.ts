@@ -76,7 +76,7 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       if (isTls && request.multiplexed === true && !isClosed) {
         // Most commands need no HTTP/2, which takes 15 ms to load.
         shared ??= import('./shared-connections.ts').then((loaded) => new loaded.SharedConnections(sharedOptions));
-        const response = await (await shared).get({ ...request, path, headers });
+        const response = await (await shared).request({ ...request, path, headers });
         if (response !== undefined) return response;
       }
       if (isClosed) throw new Error('The client is closed');

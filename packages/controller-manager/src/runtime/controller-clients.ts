@@ -51,10 +51,7 @@ export class ControllerClients {
   }
 
   #asManager(name: string): ApiClient {
-    const userAgent = `${USER_AGENT}/${name}`;
-    return this.#options.client.intercepted((request, send) =>
-      send({ ...request, headers: { ...request.headers, 'user-agent': userAgent } }),
-    );
+    return this.#options.client.withHeaders({ 'user-agent': `${USER_AGENT}/${name}` });
   }
 
   #asAccount(anonymous: ApiClient, account: string): ApiClient {
