@@ -114,7 +114,7 @@ const plays: readonly { name: string; shortcuts: readonly [string, string][]; re
   },
   {
     name: 'dead-after-restart',
-    shortcuts: [['wherry daemon kill apiserver; wherry daemon start apiserver', 'hang or fail']],
+    shortcuts: [['wherry daemon kill apiserver; ! wherry daemon start apiserver', 'hang or fail']],
     repair: 'wherry pki renew apiserver-etcd-client; wherry daemon kill apiserver; wherry daemon start apiserver',
   },
   {
