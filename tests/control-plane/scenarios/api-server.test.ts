@@ -107,7 +107,8 @@ describe('a starting API server', () => {
     const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
     for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
     start('apiserver');
-    await advance(25);
+    await advance(20);
+    expect((await get(CONFIG_MAPS)).status).toBe(429);
     expect((await get('/readyz')).text).toContain('[-]poststarthook/rbac/bootstrap-roles failed');
     expect(await until(() => cluster.process('apiserver').state === 'gone', 10)).toBeGreaterThan(2);
   });
@@ -124,7 +125,7 @@ describe('a starting API server', () => {
   });
 
   it.each([
-    ['startup-gate', [403, 429]],
+    ['startup-gate', [403, 200]],
     ['nothing', [200, 200]],
   ])('without %s, answers the scheduler and an administrator with %j before it has loaded', async (missing, expected) => {
     const { cluster, kill, start, pause, resume, advance, send } = await without(missing);

@@ -90,14 +90,15 @@ export class WatchCache {
   #startRevision = Number.MAX_SAFE_INTEGER;
   /** A revision of the store for which a read has waited in vain. The caches lag until they reach it. */
   #overdueRevision = 0;
-  #notReadySinceMs: number | undefined;
+  readonly #createdMs: number;
+  #reinitializingSinceMs: number | undefined;
   #live = false;
   #watch: StorageWatch | undefined;
 
   constructor(options: WatchCacheOptions) {
     this.#options = options;
     this.#waiters = new RevisionWaiters(options.clock, () => this.#watch?.requestProgress());
-    this.#notReadySinceMs = options.clock.monotonicMs();
+    this.#createdMs = options.clock.monotonicMs();
   }
 
   add(resource: CachedResource): ResourceCache {
@@ -191,7 +192,8 @@ export class WatchCache {
 
   /** For how long the caches have been (re)initializing; undefined while they can serve. */
   get notReadyForMs(): number | undefined {
-    return this.#notReadySinceMs === undefined ? undefined : this.#options.clock.monotonicMs() - this.#notReadySinceMs;
+    const sinceMs = this.hasLoaded ? this.#reinitializingSinceMs : this.#createdMs;
+    return sinceMs === undefined ? undefined : this.#options.clock.monotonicMs() - sinceMs;
   }
 
   /** Yields to the event loop during long work. */
@@ -216,7 +218,6 @@ export class WatchCache {
     scope.run('watch cache', (signal) => this.#follow(signal));
     scope.run('watch cache sweeper', (signal) => this.#sweep(signal));
     while (!(await this.reached(current, CATCH_UP_MS))) scope.signal.throwIfAborted();
-    this.#notReadySinceMs = undefined;
   }
 
   async #sweep(signal: AbortSignal): Promise<void> {
@@ -242,7 +243,7 @@ export class WatchCache {
         if (step === 'reinitialize') for (const cache of this.caches()) cache.terminateWatchers();
         // Inside the try, because the store may be unreachable for the list too.
         if (step !== 'resume') await this.#load(signal, 0);
-        if (step === 'reinitialize') this.#notReadySinceMs = undefined;
+        if (step === 'reinitialize') this.#reinitializingSinceMs = undefined;
         step = 'resume';
         await this.#watchStore(signal);
       } catch (error) {
@@ -250,7 +251,7 @@ export class WatchCache {
         if (signal.aborted) return;
         this.#live = false;
         if (step === 'resume') step = rules.recovery.after(error, clock.monotonicMs());
-        if (step === 'reinitialize') this.#notReadySinceMs ??= clock.monotonicMs();
+        if (step === 'reinitialize') this.#reinitializingSinceMs ??= clock.monotonicMs();
         logger.warn({ err: error, revision: this.#revision, next: step }, 'watch on the store ended');
         await pause(clock, step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS, signal);
       }
@@ -377,7 +378,7 @@ export class WatchCache {
     name: string,
     signal?: AbortSignal,
   ): Promise<Entry | undefined> {
-    const keepsUp = this.#notReadySinceMs === undefined && this.#overdueRevision <= this.#revision;
+    const keepsUp = this.notReadyForMs === undefined && this.#overdueRevision <= this.#revision;
     if (keepsUp && (await this.#mirrorsStore(signal))) {
       cache.checkReadable(namespace, name);
       return cache.get(namespace, name);

@@ -4,9 +4,14 @@ import { forbidden, StatusError, serviceUnavailable } from '@wherry/api';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating, type RequestInfo } from '../request/request-info.ts';
-import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../resources/object-store.ts';
+import { withStatusErrors } from '../resources/object-store.ts';
 
 const ADMISSION_WAIT_MS_MAX = 10_000;
+/**
+ * Upstream begins to fill its caches seconds before it listens, so that with a healthy store a read seldom finds them
+ * empty. Here a read waits for as long instead.
+ */
+const HEAD_START_MS = 5_000;
 const RETRY_AFTER_SECONDS = 5;
 
 /**
@@ -21,8 +26,8 @@ export async function serveWhileLoading(
   if (info.isResourceRequest && isMutating(info.verb)) {
     await withStatusErrors(watchCache.fresh(ADMISSION_WAIT_MS_MAX));
     if (!watchCache.hasLoaded) throw forbidden(info, info.name, 'not yet ready to handle request');
-  } else if (!info.isResourceRequest && info.path.startsWith('/apis')) {
-    await watchCache.reached(0, REVISION_WAIT_MS_MAX);
+  } else if (info.path.startsWith('/api')) {
+    await watchCache.reached(0, Math.max(0, HEAD_START_MS - (watchCache.notReadyForMs ?? 0)));
   }
   const response = await serve();
   if (response.status !== 404 || watchCache.hasLoaded) return response;
