@@ -16,6 +16,8 @@ it("the proxy's file wins over its flags, except for the node's name", async () 
     'hostnameOverride: other',
     'iptables: { syncPeriod: 30s, masqueradeBit: null }',
     'ipvs: { scheduler: rr, strictARP: true }',
+    'nftables: { minSyncPeriod: 2s }',
+    'clientConnection: { qps: 0.5, burst: 3 }',
   ];
   writeFileSync(join(folder, 'config.yaml'), lines.join('\n'));
   const flags = [`--config=${folder}/config.yaml`, '--hostname-override=n', '--cluster-cidr=invalid', '--check-flags'];

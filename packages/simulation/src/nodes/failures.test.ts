@@ -97,6 +97,20 @@ describe.each(['upstream', 'mitigated'])('a node with --failures %s', (failures)
     expect(text.includes('rest_client_rate_limiter_duration_seconds_count')).toBe(either(true, false));
   });
 
+  it(`has a DNS server that, without the API server, listens ${either('after 5 s', 'at once')}`, async () => {
+    const dns = cluster.process('dns');
+    const listens = () => cluster.world.network.listens('10.0.4.1:53/udp');
+    cluster.process('apiserver').pause();
+    dns.kill();
+    dns.start();
+    await cluster.advance(4_000);
+    expect(listens()).toBe(either(false, true));
+    await cluster.advance(1_500);
+    expect(listens()).toBe(true);
+    cluster.process('apiserver').resume();
+    await cluster.advance(5_000);
+  });
+
   it(`creates its deleted Node again ${either('only when it restarts', 'at once')}`, async () => {
     const nodes = async () => (await cluster.run(cluster.client.list(resources.nodes))).items.length;
     await cluster.run(cluster.client.delete(resources.nodes, 'node-1'));
