@@ -103,6 +103,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     logger,
     events,
     description,
+    runtimeWaitMs: choices.statusAsksRuntime ? config.runtimeTimeoutMs : undefined,
     register: config.register,
     registersAgain: choices.registersAgain,
     checkMs: config.statusCheckMs,

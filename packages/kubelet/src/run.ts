@@ -80,6 +80,7 @@ export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
     port: flags.port,
     statusCheckMs: flags['node-status-update-frequency'],
     leaseSeconds: flags['node-lease-duration-seconds'],
+    runtimeTimeoutMs: flags['runtime-request-timeout'],
     drainMs: flags['service-drain-period'] ?? defaults.drainMs,
     allowedUnsafeSysctls: flags['allowed-unsafe-sysctls'],
     manifestPath: flags['pod-manifest-path'],

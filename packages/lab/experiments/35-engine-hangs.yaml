@@ -1,9 +1,11 @@
 title: A node's container engine hangs
 description: |
-  Containers keep running when their engine hangs, but they cannot be started, stopped or inspected. After 30 seconds the
-  kubelet reports the node as not ready, which keeps new pods away but leaves its pods in their Services. After three
-  minutes without a list of containers it adds that the PLEG is not healthy. When the engine responds again, the kubelet finds all
-  containers unchanged and restarts none. For an engine that crashes, see the experiment engine-dies.
+  Containers keep running when their engine hangs, but they cannot be started, stopped or inspected. The kubelet knows
+  after 30 seconds, yet the node stays Ready for two minutes and gets new pods. Each status update asks the runtime for its
+  version, and has to wait for that call's timeout. The next update, two minutes later, adds that the PLEG is not healthy.
+
+  The pods stay in their Services all the while. When the engine responds again, the kubelet finds all containers
+  unchanged and restarts none. An engine that crashes is reported much sooner: see the experiment engine-dies.
 cluster: { nodes: 1, failures: upstream }
 steps:
   - run: create deployment lab-engine --image wherry/echo:1 --replicas 2
@@ -37,16 +39,16 @@ expect:
   - name: until the node counts as NotReady
     from: hung
     to: noticed
-    atLeast: 20s
-    atMost: 60s
-    upstream: 30 s without a response from the runtime, plus the kubelet's next status update
-    source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/runtime.go
+    atLeast: 110s
+    atMost: 160s
+    upstream: the kubelet's next status update, plus the 2 minutes of runtimeRequestTimeout
+    source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/nodestatus/setters.go
   - name: until the PLEG is not healthy
     from: hung
     to: stale
-    atLeast: 175s
-    atMost: 210s
-    upstream: three minutes after its last list
+    atLeast: 180s
+    atMost: 310s
+    upstream: with the first status update after three minutes without a list
     source: https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/pleg/generic.go
   - name: from the engine's return until the node is Ready
     from: back

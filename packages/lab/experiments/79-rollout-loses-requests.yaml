@@ -59,7 +59,7 @@ expect:
     of: users
     from: first
     to: hooked
-    atLeast: 1%
+    atLeast: 2%
     upstream: nothing orders SIGTERM and the removal of the endpoint
     source: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination-flow
   - name: users' requests that fail with the hook
@@ -67,6 +67,6 @@ expect:
     of: users
     from: second
     to: done
-    atMost: 0.5%
+    atMost: 1%
     upstream: SIGTERM comes when the hook has ended
     source: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/

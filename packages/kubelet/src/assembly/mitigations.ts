@@ -12,6 +12,8 @@ export interface FailureChoices {
   readonly drainMs: number;
   readonly pulls: PullDefaults;
   readonly Pleg: new (options: PodCacheOptions, relistMs: number | undefined) => PodCache;
+  /** Whether each node status first asks the runtime for its version, and so is late if the runtime hangs. */
+  readonly statusAsksRuntime: boolean;
   readonly status: { readonly Retries: StatusRetriesClass; readonly writers: number };
   /** Whether a kubelet that starts admits the pods that run already. */
   readonly admitsAgain: boolean;
@@ -27,6 +29,7 @@ export function failureChoices(host: Mitigated): FailureChoices {
       ? { parallelMax: 4, perSecond: 0 }
       : { parallelMax: undefined, perSecond: 5 },
     Pleg: isMitigated(host, 'runtime-events') ? EventedPleg : Pleg,
+    statusAsksRuntime: !isMitigated(host, 'runtime-events'),
     status: isMitigated(host, 'quick-status-retry')
       ? { Retries: QuickRetries, writers: 8 }
       : { Retries: PeriodicRetries, writers: 1 },

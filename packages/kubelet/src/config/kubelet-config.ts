@@ -39,6 +39,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly port: number;
   readonly statusCheckMs: number;
   readonly leaseSeconds: number;
+  /** How long a node status waits for the runtime. Absent on a hollow node. */
+  readonly runtimeTimeoutMs?: number;
   readonly drainMs: number;
   readonly allowedUnsafeSysctls: readonly string[];
   /** File or folder with manifests of static pods. */

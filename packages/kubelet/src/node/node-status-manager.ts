@@ -61,6 +61,11 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   readonly writes?: Semaphore;
   /** @throws when the runtime does not answer */
   readonly systemInfo: () => Promise<NodeSystemInfo>;
+  /**
+   * If set, each status first asks the runtime for its version, and waits this long. So upstream reports a runtime that
+   * hangs only when that call has timed out, and one that refuses at once.
+   */
+  readonly runtimeWaitMs?: number | undefined;
   readonly health: () => Promise<NodeHealth>;
   /**
    * Attachable volumes that are mounted and must not be detached.
@@ -187,7 +192,9 @@ export class NodeStatusManager {
   }
 
   async #status(): Promise<NodeStatus> {
-    const { description, clock, health } = this.#options;
+    const { description, clock, runtime, runtimeWaitMs, health } = this.#options;
+    // A failure is reported by the conditions.
+    if (runtimeWaitMs !== undefined) await waitAtMost(clock, runtimeWaitMs, Promise.allSettled([runtime.version()]));
     const nowMs = clock.now();
     this.#base ??= nodeStatusBase(description, await this.#options.systemInfo());
     const images = (await this.#readImages())
