@@ -8,7 +8,7 @@ import { memoryObservation, type Observations } from '../eviction/plan/eviction.
 import type { RunCommand } from '../host/commands.ts';
 import { measureHost } from '../host/machine-info.ts';
 import { ImageGcManager } from '../images/image-gc-manager.ts';
-import type { PodCache } from '../pods/pod-cache.ts';
+import type { PodCache } from '../pods/pleg/pod-cache.ts';
 import type { PodWorkers } from '../pods/pod-workers.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { DiskUsage } from '../stats/disk-usage.ts';

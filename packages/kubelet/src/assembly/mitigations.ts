@@ -2,9 +2,9 @@
 import { isMitigated, type Mitigated } from '@wherry/daemon';
 import type { PullDefaults } from '../config/pull-flags.ts';
 import { type LeaseRetry, quickLeaseRetry, upstreamLeaseRetry } from '../node/node-lease.ts';
-import { EventedPleg } from '../pods/evented-pleg.ts';
-import { Pleg } from '../pods/pleg.ts';
-import type { PodCache, PodCacheOptions } from '../pods/pod-cache.ts';
+import { EventedPleg } from '../pods/pleg/evented-pleg.ts';
+import { Pleg } from '../pods/pleg/pleg.ts';
+import type { PodCache, PodCacheOptions } from '../pods/pleg/pod-cache.ts';
 import { PeriodicRetries, QuickRetries, type StatusRetriesClass } from '../pods/status-retries.ts';
 
 export interface FailureChoices {

@@ -6,6 +6,7 @@ import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ClaimManager } from '../claims/claim-manager.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
 import type { PodLogs } from '../logs/pod-logs.ts';
+import type { SyncOperation } from '../metrics/pod-timings.ts';
 import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
 import type { ProbeManager } from '../probes/probe-manager.ts';
@@ -18,9 +19,8 @@ import type { ContainerInputs } from './container-spec.ts';
 import type { Reservation } from './plan/admission.ts';
 import { type PodStatusInputs, podStatus, type TerminationReason, withReported } from './plan/pod-status.ts';
 import type { Allocation, PendingResize, ResizeInProgress } from './plan/resize.ts';
+import type { PodCache } from './pleg/pod-cache.ts';
 import type { PodAdmission } from './pod-admission.ts';
-import type { PodCache } from './pod-cache.ts';
-import type { SyncOperation } from './pod-timings.ts';
 import type { RuntimeHandlerOf } from './runtime-handlers.ts';
 import type { StatusManager } from './status-manager.ts';
 

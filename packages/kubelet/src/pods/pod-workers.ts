@@ -20,6 +20,7 @@ import { type BoundPod, getCondition, isPodActive } from '@wherry/api';
 import { pause, type Scope } from '@wherry/daemon';
 import { assert, jsonEqual, parseApiTime } from '@wherry/formats';
 import type { PodSource } from '../apiclient/pod-source.ts';
+import type { PodTimings } from '../metrics/pod-timings.ts';
 import { isStaticPod } from '../podspec/pod-kind.ts';
 import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { identityOf, type PodIdentity } from '../runtime/runtime.ts';
@@ -35,7 +36,6 @@ import {
   reportTerminating,
   syncTerminatingPod,
 } from './pod-termination.ts';
-import type { PodTimings } from './pod-timings.ts';
 import type { StaticPods } from './static-pods.ts';
 import { syncPod } from './sync-pod.ts';
 import { SyncQueue } from './sync-queue.ts';

@@ -1,8 +1,8 @@
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import type { Runtime } from '../runtime/runtime.ts';
+import { podTimings } from '../../metrics/pod-timings.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
 import { EventedPleg } from './evented-pleg.ts';
-import { podTimings } from './pod-timings.ts';
 import { RunningCounts } from './running-counts.ts';
 
 test('an engine that hangs or refuses makes the node not ready, until it answers again', async () => {

@@ -8,7 +8,7 @@
 
 import { pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
-import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
+import type { RuntimePod } from '../../runtime/plan/runtime-state.ts';
 import { DOWN_MS_MAX, fingerprint, PodCache, RELIST_AGE_MS_MAX, RUNTIME_DOWN } from './pod-cache.ts';
 
 /** The pause between the end of one relist and the start of the next. */

@@ -2,10 +2,10 @@
 // Upstream: pkg/kubelet/container/cache.go.
 
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { timed } from '../metrics/timed.ts';
-import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { PodIdentity, Runtime } from '../runtime/runtime.ts';
-import type { PodTimings } from './pod-timings.ts';
+import type { PodTimings } from '../../metrics/pod-timings.ts';
+import { timed } from '../../metrics/timed.ts';
+import type { RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import type { PodIdentity, Runtime } from '../../runtime/runtime.ts';
 import type { RunningCounts } from './running-counts.ts';
 
 /** Upstream's relist threshold. */

@@ -1,7 +1,7 @@
 // The gauges kubelet_running_pods and kubelet_running_containers. They are updated by difference, since a process may
 // have thousands of pods.
 import type { Metrics } from '@wherry/daemon';
-import type { ContainerPhase, RuntimePod } from '../runtime/plan/runtime-state.ts';
+import type { ContainerPhase, RuntimePod } from '../../runtime/plan/runtime-state.ts';
 
 export class RunningCounts {
   readonly #pods: ReturnType<Metrics['gauge']>;

@@ -1,7 +1,7 @@
 import { createMetrics, Scope, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, onTestFinished, test } from 'vitest';
+import { podTimings } from '../../metrics/pod-timings.ts';
 import { Pleg } from './pleg.ts';
-import { podTimings } from './pod-timings.ts';
 import { RunningCounts } from './running-counts.ts';
 
 const podWith = (uid, phase) => ({ uid, name: uid, namespace: 'n', sandboxes: [], containers: [{ id: uid, phase }] });

@@ -3,8 +3,8 @@
 // Upstream has the like behind a feature gate that is off: pkg/kubelet/pleg/evented.go.
 
 import { pause } from '@wherry/daemon';
-import { emptyRuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { Runtime, RuntimeHint } from '../runtime/runtime.ts';
+import { emptyRuntimePod } from '../../runtime/plan/runtime-state.ts';
+import type { Runtime, RuntimeHint } from '../../runtime/runtime.ts';
 import { DOWN_MS_MAX, PodCache, type PodCacheOptions, RELIST_AGE_MS_MAX, RUNTIME_DOWN } from './pod-cache.ts';
 
 export class EventedPleg extends PodCache {
