@@ -24,6 +24,15 @@ steps:
   - stop: installation
   - until: { run: get nodes, matches: '( Ready [^]*){3}' }
   - until: { writes: acknowledged }
+  - fault: kill
+    target: hollow-nodes
+    for: 5m
+    name: maintenance
+  - apply:
+      - apiVersion: v1
+        kind: Pod
+        metadata: { name: lab-new, labels: { app: lab-new } }
+        spec: { nodeName: hollow-node-1, tolerations: [{ operator: Exists }], containers: [{ name: web, image: "wherry/echo:1" }] }
   - until: { run: get nodes, matches: certificate has expired }
     within: 90s
     name: expired
@@ -35,24 +44,14 @@ steps:
     note: The list of expiry dates shows it, since it reads the files and needs no API.
   - wait: 3s
     name: connected
-  - fault: kill
-    target: hollow-nodes
-    for: 1m
+  - stop: maintenance
     name: restart
     phase: fault
-    note: The kubelets restart, and need new connections.
-  - stop: restart
-  - until: { event: '^hollow-nodes: list or watch failed', logged: true }
-  - apply:
-      - apiVersion: v1
-        kind: Pod
-        metadata: { name: lab-new, labels: { app: lab-new } }
-        spec: { nodeName: hollow-node-1, tolerations: [{ operator: Exists }], containers: [{ name: web, image: "wherry/echo:1" }] }
-    note: over a connection from before the expiry
-  - assert: { pods: app=lab-new, ready: 0 }
-    for: 6s
+    note: The kubelets are started again after some maintenance, and need new connections.
+  - until: { run: daemon logs hollow-nodes --tail 20, matches: certificate has expired }
     phase: impact
-    note: The kubelets run, but a new pod has not been started for 6 s.
+    note: The kubelets run, but refuse the API server, and so do not learn of their new pod.
+  - wait: 6s
 
   - run: pki renew apiserver
   - fault: kill
