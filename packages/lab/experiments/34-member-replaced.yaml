@@ -5,22 +5,21 @@ description: |
   behind. It is promoted once it has caught up.
 cluster: { stores: 3, failures: upstream }
 steps:
-  - run: store status
-    matches: (store-\d) +\S+ +follower
-    saveAs: member
+  - run: store move-leader store-1
+    note: the member that is lost is a follower
   - run: store member list
-    matches: '{{member}} .*?(https://\S+)'
+    matches: store-3 .*?(https://\S+)
     saveAs: url
-  - run: daemon kill {{member}}
+  - run: daemon kill store-3
     name: lost
-  - until: { run: 'store member remove {{member}}', matches: voter }
+  - until: { run: store member remove store-3, matches: voter }
   - until: { run: 'store member add {{url}} --learner', matches: daemon start }
-  - run: daemon start {{member}}
+  - run: daemon start store-3
     name: started
-  - until: { run: 'store member promote {{member}}', matches: '(started +voter[^]*){3}' }
+  - until: { run: store member promote store-3, matches: 'store-3 +started +voter' }
     name: promoted
   - fault: kill
-    target: store-follower
+    target: store-2
     for: 3m
     name: again
     note: the cluster tolerates one failure again

@@ -21,8 +21,8 @@ steps:
   - until: { run: create deployment lab-web --image wherry/echo:1, matches: created|already exists }
     note: the API accepts writes
   - wait: 5s
-  - run: get --raw /api/v1/namespaces/default/configmaps?resourceVersion=0
-    matches: lab-after-1
+  - run: get --raw /api/v1/namespaces/default/configmaps?resourceVersion=0&fieldSelector=metadata.name=lab-after-1
+    matches: '"name":"lab-after-1"'
     note: its cache still has objects that the restore has removed
   - run: get --raw /apis/apps/v1/namespaces/default/replicasets?resourceVersion=0
     matches: '"items":\[\]'
@@ -34,7 +34,7 @@ steps:
     name: repaired
   - until: { object: configmaps/lab-after-1, exists: false }
   - run: delete deployment lab-web
-allowDataLoss: { from: before, to: restarted, revisionGoesBack: true }
+allowDataLoss: { from: before, to: restored, revisionGoesBack: true }
 expect:
   - name: from the restart until the controller acts
     from: restarted
