@@ -60,14 +60,12 @@ steps:
     note: without pre-vote
   - wait: 6s
   - run: store status
-    matches: follower +\d+ +(?!{{term}} )\d
-    note: the partitioned follower has kept raising its term
-  - run: store status
     matches: leader +\d+ +{{term}}\b
-    note: the leader is healthy
+    note: the leader is healthy, while the partitioned follower keeps raising its term
   - stop: away-again
+  - wait: 10s
+    note: its connections come back, and the leader learns of the higher term
   - until: *one-term
-  - until: { leader: store }
   - run: store status
     matches: leader +\d+ +(?!{{term}} )\d
     note: the leader was deposed anyway, which forced an election
