@@ -1,6 +1,7 @@
 // What the faults of a run explain, so that it is no violation.
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { EXITED } from './exits.ts';
 import type { Outage } from './result.ts';
 
 /** Longer than any request of a daemon can be in flight. */
@@ -29,9 +30,6 @@ export function knowsOwnWrites(
   ];
   return (atMs) => !doubts.some(({ fromMs, toMs }) => atMs >= fromMs && atMs <= toMs + DOUBT_MS);
 }
-
-/** Logged for a daemon that will be restarted after a back-off, whether it has crashed or has stopped in order. */
-const EXITED = 'exited by itself';
 
 /**
  * The daemons that an error ended, although no fault broke their disk and no command stopped them. One that stops in

@@ -16,15 +16,21 @@ function absencesOf(states) {
 const outage = (kind, fromMs, toMs) => ({ kind, members: ['scheduler-1'], fromMs, toMs });
 const sigterm = { lane: 'scheduler-1', text: 'stopping', details: ['reason: SIGTERM'], atMs: 1500 };
 
+const up = { what: 'wherry up --etcd-arg pre-vote=false', startedMs: 1500, endedMs: 5000 };
+const logged = { lane: 'scheduler-1', text: 'exited by itself', atMs: 2500 };
+
 test.each([
-  ['an exit and a restart', 'rr--r', [], [], [[2000, 4000]]],
-  ['a daemon that never ran', '---', [], [], []],
-  ['a restart between two polls', 'r-rr', [], [], []],
-  ['a kill', 'rr--r', [outage('kill', 1500, 4000)], [], []],
-  ['a stop', 'rr--r', [], [sigterm], []],
-  ['an exit during a partition', 'rr--', [outage('cut', 0, 9000)], [], [[2000, undefined]]],
-  ['an exit before a killed daemon is ready again', 'r--r--', [outage('kill', 500, 9000)], [], [[4000, undefined]]],
-])('%s', (_, states, outages, events, expected) => {
-  const exits = ownExits(absencesOf(states), outages, events);
+  ['an exit and a restart', 'rr--r', {}, [[2000, 4000]]],
+  ['a daemon that never ran', '---', {}, []],
+  ['a restart between two polls', 'r-rr', {}, []],
+  ['a kill', 'rr--r', { outages: [outage('kill', 1500, 4000)] }, []],
+  ['a short kill that takes effect late', 'rrr--r', { outages: [outage('kill', 0, 1000)] }, []],
+  ['a stop', 'rr--r', { events: [sigterm] }, []],
+  ['a restart by a command', 'rr--r', { steps: [up] }, []],
+  ['an exit during that command', 'rr--r', { steps: [up], events: [logged] }, [[2000, 4000]]],
+  ['an exit during a partition', 'rr--', { outages: [outage('cut', 0, 9000)] }, [[2000, undefined]]],
+  ['an exit before a killed daemon is ready', 'r--r--', { outages: [outage('kill', 500, 9000)] }, [[4000, undefined]]],
+])('%s', (_, states, causes, expected) => {
+  const exits = ownExits(absencesOf(states), { outages: [], steps: [], events: [], ...causes });
   expect(exits.map(({ atMs, restartedMs }) => [atMs, restartedMs])).toEqual(expected);
 });

@@ -167,7 +167,7 @@ class Run {
   }
 
   #exits(events: readonly TimelineEvent[]): readonly Exit[] {
-    return ownExits(this.#absences.absences, this.#outages(), events);
+    return ownExits(this.#absences.absences, { outages: this.#outages(), steps: this.#steps, events });
   }
 
   async #observedSoFar(): Promise<readonly Observation[]> {
