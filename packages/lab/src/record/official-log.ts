@@ -45,7 +45,9 @@ function leaseRole(msg: string, { lock }: OfficialLine): Content | undefined {
 }
 
 function message(msg: string, entry: OfficialLine): Content {
-  if (/^(received signal; shutting down|Requested to terminate)/.test(msg)) return { kind: 'life', text: 'stopping' };
+  if (/^(received signal; shutting down|Requested to terminate)/.test(msg)) {
+    return { kind: 'life', text: 'stopping', details: ['reason: SIGTERM'] };
+  }
   if (/^(starting an etcd server|Serving securely)/.test(msg)) return { kind: 'life', text: msg };
   const subject = nameOf(entry['pod'] ?? entry['replicaSet'] ?? entry['node']);
   const text = (subject === undefined ? msg : `${msg}: ${subject}`).slice(0, TEXT_MAX);
