@@ -12,7 +12,7 @@ incident:
   source: https://mattermost.com/blog/troubleshooting-kubernetes-etcd-server/
   differences: >-
     The quota is 16 MiB, and there is one store member. ConfigMaps of 500 KiB fill it in seconds; they are the replay's
-    choice, as are the refused workspace and the steps of the repair. The nodes are hollow.
+    choice, as are the refused workspace and the repair, which frees space instead of raising the quota. The nodes are hollow.
 cluster: { hollowNodes: 3, failures: upstream }
 steps:
   - run: up --etcd-arg quota-backend-bytes=16777216
@@ -60,11 +60,9 @@ steps:
     phase: recovery
     note: The next large write raises the alarm again, because the file is as large as before.
 
-  - run: up --etcd-arg quota-backend-bytes=67108864
-    fails: true
-    matches: NOSPACE alarm
+  - run: store defrag
     phase: recovery
-    note: An operator restarts the store with a quota of 64 MiB.
+    note: A defragmentation returns the free space.
   - until: { run: create deployment lab-new --image wherry/echo:1, matches: database space exceeded }
     phase: recovery
     note: Writes are still refused, because the alarm is stored.
@@ -79,11 +77,6 @@ steps:
     within: 180s
     phase: recovery
     note: The new workspace runs.
-  - run: store defrag
-    phase: recovery
-    note: A defragmentation returns the free space, so that the old quota would do again.
-  - until: { writes: acknowledged }
-    name: shrunk
   - run: delete deployment lab-workspace lab-new
   - run: up --etcd-arg quota-backend-bytes-
 expect:
@@ -95,7 +88,7 @@ expect:
   - name: bytes in the database after the defragmentation
     metric: etcd_mvcc_db_total_size_in_bytes
     daemon: store-leader
-    to: shrunk
+    to: written
     atMost: 8000000
   - name: writes that fail during the alarm
     measure: errorRate
