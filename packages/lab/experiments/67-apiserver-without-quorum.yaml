@@ -3,7 +3,7 @@ description: |
   An API server answers as soon as it listens, and authorizes from a cache that it fills afterwards. Until then it knows
   no role, and answers everybody but the administrators with 403. Usually that lasts a moment, and fills the logs of a
   restart with "forbidden". Here the store has no quorum, so it lasts until the server gives up: the post-start hook that
-  checks the default roles has 30 s.
+  checks the allocations of Services has a minute.
 
   With --mitigation startup-gate a request waits 5 s for the server to be ready.
 cluster: { stores: 3, failures: upstream }
@@ -17,18 +17,21 @@ steps:
     target: store-followers
     for: 5m
     name: down
+  - wait: 3s
   - stop: killed
   - until: { run: get --raw /api/v1/pods --as system:kube-scheduler --request-timeout 4s, matches: cannot list resource "pods" }
     name: forbidden
     phase: impact
     note: The scheduler is told that it may not list pods, although its role has not changed.
   - until: { fact: apiserver exited }
-    within: 90s
+    within: 120s
     name: exited
   - stop: down
   - until: { writes: acknowledged }
     within: 120s
   - until: { run: get --raw /api/v1/pods --as system:kube-scheduler, matches: PodList }
+  - until: { fact: a watch got 410 }
+    within: 120s
   - until: { fact: scheduler listed again }
     within: 180s
   - until: { fact: controller-manager listed again }
@@ -37,5 +40,5 @@ expect:
   - name: from the first 403 until the API server exits
     from: forbidden
     to: exited
-    atLeast: 15s
-    atMost: 45s
+    atLeast: 40s
+    atMost: 80s

@@ -103,11 +103,11 @@ describe('a starting API server', () => {
     expect(await until(() => cluster.process('apiserver').state === 'gone', 2)).toBeGreaterThan(0.5);
   });
 
-  it('listens without a quorum, and exits after 30 s', async () => {
+  it('listens without a quorum, and exits after a minute', async () => {
     const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
     for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
     start('apiserver');
-    await advance(20);
+    await advance(45);
     expect((await get(CONFIG_MAPS)).status).toBe(429);
     expect((await get('/readyz')).text).toContain('[-]poststarthook/rbac/bootstrap-roles failed');
     expect(await until(() => cluster.process('apiserver').state === 'gone', 10)).toBeGreaterThan(2);

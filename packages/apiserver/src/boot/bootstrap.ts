@@ -41,7 +41,7 @@ export interface BootstrapHook {
   readonly name: BootstrapHookName;
   /** Upstream's pause between attempts. */
   readonly retryMs: number;
-  /** Upstream exits with this error if the hook has not succeeded in time. Other hooks do not delay its readiness. */
+  /** Upstream exits with this error if the hook still fails after this time. Other hooks do not delay its readiness. */
   readonly deadline?: { readonly ms: number; readonly error: string };
   run(): Promise<void>;
 }

@@ -5,6 +5,7 @@ import type { Storage } from '../storage/storage.ts';
 import type { BootstrapHook } from './bootstrap.ts';
 
 const DIAL_MS_MAX = 20_000;
+const LOAD_MS_MAX = 60_000;
 /** Pause between attempts to reach, load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
 
@@ -45,13 +46,15 @@ export const exitOnFailure: Startup = {
   },
 
   async afterListening(work, host) {
-    const prepared = load(work, host).then(() => runHook(work.first, work, host));
-    const runAfterFirst = (hook: BootstrapHook): Promise<void> => {
-      const done = prepared.then(() => runHook(hook, work, host));
-      const { name, deadline } = hook;
-      return deadline ? within(done, deadline.ms, `PostStartHook "${name}" failed: ${deadline.error}`, host) : done;
-    };
-    await Promise.all(work.others.map(runAfterFirst));
+    const startedMs = host.clock.monotonicMs();
+    // Upstream's other hooks hang in their requests as long as the store does not answer, so this one fails first.
+    const message = hookFailed(
+      'start-service-ip-repair-controllers',
+      'unable to perform initial IP and Port allocation check',
+    );
+    await within(load(work, host), LOAD_MS_MAX, message, host);
+    await runHook(work.first, startedMs, work, host);
+    await Promise.all(work.others.map((hook) => runHook(hook, startedMs, work, host)));
   },
 };
 
@@ -74,12 +77,27 @@ function load(work: StartupWork, host: StartupHost): Promise<void> {
   return retry(work.load, STORE_RETRY_MS, 'cannot load from the store yet', host);
 }
 
-/** A hook without a deadline only starts a controller, so it is finished after one attempt, and goes on trying. */
-async function runHook(hook: BootstrapHook, work: StartupWork, host: StartupHost): Promise<void> {
-  const attempted = Promise.withResolvers<void>();
-  const attempt = (): Promise<void> => hook.run().finally(attempted.resolve);
-  const succeeded = retry(attempt, hook.retryMs, `post-start hook ${hook.name} has not succeeded yet`, host);
-  await Promise.race(hook.deadline === undefined ? [succeeded, attempted.promise] : [succeeded]);
+const hookFailed = (name: string, error: string): string => `PostStartHook "${name}" failed: ${error}`;
+
+/**
+ * A deadline does not interrupt an attempt, but makes its failure the last. A hook without one only starts a controller,
+ * so it is finished after one attempt, and goes on trying.
+ */
+async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork, host: StartupHost): Promise<void> {
+  const { name, deadline } = hook;
+  const failedOnce = Promise.withResolvers<void>();
+  const attempt = async (): Promise<void> => {
+    try {
+      await hook.run();
+    } catch (error) {
+      if (deadline === undefined) failedOnce.resolve();
+      else if (host.clock.monotonicMs() - startedMs >= deadline.ms)
+        throw new StartupFailure(hookFailed(name, deadline.error), { cause: error });
+      throw error;
+    }
+  };
+  const succeeded = retry(attempt, hook.retryMs, `post-start hook ${name} has not succeeded yet`, host);
+  await Promise.race([succeeded, failedOnce.promise]);
   work.finished(hook);
 }
 
@@ -97,6 +115,7 @@ async function retry(
       await Promise.race([attempt(), stopped]);
       break;
     } catch (error) {
+      if (error instanceof StartupFailure) throw error;
       if (warning !== undefined && !signal.aborted) logger.warn({ err: error }, warning);
       await pause(clock, pauseMs, signal);
     }
