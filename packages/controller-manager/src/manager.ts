@@ -38,4 +38,5 @@ export function startControllers(manager: ManagerOptions): void {
     const own = { ...base, client: clients.of(name) };
     start({ ...own, served, recorder: recorders(own) });
   }
+  shared.scope.run('create accounts', (signal) => clients.createAccounts(base.caches, signal));
 }

@@ -86,6 +86,7 @@ it('a policy that exempts the ServiceAccounts of kube-system stops no controller
   const binding = { policyName: metadata.name, validationActions: ['Deny'] };
   await client.create(resources.validatingadmissionpolicybindings, { metadata, spec: binding });
   await advance(2);
+  expect(truth.get('ServiceAccount', 'kube-system/generic-garbage-collector')).toBeDefined();
   const pod = { metadata: { name: 'own', namespace: 'default' }, spec: template('own', 1).spec };
   await expect(client.create(resources.pods, pod)).rejects.toThrow('only-controllers');
   await deploy('web', 1);

@@ -18,10 +18,7 @@ export interface AccountTokenOptions {
   readonly scope: Scope;
 }
 
-/**
- * The token of a controller's ServiceAccount. Upstream creates all accounts when it starts. Here one is created when
- * its first token is needed, so controllers that have nothing to do add nothing to the start.
- */
+/** The token of a controller's ServiceAccount. It is requested when it is first needed. */
 export class AccountToken {
   readonly #options: AccountTokenOptions;
   readonly #account: string;
@@ -51,8 +48,11 @@ export class AccountToken {
   async #renew(): Promise<string> {
     const { clock, logger } = this.#options;
     try {
-      const { spec, status } =
-        (await this.#request().catch(ignoreErrors(isNotFound))) ?? (await this.#createAndRequest());
+      const { spec, status } = await this.#request().catch(async (error: unknown) => {
+        if (!isNotFound(error)) throw error;
+        await this.createAccount();
+        return this.#request();
+      });
       if (status === undefined) throw new Error('the answer has no token');
       const lifetimeMs = (spec.expirationSeconds ?? EXPIRATION_SECONDS) * 1000;
       this.#current = { token: status.token, renewalMs: clock.monotonicMs() + lifetimeMs * RENEWAL_SHARE };
@@ -65,13 +65,12 @@ export class AccountToken {
     return this.#current.token;
   }
 
-  async #createAndRequest(): Promise<TokenRequest> {
+  async createAccount(): Promise<void> {
     const metadata = { namespace: ACCOUNTS_NAMESPACE, name: this.#account };
     const { client, scope } = this.#options;
     await client
       .create(resources.serviceaccounts, { metadata }, { signal: scope.signal })
       .catch(ignoreErrors(isAlreadyExists));
-    return this.#request();
   }
 
   async #request(): Promise<TokenRequest> {

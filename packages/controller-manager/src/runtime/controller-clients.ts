@@ -1,8 +1,10 @@
 // Upstream: k8s.io/controller-manager/pkg/clientbuilder.
+import { resources } from '@wherry/api';
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
 import { getOrInsert } from '@wherry/formats';
 import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
 import { accountOf } from './accounts.ts';
+import type { Caches } from './caches.ts';
 
 export const USER_AGENT = 'kube-controller-manager';
 
@@ -48,6 +50,23 @@ export class ControllerClients {
         ? this.#asManager(account ?? 'tokens-controller')
         : this.#asAccount(anonymous, account);
     return throttle.limited(client, limit && limitOf(controller, limit));
+  }
+
+  /**
+   * Creates the missing accounts of the clients made so far. A webhook or a full store may refuse that later, just when a
+   * controller is needed. Upstream does this before its controllers start; here they need not wait for it.
+   */
+  async createAccounts(caches: Caches, signal: AbortSignal): Promise<void> {
+    if (this.#tokens.size === 0) return;
+    const existing = caches.of(resources.serviceaccounts);
+    await existing.synced(signal);
+    for (const [account, token] of this.#tokens) {
+      if (existing.get(`${ACCOUNTS_NAMESPACE}/${account}`) !== undefined) continue;
+      await token.createAccount().catch((error: unknown) => {
+        signal.throwIfAborted();
+        this.#options.logger.warn({ account, err: error }, 'cannot create an account, leaving it to its first request');
+      });
+    }
   }
 
   #asManager(name: string): ApiClient {
