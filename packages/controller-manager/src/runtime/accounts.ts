@@ -1,18 +1,30 @@
 // Upstream: the calls of NewClient in cmd/kube-controller-manager/app.
 
-/** The ServiceAccounts whose names differ from their controller's. Some controllers share one. */
-const accounts: Readonly<Record<string, string>> = {
+/**
+ * The ServiceAccount in kube-system as which each controller acts with `--use-service-account-credentials`. Its role is
+ * `system:controller:<account>`, and a controller may send no request that upstream's role of that name forbids.
+ * One that is not listed acts as the manager, as the controller that issues tokens does upstream too.
+ */
+export const accounts: Readonly<Record<string, string>> = {
   'bootstrap-signer-controller': 'bootstrap-signer',
   'certificatesigningrequest-approving-controller': 'certificate-controller',
   'certificatesigningrequest-cleaner-controller': 'certificate-controller',
   'certificatesigningrequest-signing-controller': 'certificate-controller',
   'cloud-node-controller': 'node-controller',
   'cloud-node-lifecycle-controller': 'node-controller',
+  'clusterrole-aggregation-controller': 'clusterrole-aggregation-controller',
+  'cronjob-controller': 'cronjob-controller',
   'daemonset-controller': 'daemon-set-controller',
+  'deployment-controller': 'deployment-controller',
+  'disruption-controller': 'disruption-controller',
   'endpoints-controller': 'endpoint-controller',
+  'endpointslice-controller': 'endpointslice-controller',
   'endpointslice-mirroring-controller': 'endpointslicemirroring-controller',
+  'ephemeral-volume-controller': 'ephemeral-volume-controller',
   'garbage-collector-controller': 'generic-garbage-collector',
   'horizontal-pod-autoscaler-controller': 'horizontal-pod-autoscaler',
+  'job-controller': 'job-controller',
+  'namespace-controller': 'namespace-controller',
   'node-ipam-controller': 'node-controller',
   'node-lifecycle-controller': 'node-controller',
   'node-route-controller': 'route-controller',
@@ -22,21 +34,18 @@ const accounts: Readonly<Record<string, string>> = {
   'persistentvolume-protection-controller': 'pv-protection-controller',
   'persistentvolumeclaim-protection-controller': 'pvc-protection-controller',
   'pod-garbage-collector-controller': 'pod-garbage-collector',
+  'replicaset-controller': 'replicaset-controller',
   'replicationcontroller-controller': 'replication-controller',
   'resourceclaim-controller': 'resource-claim-controller',
+  'resourcequota-controller': 'resourcequota-controller',
   'root-ca-certificate-publisher-controller': 'root-ca-cert-publisher',
   'service-cidr-controller': 'service-cidrs-controller',
   'service-lb-controller': 'service-controller',
   'serviceaccount-controller': 'service-account-controller',
+  'statefulset-controller': 'statefulset-controller',
   'taint-eviction-controller': 'node-controller',
   'token-cleaner-controller': 'token-cleaner',
+  'ttl-after-finished-controller': 'ttl-after-finished-controller',
+  'ttl-controller': 'ttl-controller',
+  'validatingadmissionpolicy-status-controller': 'validatingadmissionpolicy-status-controller',
 };
-
-/**
- * The ServiceAccount in kube-system as which a controller acts with `--use-service-account-credentials`. Its role is
- * `system:controller:<account>`, and a controller may send no request that upstream's role of that name forbids.
- * @returns undefined for the controller that issues tokens, which always acts as the manager
- */
-export function accountOf(controller: string): string | undefined {
-  return controller === 'serviceaccount-token-controller' ? undefined : (accounts[controller] ?? controller);
-}

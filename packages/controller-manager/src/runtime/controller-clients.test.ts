@@ -40,7 +40,7 @@ describe('ControllerClients', () => {
     expect(server.log.sort()).toEqual([
       'Bearer node-controller-1',
       'Bearer node-controller-1',
-      'kube-controller-manager/tokens-controller',
+      'kube-controller-manager/serviceaccount-token-controller',
     ]);
   });
 

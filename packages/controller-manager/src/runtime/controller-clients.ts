@@ -3,7 +3,7 @@ import { resources } from '@wherry/api';
 import type { ApiClient, ClientThrottle, RequestLimit } from '@wherry/client';
 import { getOrInsert } from '@wherry/formats';
 import { ACCOUNTS_NAMESPACE, AccountToken, type AccountTokenOptions } from './account-token.ts';
-import { accountOf } from './accounts.ts';
+import { accounts } from './accounts.ts';
 import type { Caches } from './caches.ts';
 
 export const USER_AGENT = 'kube-controller-manager';
@@ -44,10 +44,10 @@ export class ControllerClients {
   /** @param controller its name in `--controllers` */
   of(controller: string): ApiClient {
     const { anonymous, throttle, limit } = this.#options;
-    const account = accountOf(controller);
+    const account = accounts[controller];
     const client =
       anonymous === undefined || account === undefined
-        ? this.#asManager(account ?? 'tokens-controller')
+        ? this.#asManager(account ?? controller)
         : this.#asAccount(anonymous, account);
     return throttle.limited(client, limit && limitOf(controller, limit));
   }
