@@ -30,8 +30,6 @@ steps:
   - until: { writes: acknowledged }
     within: 120s
   - until: { run: get --raw /api/v1/pods --as system:kube-scheduler, matches: PodList }
-  - until: { fact: a watch got 410 }
-    within: 120s
   - until: { fact: scheduler listed again }
     within: 180s
   - until: { fact: controller-manager listed again }

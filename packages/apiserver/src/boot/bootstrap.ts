@@ -16,9 +16,9 @@ import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
+import type { BootstrapHook } from '../startup/post-start-hooks.ts';
 import type { Apiserver } from './assemble.ts';
 import { extensionAuthentication, kubernetesService, serviceCidr, systemNamespaces } from './bootstrap-objects.ts';
-import type { BootstrapHookName } from './post-start-hooks.ts';
 import { reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 
 export interface BootstrapOptions {
@@ -35,16 +35,6 @@ const RBAC = 'rbac.authorization.k8s.io';
 
 type Step = () => Promise<unknown>;
 const runSteps = (steps: readonly Step[]): Promise<void> => forEachConcurrently(steps, (step) => step());
-
-/** One of upstream's post-start hooks that write objects. */
-export interface BootstrapHook {
-  readonly name: BootstrapHookName;
-  /** Upstream's pause between attempts. */
-  readonly retryMs: number;
-  /** Upstream exits with this error if the hook still fails after this time. Other hooks do not delay its readiness. */
-  readonly deadline?: { readonly ms: number; readonly error: string };
-  run(): Promise<void>;
-}
 
 const TIMED_OUT = 'timed out waiting for the condition';
 

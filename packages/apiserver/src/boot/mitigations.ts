@@ -6,9 +6,9 @@ import type { CacheRules, WatchCache } from '../cache/watch-cache.ts';
 import { type EstimateWrite, freeWatchers, seatsForWatchers } from '../flowcontrol/fairness/write-seats.ts';
 import type { OwnWriteAdmission } from '../registry/context.ts';
 import { admitOwnWrites, skipAdmission } from '../registry/own-writes.ts';
+import { exitOnFailure, type Startup, waitForStore } from '../startup/startup.ts';
+import { type Gate, noGate, StartupGate } from '../startup/startup-gate.ts';
 import { gracefulShutdown, quickShutdown, type Shutdown } from '../transport/shutdown.ts';
-import { exitOnFailure, type Startup, waitForStore } from './startup.ts';
-import { type Gate, noGate, StartupGate } from './startup-gate.ts';
 
 /** The history that `history-at-start` loads, so that the clients of a failed server can resume their watches. */
 const PAST_REVISIONS = 5_000;

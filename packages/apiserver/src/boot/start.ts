@@ -3,6 +3,8 @@ import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { Auditor } from '../audit/auditor.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
+import { PostStartHooks } from '../startup/post-start-hooks.ts';
+import { StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
 import { abruptShutdown } from '../transport/shutdown.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
@@ -17,8 +19,6 @@ import { loginFromFlags } from './login.ts';
 import type { Login } from './login-flags.ts';
 import { type FailureParts, failurePartsOf, shutdownOf } from './mitigations.ts';
 import type { ApiserverPlatform } from './platform.ts';
-import { PostStartHooks } from './post-start-hooks.ts';
-import { StartupFailure } from './startup.ts';
 import { connectStorage } from './store-client.ts';
 import { StoreHealth } from './store-health.ts';
 

@@ -27,7 +27,7 @@ const loadingHooks = [
   'poststarthook/start-service-ip-repair-controllers',
 ];
 
-/** The hooks of bootstrap.ts. */
+/** The hooks of boot/bootstrap.ts. */
 export const bootstrapHookNames = [
   'start-system-namespaces-controller',
   'start-cluster-authentication-info-controller',
@@ -37,7 +37,17 @@ export const bootstrapHookNames = [
   'bootstrap-controller',
 ] as const;
 
-export type BootstrapHookName = (typeof bootstrapHookNames)[number];
+type BootstrapHookName = (typeof bootstrapHookNames)[number];
+
+/** One of upstream's post-start hooks that write objects. */
+export interface BootstrapHook {
+  readonly name: BootstrapHookName;
+  /** Upstream's pause between attempts. */
+  readonly retryMs: number;
+  /** Upstream exits with this error if the hook still fails after this time. Other hooks do not delay its readiness. */
+  readonly deadline?: { readonly ms: number; readonly error: string };
+  run(): Promise<void>;
+}
 
 /** Reports startup progress as health checks. */
 export class PostStartHooks {

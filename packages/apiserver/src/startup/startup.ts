@@ -2,7 +2,7 @@
 // Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
 import { type Host, pause } from '@wherry/daemon';
 import type { Storage } from '../storage/storage.ts';
-import type { BootstrapHook } from './bootstrap.ts';
+import type { BootstrapHook } from './post-start-hooks.ts';
 
 const DIAL_MS_MAX = 20_000;
 const LOAD_MS_MAX = 60_000;
