@@ -104,19 +104,22 @@ it('a member without a leader holds a write until there is one', async () => {
   expect(await cluster.run(write)).toMatchObject({ code: 200 });
 });
 
-it('without a store a write waits for 34 s and a read for 60 s, and the write is never sent later', async () => {
-  const { cluster, create, list, kill, start, advance, truth } = await storeScenario(1);
+it('without a store a write waits for 34 s, and is never sent later', async () => {
+  const { cluster, create, kill, start, advance, truth } = await storeScenario(1);
   kill('store-1');
   await advance(0.1);
-  const read = list();
   expect(await cluster.run(create('given-up'))).toMatchObject({ code: 504, seconds: 34 });
-  await advance(20);
   const write = create('late');
-  expect(await cluster.run(read)).toMatchObject({ code: 504, seconds: 60 });
   start('store-1');
   expect((await cluster.run(write)).code).toBe(200);
   expect(truth.get('ConfigMap', 'default/late')).toBeDefined();
   expect(truth.get('ConfigMap', 'default/given-up')).toBeUndefined();
+});
+
+it('without a store a read waits for 60 s', async () => {
+  const { cluster, list, kill } = await storeScenario(1);
+  kill('store-1');
+  expect(await cluster.run(list())).toMatchObject({ code: 504, seconds: 60 });
 });
 
 it('with fail-fast a request without a store fails after 10 s', async () => {

@@ -70,3 +70,14 @@ it('finds members at new addresses, and refuses one that has lost its data', asy
     { metadata: { name: 'a', resourceVersion: '2' } },
   ]);
 });
+
+it('serves no client in upstream mode until a starting member has reached a quorum', async () => {
+  const { cluster, members, client, put } = startStore(3, { failures: 'upstream' });
+  await put('a');
+  for (const member of members) member.kill();
+  members[0].start();
+  const read = () => cluster.run(client.range({ key: 'a', serializable: true }));
+  await expect(read()).rejects.toMatchObject({ kind: 'unavailable' });
+  members[1].start();
+  expect((await read()).count).toBe(1);
+});

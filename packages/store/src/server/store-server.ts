@@ -5,7 +5,6 @@ import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import { addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
 import { type ReplicaOptions, replicaDefaults } from '../replica/options.ts';
-import { publishAttributes } from '../replica/publish.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
 import { Ticker } from '../replica/ticker.ts';
@@ -23,6 +22,7 @@ import { ClientGate } from './client-gate.ts';
 import { FramedSession } from './framed-session.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
+import { publishAttributes } from './publish.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
 /** Election timeouts without a leader before watches are ended, as in etcd. */

@@ -1,9 +1,9 @@
 import type { Clock } from '@wherry/daemon';
 import { isRefusal } from '../mvcc/refusal.ts';
 import { NO_MEMBER } from '../raft/types.ts';
-import type { Member } from './cluster-state.ts';
-import type { Replica } from './replica.ts';
-import { Ticker } from './ticker.ts';
+import type { Member } from '../replica/cluster-state.ts';
+import type { Replica } from '../replica/replica.ts';
+import { Ticker } from '../replica/ticker.ts';
 
 export interface OwnAttributes {
   readonly name: string;
