@@ -150,6 +150,8 @@ async function serve(
     // As on a real connection, the client sees a reset and not the server's reason.
   } finally {
     connection.close('server');
+    // As on a real server, work that outlasts a 504 learns that the exchange is over.
+    gone.abort(clientGone);
   }
 }
 
