@@ -232,6 +232,7 @@ const revisionWentBack: Finding = { problems: [], unchecked: 'a restore has take
 
 /** The invariants that assume that a revision is used only once. */
 const unorderedRevisions = {
+  linearizable: revisionWentBack,
   'same-history': revisionWentBack,
   'monotonic-resource-version': revisionWentBack,
   'ordered-watch': revisionWentBack,
