@@ -7,6 +7,7 @@ const exceptions = {
   'daemon/src/host/log-output.ts': 'a log',
   'apiserver/src/audit/audit-log.ts': 'a log',
   'cli/src/host/spawn-detached.ts': 'a log',
+  'cli/src/lifecycle/restart-exited.ts': 'a log',
   'cli/src/supervisor/keep-logs.ts': 'copies of logs',
   'kubelet/src/logs/log-copy.ts': "containers' logs",
   'kubelet/src/runtime/cri/log-rotation.ts': "containers' logs",

@@ -100,7 +100,7 @@ export function Console(props: ConsoleProps) {
             Wherry <span class="soft">{title}</span>
           </h1>
           <b class="name">{cluster}</b>
-{view.failures !== undefined && <small class="soft">{view.failures}</small>}
+          {view.failures !== undefined && <small class="soft">{view.failures}</small>}
           <span class={`chip dot ${tone}`}>{mode}</span>
           {run !== undefined && run.verdict === undefined && (
             <span class="chip dot busy">running {run.experiment}</span>
