@@ -27,7 +27,7 @@ solution:
   cause: |
     The client certificate with which the API server authenticates to the store, apiserver-etcd-client, had expired. TLS
     checks a certificate only during the handshake, so the old connection worked until the restart. Then the store refused
-    every new one, and an API server without a store exits before it listens. "wherry up" restarts the daemons whose files have changed; it would also have renewed the certificate.
+    every new one, and an API server without a store exits without serving. "wherry up" restarts the daemons whose files have changed; it would also have renewed the certificate.
   commands:
     - wherry pki renew apiserver-etcd-client
     - wherry up

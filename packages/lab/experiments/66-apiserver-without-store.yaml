@@ -1,10 +1,10 @@
 title: An API server starts while the store is down
 description: |
-  An API server that cannot connect to the store does not even listen, and exits after 20 s with "Error creating leases".
-  It is started again after a back-off that doubles each time. Clients see only refused connections and a crash loop of
+  An API server that cannot connect to the store serves nothing, and exits after 20 s with "Error creating leases".
+  It is started again after a back-off that doubles each time. Clients see only failed connections and a crash loop of
   the API server, although nothing is wrong with it, and the API returns later than the store does.
 
-  With --mitigation wait-for-store it listens, names the store on /readyz, and is ready as soon as the store is.
+  With --mitigation wait-for-store it answers, names the store on /readyz, and is ready as soon as the store is.
 cluster: { failures: upstream }
 steps:
   - wait: [1s, 2s]
@@ -18,12 +18,12 @@ steps:
     name: down
   - stop: killed
     name: started
-  - wait: 10s
+  - wait: 3s
   - run: get --raw /readyz
     fails: true
-    matches: refused|ECONNREFUSED
+    matches: Cannot reach the API server|ECONNREFUSED
     phase: impact
-    note: The API server runs, but does not listen.
+    note: The API server runs, but answers nothing, not even its health checks.
   - until: { fact: apiserver exited }
     within: 90s
     name: exited
