@@ -55,8 +55,10 @@ steps:
     saveAs: server
   - run: pki rotate-ca --until trust
     name: trusted
-  - run: exec lab-steady -- node -p "fs.readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt', 'utf8')"
-    matches: (BEGIN CERTIFICATE[^]*){2}
+  - until:
+      run: exec lab-steady -- node -p "fs.readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt', 'utf8')"
+      matches: (BEGIN CERTIFICATE[^]*){2}
+    within: 180s
     note: the running pod has received both CAs
   - run: pki kubeconfig admin --server {{server}} --file {{folder}}/lab-old.kubeconfig
     note: it trusts both CAs, and has a certificate from the old one

@@ -22,11 +22,15 @@ steps:
     name: flood
   - until: { clients: flood, status: 429 }
     within: 120s
-  - assert:
-      run: &look get --raw /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler --as system:kube-scheduler
-      matches: holderIdentity
-    for: 15s
+  - clients: 1
+    request: &lease /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler
+    user: system:kube-scheduler
+    name: protected
+    note: it asks as the scheduler does, but does not try again after a 429
+  - wait: 15s
+    name: fair
     note: the flooding clients are rejected, the scheduler never
+  - stop: protected
   - stop: flood
 
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
@@ -36,11 +40,16 @@ steps:
   - until: { clients: unfair, status: 429 }
     within: 120s
     name: full
-  - until: { run: *look, matches: Too many requests }
+  - clients: 1
+    request: *lease
+    user: system:kube-scheduler
+    name: exposed
+  - until: { clients: exposed, status: 429 }
     name: refused
     note: now the scheduler is rejected like any other client
   - wait: 5s
     name: later
+  - stop: exposed
   - stop: unfair
 
   - run: >-
@@ -49,6 +58,14 @@ steps:
   - run: delete configmaps -l lab=much
   - delete: clusterrolebindings/lab-crowd
 expect:
+  - name: with fairness, requests of the scheduler that fail
+    measure: errorRate
+    of: protected
+    from: protected
+    to: fair
+    atMost: 0%
+    upstream: leader election has a priority level of its own
+    source: https://kubernetes.io/docs/concepts/cluster-administration/flow-control/
   - name: without fairness, until the scheduler is refused too
     from: full
     to: refused
