@@ -60,7 +60,8 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
 }
 
 /** `wherry lab run`: creates a cluster for the run, unless one is named. */
-export async function runLab(context: Context, name: string, flags: RunFlags): Promise<void> {
+export async function runLab(context: Context, given: string, flags: RunFlags): Promise<void> {
+  const name = flags.simulate ? given : onRealProcesses(context, given);
   const written = findExperiment(context, name, flags.cluster === undefined && flags.kubeconfig === undefined);
   const { failures, mitigations } = changeFailures(written.cluster, flags);
   const experiment = { ...written, cluster: { ...written.cluster, failures, mitigations } };
@@ -69,6 +70,13 @@ export async function runLab(context: Context, name: string, flags: RunFlags): P
   if (flags.simulate) await runSimulated(context, experiment, run);
   else if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
+}
+
+/** The experiment that stands for this one where daemons are processes. */
+function onRealProcesses({ terminal }: Context, name: string): string {
+  if (name !== 'power-loss') return name;
+  terminal.err('Only with --simulate can a daemon lose power. This runs store-crash, which kills the members instead.');
+  return 'store-crash';
 }
 
 /** The context for text meant for people. With `-o json` it goes to stderr, so that stdout has the JSON alone. */

@@ -1,3 +1,7 @@
+import { hasCode } from '@wherry/formats';
+
+export { hasCode };
+
 /**
  * An expected error, with a one-sentence message that the user can act on. Other errors are bugs and are printed with
  * their stack.
@@ -24,11 +28,6 @@ export function describeError(error: unknown): string {
     if (!messages.some((message) => message.includes(current.message))) messages.push(current.message);
   }
   return messages.join(': ');
-}
-
-/** Whether a system call failed with one of these codes, for example ENOENT. */
-export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.some((code) => error.code === code);
 }
 
 /** Error codes that mean the peer is down or cannot be reached. */

@@ -1,7 +1,6 @@
-/** Whether it is a system error with one of these codes, such as `ENOENT`. */
-export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof Error && 'code' in error && codes.includes(String(error.code));
-}
+import { hasCode } from '@wherry/formats';
+
+export { hasCode };
 
 /** For `catch`: a missing file gives undefined, and any other error is thrown again. */
 export function unlessMissing(error: unknown): undefined {

@@ -28,9 +28,11 @@ import { Watchers } from './watchers.ts';
 
 /** The namespace of the lab's background writes. */
 export const NAMESPACE = 'wherry-lab';
-/** The pauses of each writer and reader. They are the same on real processes, on upstream's programs and in a simulation. */
-const WRITE_MS = 100;
-const READ_MS = 200;
+/** The pauses of each writer and reader, in all runs that are compared by their facts. */
+const COMMON_LOAD = { writeMs: 100, readMs: 200, timeoutMs: REQUEST_TIMEOUT_MS };
+/** On mitigated processes, for which the bounds in users' experiment files are set. It would overload upstream's programs. */
+const HEAVY_LOAD = { writeMs: 20, readMs: 40, timeoutMs: 15_000 };
+const DIRECT_READ_MS = 200;
 const WHILE_HEALTHY = 'while the control plane was known to be healthy';
 const REWOUND = 'a restore took the revision back';
 const NO_STORE = 'the store is out of reach';
@@ -40,6 +42,7 @@ interface Circumstances {
   readonly forgets: boolean;
   /** As in Kubernetes, an API server starts without a history, and a restore may take the revision back. */
   readonly failsAsUpstream: boolean;
+  readonly slowsDown: boolean;
   readonly observations: Observations;
   readonly pace: Pace;
 }
@@ -59,6 +62,7 @@ export class InvariantChecker {
   readonly watchers: Watchers;
   readonly #podWriter: PodWriter;
   readonly #pace: Pace;
+  readonly #load: typeof COMMON_LOAD;
   readonly #observations: Observations;
   readonly #revisionMayGoBack: boolean;
   readonly #history: History;
@@ -76,9 +80,10 @@ export class InvariantChecker {
     cluster: ExperimentCluster,
     transport: Transport,
     clock: Clock,
-    { forgets, failsAsUpstream, observations, pace }: Circumstances,
+    { forgets, failsAsUpstream, slowsDown, observations, pace }: Circumstances,
   ) {
     this.#pace = pace;
+    this.#load = failsAsUpstream || slowsDown ? COMMON_LOAD : HEAVY_LOAD;
     this.#observations = observations;
     this.#revisionMayGoBack = forgets && failsAsUpstream;
     this.#cluster = cluster;
@@ -90,8 +95,8 @@ export class InvariantChecker {
       client: this.#loadClient,
       clock,
       namespace: NAMESPACE,
-      everyMs: WRITE_MS,
-      timeoutMs: REQUEST_TIMEOUT_MS,
+      everyMs: this.#load.writeMs,
+      timeoutMs: this.#load.timeoutMs,
       history: this.#history,
       pace,
     });
@@ -112,7 +117,7 @@ export class InvariantChecker {
       history: this.#history,
       readers: this.#readers,
       pace: this.#pace,
-      everyMs: READ_MS,
+      everyMs: this.#load.readMs,
       onStepBack: () => this.#observations.note(REVISION_WENT_BACK),
     };
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#loadClient }));
@@ -121,7 +126,7 @@ export class InvariantChecker {
     for (const server of servers.length > 1 ? servers : []) {
       const client = new ApiClient(await this.#cluster.connect({ server }));
       this.#directClients.push(client);
-      this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client }));
+      this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client, everyMs: DIRECT_READ_MS }));
     }
     await this.watchers.start();
     this.#podWriter.start(this.#pace);

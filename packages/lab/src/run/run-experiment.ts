@@ -87,7 +87,8 @@ class Run {
     const observations = new Observations(clock, () => pace.quicken());
     this.#observations = observations;
     this.#absences = new AbsenceObserver(() => cluster.daemons?.() ?? [], clock);
-    this.#checker = new InvariantChecker(cluster, transport, clock, { forgets, failsAsUpstream, observations, pace });
+    const circumstances = { forgets, failsAsUpstream, slowsDown, observations, pace };
+    this.#checker = new InvariantChecker(cluster, transport, clock, circumstances);
     this.#recorder = new Recorder(cluster);
     this.#runner = new StepRunner({
       ...options,
