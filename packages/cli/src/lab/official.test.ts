@@ -11,6 +11,7 @@ test.each([
   [{ run: 'store recover --yes' }, ['etcd'], 0, "works on Wherry's store only"],
   [{ until: { run: 'store recover', matches: 'alone' } }, ['etcd'], 0, "works on Wherry's store only"],
   [{ run: 'store snapshot restore a.db' }, ['etcd'], 0, undefined],
+  [{ run: 'up --etcd-arg check-quorum=false' }, ['etcd'], 0, 'has no flag'],
   [{ fault: 'kill', target: 'store', for: '1m' }, ['etcd'], 1000, undefined],
   [partition, ['controller-manager'], 0, undefined],
   [partition, ['controller-manager'], 1000, 'takes root'],

@@ -44,6 +44,8 @@ export function checkOfficialExperiment(
     if (step.kind === 'fault') checkOfficialFault(host, step.request, official);
     if (commandOf(step).startsWith('store recover') && official.includes('etcd'))
       throw new Failure(`Cannot run ${name} on the official etcd: "wherry store recover" works on Wherry's store only`);
+    if (commandOf(step).includes('--etcd-arg check-quorum') && official.includes('etcd'))
+      throw new Failure(`Cannot run ${name} on the official etcd: it has no flag that switches check-quorum off`);
   }
 }
 
