@@ -14,6 +14,17 @@ steps:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-after-$n } }
     times: 1000
     note: the revision moves on
+  - apply:
+      - apiVersion: apps/v1
+        kind: Deployment
+        metadata: { name: lab-paused }
+        spec:
+          paused: true
+          selector: { matchLabels: { app: lab-paused } }
+          template:
+            metadata: { labels: { app: lab-paused } }
+            spec: { containers: [{ name: echo, image: wherry/echo:1 }] }
+    note: kube-apiserver has one watch for each resource, and only those that have seen a later revision miss changes
   - run: daemon kill store
   - run: store snapshot restore {{folder}}/backup.db
   - run: daemon start store
