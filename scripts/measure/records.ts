@@ -1,8 +1,15 @@
 import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { messageOf } from '@wherry/formats';
-import type { Experiment, RunResult } from '@wherry/lab';
+import { type Agreement, agreement, type Experiment, type RunResult } from '@wherry/lab';
 import { allExperiments } from '../../packages/cli/src/lab/experiments.ts';
-import { contentHash, type MeasuredRun, readRuns } from '../../packages/cli/src/lab/measured.ts';
+import {
+  contentHash,
+  currentFacts,
+  type MeasuredRun,
+  officialRuns,
+  readRuns,
+} from '../../packages/cli/src/lab/measured.ts';
 import { checkOfficialExperiment } from '../../packages/cli/src/lab/sites/official-faults.ts';
 import { chosenComponents } from '../../packages/cli/src/state/official.ts';
 import { repository } from '../../tests/harness/repository.ts';
@@ -11,6 +18,7 @@ import { repository } from '../../tests/harness/repository.ts';
 export type Summary = Omit<RunResult, 'events' | 'writes' | 'traffic' | 'spans' | 'lanes'>;
 
 export const experiments = allExperiments({ root: repository });
+const contents = new Map(experiments.map((experiment) => [experiment.name, contentHash(experiment)]));
 
 /** @throws Error for an unknown name */
 export function experimentNamed(name: string): Experiment {
@@ -56,10 +64,7 @@ export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun 
 }
 
 /** Whether the run's experiment still exists, with the steps that it had then. */
-export function isCurrent(run: MeasuredRun): boolean {
-  const experiment = experiments.find(({ name }) => name === run.experiment);
-  return experiment !== undefined && contentHash(experiment) === run.content;
-}
+export const isCurrent = (run: MeasuredRun): boolean => contents.get(run.experiment) === run.content;
 
 export const currentRuns = (file: string): readonly MeasuredRun[] =>
   existsSync(file) ? readRuns(file).filter(isCurrent) : [];
@@ -68,4 +73,36 @@ export const currentRuns = (file: string): readonly MeasuredRun[] =>
 export function writeRuns(file: string, runs: readonly MeasuredRun[]): void {
   const ordered = experiments.flatMap(({ name }) => runs.filter(({ experiment }) => experiment === name));
   writeFileSync(file, ordered.map((run) => `${JSON.stringify(run)}\n`).join(''));
+}
+
+/** Wherry's own runs in both modes, from which the page of results is made. */
+export const ownRunsFile = join(repository, 'scripts/measure/own-runs.jsonl');
+
+/** Compares Wherry's runs with the experiment's official runs. Undefined unless both sides have one. */
+export function agreementWithOfficial(experiment: Experiment, own: readonly MeasuredRun[]): Agreement | undefined {
+  const official = officialRuns(repository, experiment.name).filter(isCurrent);
+  const factsOf = (runs: readonly MeasuredRun[]) => runs.map((run) => currentFacts(experiment, run));
+  return official.length === 0 || own.length === 0 ? undefined : agreement(factsOf(official), factsOf(own));
+}
+
+export const differingFacts = (found: Agreement | undefined): readonly string[] =>
+  found?.differences.map(({ fact }) => fact).sort() ?? [];
+
+/** As many as the official programs have. */
+export const SEEDS = [1, 2, 3];
+
+/**
+ * Runs an experiment on Wherry three times, since chance decides some facts, such as whether a Lease outlasts an
+ * election. It stops early when no fact differs, because a further run could not change that.
+ */
+export async function playToCompare(
+  experiment: Experiment,
+  play: (seed: number) => Promise<Summary>,
+): Promise<readonly MeasuredRun[]> {
+  const runs: MeasuredRun[] = [];
+  for (const seed of SEEDS) {
+    runs.push(recordOf(experiment, await play(seed)));
+    if (differingFacts(agreementWithOfficial(experiment, runs)).length === 0) break;
+  }
+  return runs;
 }

@@ -17,7 +17,7 @@ const identityOracle: Suite = { name: 'identity-oracle', ...among('identity-orac
 const simulations: Queue = [{ name: 'simulation' }, { name: 'control-plane' }];
 
 const test: readonly Queue[] = [
-  [unit],
+  [unit, { name: 'lab-facts', ...among('lab', ['facts']) }],
   [
     { name: 'types', program: ['node_modules/.bin/tsc', '-p', '.'] },
     { name: 'page-types', program: ['node_modules/.bin/tsc', '-p', 'packages/playground/page'] },
@@ -84,6 +84,7 @@ const full: Queue = [
   { name: 'explore' },
   { name: 'lab-simulated', ...among('lab', ['simulated']) },
   { name: 'lab-agreement', ...among('lab', ['agreement']) },
+  { name: 'lab-real-facts', ...among('lab', ['real-facts']), packages: nodes },
   { name: 'challenges', ...among('lab', ['challenges']) },
   {
     name: 'api-servers',

@@ -1,11 +1,13 @@
 // Every built-in experiment on virtual time, as a user runs it.
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { bugs } from '@wherry/presets';
+import { bugs, mitigations } from '@wherry/presets';
 import { afterAll, expect, test } from 'vitest';
+import { officialRuns } from '../../packages/cli/src/lab/measured.ts';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
+import { changedFacts } from './problems.ts';
 
 const home = testFolder('lab-simulated');
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -30,7 +32,10 @@ const simulate = (name, ...flags) =>
     timeoutMs: 300_000,
   });
 
-test.concurrent.each(all.filter((name) => !real.includes(name)))('%s passes', async (name) => {
+// facts.test.ts plays those that were measured on the official programs.
+const unmeasured = all.filter((name) => !real.includes(name) && officialRuns(repository, name).length === 0);
+
+test.concurrent.each(unmeasured)('%s passes', async (name) => {
   const { code, stdout, stderr } = await simulate(name);
   expect(code, stderr).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ simulated: true, verdict: 'passed', profile: 'upstream', seed: 1 });
@@ -56,4 +61,17 @@ test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, exper
   expect(code, stderr).toBe(2);
   const violated = JSON.parse(stdout).invariants.flatMap(({ id, verdict }) => (verdict === 'violated' ? id : []));
   expect(violated).toEqual(expect.arrayContaining(invariant === undefined ? [] : [invariant]));
+});
+
+const plainRuns = new Map();
+
+test.concurrent.each(
+  mitigations.filter(({ experiment }) => !real.includes(experiment)),
+)('--mitigation $name changes a fact of $experiment', async ({ name, experiment }) => {
+  if (!plainRuns.has(experiment)) plainRuns.set(experiment, simulate(experiment));
+  const plain = await plainRuns.get(experiment);
+  expect(plain.code, plain.stderr).toBe(0);
+  const mitigated = await simulate(experiment, '--mitigation', name);
+  expect(mitigated.stdout, mitigated.stderr).not.toBe('');
+  expect(changedFacts(JSON.parse(plain.stdout), JSON.parse(mitigated.stdout))).not.toEqual([]);
 });

@@ -1,0 +1,20 @@
+import { describeObserved, factRows, type RunResult } from '@wherry/lab';
+
+/** Why a run did not pass; empty if it did. */
+export function problemsOf({
+  steps,
+  expectations,
+  invariants,
+}: Pick<RunResult, 'steps' | 'expectations' | 'invariants'>): readonly string[] {
+  return [
+    ...steps.flatMap(({ what, problem }) => (problem === undefined ? [] : `${what}: ${problem}`)),
+    ...expectations.flatMap((each) => (each.held ? [] : `${each.what}: ${describeObserved(each)} (${each.wanted})`)),
+    ...invariants.flatMap(({ id, problems }) => problems.map((problem) => `${id}: ${problem}`)),
+  ];
+}
+
+/** The facts that two runs both have, with different answers. */
+export function changedFacts(first: Pick<RunResult, 'facts'>, second: Pick<RunResult, 'facts'>): readonly string[] {
+  const rows = factRows([first.facts, second.facts]);
+  return rows.filter(({ values }) => values.includes(true) && values.includes(false)).map(({ fact }) => fact);
+}

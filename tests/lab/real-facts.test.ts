@@ -1,0 +1,43 @@
+// As facts.test.ts, on real processes. The experiments mostly wait, so several run side by side.
+import { mitigations } from '@wherry/presets';
+import { test } from 'vitest';
+import { playAlone } from '../../scripts/measure/play.ts';
+import {
+  agreementWithOfficial,
+  differingFacts,
+  experimentNamed,
+  playToCompare,
+} from '../../scripts/measure/records.ts';
+import { recordedResults } from '../../scripts/measure/results-page.ts';
+import { canBeSimulated } from '../../scripts/measure/simulate.ts';
+import { acceptedFacts } from './differences.ts';
+import { changedFacts, problemsOf } from './problems.ts';
+
+/** Three runs of the longest experiment. */
+const slowly = { timeout: 3_600_000 };
+const measured = recordedResults().filter(({ official }) => official.length > 0);
+
+test.concurrent.for(measured)(
+  '$experiment.name passes, with the facts of the official programs',
+  slowly,
+  async ({ experiment }, { expect }) => {
+    const runs = await playToCompare(experiment, async (seed) => {
+      const result = await playAlone(experiment, ['--failures=upstream', `--seed=${seed}`]);
+      expect(problemsOf(result), `seed ${seed}`).toEqual([]);
+      return result;
+    });
+    expect(differingFacts(agreementWithOfficial(experiment, runs))).toEqual(acceptedFacts(experiment.name, 'real'));
+  },
+);
+
+// simulated.test.ts has the others.
+test.concurrent.for(mitigations.filter(({ experiment }) => !canBeSimulated(experimentNamed(experiment))))(
+  '--mitigation $name changes a fact of $experiment',
+  slowly,
+  async ({ name, experiment }, { expect }) => {
+    const play = (...flags) => playAlone(experimentNamed(experiment), ['--failures=upstream', '--seed=1', ...flags]);
+    const plain = await play();
+    expect(problemsOf(plain)).toEqual([]);
+    expect(changedFacts(plain, await play(`--mitigation=${name}`))).not.toEqual([]);
+  },
+);

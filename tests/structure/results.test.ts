@@ -1,0 +1,43 @@
+// The records of the lab's experiments, and the page that is made from them. tests/lab plays the experiments.
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { measuredFile, readRuns } from '../../packages/cli/src/lab/measured.ts';
+import { differingFacts, isCurrent, ownRunsFile } from '../../scripts/measure/records.ts';
+import { recordedResults, resultsFile, resultsPage, totals } from '../../scripts/measure/results-page.ts';
+import { acceptedDifferences, acceptedFacts } from '../lab/differences.ts';
+import { root } from './sources.ts';
+
+const results = recordedResults();
+
+test.each([
+  ['npm run measure', measuredFile(root)],
+  ['npm run results', ownRunsFile],
+])('each record of "%s" belongs to the present steps of its experiment', (command, file) => {
+  const stale = readRuns(file).flatMap((run) => (isCurrent(run) ? [] : run.experiment));
+  expect([...new Set(stale)], `run "${command} -- <experiment>"`).toEqual([]);
+});
+
+test('results.md is current', () => {
+  expect(readFileSync(resultsFile, 'utf8'), 'run "npm run results -- --page-only"').toBe(resultsPage());
+});
+
+test('the recorded runs differ from the official ones in the accepted differences, and in no other fact', () => {
+  const listed = (factsOf) =>
+    results.flatMap((each) => factsOf(each).map((fact) => `${each.experiment.name}: ${fact}`));
+  expect(listed(({ agreement }) => differingFacts(agreement))).toEqual(
+    listed(({ experiment, upstream }) => acceptedFacts(experiment.name, upstream[0]?.simulated ? 'simulated' : 'real')),
+  );
+});
+
+test('each accepted difference names an experiment that was measured', () => {
+  const measured = results.flatMap(({ experiment, official }) => (official.length > 0 ? experiment.name : []));
+  expect(acceptedDifferences.filter(({ experiment }) => !measured.includes(experiment))).toEqual([]);
+});
+
+test('at most one fact in twenty differs', () => {
+  expect(20 * acceptedDifferences.length).toBeLessThanOrEqual(totals(results).compared);
+});
+
+test('at least 45 experiments were measured', () => {
+  expect(results.filter(({ official }) => official.length > 0).length).toBeGreaterThanOrEqual(45);
+});
