@@ -51,7 +51,8 @@ export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreCo
       const failed = (error: Error) =>
         reject(new Error(`Cannot connect to ${endpoint}: ${error.message}`, { cause: error }));
       signal.addEventListener('abort', abort, { once: true });
-      socket.once('error', failed);
+      // A TLS socket reports the error of the socket below it, and then that of an abort too.
+      socket.on('error', failed);
       socket.once('close', () => reject(new Error(`Cannot connect to ${endpoint}: connection closed`)));
       socket.once(isSecure ? 'secureConnect' : 'connect', () => {
         signal.removeEventListener('abort', abort);
