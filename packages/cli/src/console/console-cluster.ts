@@ -67,7 +67,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
     why: (resource, object, isServed) => why(context, layout, resource, object, isServed),
     experiments: listExperiments(context, layout),
     runExperiment: (experiment, here, onLine, signal) =>
-      runInChild(context, [experiment, ...(here ? ['--cluster', name] : ['--profile', 'fast'])], onLine, signal),
+      runInChild(context, [experiment, ...(here ? ['--cluster', name] : [])], onLine, signal),
   };
 }
 

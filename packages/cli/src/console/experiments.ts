@@ -20,9 +20,7 @@ export function listExperiments(context: Context, layout: ClusterLayout): Consol
     return all.map((experiment) => {
       const { name, title, learn } = experiment;
       const injection = config.faultInjection !== true && injects(experiment.steps) ? ['--enable-fault-injection'] : [];
-      const isGentler = experiment.cluster.failures === 'upstream' && config.failures !== 'upstream';
-      const mode = isGentler ? ['--failures upstream'] : [];
-      return { name, title, learn, lacks: [...missingFlags(config, experiment.cluster), ...mode, ...injection] };
+      return { name, title, learn, lacks: [...missingFlags(config, experiment.cluster), ...injection] };
     });
   };
 }
