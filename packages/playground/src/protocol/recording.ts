@@ -1,5 +1,4 @@
 // What determines a run. A link holds exactly this.
-import type { FailureChanges } from '@wherry/presets';
 
 /** The cluster on which a run begins. */
 export type Scene =
@@ -24,13 +23,18 @@ export type Action =
   /** Checks whether the scene's challenge is solved. */
   | { readonly kind: 'check' };
 
+interface Mode {
+  readonly failures?: 'upstream' | 'mitigated';
+  readonly mitigation?: readonly string[];
+}
+
 export interface Recording {
   /** Of Wherry. Another version gives another run. */
   readonly version: string;
   readonly seed: number;
   readonly scene: Scene;
   /** As the options of `lab run`, it changes how the scene's cluster fails. A link of 0.2 has none, and is mitigated. */
-  readonly mode?: FailureChanges | undefined;
+  readonly mode?: Mode | undefined;
   /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];
   /** Where a replay ends. */
