@@ -28,7 +28,7 @@ async function visit(fragment = '', options = {}) {
 
 /** What the story or the steps of each run show, and only the right answer predicts. */
 const evidence = {
-  'leader-kill': /The API acknowledged no write for 7.*Raft leader of term 2/,
+  'leader-kill': /Raft leader of term 2.*The API acknowledged no write for 7/,
   'leader-cut-off': /Steps down as the Raft leader.*Wins the election/,
   'follower-returns': /writes failed.*Follows the leader of term 1\./,
   'apiserver-kill': /No write failed.*having lasted ([5-9]|1\d|2[0-5])(\.\d)?s/,
