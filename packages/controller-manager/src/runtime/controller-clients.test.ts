@@ -21,7 +21,8 @@ function setUp(limit = undefined) {
     return server.revoked && headers.authorization === server.revoked ? refusal(401, 'Unauthorized') : answer(200);
   };
   const host = { clock, logger: silentLogger, scope: new Scope('test', silentLogger) };
-  const [client, anonymous] = [new ApiClient({ request }), new ApiClient({ request })];
+  const client = new ApiClient({ request });
+  const anonymous = new ApiClient({ request });
   const clients = new ControllerClients({ ...host, client, anonymous, throttle: new ClientThrottle(host), limit });
   const of = (controller) => {
     const own = clients.of(controller);

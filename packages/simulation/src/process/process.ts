@@ -143,7 +143,7 @@ export class SimulatedProcess {
     for (const listener of [...this.onEnd]) listener(host);
   }
 
-  /** Like SIGTERM: a leader releases its Lease. Resolves when the process is gone. */
+  /** Like SIGTERM, or with a `code` like an exit of its own. Resolves when the process is gone. */
   async stop(reason = 'SIGTERM', code = 0): Promise<void> {
     this.#cancelRestart();
     const { host } = this;
