@@ -34,6 +34,22 @@ async function dropFile(page, name, bytes) {
   await page.locator('.map').dispatchEvent('drop', { dataTransfer });
 }
 
+test("a chapter's link offers its commands one by one, and runs none by itself", async () => {
+  const { page, shows } = await visit('#chapter=api-server');
+  const terminal = page.locator('.xterm-rows');
+  await shows('.xterm-rows', 'kubectl get pods --as alice');
+  expect(await terminal.textContent()).not.toContain('Forbidden');
+  await page.keyboard.press('Enter');
+  await shows('.xterm-rows', 'Forbidden');
+  await shows('.xterm-rows', 'kubectl patch deployment echo');
+  await page.keyboard.press('Control+c');
+  await page.keyboard.type('kubectl get service kubernetes\n');
+  await shows('.xterm-rows', /443\/TCP.*\$\s*$/);
+
+  await page.evaluate("location.hash = 'chapter=nonsense'");
+  await shows('.toast', 'The book has no such chapter');
+});
+
 test('a link opens on the same cluster in another browser, with its files and its terminal', async () => {
   const { page, enter, shows, share, press } = await visit();
   const manifest = 'apiVersion: v1\r\nkind: ConfigMap\r\nmetadata: { name: grüße }\r\n';

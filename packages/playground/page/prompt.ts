@@ -8,6 +8,7 @@ const PROMPT_COLUMNS = 2;
 const CANDIDATES_MAX = 100;
 const KEYS_AHEAD_MAX = 10_000;
 const GREETING = 'Try “kubectl get pods”, or “help”.\n';
+const OFFER_HINT = 'The chapter’s commands appear here one by one. Enter runs each, and Ctrl-C drops the rest.\n';
 
 /** Connects a terminal to the run's commands. The Worker echoes each line, so a replay shows the same text. */
 export class Prompt {
@@ -17,6 +18,8 @@ export class Prompt {
   /** Whether a command runs, or a completion is awaited. Keys wait meanwhile. */
   #isBusy = false;
   readonly #keys: string[] = [];
+  /** The first of these fills an empty prompt after each command, until it has been run. */
+  #offered: readonly string[] = [];
   /** Rows between the prompt and the cursor; undefined while no prompt is shown. */
   #rows: number | undefined;
   #isAtLineStart = true;
@@ -47,15 +50,37 @@ export class Prompt {
     this.#takeKeys();
   }
 
+  /** Puts the lines at the prompt, one after the other. It runs none of them. */
+  offer(lines: readonly string[]): void {
+    this.#offered = lines;
+    if (lines.length === 0) return;
+    this.#erase();
+    this.#write(OFFER_HINT, '\n');
+    this.#line = emptyLine(this.#line.history);
+    this.#fillPrompt();
+    this.#takeKeys();
+    this.#terminal.focus();
+  }
+
   show(output: readonly Output[]): void {
     this.#erase();
     for (const { kind, text } of output) {
+      if (kind === 'restart') this.#offered = [];
+      if (kind === 'line' && text === this.#offered[0]) this.#offered = this.#offered.slice(1);
+      if (kind === 'end') this.#fillPrompt();
       if (kind === 'restart') this.#write(`\x1b[H\x1b[2J\x1b[3J${GREETING}`, '\n');
       else if (kind === 'line') this.#write(`${PROMPT}\x1b[1m${printable(text)}\x1b[0m\n`, '\n');
       else this.#write(kind === 'stderr' ? `\x1b[31m${printable(text)}\x1b[0m` : printable(text), text);
       if (kind !== 'stdout' && kind !== 'stderr') this.#isBusy = kind === 'line';
     }
     this.#takeKeys();
+  }
+
+  /** What the user has typed ahead is left as it is, but an Enter alone runs the next line. */
+  #fillPrompt(): void {
+    const [next] = this.#offered;
+    const isTyping = this.#line.text !== '' || this.#keys.some((key) => key !== '\r');
+    if (next !== undefined && !isTyping) this.#line = press(this.#line, next);
   }
 
   #takeKeys(): void {
@@ -65,6 +90,7 @@ export class Prompt {
 
   #take(key: string): void {
     const { text } = this.#line;
+    if (key === '\x03') this.#offered = [];
     if (key === '\t') void this.#complete();
     else if (key === '\x03') this.#leave(`${text}^C`, emptyLine(this.#line.history));
     else if (key === '\x0c') this.#clear();

@@ -2,6 +2,7 @@ import { fromLink, newRecording, toFragment } from '../src/link/link.ts';
 import type { Calls, Output } from '../src/protocol/calls.ts';
 import type { Action, Recording, Scene } from '../src/protocol/recording.ts';
 import type { RunStatus } from '../src/protocol/status.ts';
+import { chapterCommands } from './chapter-link.ts';
 import { Connection, type Notice, Replaced } from './connection.ts';
 import { Files } from './files.ts';
 
@@ -12,6 +13,7 @@ const UNSHOWN_MAX = 1_000;
 interface Terminal {
   show(output: readonly Output[]): void;
   input(keys: string): void;
+  offer(lines: readonly string[]): void;
   focus(): void;
 }
 
@@ -38,6 +40,8 @@ export class Session {
   #terminal: Terminal | undefined;
   /** Output from before the terminal's code was loaded. */
   readonly #unshown: Output[] = [];
+  /** Commands of a link that wait for the terminal's code. */
+  #unoffered: readonly string[] = [];
   #current: Connection | undefined;
   #starting: Connection | undefined;
   /** Settles when no cluster is starting. */
@@ -58,6 +62,7 @@ export class Session {
     if (recording !== undefined && (await this.#start(recording, isReplay ? 0 : 1))) {
       this.#writeUrl(linked);
       this.files.adopt(recording);
+      this.#offerChapter(linked);
       if (recording.version !== WHERRY_VERSION)
         this.say(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`, 'busy');
     } else if (this.#current === undefined && this.#starting === undefined)
@@ -115,6 +120,7 @@ export class Session {
   attachTerminal(terminal: Terminal): void {
     this.#terminal = terminal;
     terminal.show(this.#unshown.splice(0));
+    terminal.offer(this.#unoffered);
   }
 
   /** Replaces what is at the terminal's prompt. */
@@ -132,6 +138,16 @@ export class Session {
     if (!(error instanceof Replaced)) this.say(error instanceof Error ? error.message : String(error), 'bad');
     return undefined;
   };
+
+  #offerChapter(fragment: string): void {
+    try {
+      const commands = chapterCommands(fragment);
+      if (this.#terminal === undefined) this.#unoffered = commands;
+      else this.#terminal.offer(commands);
+    } catch (error) {
+      this.complain(error);
+    }
+  }
 
   /** The old cluster stays until the new one's scene is set, so a bad scene loses nothing. */
   #start(recording: Recording, speed: number): Promise<boolean> {

@@ -59,6 +59,7 @@ export default function TerminalPanel({ session }: { session: Session }) {
     session.attachTerminal({
       show: (output) => prompt.show(output),
       input: (data) => prompt.input(data),
+      offer: (lines) => prompt.offer(lines),
       focus: () => terminal.focus(),
     });
   }, [session]);

@@ -4,6 +4,8 @@ import { posix } from 'node:path';
 export type Files = Map<string, string | Uint8Array>;
 
 const LINK = /(?<=<(?:a|img|link|script|source|video)\b[^>]* )(href|src)="([^"]*)"/g;
+/** The Markdown links to where `wherry playground` serves it. In the site it is the page above the manual. */
+const PLAYGROUND = 'http://127.0.0.1:8470/';
 const isExternal = (url: string): boolean => /^([a-z]+:|\/\/)/i.test(url);
 
 /** Where the site has a file or folder of the repository. */
@@ -31,6 +33,8 @@ function resolve(from: string, url: string): { path: string; anchor: string | un
  */
 export function rewriteLinks(page: string, html: string, onTarget: (path: string) => void): string {
   return html.replace(LINK, (whole, attribute: string, url: string) => {
+    if (url.startsWith(PLAYGROUND))
+      return `${attribute}="${relativeUrl(siteFileOf(page), 'index.html')}${url.slice(PLAYGROUND.length)}" target="_blank"`;
     if (isExternal(url) || url.startsWith('#')) return whole;
     const { path, anchor } = resolve(page, url);
     onTarget(path);
@@ -49,7 +53,8 @@ export function brokenLinks(files: Files): string[] {
     return [...String(html).matchAll(LINK)].flatMap(([, attribute, url = '']) => {
       if (isExternal(url)) return attribute === 'src' ? [`${page} loads ${url}`] : [];
       const { path, anchor } = resolve(page, url);
-      return exists(path, anchor) ? [] : [`${page} links to ${url}`];
+      // The playground reads its fragment itself.
+      return exists(path, path === 'index.html' ? undefined : anchor) ? [] : [`${page} links to ${url}`];
     });
   });
 }

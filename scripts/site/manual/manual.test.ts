@@ -13,6 +13,7 @@ test('links lead to pages of the site, and those that do not are found', async (
   const sources = {
     'README.md': '# Home\n[a](docs/lab/README.md#two-words) [b](src/a.ts#L2-L3) [c](src/) ![d](docs/d.png) `{{ .x }}`',
     'docs/lab/README.md': '# Lab\n## Two `words`\n[a](../../README.md#home) [b](https://example.com/)',
+    'docs/try.md': '# Try\n[a](http://127.0.0.1:8470/#chapter=store)',
     'docs/README.md': '# Index',
     'docs/bad.md': '# Bad\n[a](gone.md) [b](lab/README.md#gone) [c](../src/a.ts#L9) ![d](https://example.com/d.png)',
     'docs/d.png': 'picture',
@@ -27,6 +28,7 @@ test('links lead to pages of the site, and those that do not are found', async (
   for (const path of ['index.html', 'LICENSE.txt', 'THIRD-PARTY-NOTICES.txt']) files.set(path, '');
   for (const part of ['"lab/index.html#two-words"', '"source/src/a.ts.html#L2"', 'src="d.png"', '{{ .x }}'])
     expect(files.get('docs/about.html')).toContain(part);
+  expect(files.get('docs/try.html')).toContain('href="../index.html#chapter=store"');
   expect(files.get('docs/source/src.html')).toContain('<a href="src/b.ts.html">');
   expect(files.get('docs/source/src/a.ts.html')).not.toContain('<script>');
   expect(brokenLinks(files)).toEqual([

@@ -39,6 +39,7 @@ const grammars: Readonly<Record<string, RegExp>> = {
   tsx: grammar(script),
   mjs: grammar(script),
   sh: grammar([hashComment, string]),
+  console: grammar([/(?<keyword>^\$ .*?(?= +# |$))/, /(?<comment>(?<=^\$ .* )# .*)/]),
   yaml: grammar([hashComment, string, /(?<keyword>(?<=^[ -]*)\w[\w./-]*)(?=:\s)/]),
 };
 

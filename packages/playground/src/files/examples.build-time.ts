@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const names = ['echo.yaml', 'experiment.yaml'];
+const names = ['echo.yaml', 'experiment.yaml', 'notes.yaml'];
 
 export const sources = names.map((name) => join(import.meta.dirname, '../../../../examples', name));
 

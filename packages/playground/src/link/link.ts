@@ -6,6 +6,8 @@ import { checkRecording } from './check.ts';
 export const LINK_CHARACTERS_MAX = 32_000;
 const JSON_BYTES_MAX = 4 << 20;
 const DEFAULT_SEED = 1;
+/** With one of these, a link that names no scene starts a new cluster with the sample application. */
+const APPLICATION_KEYS = ['chapter', 'seed', 'failures', 'mitigation'];
 
 export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED): Recording => ({
   version,
@@ -33,8 +35,8 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
 }
 
 /**
- * Also takes `experiment=<name>`, `challenge=<name>`, `seed=<number>`, `failures=<mode>` and `mitigation=<name>`, which
- * people can write by hand.
+ * Also takes `experiment=<name>`, `challenge=<name>`, `chapter=<name>`, `seed=<number>`, `failures=<mode>` and
+ * `mitigation=<name>`, which people can write by hand.
  * @param link a URL, or its fragment
  * @param version the one that runs now
  * @returns undefined if the link names no run
@@ -46,7 +48,7 @@ export async function fromLink(link: string, version: string): Promise<Recording
   const refusal = 'This link cannot be opened';
   if (run === null) {
     const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
-    if (kind === undefined && !['seed', 'failures', 'mitigation'].some((name) => values.has(name))) return undefined;
+    if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) return undefined;
     const scene: Scene = kind === undefined ? { kind: 'application' } : { kind, name: values.get(kind) ?? '' };
     const mode = {
       ...(values.has('failures') && { failures: values.get('failures') }),
