@@ -1,53 +1,33 @@
-// The commands of each chapter, on the cluster that the playground opens with.
-import { readFileSync } from 'node:fs';
+// The output that each chapter shows is what its commands print in the playground.
+// With WHERRY_TEST_REWRITE_BOOK=true, this writes the output into the chapters instead. Then check that their text still fits it.
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { tryItSection } from '../../packages/playground/src/course/read-chapter.ts';
 import { repository } from '../harness/repository.ts';
-import { simulatedCluster } from './cluster.ts';
 import { exercises } from './copy.ts';
+import { comparable, withOutput } from './transcript.ts';
 
-/** What each chapter says that its commands show, in order. A line fails just if its comment says so. */
-const shows = {
-  '1-store': [/ leader /, /configmap\/note labeled/, /ECONNREFUSED/],
-  '2-api-server': [
-    /kubernetes-admin/,
-    /Forbidden/,
-    /dnsPolicy.*tolerations.*kube-api-access/s,
-    /is invalid/,
-    /Conflict/,
-    /FailedCreate +ReplicaSet.*exceeded quota/,
-  ],
-  '3-watches': [/"name":"a"/, /"type":"ADDED"/, /ADDED.*Pending.*MODIFIED/s],
-  '4-controllers': [
-    /successfully rolled out/,
-    /deployment-controller echo/,
-    / 3 +3 +3 /,
-    /(echo\S+ +1\/1 +Running.*){3}/s,
-    / 3 +3 +3 /,
-  ],
-  '5-scheduler': [/Pending/, /1 node\(s\) were unschedulable, 2 Insufficient cpu/, /big\S+ +1\/1 .* node-3/],
-  '6-kubelet': [/CrashLoopBackOff/, /Back-off restarting/, /Running +0 .* node-1/, /Running +1 .* node-1/],
-  '7-services': [/8080/, /Hello from/, /Hello from/, /Failed to connect/, /Hello from/],
-  '8-failures': [
-    /ECONNREFUSED/,
-    /Hello from/,
-    /node-2 +NotReady.*Running[^\n]* node-2/s,
-    /Terminating.* node-2/,
-    /no heartbeat/,
-  ],
+const anyNode = [/node-\d/g, '<node>'];
+
+/** What else is left to chance in one chapter. */
+const chanceIn = {
+  '1-store': [[/(?<=^(store-| +https:).*)\d+/g, '0']],
+  '3-watches': [[/(?<=too old resource version: 1 )\(\d+\)/, '(<revision>)']],
+  '6-kubelet': [anyNode],
+  '7-services': [anyNode, [/echo-\w{8,10}-/, 'echo-']],
+  '8-storage': [[/(?<=- )node-\d/, '<node>']],
 };
 
-test.each(exercises)('the commands of chapter %s show what it says', async (chapter) => {
-  const page = readFileSync(join(repository, `docs/learn/${chapter}.md`), 'utf8');
-  const lines = /## Try it in the playground\n.*?```sh\n(.*?)\n```/s.exec(page)[1].split('\n');
-  const files = { 'echo.yaml': readFileSync(join(repository, 'examples/echo.yaml'), 'utf8') };
-  const { run, attempt } = await simulatedCluster({ stores: 3, nodes: 3 }, files);
-  await run('kubectl apply -f echo.yaml && kubectl rollout status deployment/echo && sleep 2');
-  const unseen = [...shows[chapter]];
-  for (const line of lines) {
-    const { code, output } = await attempt(line);
-    expect(code !== 0, `${line}\n${output}`).toBe(line.includes('# fails'));
-    if (unseen[0]?.test(output)) unseen.shift();
-  }
-  expect(unseen).toEqual([]);
+test.each(exercises)('chapter %s shows what its commands print', async (chapter) => {
+  const path = join(repository, `docs/learn/${chapter}.md`);
+  const page = readFileSync(path, 'utf8');
+  const tryIt = tryItSection(page);
+  expect(tryIt).toContain(`(http://127.0.0.1:8470/#chapter=${chapter.replace(/^\d+-/, '')})`);
+
+  // The examples in the text share one cluster, and "Try it" begins on a new one.
+  const [text, rest] = page.split(tryIt);
+  const printed = (await withOutput(text)) + (await withOutput(tryIt)) + rest;
+  if (process.env.WHERRY_TEST_REWRITE_BOOK === 'true') writeFileSync(path, printed);
+  else expect(comparable(printed, chanceIn[chapter])).toEqual(comparable(page, chanceIn[chapter]));
 });

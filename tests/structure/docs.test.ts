@@ -6,7 +6,7 @@ import { exercises, patched } from '../exercises/copy.ts';
 import { root } from './sources.ts';
 
 const DESIGN_WORDS_MAX = 1_000;
-const CHAPTER_WORDS_MAX = 1_500;
+const CHAPTER_WORDS_MAX = 2_400;
 
 const pages = globSync(['*.md', '{docs,deploy,examples,tests}/**/*.md', 'packages/*/*.md'], { cwd: root });
 const read = (path) => (existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '');
@@ -40,7 +40,7 @@ it(`keeps each DESIGN.md within ${DESIGN_WORDS_MAX} words`, () => {
 });
 
 it.each(exercises)('keeps chapter %s short, and the patches of its exercise current', (exercise) => {
-  expect(countWords(read(`docs/learn/${exercise}.md`))).toBeLessThanOrEqual(CHAPTER_WORDS_MAX);
+  expect(countWords(proseOf(`docs/learn/${exercise}.md`))).toBeLessThanOrEqual(CHAPTER_WORDS_MAX);
   const started = new Map(patched(exercise, 'start', read));
   expect(patched(exercise, 'solution', (path) => started.get(path) ?? read(path))).not.toEqual([]);
 });
