@@ -30,7 +30,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     )
     .option(
       '--hollow-nodes <count>',
-      'number of additional simulated nodes, all in one process (default: 0)',
+      'number of additional nodes without containers, all in one process (default: 0)',
       parseCount,
     )
     .option(

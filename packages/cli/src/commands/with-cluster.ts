@@ -10,7 +10,7 @@ const OWN_FAILURE = 125;
 
 /** The flags of `up` that the help lists. */
 const described: Readonly<Record<string, string>> = {
-  'hollow-nodes': 'number of simulated nodes, on which pods get Ready and no container runs (default: 0)',
+  'hollow-nodes': 'number of hollow nodes, on which pods get Ready and no container runs (default: 0)',
   nodes: 'number of nodes that run containers; they need Docker (default: 0)',
   failures: 'upstream fails as Kubernetes does; mitigated fails more gently (default: mitigated)',
 };

@@ -8,7 +8,7 @@ export type Signal = typeof globalThis extends { AbortSignal: { prototype: infer
 
 export interface ClusterOptions {
   /**
-   * Simulated nodes: pods get Running and Ready, and no container runs.
+   * Hollow nodes: pods get Running and Ready, and no container runs.
    * @default 0
    */
   readonly hollowNodes?: number | undefined;

@@ -57,7 +57,7 @@ export function showSummary(
     out(`  ${wherry} status${name}`);
   }
   if (config.hollowReason === undefined) return;
-  out('\nThe nodes are simulated (hollow): pods say Running, but no container runs.');
+  out('\nThe nodes are hollow: pods say Running, but no container runs.');
   out(`Why: ${config.hollowReason}.`);
   out(`For real nodes, do that and then: ${wherry} down --delete${name} && ${wherry} up${name}`);
 }

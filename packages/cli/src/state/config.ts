@@ -28,7 +28,7 @@ export interface ClusterConfig extends FailureSettings {
   readonly dns?: number;
   readonly nodes: number;
   readonly runtime: Runtime;
-  /** Additional simulated nodes, all in one process; 0 if absent. */
+  /** Additional hollow nodes, all in one process; 0 if absent. */
   readonly hollowNodes?: number;
   /** The pod CIDR, if not the default. Once widened, it never shrinks. */
   readonly clusterCidr?: string;

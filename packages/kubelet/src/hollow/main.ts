@@ -1,4 +1,4 @@
-// Thousands of simulated nodes as one process.
+// Thousands of hollow nodes as one process.
 
 import { readFile } from 'node:fs/promises';
 import { readConnection, undiciTransport, withRetryAfter } from '@wherry/client';

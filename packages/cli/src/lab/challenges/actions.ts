@@ -42,7 +42,7 @@ export function show(context: Context, name: string | undefined): void {
 
 ${challenge.complaint.trimEnd().replace(/^(?=.)/gm, '  ')}
 
-The nodes are simulated, so pods run no program and answer no request. Point kubectl and wherry at the cluster:
+The nodes are hollow, so pods run no program and answer no request. Point kubectl and wherry at the cluster:
 
 ${exportLine(layout)}
 
