@@ -62,5 +62,16 @@ test('the index lists every page of docs/', () => {
   expect(topics.find(({ title }) => title === 'More')).toBeUndefined();
 });
 
+test('in a transcript, commands and long messages are marked, and tables are not', () => {
+  const message = 'no node is left '.repeat(4).trim();
+  const table = `${'COLUMN   '.repeat(9)}AGE`;
+  expect(highlight(`$ get\n${table}\n5s   ${message}\n`, 'console').split('\n')).toEqual([
+    '<span class="keyword">$ get</span>',
+    table,
+    expect.stringMatching(`^5s +<span class="message"> ?${message}</span>$`),
+    '',
+  ]);
+});
+
 test('a comment mark in a string begins no comment', () =>
   expect(highlight("a ' #b' # c", 'sh')).toBe(`a <span class="string">' #b'</span> <span class="comment"># c</span>`));

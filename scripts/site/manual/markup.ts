@@ -39,7 +39,8 @@ const grammars: Readonly<Record<string, RegExp>> = {
   tsx: grammar(script),
   mjs: grammar(script),
   sh: grammar([hashComment, string]),
-  console: grammar([/(?<keyword>^\$ .*?(?= +# |$))/, /(?<comment>(?<=^\$ .* )# .*)/]),
+  // A long message at the end of a line may wrap. The columns of a table have several spaces between them, and do not.
+  console: grammar([/(?<keyword>^\$ .*)/, /(?<message>(?<=^| {2})(?:\S| (?! )){50,}$)/]),
   yaml: grammar([hashComment, string, /(?<keyword>(?<=^[ -]*)\w[\w./-]*)(?=:\s)/]),
 };
 
@@ -49,7 +50,7 @@ export function highlight(code: string, language: string): string {
   let html = '';
   let end = 0;
   for (const { 0: token, index, groups = {} } of pattern === undefined ? [] : code.matchAll(pattern)) {
-    const kind = ['comment', 'string', 'keyword'].find((name) => groups[name] !== undefined);
+    const kind = ['comment', 'string', 'keyword', 'message'].find((name) => groups[name] !== undefined);
     html += `${escapeHtml(code.slice(end, index))}<span class="${kind}">${escapeHtml(token)}</span>`;
     end = index + token.length;
   }
