@@ -17,6 +17,7 @@ const chanceIn = {
   '6-kubelet': [anyNode],
   '7-services': [anyNode, [/echo-\w{8,10}-/, 'echo-']],
   '8-storage': [[/(?<=- )node-\d/, '<node>']],
+  '9-failures': [[/(?<= on )node-\d/, '<node>']],
 };
 
 test.each(exercises)('chapter %s shows what its commands print', async (chapter) => {
