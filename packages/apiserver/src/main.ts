@@ -2,6 +2,7 @@ import { runDaemon } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';
 import { nodePlatform } from './boot/node-platform.ts';
 import { startApiserver } from './boot/start.ts';
+import { readRuntimeConfig } from './resources/runtime-config.ts';
 
 runDaemon({
   name: 'kube-apiserver',
@@ -14,5 +15,10 @@ runDaemon({
   ],
   faultKinds: ['cache', 'watch', 'field', 'client'],
   cachesPods: 'serving',
+  check(values) {
+    if (!values['allow-privileged'])
+      throw new Error('Cannot turn --allow-privileged off: refuse such pods with Pod Security admission');
+    return readRuntimeConfig(values['runtime-config']).warnings;
+  },
   start: async (values, host) => void (await startApiserver(values, host, nodePlatform(host))),
 });

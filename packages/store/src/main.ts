@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { type Host, runDaemon, startOpsServer } from '@wherry/daemon';
-import { flags, type StoreFlags } from './server/flags.ts';
-import { nodePlatform } from './server/node-platform.ts';
+import { checkTlsFlags, flags, type StoreFlags } from './server/flags.ts';
+import { nodePlatform, platformWithoutTls } from './server/node-platform.ts';
+import type { StorePlatform } from './server/platform.ts';
 import { raisePriority } from './server/priority.ts';
 import { runMember } from './server/run.ts';
 import { healthPage } from './service/pages.ts';
@@ -14,23 +15,7 @@ async function start(values: StoreFlags, host: Host): Promise<void> {
   } catch (error) {
     host.logger.debug({ err: error }, 'not permitted to raise the process priority');
   }
-  const [clientTls, peerTls] = await Promise.all([
-    readTls(values['trusted-ca-file'], values['cert-file'], values['key-file']),
-    readTls(values['peer-trusted-ca-file'], values['peer-cert-file'], values['peer-key-file']),
-  ]);
-  const platform = nodePlatform({
-    clientTls,
-    peerTls,
-    peerCommonName: values['peer-cert-allowed-cn'],
-    pid: process.pid,
-    logger: host.logger,
-    faults: host.faults,
-    onFatal: (error) => {
-      host.logger.error({ err: error }, 'cannot go on');
-      process.exit(1);
-    },
-  });
-  const server = await runMember(values, host, platform);
+  const server = await runMember(values, host, await platformOf(values, host));
   for (const url of values['listen-metrics-urls']) {
     const { hostname, port } = new URL(url);
     const ops = await startOpsServer({
@@ -54,7 +39,27 @@ async function start(values: StoreFlags, host: Host): Promise<void> {
   }
 }
 
-async function readTls(ca: string, cert: string, key: string): Promise<TlsFiles> {
+async function platformOf(values: StoreFlags, { logger, faults }: Host): Promise<StorePlatform> {
+  const onFatal = (error: unknown): never => {
+    logger.error({ err: error }, 'cannot go on');
+    process.exit(1);
+  };
+  const common = { pid: process.pid, logger, onFatal, skipsSync: values['unsafe-no-fsync'] };
+  if (values['unsafe-no-tls']) return platformWithoutTls(common);
+  const [clientTls, peerTls] = await Promise.all([
+    readTls(values['trusted-ca-file'], values['cert-file'], values['key-file']),
+    readTls(values['peer-trusted-ca-file'], values['peer-cert-file'], values['peer-key-file']),
+  ]);
+  return nodePlatform({ ...common, clientTls, peerTls, peerCommonName: values['peer-cert-allowed-cn'], faults });
+}
+
+function check(values: StoreFlags): readonly string[] {
+  checkTlsFlags(values);
+  return values['unsafe-no-tls'] ? ['--unsafe-no-tls: every user of this machine can read and change the data'] : [];
+}
+
+/** `checkTlsFlags` has made sure that the paths are given. */
+async function readTls(ca = '', cert = '', key = ''): Promise<TlsFiles> {
   const [caText, certText, keyText] = await Promise.all([ca, cert, key].map((path) => readFile(path, 'utf8')));
   return { ca: caText ?? '', cert: certText ?? '', key: keyText ?? '' };
 }
@@ -66,4 +71,4 @@ if (process.argv[2] === 'operate') {
     import('./operator/node-machine.ts'),
   ]);
   process.stdout.write(`${JSON.stringify(await operate(nodeMachine, JSON.parse(process.argv[3] ?? '')))}\n`);
-} else runDaemon({ name: 'store', flags, faultKinds: ['disk'], start });
+} else runDaemon({ name: 'store', flags, faultKinds: ['disk'], check, start });

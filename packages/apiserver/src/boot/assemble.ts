@@ -52,7 +52,7 @@ import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
 import type { DataSize, Handle } from '../request/exchange.ts';
 import { ObjectStore } from '../resources/object-store.ts';
-import { KindTable } from '../resources/served-kind.ts';
+import { KindTable, type KindTableOptions } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';
 import { WebhookClient } from '../webhook-client/webhook-client.ts';
 import { componentProbes } from './component-probes.ts';
@@ -93,6 +93,7 @@ export interface ApiserverOptions extends Login {
   readonly tolerations: TolerationSeconds;
   readonly admission: AdmissionOptions;
   readonly eventTtlSeconds: number;
+  readonly isServed?: KindTableOptions['isServed'];
   readonly inflight: InflightLimits;
   readonly priorityAndFairness: boolean;
   readonly disabledGates?: ReadonlySet<string> | undefined;
@@ -117,7 +118,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const { defer, compression } = platform;
   const watchCache = new WatchCache({ rules: parts.cache, storage, clock, logger, faults, defer, compression });
   const reader = new ObjectReader(watchCache);
-  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds: options.eventTtlSeconds });
+  const { eventTtlSeconds, isServed } = options;
+  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed });
   const objects = new ObjectStore(storage, watchCache, faults);
   const tokens = new ServiceAccountTokens(options.tokens, reader, clock, random);
   const bearerTokens = new BearerTokens({

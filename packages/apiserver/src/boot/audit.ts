@@ -4,6 +4,9 @@ import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
+/** What lumberjack, which rotates upstream's log, makes of a size of 0. */
+const LOG_MEBIBYTES_DEFAULT = 100;
+
 /** @returns undefined when auditing is off; as upstream, it needs both a policy and a backend */
 export async function startAudit(
   flags: ApiserverFlags,
@@ -29,7 +32,7 @@ export async function startAudit(
       ? undefined
       : platform.openAuditLog({
           path,
-          maxBytes: flags['audit-log-maxsize'] * 2 ** 20,
+          maxBytes: (flags['audit-log-maxsize'] || LOG_MEBIBYTES_DEFAULT) * 2 ** 20,
           maxBackups: flags['audit-log-maxbackup'],
           maxAgeDays: flags['audit-log-maxage'],
           clock,

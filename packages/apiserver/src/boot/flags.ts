@@ -78,6 +78,12 @@ export const flags = {
     help: 'CIDR of cluster IPs; for dual stack one per family, comma separated, the default family first',
   },
   'service-node-port-range': { kind: 'string', default: '30000-32767', help: 'range of node ports' },
+  'allow-privileged': { kind: 'boolean', default: true, help: 'allow privileged containers; cannot be turned off' },
+  'runtime-config': {
+    kind: 'list',
+    default: [],
+    help: 'built-in APIs to serve or not: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha; all are served by default',
+  },
   'token-auth-file': {
     kind: 'string',
     optional: true,
@@ -180,7 +186,13 @@ export const flags = {
     optional: true,
     help: 'file for audit events, one JSON object a line; - for standard output',
   },
-  'audit-log-maxsize': { kind: 'integer', default: 100, min: 1, help: 'size in MiB at which the audit log is rotated' },
+  'audit-log-format': { kind: 'string', default: 'json', choices: ['json'], help: 'format of the audit log' },
+  'audit-log-maxsize': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    help: 'size in MiB at which the audit log is rotated; 0 means 100',
+  },
   'audit-log-maxbackup': {
     kind: 'integer',
     default: 0,

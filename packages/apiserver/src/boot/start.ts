@@ -3,6 +3,7 @@ import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { Auditor } from '../audit/auditor.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
+import { readRuntimeConfig } from '../resources/runtime-config.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
 import { StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -213,6 +214,7 @@ function assembleFromFlags(
       configuration: files.admission,
     },
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
+    isServed: readRuntimeConfig(flags['runtime-config']).isServed,
     disabledGates: host.disabledGates,
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },

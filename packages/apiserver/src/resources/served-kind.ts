@@ -110,6 +110,8 @@ export interface KindTableOptions {
   readonly watchCache: WatchCache;
   readonly reader: ObjectReader;
   readonly eventTtlSeconds: number;
+  /** Selects the built-in resources that clients see; all if absent. The others are still stored. */
+  readonly isServed?: ((resource: ServedResource) => boolean) | undefined;
 }
 
 /** All served kinds by `group/version/resource`. */
@@ -231,7 +233,8 @@ export class KindTable {
       strategy: strategyFor(resource),
       custom: undefined,
     };
-    this.#served.set(`${resource.group}/${resource.version}/${resource.resource}`, served);
+    if (options.isServed?.(resource) !== false)
+      this.#served.set(`${resource.group}/${resource.version}/${resource.resource}`, served);
     storedKind?.versions.set(served.apiVersion, served);
   }
 

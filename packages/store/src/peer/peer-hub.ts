@@ -152,7 +152,7 @@ export class PeerHub implements Peers {
     const flag = this.#options.flagUrls.get(member?.name ?? '');
     const flags = flag === undefined ? [] : [flag];
     const urls = [...(this.#advertised.get(id) ?? []), ...flags, ...(member?.peerUrls ?? [])];
-    return [...new Set(urls)].map(addressOf);
+    return [...new Set(urls)].map((url) => addressOf(url));
   }
 
   /**

@@ -112,12 +112,12 @@ export interface Address {
 }
 
 /**
- * Host and port of a listen or peer URL; https only.
+ * Host and port of a listen or peer URL, which must have this scheme.
  * @throws Error
  */
-export function addressOf(url: string): Address {
+export function addressOf(url: string, scheme: 'http' | 'https' = 'https'): Address {
   const { protocol, hostname, port } = new URL(url);
-  if (protocol !== 'https:') throw new Error(`Cannot use ${url}: the store supports only https`);
+  if (protocol !== `${scheme}:`) throw new Error(`Cannot use ${url}: the store supports only ${scheme}`);
   if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) };
 }

@@ -1,5 +1,7 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
+import { createServer, type Socket } from 'node:net';
 import { serveGrpc } from '../etcd/server/grpc-server.ts';
+import type { Address } from '../replica/identity.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/pages.ts';
 import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
@@ -10,6 +12,8 @@ const CONNECTIONS_MAX = 4096;
 const HANDSHAKE_MS_MAX = 10_000;
 
 const HTTP1_PROTOCOL = 'http/1.1';
+/** How the connection preface of HTTP/2 begins. */
+const HTTP2_START = 'PRI ';
 const NEEDS_HTTP2: Page = {
   status: 405,
   type: 'text/plain; charset=utf-8',
@@ -20,11 +24,7 @@ const NEEDS_HTTP2: Page = {
  * Opens the client port. ALPN selects the framed protocol, gRPC or HTTP/1.1. All of them require TLS and a client
  * certificate from the store's CA.
  */
-export function listenForClients(
-  address: { readonly host: string; readonly port: number },
-  tls: TlsFiles,
-  parts: RunningMember,
-): Promise<Listener> {
+export function listenForClients(address: Address, tls: TlsFiles, parts: RunningMember): Promise<Listener> {
   const pages = pagesServer(parts.grpc.pages);
   const server = mutualTlsServer(
     tls,
@@ -43,6 +43,33 @@ export function listenForClients(
   );
   server.maxConnections = CONNECTIONS_MAX;
   return listen(server, address);
+}
+
+/** Opens a client port without TLS, as etcd does for an http:// URL: the first bytes select gRPC or HTTP/1.1. */
+export function listenWithoutTls(address: Address, parts: RunningMember): Promise<Listener> {
+  const pages = pagesServer(parts.grpc.pages);
+  const server = createServer({ noDelay: true }, (socket) => {
+    socket.on('error', (error) => parts.grpc.logger.debug({ err: error }, 'client connection failed'));
+    peek(socket, HTTP2_START.length, (start) => {
+      if (start === HTTP2_START) parts.admit(socket, () => serveGrpc(socket, parts.grpc));
+      else pages.emit('connection', socket);
+    });
+  });
+  server.maxConnections = CONNECTIONS_MAX;
+  return listen(server, address);
+}
+
+/** Shows `then` the first bytes of a connection, and leaves them unread. A client that sends none is dropped. */
+function peek(socket: Socket, sizeBytes: number, then: (start: string) => void): void {
+  const drop = (): Socket => socket.destroy();
+  const read = (): void => {
+    const start: Buffer | null = socket.read(sizeBytes);
+    if (start === null) return;
+    socket.off('readable', read).off('timeout', drop).setTimeout(0);
+    socket.unshift(start);
+    then(start.toString('latin1'));
+  };
+  socket.on('readable', read).setTimeout(HANDSHAKE_MS_MAX, drop);
 }
 
 /** Serves clients that negotiate HTTP/1.1 or nothing. It does not listen; sockets are handed to it. */

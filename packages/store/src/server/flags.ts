@@ -1,8 +1,8 @@
-import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { bugFlag, FlagError, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { INITIAL_CLUSTER_TOKEN } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
 
-/** Flag names are etcd's. Plain HTTP and disabling client certificates are not supported. */
+/** Flag names are etcd's, apart from `--unsafe-no-tls`. Without that one, every client needs a certificate. */
 export const flags = {
   name: { kind: 'string', default: 'default', help: 'human-readable name of this member' },
   'data-dir': { kind: 'string', help: 'directory of the log and the snapshots' },
@@ -34,13 +34,13 @@ export const flags = {
     choices: ['new', 'existing'],
     help: 'with an empty data directory: bootstrap a cluster (new) or join one (existing)',
   },
-  'cert-file': { kind: 'string', help: 'server certificate for clients' },
-  'key-file': { kind: 'string', help: 'private key of --cert-file' },
-  'trusted-ca-file': { kind: 'string', help: 'CA that must have signed client certificates' },
+  'cert-file': { kind: 'string', optional: true, help: 'server certificate for clients' },
+  'key-file': { kind: 'string', optional: true, help: 'private key of --cert-file' },
+  'trusted-ca-file': { kind: 'string', optional: true, help: 'CA that must have signed client certificates' },
   'client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
-  'peer-cert-file': { kind: 'string', help: 'certificate for peer connections' },
-  'peer-key-file': { kind: 'string', help: 'private key of --peer-cert-file' },
-  'peer-trusted-ca-file': { kind: 'string', help: 'CA that must have signed peer certificates' },
+  'peer-cert-file': { kind: 'string', optional: true, help: 'certificate for peer connections' },
+  'peer-key-file': { kind: 'string', optional: true, help: 'private key of --peer-cert-file' },
+  'peer-trusted-ca-file': { kind: 'string', optional: true, help: 'CA that must have signed peer certificates' },
   'peer-cert-allowed-cn': { kind: 'string', optional: true, help: 'common name required in peer certificates' },
   'peer-client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
   'heartbeat-interval': {
@@ -84,6 +84,16 @@ export const flags = {
     default: [],
     help: 'HTTP URLs that serve /metrics, /health, /readyz and /raft',
   },
+  'unsafe-no-tls': {
+    kind: 'boolean',
+    default: false,
+    help: 'for tests: be the only member, and serve anyone at http:// URLs on loopback, without certificates',
+  },
+  'unsafe-no-fsync': {
+    kind: 'boolean',
+    default: false,
+    help: 'for tests: do not wait for the disk, so that a power failure loses or damages data',
+  },
   bug: bugFlag,
 } as const satisfies FlagSpec;
 
@@ -100,4 +110,35 @@ export function checkFlags(values: StoreFlags): void {
     throw new Error(`--election-timeout ${election} must be at least 5 times --heartbeat-interval ${heartbeat}`);
   }
   if (values['listen-peer-urls'].length !== 1) throw new Error('Give exactly one --listen-peer-urls');
+}
+
+const certificateFlags = [
+  'cert-file',
+  'key-file',
+  'trusted-ca-file',
+  'peer-cert-file',
+  'peer-key-file',
+  'peer-trusted-ca-file',
+] as const;
+
+/** @throws FlagError unless a member has all certificates, or has none and cannot be reached from another host */
+export function checkTlsFlags(values: StoreFlags): void {
+  const problems = values['unsafe-no-tls'] ? problemsWithoutTls(values) : missingCertificates(values);
+  if (problems.length > 0) throw new FlagError(problems);
+}
+
+function missingCertificates(values: StoreFlags): readonly string[] {
+  const missing = certificateFlags.filter((name) => values[name] === undefined);
+  return missing.map((name) => `--${name} is required: ${flags[name].help}`);
+}
+
+const plainLoopbackUrl = /^http:\/\/(127\.\d+\.\d+\.\d+|\[::1\]|localhost):\d+\/?$/;
+
+function problemsWithoutTls(values: StoreFlags): readonly string[] {
+  const given = [...certificateFlags, 'initial-cluster' as const].filter((name) => values[name] !== undefined);
+  const exposed = values['listen-client-urls'].filter((url) => !plainLoopbackUrl.test(url));
+  return [
+    ...given.map((name) => `Cannot use --${name} with --unsafe-no-tls`),
+    ...exposed.map((url) => `Cannot listen on ${url} with --unsafe-no-tls: it must look like http://127.0.0.1:2379`),
+  ];
 }

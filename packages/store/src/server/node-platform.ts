@@ -1,3 +1,4 @@
+import { Socket } from 'node:net';
 import { join } from 'node:path';
 import { type FaultInjector, type Logger, TlsClient } from '@wherry/daemon';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
@@ -6,16 +7,22 @@ import { listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import { lockDirectory } from '../wal/data-lock.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import { RealSlabFiles } from '../wal/slab-files.ts';
-import { listenForClients } from './client-listener.ts';
+import { withoutSync } from '../wal/without-sync.ts';
+import { listenForClients, listenWithoutTls } from './client-listener.ts';
 import type { MemberData, StorePlatform } from './platform.ts';
 
-export interface NodePlatformParts extends Pick<StorePlatform, 'onFatal'> {
+interface DataParts extends Pick<StorePlatform, 'onFatal'> {
+  readonly pid: number;
+  readonly logger: Logger;
+  /** --unsafe-no-fsync */
+  readonly skipsSync?: boolean;
+}
+
+export interface NodePlatformParts extends DataParts {
   readonly clientTls: TlsFiles;
   readonly peerTls: TlsFiles;
   /** Common name required in peer certificates. It excludes other certificates from the same CA. */
   readonly peerCommonName: string | undefined;
-  readonly pid: number;
-  readonly logger: Logger;
   readonly faults?: FaultInjector | undefined;
 }
 
@@ -30,10 +37,25 @@ export function nodePlatform(parts: NodePlatformParts): StorePlatform {
   };
 }
 
-async function openData(dataDir: string, { pid, logger, onFatal }: NodePlatformParts): Promise<MemberData> {
+/** For --unsafe-no-tls: real files, plain sockets for clients, and no peers, which could not be authenticated. */
+export function platformWithoutTls(parts: DataParts): StorePlatform {
+  return {
+    onFatal: parts.onFatal,
+    openData: (dataDir) => openData(dataDir, parts),
+    peers: {
+      connect: () => new Socket().destroy(new Error('a member with --unsafe-no-tls has no peers')),
+      listen: async (address) => ({ ...address, close: () => Promise.resolve() }),
+    },
+    clientScheme: 'http',
+    listenForClients: listenWithoutTls,
+  };
+}
+
+async function openData(dataDir: string, { pid, logger, onFatal, skipsSync }: DataParts): Promise<MemberData> {
   const unlock = await lockDirectory(dataDir, pid);
   try {
-    const disk = await openRealDisk(join(dataDir, 'member'));
+    const real = await openRealDisk(join(dataDir, 'member'));
+    const disk = skipsSync ? withoutSync(real) : real;
     const files = new RealSlabFiles(join(dataDir, 'slabs'), logger, onFatal);
     return { disk, files, mayBlock: true, close: () => files.close().then(unlock) };
   } catch (error) {

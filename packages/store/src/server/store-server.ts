@@ -165,7 +165,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const clients: Listener[] = [];
     opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await platform.listenForClients(addressOf(url), member);
+      const listener = await platform.listenForClients(addressOf(url, platform.clientScheme), member);
       opened.push(() => listener.close());
       clients.push(listener);
     }

@@ -1,4 +1,5 @@
-import { createServer, type Server, type TLSSocket, type TlsOptions } from 'node:tls';
+import type { Server } from 'node:net';
+import { createServer, type TLSSocket, type TlsOptions } from 'node:tls';
 import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions } from '@wherry/daemon';
 
 /** PEM texts for one side of a mutual TLS connection. */
