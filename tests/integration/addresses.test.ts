@@ -62,6 +62,15 @@ describe.runIf(process.platform === 'linux')('a cluster that is bound to loopbac
     await eventually('metrics', () => cluster.wherryOk(['top', 'nodes']));
   });
 
+  test('is trusted under a name of --tls-san, also after a later up', async () => {
+    const underName = () => cluster.wherry(['get', 'namespaces', '--tls-server-name', 'api.example']);
+    expect((await underName()).stderr).toContain('not api.example');
+    await cluster.wherryOk(['up', '--tls-san', 'api.example']);
+    await cluster.wherryOk(['pki', 'renew']);
+    await cluster.wherryOk(['up']);
+    expect(await underName()).toMatchObject({ code: 0 });
+  });
+
   test('with a daemon that cannot start, up, status and doctor fail and the other daemons keep running', async () => {
     const file = join(cluster.home, cluster.name, 'cluster.json');
     const config = JSON.parse(readFileSync(file, 'utf8'));

@@ -59,8 +59,8 @@ function rejectDisplacedFolder(context: Context, action: Command): void {
  * If nodes fell back to the hollow runtime, every command warns, so that simulated containers are not taken for real.
  */
 function warnAboutHollowNodes(context: Context, action: Command): void {
-  const isChange = ['up', 'down', 'with-cluster'].includes(action.name()) && action.parent?.parent === null;
-  if (isChange) return;
+  const [command = ''] = commandPath(action).split(' ');
+  if (['up', 'down', 'with-cluster', 'envtest'].includes(command)) return;
   const layout = namedCluster(context, action) ?? clusterLayout(context.home, 'default');
   const config =
     isOwnCluster(layout) && unknownFormat(layout.folder) === undefined

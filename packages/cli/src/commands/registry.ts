@@ -21,7 +21,7 @@ import { tokenCommands } from './token.ts';
 import { upCommand } from './up.ts';
 import { versionCommand } from './version.ts';
 import { whyCommand } from './why.ts';
-import { superviseCommand, withClusterCommand } from './with-cluster.ts';
+import { envtestCommand, superviseCommand, withClusterCommand } from './with-cluster.ts';
 
 /** Puts the commands that follow under this heading in `wherry --help`. */
 const heading =
@@ -77,6 +77,7 @@ export const commands: readonly CommandDefinition[] = [
   heading('Clusters on this machine:'),
   upCommand,
   downCommand,
+  envtestCommand,
   withClusterCommand,
   statusCommand,
   doctorCommand,

@@ -1,5 +1,5 @@
 import { isIPv4 } from 'node:net';
-import { collectArray } from '@wherry/kubectl';
+import { collect, collectArray } from '@wherry/kubectl';
 import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
@@ -48,8 +48,12 @@ export const upCommand: CommandDefinition = (parent, context) => {
       'number of API servers; more than one run behind a balancer (default: 1)',
       parseCount,
     )
-    .option('--schedulers <count>', 'number of schedulers (default: 1)', parseCount)
-    .option('--controller-managers <count>', 'number of controller-managers (default: 1)', parseCount)
+    .option('--schedulers <count>', 'number of schedulers; with 0, pods stay Pending (default: 1)', parseCount)
+    .option(
+      '--controller-managers <count>',
+      'number of controller-managers; with 0, no controller runs (default: 1)',
+      parseCount,
+    )
     .option('--dns <count>', 'number of DNS servers (default: 1)', parseCount)
     .addOption(
       new Option(
@@ -108,6 +112,11 @@ export const upCommand: CommandDefinition = (parent, context) => {
       '--bind-address <address>',
       "listen on this address, loopback and the nodes' bridge only (default: 0.0.0.0, all addresses)",
       parseAddress,
+    )
+    .option(
+      '--tls-san <name>',
+      "add a name or address to the API server's certificate, such as a VM's public address; may be repeated",
+      collect,
     )
     .option(
       '--publish <[port:]target>',

@@ -1,4 +1,4 @@
-import { type FileFlags, withFiles } from '@wherry/kubectl';
+import { collect, type FileFlags, withFiles } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
@@ -21,6 +21,11 @@ export const withClusterCommand: CommandDefinition = (parent, context) => {
     .description('run a command, such as a test suite, against a cluster that is removed afterwards')
     .usage('[options] -- <command> [args...]')
     .argument('[command...]')
+    .option(
+      '--controllers <names>',
+      'run only these controllers, and those that nodes need; "none", or "*,-job" for all but one (default: all)',
+      collect,
+    )
     .option('--keep-logs <folder>', "if anything fails, copy the daemons' logs to a new folder in this one")
     .addHelpText('after', help)
     .exitOverride(({ exitCode }) => {
@@ -39,7 +44,9 @@ export const withClusterCommand: CommandDefinition = (parent, context) => {
     // Without the separator, flags of the command would be taken for ours, and a second file for the command.
     const separator = parent.args.indexOf('--');
     if (words.length === 0 || separator < 0 || parent.args.length - separator - 1 !== words.length)
-      command.error('error: give the command after "--", as in: wherry with-cluster -f config/crd -- go test ./...');
+      command.error(
+        'error: give the command after "--", as in: wherry with-cluster -f config/crd/bases -- go test ./...',
+      );
     const { withCluster } = await import('../supervisor/with-cluster.ts');
     throw new Exit((await withCluster(context, words, flags, upArgs)) ?? OWN_FAILURE);
   });
@@ -56,4 +63,28 @@ export const superviseCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'supervise', 'manage a cluster on behalf of "with-cluster" or startCluster()', {
     hidden: true,
   }).action(async (flags: ClusterFlag) => (await import('../supervisor/supervise.ts')).supervise(context, flags.name));
+};
+
+/** `wherry envtest`, and the hidden commands that the scripts in its folder run. */
+export const envtestCommand: CommandDefinition = (parent, context) => {
+  const command = parent
+    .command('envtest')
+    .description("print a folder for KUBEBUILDER_ASSETS, with which controller-runtime's envtest runs on Wherry")
+    .option('--bin-dir <folder>', "make it as k8s/wherry in this folder (default: in the user's cache)")
+    .addHelpText('after', '\nExample:\n  KUBEBUILDER_ASSETS="$(wherry envtest)" go test ./...')
+    .action(async ({ binDir }: { readonly binDir?: string }) => {
+      const { writeAssets } = await import('../envtest/assets.ts');
+      context.terminal.out(await writeAssets(context, binDir));
+    });
+  for (const name of ['etcd', 'kube-apiserver'])
+    command
+      .command(`${name} [flags...]`, { hidden: true })
+      .helpOption(false)
+      .allowUnknownOption()
+      .action(async (args: readonly string[]) => {
+        const { apiserverFlags, storeFlags } = await import('../envtest/daemon-flags.ts');
+        const { execDaemon } = await import('../daemons/exec.ts');
+        if (name === 'etcd') await execDaemon(context, 'store', storeFlags(args));
+        else await execDaemon(context, 'apiserver', apiserverFlags(args));
+      });
 };

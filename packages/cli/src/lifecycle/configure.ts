@@ -24,6 +24,7 @@ import {
 import { changeDisabled } from '../state/disabled-addons.ts';
 import { chooseEtcd } from '../state/external-etcd.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { addServerNames } from '../state/server-names.ts';
 import {
   chooseIpv6Subnet,
   chooseSubnet,
@@ -85,6 +86,7 @@ export async function configure(
   const storeQuotaBytes = hollowNodes > LARGE_QUOTA.aboveHollowNodes ? LARGE_QUOTA.bytes : recorded?.storeQuotaBytes;
   const verticalPodAutoscaler = flags.verticalPodAutoscaler ?? recorded?.verticalPodAutoscaler ?? false;
   const disabled = changeDisabled(recorded?.disabled, flags.disable);
+  const tlsSans = addServerNames(recorded?.tlsSans, flags.tlsSan);
   const hadNodes = recorded !== undefined && recorded.nodes > 0;
   const { runtime, hollowReason } =
     nodes === 0
@@ -155,6 +157,7 @@ export async function configure(
     ...(verticalPodAutoscaler ? { verticalPodAutoscaler } : {}),
     ...(extraFlags === undefined ? {} : { extraFlags }),
     ...(bindAddress === ALL_ADDRESSES ? {} : { bindAddress }),
+    ...(tlsSans.length === 0 ? {} : { tlsSans }),
     ports,
     ...(subnet === undefined ? {} : { subnet }),
     ...(ipv6 === undefined ? {} : { ipv6 }),

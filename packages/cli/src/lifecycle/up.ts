@@ -36,6 +36,7 @@ import { isFree, portInUse } from '../specs/ports.ts';
 import { daemonSpecs, isServer } from '../specs/specs.ts';
 import { type ClusterConfig, nodeNames, nodeNetwork, nodeNetworks, type UpFlags } from '../state/config.ts';
 import { readCheckedConfig } from '../state/config-schema.ts';
+import { checkNodeControllers, runsController } from '../state/controllers.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { ensureEncryptionConfig, newEncryptionKey, usesEncryption } from '../state/encryption-config.ts';
@@ -144,6 +145,7 @@ class Startup {
       ...(official && { official }),
       ...(secretsEncryption && { secretsEncryption }),
     };
+    if (recorded === undefined) checkNodeControllers(config);
     preflight(this.#context, config, this.#progress);
     await checkPorts(this.#layout, config);
     await ensureNodePrograms(this.#context, config, flags, install);
@@ -160,7 +162,8 @@ class Startup {
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
     await this.#hollowNodes(config);
-    if (official?.['controller-manager'] !== undefined) await waitForControllers(this.#context, this.#layout);
+    if (official?.['controller-manager'] !== undefined && runsController(config, 'serviceaccount-controller'))
+      await waitForControllers(this.#context, this.#layout);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
     const broken = unhealthy.find((each) => !isStoreAlarm(each) && changed.some(({ name }) => name === each.name));
     if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);

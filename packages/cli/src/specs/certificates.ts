@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
@@ -49,6 +50,7 @@ export async function ensureIdentities(
 }
 
 export function clusterCertificates(config: ClusterConfig): readonly CertificateSpec[] {
+  const { tlsSans = [] } = config;
   return [
     ...controlPlaneCertificates({
       ipAddresses: [
@@ -57,8 +59,9 @@ export function clusterCertificates(config: ClusterConfig): readonly Certificate
         ...hostAddresses(),
         // So that the address shown by "wherry status" passes verification.
         config.bindAddress ?? ALL_ADDRESSES,
+        ...tlsSans.filter((name) => isIP(name) !== 0),
       ],
-      dnsNames: [hostname().toLowerCase()],
+      dnsNames: [hostname().toLowerCase(), ...tlsSans.filter((name) => isIP(name) === 0)],
       serviceIp: SERVICE_IP,
       clusterDomain: CLUSTER_DOMAIN,
     }),

@@ -73,7 +73,8 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
     first: number,
   ): Promise<number[]> => {
     const ports: number[] = [];
-    for (let index = 0; index < count; index++) {
+    // With none of a kind, one port is kept all the same: the API server's flags name it.
+    for (let index = 0; index < Math.max(count, 1); index++) {
       ports.push(await allocator.port(`${name}-${index + 1}`, previous[index], first + index * STEP));
     }
     return ports;

@@ -24,7 +24,8 @@ import { serverSpecs } from './server-specs.ts';
 
 /** Every daemon of the cluster with its full command line. The result does not depend on what is running. */
 export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
-  const { schedulers, controllerManagers } = config.ports;
+  const schedulers = config.ports.schedulers.slice(0, config.schedulers);
+  const controllerManagers = config.ports.controllerManagers.slice(0, config.controllerManagers);
   const specs = [
     ...serverSpecs(config, layout, host),
     ...schedulers.map((port, index) => scheduler(config, layout, port, index)),

@@ -127,8 +127,8 @@ const schema: JSONSchemaType<
       required: ['servers'],
     },
     apiservers: replicas,
-    schedulers: replicas,
-    controllerManagers: replicas,
+    schedulers: { ...replicas, minimum: 0 },
+    controllerManagers: { ...replicas, minimum: 0 },
     dns: { ...replicas, nullable: true },
     nodes: { type: 'integer', minimum: 0, maximum: NODES_MAX },
     runtime: { type: 'string', enum: ['docker', 'containerd', 'hollow'] },
@@ -162,6 +162,7 @@ const schema: JSONSchemaType<
       required: [],
     },
     bindAddress: { type: 'string', nullable: true },
+    tlsSans: { type: 'array', items: { type: 'string' }, nullable: true },
     ports,
     subnet,
     ipv6: {

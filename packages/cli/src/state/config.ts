@@ -53,6 +53,8 @@ export interface ClusterConfig extends FailureSettings {
   readonly extraFlags?: ExtraFlags;
   /** The address that the API listens on in addition to loopback and the nodes' bridge. Absent: all addresses. */
   readonly bindAddress?: string;
+  /** Further names and addresses in the API servers' certificate. */
+  readonly tlsSans?: readonly string[];
   readonly ports: Ports;
   /** The cluster's own subnet, for virtual nodes and multiple API servers; absent if it has neither. */
   readonly subnet?: Subnet;
@@ -166,6 +168,7 @@ export interface UpFlags extends EtcdFlags, ExtraFlagChanges, FailureChanges, Sh
   readonly secretsEncryption?: boolean;
   readonly port?: number;
   readonly bindAddress?: string;
+  readonly tlsSan?: readonly string[];
   /** `[PORT:]TARGET`, or `PORT-` to stop publishing a port. */
   readonly publish?: readonly string[];
   /** Run inside a container even where the cluster could run on the host. */
@@ -187,14 +190,14 @@ const storeCounts: readonly number[] = [1, 3, 5, 7];
 /** @throws Failure for a value that is out of range, or that an existing cluster cannot change to */
 export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined): void {
   const replicaFlags = [
-    ['API server', 'apiservers', flags.apiservers],
-    ['scheduler', 'schedulers', flags.schedulers],
-    ['controller-manager', 'controller-managers', flags.controllerManagers],
-    ['name server', 'dns', flags.dns],
+    ['API server', 'apiservers', flags.apiservers, 1],
+    ['scheduler', 'schedulers', flags.schedulers, 0],
+    ['controller-manager', 'controller-managers', flags.controllerManagers, 0],
+    ['name server', 'dns', flags.dns, 1],
   ] as const;
-  for (const [component, flag, count] of replicaFlags) {
+  for (const [component, flag, count, min] of replicaFlags) {
     if (count === undefined) continue;
-    if (count < 1) throw new Failure(`Cannot start ${count} ${component}s: a cluster needs one (--${flag} 1)`);
+    if (count < min) throw new Failure(`Cannot start ${count} ${component}s: a cluster needs one (--${flag} 1)`);
     if (count > REPLICAS_MAX)
       throw new Failure(`Cannot start ${count} ${component}s: at most ${REPLICAS_MAX} (--${flag} ${REPLICAS_MAX})`);
   }

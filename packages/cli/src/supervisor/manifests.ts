@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { type ApiObject, isConditionTrue, resources } from '@wherry/api';
 import { unlessNotFound } from '@wherry/client';
 import { CommandError, errorText, isServerError } from '@wherry/kubectl';
@@ -31,7 +33,10 @@ interface Definition {
 /** @throws CommandError that names the invalid file or object */
 export async function loadManifests(sources: readonly ManifestSource[]): Promise<readonly Manifest[]> {
   const lists = sources.map(async (given) => {
-    if (typeof given === 'string') return readManifests([given]);
+    if (typeof given === 'string') {
+      rejectKustomization(given, 'name the files in it, or what "kustomize build" prints');
+      return readManifests([given]);
+    }
     const { object, source } = given;
     return parseManifest(JSON.stringify(object), source).map((each) => ({ object: each, source }));
   });
@@ -39,11 +44,29 @@ export async function loadManifests(sources: readonly ManifestSource[]): Promise
 }
 
 /**
- * Applies Namespaces and CustomResourceDefinitions first, then the rest in order. It waits for each namespace's
- * ServiceAccount `default`, without which pods are rejected.
+ * A folder with a kustomization, such as Kubebuilder's config/crd, has files that are no objects.
+ * @param advice what to do with any such folder
+ * @throws Failure for such a folder
+ */
+export function rejectKustomization(folder: string, advice: string): void {
+  if (!['kustomization.yaml', 'kustomization.yml'].some((name) => existsSync(join(folder, name)))) return;
+  const bases = join(folder, 'bases');
+  const first = existsSync(bases) ? `for the plain manifests name ${bases}; otherwise ` : '';
+  throw new Failure(`Cannot apply ${folder}, which is a kustomization: ${first}${advice}`);
+}
+
+/**
+ * Applies Namespaces and CustomResourceDefinitions first, then the rest in order.
+ * @param hasAccounts whether a controller makes each namespace's ServiceAccount `default`. Pods are rejected until then,
+ * so this waits for it
  * @throws Failure at the first object that is rejected
  */
-export function applyManifests(context: Context, manifests: readonly Manifest[], wait: Wait): Promise<void> {
+export function applyManifests(
+  context: Context,
+  manifests: readonly Manifest[],
+  wait: Wait,
+  hasAccounts = true,
+): Promise<void> {
   const namespaces = manifests.filter(({ object }) => object.apiVersion === 'v1' && object.kind === 'Namespace');
   const definitions = manifests.filter(
     ({ object }) => object.apiVersion === 'apiextensions.k8s.io/v1' && object.kind === 'CustomResourceDefinition',
@@ -55,7 +78,7 @@ export function applyManifests(context: Context, manifests: readonly Manifest[],
     const names = ['default'];
     for (const manifest of namespaces) names.push(nameOf(await send(session, manifest)));
     for (const manifest of definitions) await send(session, manifest);
-    for (const name of names)
+    for (const name of hasAccounts ? names : [])
       await waitFor(`ServiceAccount "default" in namespace "${name}"`, (each) => hasAccount(each, name));
     for (const { object } of definitions)
       await waitFor(`CustomResourceDefinition "${nameOf(object)}"`, (each) => isServed(each, object));

@@ -14,10 +14,11 @@ import { identify, killWithDescendants, type ProcessIdentity } from '../host/pro
 import { listProcesses } from '../host/process-list.ts';
 import type { Request, StartRequest } from '../library/protocol.ts';
 import { faultSocket } from '../specs/specs.ts';
+import { runsController } from '../state/controllers.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { keepLogs } from './keep-logs.ts';
-import { applyManifests, loadManifests } from './manifests.ts';
+import { applyManifests, loadManifests, type Wait } from './manifests.ts';
 import { runCommand } from './run-command.ts';
 
 /** Other programs do not know our port reservations, and clusters that start together may choose the same subnet. */
@@ -148,13 +149,15 @@ export class SupervisedCluster {
 
   #apply(manifests: readonly Manifest[]): Promise<void> {
     // The daemons of a cluster inside a container are not this machine's processes.
-    const watched = existsSync(this.#layout.config) ? watchedDaemons(this.#layout, () => true) : () => [];
-    return applyManifests(this.#context, manifests, (what, isDone) =>
+    const config = readConfig(this.#layout);
+    const watched = config === undefined ? () => [] : watchedDaemons(this.#layout, () => true);
+    const hasAccounts = config === undefined || runsController(config, 'serviceaccount-controller');
+    const wait: Wait = (what, isDone) =>
       waitWhileProgressing(this.#context, { what, watched, idleMsMax: IDLE_MS_MAX }, async (signal) => ({
         done: await isDone(signal),
         detail: 'not yet',
-      })),
-    );
+      }));
+    return applyManifests(this.#context, manifests, wait, hasAccounts);
   }
 
   async #up({ upArgs, cwd }: StartRequest): Promise<void> {

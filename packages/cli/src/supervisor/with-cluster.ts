@@ -9,9 +9,10 @@ import { exitCodeOf, ForegroundCommand, passedSignals } from '../host/foreground
 import { isolatingArgs } from '../library/arguments.ts';
 import type { StartRequest } from '../library/protocol.ts';
 import { type Supervised, startSupervised } from '../library/start-supervised.ts';
-import type { UpFlags } from '../state/config.ts';
+import { type ControllerFlags, controllerArgs } from './controller-args.ts';
+import { rejectKustomization } from './manifests.ts';
 
-type Flags = UpFlags & FileFlags & { readonly keepLogs?: string };
+type Flags = ControllerFlags & FileFlags & { readonly keepLogs?: string };
 
 /**
  * `wherry with-cluster`. The cluster belongs to a supervisor, as that of `startCluster`, so it is removed however this
@@ -73,12 +74,13 @@ export async function withCluster(
 /** Reads the manifests in this process, since the supervisor has neither its standard input nor its other descriptors. */
 async function startRequest(flags: Flags, upArgs: readonly string[]): Promise<StartRequest> {
   const { nodes = 0, runtime, inContainer = false, filename = [], recursive, keepLogs } = flags;
+  for (const path of filename) if (typeof path === 'string') rejectKustomization(path, 'build it with -k');
   return {
     kind: 'start',
     cwd: process.cwd(),
     manifests: filename.length === 0 ? [] : await readManifests(filename, recursive),
     // Of two values the later one counts.
-    upArgs: [...isolatingArgs(nodes), ...upArgs],
+    upArgs: [...isolatingArgs(nodes), ...controllerArgs(flags), ...upArgs],
     hasRealNodes: inContainer || (nodes > 0 && runtime !== 'hollow'),
     ...(keepLogs !== undefined && { logsFolder: resolve(keepLogs) }),
   };

@@ -1,0 +1,38 @@
+import { createHash } from 'node:crypto';
+import { join, resolve } from 'node:path';
+import { writeAtomically } from '@wherry/daemon';
+import { Failure } from '@wherry/kubectl/failure';
+import { userCache } from '../bundles/cache-folders.ts';
+import { shellWord } from '../bundles/invocation.ts';
+import type { Context } from '../context/context.ts';
+import { daemonProgram } from '../daemons/start.ts';
+
+/** The programs that envtest looks for, and the arguments of `wherry` that each stands for. */
+const programs: Readonly<Record<string, readonly string[]>> = {
+  etcd: ['envtest', 'etcd'],
+  'kube-apiserver': ['envtest', 'kube-apiserver'],
+  kubectl: [],
+};
+
+/**
+ * Writes the scripts that envtest runs in the place of upstream's programs.
+ * @param binDir as that of setup-envtest: the folder is made below its `k8s`, where Kubebuilder's suites look
+ * @returns their folder, for KUBEBUILDER_ASSETS
+ */
+export async function writeAssets(context: Context, binDir: string | undefined): Promise<string> {
+  const installation = createHash('sha256').update(context.root).digest('hex').slice(0, 16);
+  const folder =
+    binDir === undefined
+      ? resolve(userCache(context.environment), 'envtest', installation)
+      : resolve(binDir, 'k8s', 'wherry');
+  for (const [name, args] of Object.entries(programs)) {
+    const command = [join(context.root, 'wherry'), ...args].map(shellWord).join(' ');
+    const script = `#!/bin/sh\n# Written by "wherry envtest".\nexec ${command} "$@"\n`;
+    await writeAtomically(join(folder, name), script, 0o755).catch((cause: unknown) => {
+      throw new Failure('Cannot make the folder for envtest (name another place with --bin-dir)', { cause });
+    });
+  }
+  // A checkout compiles them now, and not within envtest's time limit for a start.
+  await Promise.all([daemonProgram(context, 'store'), daemonProgram(context, 'apiserver')]);
+  return folder;
+}
