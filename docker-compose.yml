@@ -11,13 +11,16 @@ x-failures: &failures
   WHERRY_FAILURES: ${WHERRY_FAILURES:-mitigated}
   WHERRY_MITIGATION: ${WHERRY_MITIGATION:-}
 
+# Docker's snap starts no container with this option: set WHERRY_NO_NEW_PRIVILEGES=false there.
+x-no-new-privileges: &no-new-privileges ["no-new-privileges:${WHERRY_NO_NEW_PRIVILEGES:-true}"]
+
 # The control plane needs no privileges: it only listens and writes its data.
 x-control-plane: &control-plane
   <<: *image
   user: "65532:65532"
   read_only: true
   cap_drop: [ALL]
-  security_opt: ["no-new-privileges:true"]
+  security_opt: *no-new-privileges
   environment: *failures
   restart: unless-stopped
   depends_on: &after-pki
@@ -59,7 +62,7 @@ services:
     cap_drop: [ALL]
     # To chown files, and to write into folders of other users.
     cap_add: [CHOWN, DAC_OVERRIDE, FOWNER]
-    security_opt: ["no-new-privileges:true"]
+    security_opt: *no-new-privileges
     environment:
       WHERRY_ADDRESS: ${WHERRY_ADDRESS:-127.0.0.1}
       WHERRY_PORT: ${WHERRY_PORT:-6443}

@@ -10,3 +10,5 @@ export const registryProgram = async () =>
   join(await unpackedPackage('docker-registry', 'bookworm'), 'usr/bin/docker-registry');
 
 export const tiltFolder = () => fetchFromConda(['tilt=0.36.3']);
+
+export const podmanFolder = () => fetchFromConda(['podman=5.8.2']);

@@ -18,7 +18,7 @@ const denied = { kind: 'unavailable', reason: 'this user may not. Run "usermod" 
 const unenforced = { proxyMode: 'iptables', networkPolicy: { enforced: false, reason: 'nft refused' } };
 
 test.each([
-  [checkEngine({ kind: 'use', install: [] }, '29.0', false), 'ok', /Docker 29.0/],
+  [checkEngine({ kind: 'use', install: [] }, 'Docker 29.0', false), 'ok', /Docker 29.0/],
   [checkEngine(denied, '', false), 'warn', /may not\. Fix: Run "usermod"/],
   [checkEngine(denied, '', true), 'fail', /may not/],
   [checkEngine({ kind: 'start', install: ['docker.io'] }, '', false), 'warn', /after installing docker.io/],

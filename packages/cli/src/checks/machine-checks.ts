@@ -5,13 +5,13 @@ import { type EngineDecision, oldKernel } from '../engine/decide.ts';
 import { WIDE_CLUSTER_CIDR } from '../state/config.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 
-/** @param engine its version and address, if it responds */
+/** @param engine its name, version and address, if it responds */
 export function checkEngine(decision: EngineDecision, engine: string, isNeeded: boolean): Check {
   switch (decision.kind) {
     case 'use':
-      return ok('engine', `Docker ${engine}; nodes run on this host`);
+      return ok('engine', `${engine}; nodes run on this host`);
     case 'container':
-      return ok('engine', `Docker ${engine}; clusters run inside a container, as ${decision.reason}`);
+      return ok('engine', `${engine}; clusters run inside a container, as ${decision.reason}`);
     case 'start': {
       const install = decision.install.length === 0 ? '' : `, after installing ${decision.install.join(', ')}`;
       return (isNeeded ? fail : warn)('engine', 'no Docker engine runs', `"wherry up" starts one${install}`);

@@ -194,6 +194,8 @@ export class ClusterContainer {
           // The inner engine creates namespaces, mounts and cgroups.
           Privileged: true,
           UsernsMode: 'host',
+          // Podman's default of 2,048 threads would be shared by the whole cluster.
+          PidsLimit: -1,
           ...{ CgroupnsMode: 'private' },
           NetworkMode: prefix,
           PortBindings: byPort((port) => [{ HostIp: LOOPBACK, HostPort: String(port) }]),

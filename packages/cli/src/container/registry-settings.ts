@@ -8,6 +8,8 @@ import { unlessCode } from '../host/unless-code.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 
 const CERTIFICATES = '/etc/docker/certs.d';
+const SNAP_CERTIFICATES = '/var/snap/docker/common/etc/certs.d';
+const PODMAN_CERTIFICATES = '/etc/containers/certs.d';
 
 /** Of `docker info`. */
 interface RegistryConfig {
@@ -28,8 +30,13 @@ export async function copyRegistrySettings(context: Context, container: ClusterC
   // A link, so that a daemon.json of the user's, from the base image or from `docker cp`, stays.
   const link = 'mkdir -p /etc/docker; [ -e /etc/docker/daemon.json ] || ln -s /run/daemon.json /etc/docker/';
   await container.shell(`printf %s "$1" >/run/daemon.json; ${link}`, [JSON.stringify(settings)]);
-  // Docker Desktop and Colima take CAs from the second folder. Client certificates and keys stay outside.
-  for (const folder of [CERTIFICATES, join(dockerFolder(context.environment), 'certs.d')]) {
+  // Docker Desktop and Colima take CAs from the last folder. Client certificates and keys stay outside.
+  for (const folder of [
+    CERTIFICATES,
+    SNAP_CERTIFICATES,
+    PODMAN_CERTIFICATES,
+    join(dockerFolder(context.environment), 'certs.d'),
+  ]) {
     for (const name of globSync('*/*.crt', { cwd: folder })) {
       const authority = unlessCode(['EACCES', 'ENOENT'], () => readFileSync(join(folder, name), 'utf8'));
       if (authority !== undefined)

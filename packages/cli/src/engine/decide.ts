@@ -1,6 +1,7 @@
 import type { EngineInfo, EngineState } from './docker.ts';
 import { DEFAULT_DOCKER_HOST, describeEndpoint, type Endpoint } from './endpoint.ts';
 import { type HostFacts, nodePrograms } from './host-facts.ts';
+import { isRootless, productOf, productProblem } from './products.ts';
 
 /** How nodes get their containers on this machine. */
 export type EngineDecision =
@@ -26,18 +27,31 @@ export function decideEngine(facts: HostFacts, endpoint: Endpoint, engine: Engin
   const unavailable = (reason: string): EngineDecision => ({ kind: 'unavailable', reason });
   const where = describeEndpoint(endpoint);
   if (engine.kind === 'denied')
-    return unavailable(
-      `this user may not use the Docker engine at ${where}. Run "sudo usermod -aG docker $USER" and log in again`,
-    );
+    return unavailable(`this user may not use the Docker engine at ${where}. ${accessAdvice(facts)}`);
   if (endpoint.host !== DEFAULT_DOCKER_HOST) {
     const reason = `no Docker engine answers at ${where} (${engine.why}). Start it, or choose another`;
     return facts.isRoot || endpoint.context !== undefined ? { kind: 'refused', reason } : unavailable(reason);
   }
   if (facts.platform !== 'linux') return unavailable('no Docker engine runs. Start Docker Desktop or Colima');
+  // A second engine from apt would fight the snap for the socket.
+  if (facts.hasDockerSnap) return unavailable('no Docker engine runs. Run "sudo snap start docker"');
+  const cannotGetDocker = facts.missingPrograms.includes('dockerd') && !(facts.isRoot && facts.hasApt);
+  if (facts.hasPodman && cannotGetDocker)
+    return unavailable(
+      `Podman is installed, but its socket is off. Run "systemctl ${facts.isRoot ? '' : '--user '}enable --now podman.socket"`,
+    );
   if (!facts.isRoot)
     return unavailable('no Docker engine runs. Start Docker and join the group "docker", or run wherry with sudo');
   const problem = oldKernel(facts.kernel) ?? hostProblem(facts, ['dockerd']);
   return problem === undefined ? { kind: 'start', install: packagesFor(facts, true) } : unavailable(problem);
+}
+
+function accessAdvice({ hasDockerSnap, hasPodman, missingPrograms }: HostFacts): string {
+  if (hasDockerSnap)
+    return 'Run wherry with sudo, or run "sudo addgroup --system docker; sudo adduser $USER docker; sudo snap disable docker; sudo snap enable docker" and log in again';
+  if (hasPodman && missingPrograms.includes('dockerd'))
+    return 'Run wherry with sudo, or start your own Podman with "systemctl --user enable --now podman.socket"';
+  return 'Run "sudo usermod -aG docker $USER" and log in again';
 }
 
 function withEngine(facts: HostFacts, endpoint: Endpoint, info: EngineInfo): EngineDecision {
@@ -45,7 +59,11 @@ function withEngine(facts: HostFacts, endpoint: Endpoint, info: EngineInfo): Eng
     return { kind: 'refused', reason: `the Docker engine runs ${info.OSType} containers. Switch it to Linux` };
   const old = oldKernel(info.KernelVersion);
   if (old !== undefined) return { kind: 'unavailable', reason: old };
-  const reason = engineProblem(facts, endpoint, info) ?? hostProblem(facts, []);
+  if (isRootless(info) && info.CgroupVersion === '1') {
+    const reason = `rootless ${productOf(info)} cannot give a container cgroups under cgroup v1. Use an engine that runs as root, or boot with cgroup v2`;
+    return { kind: 'unavailable', reason };
+  }
+  const reason = productProblem(info) ?? engineProblem(facts, endpoint, info) ?? hostProblem(facts, []);
   return reason === undefined ? { kind: 'use', install: packagesFor(facts, false) } : { kind: 'container', reason };
 }
 
@@ -60,7 +78,7 @@ function engineProblem(facts: HostFacts, { host }: Endpoint, info: EngineInfo): 
   const isHere = facts.platform === 'linux' && info.KernelVersion === facts.kernel && info.Name === facts.hostname;
   if (!isHere || !host.startsWith('unix://')) return 'the Docker engine is not on this host';
   if (!facts.isRoot) return 'wherry does not run as root';
-  return info.SecurityOptions?.includes('name=rootless') ? 'the Docker engine is rootless' : undefined;
+  return isRootless(info) ? 'the Docker engine is rootless' : undefined;
 }
 
 /** Why root cannot run nodes on this host; undefined if it can. */

@@ -121,6 +121,9 @@ export interface EngineInfo {
   readonly CgroupVersion?: string;
   readonly CgroupDriver?: string;
   readonly SecurityOptions?: readonly string[] | null;
+  readonly DockerRootDir?: string;
+  /** Of `docker version`. Only they tell Docker from Podman, which serves the same API. */
+  readonly Components?: readonly { readonly Name: string }[] | undefined;
 }
 
 export type EngineState =
@@ -136,7 +139,11 @@ export async function probeEngine(endpoint: Endpoint, signal: AbortSignal): Prom
   const abortSignal = AbortSignal.any([signal, AbortSignal.timeout(INFO_MS_MAX)]);
   const docker = connectEngine(endpoint);
   try {
-    return { kind: 'answers', info: await getJson(docker, '/info', abortSignal) };
+    const [info, version] = await Promise.all([
+      getJson<EngineInfo>(docker, '/info', abortSignal),
+      unlessMissing(getJson<Docker.DockerVersion>(docker, '/version', abortSignal)),
+    ]);
+    return { kind: 'answers', info: { ...info, Components: version?.Components } };
   } catch (error) {
     signal.throwIfAborted();
     return hasCode(error, 'EACCES') ? { kind: 'denied' } : { kind: 'absent', why: describeError(error) };

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findSystemProgram } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 
@@ -18,7 +19,7 @@ export interface Endpoint {
 
 /**
  * The engine that the `docker` command would use: $DOCKER_HOST, $DOCKER_CONTEXT, the current context in config.json, or
- * the default socket, in that order.
+ * the default socket, in that order. On a machine without Docker, a socket of Podman takes the default's place.
  * @throws Failure if Docker's configuration is unreadable or names an unknown context
  */
 export function findEndpoint({ environment }: Pick<Context, 'environment'>): Endpoint {
@@ -31,7 +32,21 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
   }
   const context =
     environment['DOCKER_CONTEXT'] || readJson<{ currentContext?: string }>(join(folder, 'config.json'))?.currentContext;
-  return !context || context === 'default' ? { host: DEFAULT_DOCKER_HOST } : contextEndpoint(folder, context);
+  if (context && context !== 'default') return contextEndpoint(folder, context);
+  return { host: podmanHost(environment) ?? DEFAULT_DOCKER_HOST };
+}
+
+const DOCKER_SOCKET = DEFAULT_DOCKER_HOST.slice('unix://'.length);
+
+/** The socket of this user's Podman, or else of root's, unless Docker is there. */
+function podmanHost(environment: Context['environment']): string | undefined {
+  const sockets = [environment['XDG_RUNTIME_DIR'], '/run'].flatMap((folder) =>
+    folder ? [join(folder, 'podman', 'podman.sock')] : [],
+  );
+  const socket = sockets.find((path) => existsSync(path));
+  if (socket === undefined || existsSync(DOCKER_SOCKET) || findSystemProgram('dockerd', environment) !== undefined)
+    return undefined;
+  return `unix://${socket}`;
 }
 
 export const dockerFolder = (environment: Context['environment']): string =>

@@ -15,6 +15,8 @@ export interface HostFacts {
   /** Whether apt-get can install packages here. */
   readonly hasApt: boolean;
   readonly hasSystemd: boolean;
+  readonly hasDockerSnap: boolean;
+  readonly hasPodman: boolean;
   /** Programs of `nodePrograms` that are not on the PATH. */
   readonly missingPrograms: readonly string[];
 }
@@ -39,6 +41,8 @@ export function readHostFacts(context: Context): HostFacts {
       context.platform === 'linux' ? missingCapabilities(readFileSync('/proc/self/status', 'utf8')) : capabilityNames,
     hasApt: existsSync('/usr/bin/apt-get'),
     hasSystemd: existsSync('/run/systemd/system'),
+    hasDockerSnap: existsSync('/snap/bin/docker'),
+    hasPodman: findSystemProgram('podman', context.environment) !== undefined,
     missingPrograms: Object.keys(nodePrograms).filter(
       (name) => findSystemProgram(name, context.environment) === undefined,
     ),

@@ -6,9 +6,11 @@ import { probeEngine, waitForEngineVersion } from './docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from './endpoint.ts';
 import { readHostFacts } from './host-facts.ts';
 import { type InstallOptions, installPackages } from './install.ts';
+import { type Product, productOf } from './products.ts';
 import { RUNTIME_NAME, startEngine } from './start-engine.ts';
 
 export interface Engine extends Endpoint {
+  readonly product: Product;
   readonly version: string;
   readonly startedByUs: boolean;
 }
@@ -43,7 +45,7 @@ export function engineFinder(context: Context, progress: Progress, yes?: boolean
 
 function describeOutcome(outcome: EngineOutcome): string | undefined {
   if (outcome.kind === 'unavailable') return undefined;
-  const found = `Docker engine ${outcome.engine.version} at ${describeEndpoint(outcome.engine)}`;
+  const found = `${outcome.engine.product} engine ${outcome.engine.version} at ${describeEndpoint(outcome.engine)}`;
   return outcome.kind === 'ready' ? found : `${found}; nodes need a container, as ${outcome.reason}`;
 }
 
@@ -66,7 +68,12 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
     });
   }
   if (state.kind === 'answers') {
-    const engine = { ...endpoint, version: state.info.ServerVersion, startedByUs: false };
+    const engine = {
+      ...endpoint,
+      product: productOf(state.info),
+      version: state.info.ServerVersion,
+      startedByUs: false,
+    };
     if (decision.kind === 'container') return { kind: 'container', engine, reason: decision.reason };
     if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== RUNTIME_NAME)
       options.say(
@@ -79,5 +86,5 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
   const version = await waitForEngineVersion(context, endpoint.host);
   if (version === undefined)
     throw new Failure(`The Docker engine at ${endpoint.host} stopped answering right after its start`);
-  return { kind: 'ready', engine: { ...endpoint, version, startedByUs: true } };
+  return { kind: 'ready', engine: { ...endpoint, product: 'Docker', version, startedByUs: true } };
 }

@@ -12,7 +12,8 @@ import type { ClusterInfo } from '../addons/cluster-info.ts';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
 import { killOrphans } from '../daemons/stop.ts';
-import { waitForEngineVersion } from '../engine/docker.ts';
+import { probeEngine, waitForEngineVersion } from '../engine/docker.ts';
+import { productProblem } from '../engine/products.ts';
 import { dockerHost } from '../engine/provider.ts';
 import { type JoinedNode, joinedFiles, readJoined, writeJoined } from '../specs/joined-node.ts';
 import { holdsCluster } from '../state/folder-contents.ts';
@@ -162,6 +163,9 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
     throw new Failure(
       `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/operate/three-hosts.md')} says how to set one up`,
     );
+  const state = await probeEngine({ host: engine }, context.signal);
+  const problem = state.kind === 'answers' ? productProblem(state.info) : undefined;
+  if (problem !== undefined) throw new Failure(`Cannot run this host's pods on ${engine}: ${problem}`);
   return engine;
 }
 

@@ -14,6 +14,7 @@ import { decideEngine } from '../engine/decide.ts';
 import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
 import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
 import { readHostFacts } from '../engine/host-facts.ts';
+import { productOf } from '../engine/products.ts';
 import { anchorPid } from '../nodes/anchors.ts';
 import { readJoined } from '../specs/joined-node.ts';
 import { isFree } from '../specs/ports.ts';
@@ -57,7 +58,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const state = await probeEngine(endpoint, context.signal);
   const info = state.kind === 'answers' ? state.info : undefined;
   const decision = decideEngine(host, endpoint, state);
-  const where = `${info?.ServerVersion} at ${describeEndpoint(endpoint)}`;
+  const where = `${productOf(info)} ${info?.ServerVersion} at ${describeEndpoint(endpoint)}`;
   const engine = checks.checkEngine(decision, where, hasRealNodes || record !== undefined);
   if (record !== undefined && info !== undefined) {
     const container = new ClusterContainer(context, layout, record);
@@ -100,7 +101,7 @@ async function runChecksInContainer(container: ClusterContainer, engine: string)
   if (code !== 0 && code !== FAILED) throw new Exit(code);
   const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
   const ports = await checkPorts(hostPorts(container.record), true);
-  const runs = ok('engine', `Docker ${engine}; the cluster runs inside container ${container.record.container}`);
+  const runs = ok('engine', `${engine}; the cluster runs inside container ${container.record.container}`);
   return inside.map(
     (check) => (check.verdict === 'ok' && [runs, ports].find(({ name }) => name === check.name)) || check,
   );

@@ -17,8 +17,8 @@ export async function provideEngine(context: Context, yes: boolean | undefined):
     () => undefined,
   );
   if (outcome.kind === 'unavailable') throw new Failure(`Cannot provide a Docker engine: ${outcome.reason}`);
-  const { host, version, startedByUs } = outcome.engine;
-  context.terminal.out(`Docker engine ${version} at ${host}${startedByUs ? ' (started)' : ''}`);
+  const { host, product, version, startedByUs } = outcome.engine;
+  context.terminal.out(`${product} engine ${version} at ${host}${startedByUs ? ' (started)' : ''}`);
 }
 
 export async function stopOwnEngine(context: Context): Promise<void> {

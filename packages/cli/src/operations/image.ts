@@ -51,9 +51,14 @@ export async function loadImage(context: Context, cluster: string, source: strin
       `${source} is there already for clusters on this host, whose nodes use the same engine`,
     );
   try {
+    let isRenamed = false;
     await readProgress(await engine.loadImage(archive, { quiet: true }), ({ stream }) => {
-      if (stream !== undefined) context.terminal.out(stream.trim());
+      if (stream === undefined) return;
+      context.terminal.out(stream.trim());
+      isRenamed ||= stream.startsWith(`Loaded image: localhost/${source}`);
     });
+    // Podman calls an image that it has built localhost/<name>, but a pod may give the name that the user knows.
+    if (isRenamed && !isArchive) await engine.getImage(`localhost/${source}`).tag({ repo: source });
   } catch (cause) {
     throw new Failure(`Cannot load ${source}`, { cause });
   }
