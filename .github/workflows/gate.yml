@@ -19,7 +19,8 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/linux
-      - run: sudo env "PATH=$PATH" .ci/run
+      # The official kubelet of that suite is set up for cgroup v1, and runners have v2.
+      - run: sudo env "PATH=$PATH" .ci/run --without kubelet-oracle
       - uses: ./.github/actions/keep-logs
         if: failure()
 

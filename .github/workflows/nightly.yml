@@ -18,7 +18,8 @@ jobs:
           # The rolling upgrade builds an earlier release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/linux
-      - run: sudo env "PATH=$PATH" CI=true npm run test:full
+      # The official kubelet of these two suites is set up for cgroup v1, and runners have v2.
+      - run: sudo env "PATH=$PATH" CI=true npm run test:full -- --without kubelet-changes,cloud-provider
       - uses: ./.github/actions/keep-logs
         if: failure()
 

@@ -7,6 +7,8 @@ export interface Run {
   readonly queues: readonly Queue[];
   /** Whether the user named the suites. */
   readonly isNamed: boolean;
+  /** The suites that --without has taken out of the queues. */
+  readonly without: readonly string[];
 }
 
 export type Choice = Run | { readonly kind: 'help' | 'refused'; readonly text: string };
@@ -16,6 +18,7 @@ const options = {
   full: { type: 'boolean' },
   long: { type: 'boolean' },
   serial: { type: 'boolean' },
+  without: { type: 'string', multiple: true },
   help: { type: 'boolean', short: 'h' },
 } as const;
 
@@ -28,7 +31,8 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   if (values.help) return { kind: 'help', text: usage(sets) };
   const [group = 'test', ...others] = (['system', 'full', 'long'] as const).filter((flag) => values[flag]);
   if (others.length > 0) return refused('Give only one of --system, --full and --long.');
-  const missing = positionals.find((name) => !suitesOf(sets).some((suite) => suite.name === name));
+  const excluded = [values.without ?? []].flat().flatMap((list) => String(list).split(','));
+  const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => suite.name === name));
   if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
 
   const isNamed = positionals.length > 0;
@@ -37,13 +41,15 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   const own = sets[group].map((queue) => queue.filter((suite) => !isNamed || named.includes(suite)));
   // Suites from outside the gate may fail beside others.
   const queues = !isOwn ? [named] : values.serial || !isGate(group) ? [own.flat()] : own;
-  return { kind: 'run', group, queues: queues.filter((queue) => queue.length > 0), isNamed };
+  const without = excluded.filter((name) => queues.flat().some((suite) => suite.name === name));
+  const kept = queues.map((queue) => queue.filter(({ name }) => !without.includes(name)));
+  return { kind: 'run', group, queues: kept.filter((queue) => queue.length > 0), isNamed, without };
 }
 
 function usage(sets: Sets): string {
   const lines = (Object.keys(commandOf) as Group[]).map((group) => {
     const names = sets[group].flat().map(({ name }) => name);
-    return `${commandOf[group]} -- [--serial] [suite…]\n  ${names.join(', ')}\n`;
+    return `${commandOf[group]} -- [--serial] [--without suite,…] [suite…]\n  ${names.join(', ')}\n`;
   });
   return `${lines.join('')}
 Without a name, all suites of the command run. Every command takes the name of any suite.

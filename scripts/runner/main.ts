@@ -68,9 +68,11 @@ async function run({ queues }: Run, seed: number): Promise<readonly Outcome[]> {
   }
 }
 
-function elsewhere({ group, isNamed }: Run): readonly string[] {
-  if (group !== 'test' || isNamed) return [];
+function elsewhere({ group, isNamed, without }: Run): readonly string[] {
+  const excluded = without.map((name) => `${name}: by --without`);
+  if (group !== 'test' || isNamed) return excluded;
   return [
+    ...excluded,
     ...(isRoot ? [] : ['skipped tests in packages/kubelet/src/volumes: only root may mount, or give files away']),
     ...(process.platform === 'linux' ? [] : ['other skipped tests: they need Linux']),
     `the suites of "${commandOf.system}" and "${commandOf.full}": see CONTRIBUTING.md`,

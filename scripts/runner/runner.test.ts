@@ -9,6 +9,7 @@ import {
   logsIn,
   reportDaemonLogs,
 } from '../../tests/harness/daemon-logs.ts';
+import { mirrorIn } from '../../tests/harness/debian.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { run as runProgram } from '../../tests/harness/run.ts';
 import { choose } from './choose.ts';
@@ -33,12 +34,14 @@ describe('choose', () => {
     [['--full', 'hosts', 'unit'], [['unit', 'hosts']]],
     [['--full', 'console', 'nodes'], [['nodes', 'console']]],
     [['--long'], [['long']]],
+    [['--system', 'console', 'nodes', '--without', 'nodes,hosts'], [['console']]],
   ])('makes of %j the queues %j', (args, names) => {
     expect(choose(args, sets).queues.map((queue) => queue.map(({ name }) => name))).toEqual(names);
   });
 
   it.each([
     [['unti'], 'There is no suite "unti".'],
+    [['--without', 'unti'], 'There is no suite "unti".'],
     [['--sistem'], 'There is no flag --sistem.'],
     [['--system', '--long'], 'Give only one of --system, --full and --long.'],
   ])('refuses %j and lists the suites', (args, why) => {
@@ -178,4 +181,15 @@ describe('daemon logs', () => {
     for (const text of ['first start\n', 'second start\n']) reportDaemonLogs('a', { dns: text });
     expect(readFileSync(join(folder, 'a/dns.log'), 'utf8')).toBe('first start\nsecond start\n');
   });
+});
+
+it.each([
+  [
+    'ID=ubuntu\nID_LIKE=debian',
+    'URIs: mirror+file:/etc/apt/apt-mirrors.txt\ndeb http://other.test/debian a b',
+    /debian\.org\/debian$/,
+  ],
+  ['ID=debian', 'URIs: http://own.test/debian-security\nURIs: http://own.test/debian', /own\.test\/debian$/],
+])("Debian's packages come from a mirror of Debian on %j", (osRelease, sources, mirror) => {
+  expect(mirrorIn(osRelease, sources)).toMatch(mirror);
 });

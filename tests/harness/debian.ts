@@ -3,19 +3,25 @@ import { join } from 'node:path';
 import { LEFT_OUT_FILE } from './left-out.ts';
 import { pathOf, run, succeed } from './run.ts';
 
-/** The Debian mirror that this machine's own packages come from. */
+const DEBIAN_ARCHIVE = 'http://deb.debian.org/debian';
+
+/** $WHERRY_TEST_DEBIAN_MIRROR, or the mirror that this machine's own packages come from, if it runs Debian. */
 export function debianMirror(): string {
-  const files = ['/etc/apt/sources.list', ...sourceParts()].filter(existsSync);
-  const uris = files.flatMap((file) =>
-    readFileSync(file, 'utf8')
-      .split('\n')
-      .map((line) => (/^URIs:\s*(\S+)/.exec(line) ?? /^deb\s+(?:\[[^\]]*\]\s+)?(\S+)/.exec(line))?.[1])
-      .filter((uri) => uri !== undefined),
-  );
+  const read = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+  const sources = ['/etc/apt/sources.list', ...sourceParts()].map(read).join('\n');
+  return process.env['WHERRY_TEST_DEBIAN_MIRROR'] || mirrorIn(read('/etc/os-release'), sources);
+}
+
+/** @param sources the text of apt's sources, in either format */
+export function mirrorIn(osRelease: string, sources: string): string {
+  // Ubuntu's mirrors have none of Debian's releases.
+  if (!/^ID="?debian"?$/m.test(osRelease)) return DEBIAN_ARCHIVE;
+  const uris = sources
+    .split('\n')
+    .map((line) => (/^URIs:\s*(\S+)/.exec(line) ?? /^deb\s+(?:\[[^\]]*\]\s+)?(\S+)/.exec(line))?.[1])
+    .filter((uri) => uri !== undefined);
   // The other URIs may be mirrors of security updates or of third-party software.
-  const uri = uris.find((candidate) => /\/debian\/?$/.test(candidate)) ?? uris[0];
-  if (uri === undefined) throw new Error('This machine has no Debian package source to take packages from');
-  return uri;
+  return uris.find((candidate) => /\/debian\/?$/.test(candidate)) ?? uris[0] ?? DEBIAN_ARCHIVE;
 }
 
 /** The program by which a package counts as present, however it was installed. For the others dpkg is asked. */

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cachedFolder } from './cached-folder.ts';
 import { debianMirror } from './debian.ts';
@@ -10,12 +10,13 @@ type Release = 'bookworm' | 'trixie' | 'testing';
 export const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
 
 /**
- * A package of any Debian release from this machine's own mirror, unpacked below `.cache` and not installed: others on
+ * A package of any Debian release from `debianMirror()`, unpacked below `.cache` and not installed: others on
  * this machine may use another version, or none.
  * @returns the folder that holds its files
  */
 export function unpackedPackage(name: string, release: Release, withDependencies = false): Promise<string> {
   return cachedFolder(`${name}-${release}`, async (tree, scratch) => {
+    if (!existsSync(KEYRING)) throw new Error(`Cannot verify Debian's ${name}: install debian-archive-keyring`);
     mkdirSync(join(scratch, 'lists', 'partial'), { recursive: true });
     writeFileSync(join(scratch, 'sources.list'), `deb [signed-by=${KEYRING}] ${debianMirror()} ${release} main\n`);
     // An empty dpkg status: apt would take an installed version for the newest.

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Cluster } from '../harness/cluster.ts';
 import { condaPrograms } from '../harness/conda-programs.ts';
 import { eventually } from '../harness/eventually.ts';
+import { leaveOut } from '../harness/left-out.ts';
 import { longTimers } from '../harness/long-timers.ts';
 import { testFolder } from '../harness/test-folder.ts';
 import { testRuntime } from '../harness/test-runtime.ts';
@@ -22,6 +23,7 @@ const registryPort = 17_792;
 export const emptyRegistry = `127.0.0.1:${registryPort}`;
 
 const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
+if (!hasCgroupV1) leaveOut('the official node is set up for cgroup v1, and this machine has none');
 export const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialVersion}`])) !== undefined;
 
 const onContainerd = testRuntime === 'containerd';

@@ -1,5 +1,5 @@
 name: Prepare Linux
-description: Node.js, micromamba for the official programs, and the programs of a node. The suites install the rest.
+description: Node.js, micromamba for the official programs, the programs of a node, and the keys of Debian's archive. The suites install the rest.
 runs:
   using: composite
   steps:
@@ -9,5 +9,5 @@ runs:
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none
-    - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nftables conntrack busybox-static
+    - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nftables conntrack busybox-static debian-archive-keyring
       shell: bash
