@@ -51,6 +51,7 @@ export { EndpointPublisher } from './publish/endpoint-publisher.ts';
 export { QueueMetrics } from './queue/queue-metrics.ts';
 export { type Outcome, runWorkers, TerminalError, type WorkersOptions } from './queue/run-workers.ts';
 export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';
+export { commandTransport } from './transport/command-transport.ts';
 export { countedTransport } from './transport/counted-transport.ts';
 export { withRetryAfter } from './transport/retry-after.ts';
 export { SwitchingTransport } from './transport/switching-transport.ts';

@@ -28,10 +28,10 @@ export interface ServerConnection {
 }
 
 /** A stream occupies a connection while it lasts: followed logs, and watches when HTTP/2 is unavailable. */
-const CONNECTIONS_MAX = 512;
-const CONNECT_TIMEOUT_MS = 10_000;
+export const CONNECTIONS_MAX = 512;
+export const CONNECT_TIMEOUT_MS = 10_000;
 /** Shorter than the server's keep-alive timeout, so that no request is sent on a connection that is being closed. */
-const KEEP_ALIVE_MS = 30_000;
+export const KEEP_ALIVE_MS = 30_000;
 
 /**
  * Sends requests over HTTP/1.1 with keep-alive. Watches and informers' lists share an HTTP/2 connection if the server
@@ -39,8 +39,7 @@ const KEEP_ALIVE_MS = 30_000;
  */
 export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
   const { faults } = connection;
-  // A server behind a gateway has a path, as in https://example.com/clusters/a.
-  const [, origin = connection.server, prefix = ''] = /^(\w+:\/\/[^/]+)(.*?)\/?$/.exec(connection.server) ?? [];
+  const { origin, prefix } = splitServer(connection.server);
   const isTls = connection.server.startsWith('https:');
   const tls = new TlsClient(isTls ? connection : {});
   const options = {
@@ -63,11 +62,7 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     headersTimeoutMs: responseTimeoutMs,
   };
-  const defaultHeaders: Record<string, string | string[]> = {
-    'user-agent': connection.userAgent ?? 'wherry',
-    ...connection.headers,
-  };
-  if (connection.token !== undefined) defaultHeaders['authorization'] = `Bearer ${connection.token}`;
+  const defaultHeaders = headersOf(connection);
   return {
     async request(request) {
       const { method, body, signal } = request;
@@ -102,4 +97,21 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       for (const pool of [agent, ...retired]) await (await pool)?.destroy();
     },
   };
+}
+
+/** A server behind a gateway has a path, as in https://example.com/clusters/a. */
+export function splitServer(server: string): { readonly origin: string; readonly prefix: string } {
+  const [, origin = server, prefix = ''] = /^(\w+:\/\/[^/]+)(.*?)\/?$/.exec(server) ?? [];
+  return { origin, prefix };
+}
+
+/** The headers of every request. */
+export function headersOf({
+  userAgent = 'wherry',
+  headers,
+  token,
+}: ServerConnection): Record<string, string | string[]> {
+  const all: Record<string, string | string[]> = { 'user-agent': userAgent, ...headers };
+  if (token !== undefined) all['authorization'] = `Bearer ${token}`;
+  return all;
 }

@@ -1,5 +1,5 @@
 import { STATUS_CODES } from 'node:http';
-import { type ServerConnection, undiciTransport } from '@wherry/client';
+import { commandTransport, type ServerConnection } from '@wherry/client';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import type { Connection } from '../command-line/machine.ts';
@@ -23,7 +23,7 @@ export async function connect(context: Context, flags: ConnectionFlags): Promise
       : new (await import('../session/exec-plugin.ts')).ExecPluginTransport(context, connection, configured.plugin);
   return {
     connection,
-    transport: plugin ?? undiciTransport(connection),
+    transport: plugin ?? commandTransport(connection),
     authenticate: async () => plugin?.authenticate() ?? connection,
     namespace: configured.namespace,
     statusText: (code) => STATUS_CODES[code],
