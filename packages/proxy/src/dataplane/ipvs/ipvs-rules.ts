@@ -18,6 +18,9 @@ import type { NftablesRules } from '../nftables/nftables-rules.ts';
 /** Masquerading needs conntrack entries; the other two move flows and affinity away from a removed endpoint. */
 const SETTINGS = ['conntrack', 'expire_nodest_conn', 'expire_quiescent_template'];
 const SWITCH_ON = 'cd /proc/sys/net/ipv4/vs && for name; do echo 1 >"$name" || exit; done';
+/** Before Linux 5.9, a connection that reuses a client's port would otherwise wait a second. */
+const ALLOW_PORT_REUSE =
+  'case $(cat /proc/sys/kernel/osrelease) in 4.* | 5.[0-8].*) echo 0 >/proc/sys/net/ipv4/vs/conn_reuse_mode ;; esac';
 
 /** Tries the scheduler on a virtual server at an address for documentation, as upstream's CanUseIPVSProxier does. */
 export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Refusal | undefined> {
@@ -57,7 +60,7 @@ export class IpvsRules implements KernelRules {
     const { run } = this.#options;
     // It stays down, so that `localAddresses` does not list the addresses of Services.
     if ((await readBound(run)) === undefined) await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
-    await call(run, ['sh', '-c', SWITCH_ON, 'sh', ...SETTINGS]);
+    await call(run, ['sh', '-c', `${SWITCH_ON} && ${ALLOW_PORT_REUSE}`, 'sh', ...SETTINGS]);
     this.#nodeAddresses = this.#currentAddresses();
     this.#nftables.ipvs = { nodeAddresses: this.#nodeAddresses };
     this.#rules.clear();
