@@ -1,5 +1,5 @@
-// npm's "prepack", "postpack" and "prepare" scripts. They build lib/ for `npm pack` and for an installation from a git
-// URL. Runs under Node 20.
+// npm's "prepack", "postpack", "postpublish" and "prepare" scripts. They build lib/ for `npm pack` and for an
+// installation from a git URL. Runs under Node 20.
 import { spawnSync } from 'node:child_process';
 import {
   existsSync,
@@ -23,8 +23,9 @@ const isForOthers =
   ['pack', 'publish', 'link', 'run', 'run-script'].includes(command) || process.env.npm_config_install_links === 'true';
 const isOwnInstall = !isForOthers && realpathSync(calledIn) === root;
 
-if (event === 'postpack') {
-  markGitFields('');
+if (event === 'postpack' || event === 'postpublish') {
+  // After packing, `npm publish` reads package.json once more, for the registry's manifest.
+  if (event === 'postpublish' || command !== 'publish') markGitFields('');
 } else if (!isOwnInstall) {
   if (isTemporaryClone) restoreGlobalDestination();
   ensureInstalled();
