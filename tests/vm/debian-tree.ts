@@ -10,7 +10,7 @@ export const vmCache = join(repository, '.cache', 'vm');
 
 const release = 'trixie';
 
-const packages = [
+const basePackages = [
   ...['linux-image-cloud-amd64', 'systemd', 'systemd-sysv', 'systemd-resolved', 'udev', 'dbus', 'kmod', 'apparmor'],
   ...['docker.io', 'docker-cli', 'nftables', 'iptables', 'ipvsadm', 'conntrack', 'iproute2', 'busybox-static'],
   ...['nodejs', 'sudo', 'openssh-server', 'libpam-systemd', 'dnsmasq-base', 'curl', 'procps'],
@@ -20,7 +20,8 @@ const packages = [
  * The files of a Debian 13 with Docker and Node.js, and nothing of Wherry. Made once for each list of packages.
  * @returns the folder, which callers must not change
  */
-export async function debianTree(): Promise<string> {
+export async function debianTree(morePackages: readonly string[] = []): Promise<string> {
+  const packages = [...basePackages, ...morePackages];
   const recipe = createHash('sha256').update([release, ...packages].join(' '));
   const tree = join(vmCache, `debian-${recipe.digest('hex').slice(0, 12)}`);
   if (existsSync(tree)) return tree;

@@ -23,8 +23,8 @@ const slow = { timeoutMs: 1_800_000 };
  * Debian with Wherry installed from its tarball. All that is slow under emulation is done here, on the host.
  * @param given a tarball; without one, this checkout is packed
  */
-export async function makeDisk(given: string | undefined): Promise<Disk> {
-  const debian = await debianTree();
+export async function makeDisk(given: string | undefined, morePackages: readonly string[]): Promise<Disk> {
+  const debian = await debianTree(morePackages);
   const tarball = given ?? (await pack());
   const recipe = createHash('sha256').update(debian).update(readFileSync(tarball));
   for (const file of readdirSync(guestFiles)) recipe.update(readFileSync(join(guestFiles, file)));

@@ -12,6 +12,13 @@ import * as hosts from './hosts.ts';
 import { ipvsCluster } from './ipvs-cluster.ts';
 import { checkoutImage, runInGuest } from './kernel-tests.ts';
 import { freePort, Machine, type User } from './machine.ts';
+import {
+  behindFirewalld,
+  behindUfw,
+  onRootlessDocker,
+  packagesOfParts,
+  startRootlessDocker,
+} from './other-machines.ts';
 import { Report } from './report.ts';
 import { down, reboot, tour, up } from './tour.ts';
 
@@ -56,12 +63,21 @@ const scenarios: readonly Scenario[] = [
       'ipvs-cluster': ipvsCluster,
     },
   },
+  { name: 'ufw', user: 'root', parts: { ufw: behindUfw }, tearDown: down },
+  { name: 'firewalld', user: 'root', parts: { firewalld: behindFirewalld }, tearDown: down },
+  {
+    name: 'rootless',
+    user: 'member',
+    setUp: startRootlessDocker,
+    parts: { rootless: onRootlessDocker },
+    tearDown: down,
+  },
 ];
 
 const options = { tarball: { type: 'string' }, keep: { type: 'boolean' } } as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
-const wanted = positionals.length === 0 ? known : positionals;
+const wanted = positionals.length === 0 ? known.filter((part) => !(part in packagesOfParts)) : positionals;
 const problem = await findProblem();
 if (problem !== undefined) {
   console.error(problem);
@@ -70,7 +86,8 @@ if (problem !== undefined) {
 
 const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
-const disk = await makeDisk(values.tarball === undefined ? undefined : resolve(values.tarball));
+const morePackages = wanted.flatMap((part) => packagesOfParts[part] ?? []);
+const disk = await makeDisk(values.tarball === undefined ? undefined : resolve(values.tarball), morePackages);
 for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario, disk);
 console.log(`\n${report.passed} steps passed, ${report.failed.length} failed`);
 for (const name of report.failed) console.log(`  ✗ ${name}`);
