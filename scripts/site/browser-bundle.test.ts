@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test } from 'vitest';
 import { browserBundle } from './browser-bundle.ts';
 
@@ -23,4 +24,12 @@ test('unused code may import modules of Node.js, and is left out', async () => {
     "import './imports.js'; const unused = () => import('./requires.js'); f(WHERRY_VERSION)",
   );
   expect([...files.values()].map((bytes) => Buffer.from(bytes)).join('')).toContain('f("1+abc")');
+});
+
+test('"using" works where Symbol has no dispose, as in Safari', async () => {
+  const { files } = await bundle('{ using resource = { [Symbol.dispose]: onDispose }; }');
+  const calls = [];
+  const olderSymbol = Object.assign((name) => Symbol(name), { for: Symbol.for });
+  runInNewContext(String(Buffer.from(files.get('main.js'))), { Symbol: olderSymbol, onDispose: () => calls.push(1) });
+  expect(calls).toEqual([1]);
 });

@@ -24,6 +24,14 @@ const nodeModules: Plugin = {
   },
 };
 
+/**
+ * Safari lacks these symbols, as does Firefox before 141. esbuild's `using` then looks for the registered ones, so the
+ * classes must get them too. Any chunk may be the first to run, so each begins with this.
+ */
+const DISPOSE_SYMBOLS = ['dispose', 'asyncDispose']
+  .map((name) => `Symbol.${name}??=Symbol.for("Symbol.${name}");`)
+  .join('');
+
 /** @param version the value of the global `WHERRY_VERSION` */
 export const browserOptions = (version: string) =>
   ({
@@ -35,6 +43,7 @@ export const browserOptions = (version: string) =>
     platform: 'browser',
     target: 'es2023',
     legalComments: 'none',
+    banner: { js: DISPOSE_SYMBOLS },
     plugins: [commanderForBrowsers, nodeModules, buildTimeModules],
     inject: [join(import.meta.dirname, 'buffer-global.ts')],
     define: { WHERRY_VERSION: JSON.stringify(version) },

@@ -10,7 +10,7 @@ export const VERSION = '0.0.0+test';
 const SUBPATH = '/some/subpath/';
 const types = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css' };
 
-export async function startSite(version = VERSION) {
+export async function serveSite(version = VERSION) {
   const { files } = await playgroundFiles(version);
   /** Exceptions, violations of the content security policy, and requests for anything but the site's files. */
   const mishaps = [];
@@ -22,6 +22,11 @@ export async function startSite(version = VERSION) {
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const url = `http://127.0.0.1:${server.address().port}${SUBPATH}`;
+  return { url, files, mishaps, close: () => server.close() };
+}
+
+export async function startSite(version = VERSION) {
+  const { url, files, mishaps, close } = await serveSite(version);
   const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--disable-gpu'] });
   return {
     url,
@@ -40,7 +45,7 @@ export async function startSite(version = VERSION) {
     },
     async close() {
       await browser.close();
-      server.close();
+      close();
     },
   };
 }
