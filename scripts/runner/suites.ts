@@ -70,7 +70,12 @@ const full: Queue = [
   { name: 'x509-oracle', ...among('identity-oracle', ['go']) },
   { name: 'browser', packages: ['chromium'] },
   { name: 'playground', ...among('playground', ['page']), packages: ['chromium'] },
-  { name: 'course', packages: ['chromium'] },
+  { name: 'course', ...among('course', ['page', 'commands', 'tutorials']), packages: ['chromium'] },
+  {
+    name: 'other-browsers',
+    ...among('course', ['other-browsers']),
+    packages: ['webkit2gtk-driver', 'xvfb', 'firefox-esr'],
+  },
   { name: 'exercises' },
   { name: 'integration', needsKubectl: true },
   { name: 'hollow', ...among('integration', ['hollow']), needsKubectl: true },

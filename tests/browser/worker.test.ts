@@ -1,9 +1,9 @@
 import { chromium } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { commandNames } from '../../packages/simulation/src/commands/names.ts';
-import { builtins } from '../../packages/simulation/src/shell/builtins.ts';
-import { filterNames } from '../../packages/simulation/src/shell/filters.ts';
-import { argumentsOf, parseLine } from '../../packages/simulation/src/shell/parse-line.ts';
+import { parse } from '../../packages/simulation/src/sh/parse.ts';
+import { commandsOf, textOf } from '../../packages/simulation/src/sh/syntax.ts';
+import { argumentsOf } from '../../packages/simulation/src/shell/command-tree.ts';
 import { browserBundle } from '../harness/browser-bundle.ts';
 import { play } from './failover-scenario.ts';
 import { playSession, session } from './session-scenario.ts';
@@ -36,10 +36,10 @@ test('a seed has the same trace in a Worker of Chromium as in Node.js', async ()
 });
 
 test('a session with every command has the same output and trace there', async () => {
-  const typed = session.flatMap(([line]) => parseLine(line).flat(2)).map((words) => argumentsOf(words)[0]);
-  expect([...commandNames, ...Object.keys(builtins), ...filterNames].filter((name) => !typed.includes(name))).toEqual(
-    [],
-  );
+  const commands = session.flatMap(([line]) => [...commandsOf(parse(line))]).filter(({ kind }) => kind === 'simple');
+  const typed = commands.map(({ words }) => argumentsOf(words.map(textOf))[0]);
+  const wanted = [...commandNames, 'curl', 'sleep', 'echo', 'cat', 'grep', 'head', 'tail', 'wc'];
+  expect(wanted.filter((name) => !typed.includes(name))).toEqual([]);
   const [actual, expected] = await Promise.all([inWorker('playSession'), playSession(SEED, setImmediate)]);
   expect(expected.results.filter(({ code }, index) => code !== (session[index][1] ?? 0))).toEqual([]);
   expect(actual).toEqual(expected);

@@ -1,4 +1,6 @@
 // What the simulation needs to run kubelets and hollow nodes. None of it imports a module of Node.js.
+
+export type { PodEvents } from './apiclient/pod-events.ts';
 export { kubeletClients } from './apiclient/request-limits.ts';
 export type { KubeletAdapters } from './assembly/adapters.ts';
 export { processServices } from './assembly/process-services.ts';
@@ -6,13 +8,20 @@ export { kubeletFlags } from './flags.ts';
 export { hollowAdapters, hollowNetworkPlugin, hollowVolumes } from './hollow/adapters.ts';
 export { hollowFlags } from './hollow/flags.ts';
 export { hollowAddress } from './hollow/plan/address.ts';
+export { hasHollowBehaviour } from './hollow/plan/behaviour.ts';
+export type { HollowUsage } from './hollow/plan/usage.ts';
 export { runHollowNodes } from './hollow/run.ts';
 export type { ContainerLog, LogLine } from './hollow/runtime/hollow-log.ts';
 export { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 export { simulateDevices } from './hollow/simulated-devices.ts';
 export { KUBELET_VERSION, type MachineInfo } from './host/plan/machine.ts';
+export { parseImageReference } from './images/plan/image-reference.ts';
 export { parseResolvConf } from './network/plan/dns.ts';
 export type { HostPort } from './network/plan/node-ruleset.ts';
+export type { ContainerInputs } from './pods/container-spec.ts';
+export { envFileValue } from './podspec/env-file.ts';
+export { ContainerConfigError } from './podspec/environment.ts';
+export { containerNamed } from './podspec/pod-containers.ts';
 export { connectionMessage, HEADERS_TIMEOUT, HTTP_RESPONSE_TO_HTTPS } from './probes/plan/connection-message.ts';
 export { requestUrl } from './probes/plan/http-request.ts';
 export { type ProbeSockets, realProber } from './probes/prober.ts';
@@ -30,4 +39,5 @@ export {
 export { authorize, urlOf } from './server/authorize.ts';
 export { answer, PLAIN_TEXT, type Serving, servedNode, statusOf } from './server/routes.ts';
 export { setUpFailure, volumePayload } from './volumes/payloads.ts';
+export { subPathOf } from './volumes/plan/sub-path.ts';
 export { volumeUse } from './volumes/plan/volume-use.ts';

@@ -16,7 +16,7 @@ export { allSteps, type Experiment, hasLimits, missingFlags } from './experiment
 export { readExperiment } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
-export { suggest } from './experiments/suggest.ts';
+export { editDistance, suggest } from './experiments/suggest.ts';
 export { explore, shrink, type Trial } from './explore/explore.ts';
 export { type Agreement, agreement, type FactRow, factRows, isVerdict } from './facts/compare-facts.ts';
 export type { Facts } from './facts/facts.ts';

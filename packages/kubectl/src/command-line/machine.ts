@@ -1,4 +1,5 @@
-import type { ServerConnection, Source, Transport } from '@wherry/client';
+import type { Pod } from '@wherry/api';
+import type { ApiClient, ServerConnection, Source, Transport } from '@wherry/client';
 import type { Context } from './context.ts';
 import type { ConnectionFlags, ManifestSource } from './flags.ts';
 
@@ -6,7 +7,7 @@ import type { ConnectionFlags, ManifestSource } from './flags.ts';
  * The only way in which a command that can be simulated reaches its platform. Node.js has one implementation
  * (`machine/`), and a simulation has another.
  */
-export interface Machine extends Files {
+export interface Machine extends Files, Interaction {
   /** Where a command puts its exit code when it fails without an error. */
   readonly outcome: { exitCode?: number | string | null | undefined };
   /** Finds the cluster that the flags and the kubeconfig name. */
@@ -42,6 +43,38 @@ export interface Files {
    * @returns its exit code
    */
   externalDiff(commandLine: string, comparisons: readonly Comparison[]): Promise<number>;
+}
+
+/** The commands that talk to the user while they run. */
+export interface Interaction {
+  openEditedFile(context: Context, name: string): Promise<EditedFile>;
+  /**
+   * Connects the standard streams to a process in a container.
+   * @returns its exit code
+   */
+  streamContainer(
+    session: Context & Pick<Connection, 'authenticate'> & { readonly client: ApiClient },
+    request: StreamRequest,
+  ): Promise<number>;
+}
+
+/** The temporary file of `edit`. */
+export interface EditedFile {
+  /** Opens the user's editor on a text, and resolves to what it has saved. */
+  edit(text: string): Promise<string>;
+  /** @returns where the user finds the last text */
+  keep(): string;
+  remove(): void;
+}
+
+export interface StreamRequest {
+  readonly kind: 'exec' | 'attach';
+  readonly pod: Pod;
+  readonly container: string;
+  readonly command: readonly string[];
+  readonly stdin: boolean;
+  readonly tty: boolean;
+  readonly quiet: boolean;
 }
 
 /** An object as YAML, as it is and as `apply` would leave it. */

@@ -24,6 +24,9 @@ export const nodeMachine: Machine = {
     return undefined;
   },
   goTemplate,
+  openEditedFile: async (context, name) => (await import('./editor.ts')).openEditedFile(context, name),
+  streamContainer: async (session, request) =>
+    (await import('./container-streams.ts')).streamContainer(session, request),
   externalDiff: async (commandLine, comparisons) =>
     (await import('./external-diff.ts')).externalDiff(commandLine, comparisons),
 };

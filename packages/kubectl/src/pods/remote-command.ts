@@ -5,6 +5,8 @@ import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
 import { onSocketError, openSocket, sendInput, writeOutput } from './websocket.ts';
 
+type Remote = Pick<Session, 'authenticate' | 'signal'>;
+
 export interface RemoteOptions {
   readonly stdin: boolean;
   readonly tty: boolean;
@@ -30,7 +32,7 @@ const V5 = 'v5.channel.k8s.io';
  * Runs a command in a container, connected to this process's standard streams.
  * @returns its exit code
  */
-export async function runRemote(session: Session, path: string, options: RemoteOptions): Promise<number> {
+export async function runRemote(session: Remote, path: string, options: RemoteOptions): Promise<number> {
   const isRaw = options.tty && options.stdin && process.stdin.isTTY === true;
   const streams = { stdin: options.stdin ? process.stdin : undefined, stdout: process.stdout };
   try {
@@ -49,7 +51,7 @@ export async function runRemote(session: Session, path: string, options: RemoteO
  * @returns its exit code
  */
 export async function runWithStreams(
-  session: Session,
+  session: Remote,
   path: string,
   streams: RemoteStreams,
   onOpen: (socket: WebSocket) => void = () => undefined,

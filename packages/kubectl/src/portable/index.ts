@@ -10,7 +10,7 @@ export {
   withConnectionFlags,
   withFiles,
 } from '../command-line/flags.ts';
-export type { Files } from '../command-line/machine.ts';
+export type { Files, Interaction } from '../command-line/machine.ts';
 export { apiResourcesCommand, apiVersionsCommand } from '../commands/api-resources/command.ts';
 export { applyCommand } from '../commands/apply/command.ts';
 export { authCommand } from '../commands/auth/command.ts';
@@ -23,7 +23,9 @@ export { deleteCommand } from '../commands/delete/command.ts';
 export { describeCommand } from '../commands/describe/command.ts';
 export { diffCommand } from '../commands/diff/command.ts';
 export { cordonCommand, drainCommand, uncordonCommand } from '../commands/drain/command.ts';
+export { editCommand } from '../commands/edit/command.ts';
 export { eventsCommand } from '../commands/events/command.ts';
+export { attachCommand, execCommand } from '../commands/exec/command.ts';
 export { explainCommand } from '../commands/explain/command.ts';
 export { exposeCommand } from '../commands/expose/command.ts';
 export { getCommand } from '../commands/get/command.ts';
@@ -32,7 +34,7 @@ export { logsCommand } from '../commands/logs/command.ts';
 export { patchCommand } from '../commands/patch/command.ts';
 export { replaceCommand } from '../commands/replace/command.ts';
 export { rolloutCommand } from '../commands/rollout/command.ts';
-export { defineRun } from '../commands/run/command.ts';
+export { runCommand } from '../commands/run/command.ts';
 export { scaleCommand } from '../commands/scale/command.ts';
 export { setCommand } from '../commands/set/command.ts';
 export { taintCommand } from '../commands/taint/command.ts';

@@ -1,5 +1,5 @@
 import type { Transport } from '@wherry/client';
-import type { Files, Machine } from '../command-line/machine.ts';
+import type { Files, Interaction, Machine } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { impersonation } from './impersonation.ts';
 
@@ -23,9 +23,9 @@ const statusTexts: Readonly<Record<number, string>> = {
 };
 
 /** A machine without a kubeconfig, whose only server is that of a simulation. It serves one command. */
-export function simulatedMachine(files: Files, server: string, open: () => Transport): Machine {
+export function simulatedMachine(platform: Files & Interaction, server: string, open: () => Transport): Machine {
   return {
-    ...files,
+    ...platform,
     outcome: {},
     async connect(_, flags) {
       const other = (['kubeconfig', 'context', 'server', 'token'] as const).find((name) => flags[name] !== undefined);

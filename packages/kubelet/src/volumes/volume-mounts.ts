@@ -6,7 +6,6 @@ import { messageOf } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
 import { type MountEntry, mountAt } from '../host/plan/mount-table.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
-import { expand } from '../podspec/expand.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';
 import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
 import { makeMountPoints, visibleMounts } from './mount/mount-points.ts';
@@ -14,6 +13,7 @@ import { mountTable } from './mount/mounts.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import type { PodPaths } from './mount/paths.ts';
 import { mountSubPath } from './mount/sub-path.ts';
+import { subPathOf } from './plan/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
 export interface MountInputs {
@@ -100,31 +100,6 @@ async function hostPathOf(volume: HostVolume, mount: VolumeMount, index: number,
       cause: error,
     });
   }
-}
-
-/**
- * The mount's subPath, or its expanded subPathExpr.
- * @throws ContainerConfigError with upstream's message
- */
-export function subPathOf(
-  { subPath, subPathExpr }: VolumeMount,
-  lookUp: (name: string) => string | undefined,
-): string | undefined {
-  const missing = new Set<string>();
-  const known = (name: string): string => {
-    const value = lookUp(name) ?? '';
-    if (value === '') missing.add(name);
-    return value;
-  };
-  const sub = subPathExpr ? expand(subPathExpr, known) : subPath;
-  if (missing.size > 0) throw new ContainerConfigError(`missing value for ${[...missing].sort().join(', ')}`);
-  if (sub?.startsWith('/')) {
-    throw new ContainerConfigError(`error SubPath \`${sub}\` must not be an absolute path`);
-  }
-  if (sub?.split('/').includes('..')) {
-    throw new ContainerConfigError(`unable to provision SubPath \`${sub}\`: must not contain '..'`);
-  }
-  return sub;
 }
 
 function propagationOf(

@@ -16,7 +16,7 @@ export function suggest(word: string, choices: readonly string[]): string {
 const COMPARED_CHARACTERS_MAX = 100;
 
 /** Insertions, deletions, substitutions and swaps of neighbours. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   const rows: number[][] = [];
   const at = (i: number, j: number) => rows[i]?.[j] ?? Number.POSITIVE_INFINITY;
   for (let i = 0; i <= Math.min(a.length, COMPARED_CHARACTERS_MAX); i++) {

@@ -9,9 +9,9 @@ import type { SimulatedCluster } from './cluster.ts';
  */
 export async function reach({ nodes }: SimulatedCluster, service: string, client: ApiClient): Promise<Visit> {
   const url = await nodePortUrl(client, service);
-  return (signal) =>
-    nodes.request({ url, signal }).then(
-      ({ status, body }) => (status === 200 ? body : undefined),
-      () => undefined,
-    );
+  return async (signal) => {
+    const response = await nodes.request({ url, signal }).catch(() => undefined);
+    nodes.onVisit?.(service, response?.status === 200);
+    return response?.status === 200 ? response.body : undefined;
+  };
 }

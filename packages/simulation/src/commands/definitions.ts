@@ -2,13 +2,10 @@ import * as kubectl from '@wherry/kubectl/portable';
 import { daemonCommand, downCommand, statusCommand, upCommand } from './daemons.ts';
 import { faultCommand } from './fault.ts';
 import type { CommandName } from './names.ts';
-import { NeedsRealCluster } from './needs-real.ts';
 import type { Definition } from './site.ts';
 import { storeCommand } from './store.ts';
 import { versionCommand } from './version.ts';
 import { whyCommand } from './why.ts';
-
-const noAttach = () => Promise.reject(new NeedsRealCluster('A simulated container has no process to attach to'));
 
 /** These load their code and may read files, so time passes only while they wait for a connection or a timer. */
 export const kubectlCommands = {
@@ -18,10 +15,11 @@ export const kubectlCommands = {
   apply: kubectl.applyCommand,
   diff: kubectl.diffCommand,
   create: kubectl.createCommand,
-  run: (parent, context) => kubectl.defineRun(parent, context, noAttach),
+  run: kubectl.runCommand,
   expose: kubectl.exposeCommand,
   patch: kubectl.patchCommand,
   replace: kubectl.replaceCommand,
+  edit: kubectl.editCommand,
   delete: kubectl.deleteCommand,
   label: kubectl.labelCommand,
   annotate: kubectl.annotateCommand,
@@ -30,6 +28,8 @@ export const kubectlCommands = {
   autoscale: kubectl.autoscaleCommand,
   rollout: kubectl.rolloutCommand,
   logs: kubectl.logsCommand,
+  exec: kubectl.execCommand,
+  attach: kubectl.attachCommand,
   wait: kubectl.waitCommand,
   events: kubectl.eventsCommand,
   why: whyCommand,

@@ -5,9 +5,9 @@ import { ownValue } from '@wherry/formats';
 export const commandGroups = {
   Objects: [
     ...(['get', 'describe', 'explain', 'apply', 'diff', 'create', 'run', 'expose', 'patch', 'replace'] as const),
-    ...(['delete', 'label', 'annotate', 'set', 'scale', 'autoscale', 'rollout'] as const),
+    ...(['edit', 'delete', 'label', 'annotate', 'set', 'scale', 'autoscale', 'rollout'] as const),
   ],
-  Pods: ['logs', 'wait', 'events', 'why', 'top'],
+  Pods: ['logs', 'exec', 'attach', 'wait', 'events', 'why', 'top'],
   Nodes: ['cordon', 'uncordon', 'drain', 'taint'],
   Server: ['auth', 'certificate', 'api-resources', 'api-versions', 'cluster-info', 'version'],
   'Daemons and faults': ['status', 'daemon', 'fault', 'store', 'up', 'down'],
@@ -17,22 +17,18 @@ export type CommandName = (typeof commandGroups)[keyof typeof commandGroups][num
 
 export const commandNames: readonly string[] = Object.values(commandGroups).flat();
 
-const NO_PROCESS = 'a simulated container has no process and no files';
 const NO_PORT = 'a simulated cluster cannot listen on a port of this machine';
 const NO_MACHINE = 'it works on a real machine';
 
 /** The commands of `wherry` that cannot be simulated, and why. */
 export const realCommands: Readonly<Record<string, string>> = {
-  exec: 'a simulated container has no process to run a command in',
-  attach: NO_PROCESS,
-  cp: NO_PROCESS,
-  debug: NO_PROCESS,
-  'port-forward': NO_PORT,
+  cp: 'a simulated container has no tar; use exec with cat',
+  debug: 'use exec, or run a pod of busybox',
+  'port-forward': `${NO_PORT}; its curl reaches Services and pods without that`,
   proxy: NO_PORT,
-  edit: 'it starts an editor of this machine',
   config: 'there is no kubeconfig, so name a namespace with -n and a user with --as',
   pki: 'simulated connections have no TLS, so no certificate can expire',
-  image: 'simulated pods run only the sample images',
+  image: 'simulated nodes load no images',
   ...Object.fromEntries(
     'node doctor engine secrets-encrypt addons container console playground lab token join reset completion'
       .split(' ')
@@ -40,8 +36,15 @@ export const realCommands: Readonly<Record<string, string>> = {
   ),
 };
 
-/** The end of a sentence; undefined if the command can be simulated. */
-export const whyNotSimulatedCommand = (name: string): string | undefined =>
-  commandNames.includes(name)
-    ? undefined
-    : (ownValue(realCommands, name) ?? `a simulated cluster has no command "${name}"`);
+/** A terminal has these, but an experiment's verdict must not depend on how far they are simulated. */
+const notInExperiments: Readonly<Record<string, string>> = {
+  exec: 'a simulated container has only a few of the programs that it may run',
+  attach: 'a simulated container has only a few of the programs that it may run',
+  edit: 'it starts an editor of this machine',
+};
+
+/** The end of a sentence; undefined if a simulated experiment can have the command. */
+export function whyNotSimulatedCommand(name: string): string | undefined {
+  if (commandNames.includes(name)) return ownValue(notInExperiments, name);
+  return ownValue(realCommands, name) ?? `a simulated cluster has no command "${name}"`;
+}

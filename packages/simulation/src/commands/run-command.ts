@@ -1,10 +1,11 @@
-import type { Transport } from '@wherry/client';
+import type { ApiRequest, ApiResponse, Transport } from '@wherry/client';
 import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import * as kubectl from '@wherry/kubectl/portable';
 import { CommanderError } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { apiAddress } from '../daemons/settings.ts';
 import { kubectlCommands } from './definitions.ts';
+import { simulatedInteraction, type User } from './interaction.ts';
 import { NeedsRealCluster } from './needs-real.ts';
 import { createProgram, type ProgramOptions, type Write } from './program.ts';
 import { textFiles } from './text-files.ts';
@@ -25,6 +26,8 @@ export interface CommandResult {
 
 export interface CommandOptions extends ProgramOptions {
   readonly files: kubectl.Files;
+  readonly user?: User;
+  readonly onResponse?: (request: ApiRequest, response: ApiResponse) => void;
   /** Ends the command, which writes nothing more. */
   readonly signal: AbortSignal;
   /** Follows the message of a command that needs a real cluster. */
@@ -49,7 +52,7 @@ export async function runCommand(
 }
 
 /** @throws Failure if no more output can be kept */
-export function checkLength(output: string): void {
+function checkLength(output: string): void {
   if (output.length > OUTPUT_CHARACTERS_MAX) throw new Failure('the command wrote more than 64 MiB');
 }
 
@@ -71,7 +74,12 @@ export async function streamCommand(
   const waits = new Waits(timeline);
   const connect = (address?: string): Transport => {
     const transport = waits.transport(cluster.transport(address));
-    return { ...transport, request: (request) => transport.request({ ...request, signal: request.signal ?? signal }) };
+    const request: Transport['request'] = async (given) => {
+      const response = await transport.request({ ...given, signal: given.signal ?? signal });
+      options.onResponse?.(given, response);
+      return response;
+    };
+    return { ...transport, request };
   };
   const context: kubectl.Context = {
     home: '',
@@ -80,7 +88,11 @@ export async function streamCommand(
     clock: waits.clock(clock),
     signal,
     checkClusterFormat: () => undefined,
-    machine: kubectl.simulatedMachine(options.files, `https://${apiAddress(cluster.settings)}`, connect),
+    machine: kubectl.simulatedMachine(
+      { ...options.files, ...simulatedInteraction(cluster, options.user ?? {}, waits) },
+      `https://${apiAddress(cluster.settings)}`,
+      connect,
+    ),
   };
   try {
     const program = createProgram(words[0], context, { cluster, connect }, { ...options, write });

@@ -25,7 +25,3 @@ export const completeLine = async (line: string, known: shell.KnownNames): Promi
 
 /** Whether the line changes nothing in a cluster. False for a command that the caller of `runLine` adds. */
 export const onlyReads = async (line: string): Promise<boolean> => (await load()).onlyReads(line);
-
-/** The pipelines of a line that change a cluster, each command as its arguments. */
-export const changesOf = async (line: string): Promise<ReturnType<typeof shell.changesOf>> =>
-  (await load()).changesOf(line);

@@ -1,5 +1,5 @@
 // What a simulated kubelet has in place of a machine: the counterpart of the kubelet's `realMachine`.
-import { type BoundPod, quote } from '@wherry/api';
+import { quote } from '@wherry/api';
 import { type ApiClient, connectionError } from '@wherry/client';
 import { DelayQueue } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
@@ -9,26 +9,26 @@ import {
   HTTP_RESPONSE_TO_HTTPS,
   hollowAdapters,
   hollowNetworkPlugin,
-  hollowVolumes,
   KUBELET_VERSION,
   type KubeletAdapters,
   type MachineInfo,
+  type PodEvents,
   type ProbeSockets,
   processServices,
   realProber,
   requestUrl,
-  setUpFailure,
   simulateDevices,
-  volumePayload,
-  volumeUse,
 } from '@wherry/kubelet';
+import { imageOf } from '../containers/images.ts';
 import type { SimulatedHost } from '../process/process.ts';
 import type { SimulatedNode } from './node.ts';
 import type { Origin, Routes } from './routes.ts';
+import { NODE_CPU_MILLIS, NODE_MEMORY_BYTES } from './sandbox.ts';
+import { fileValues, mountsOf, simulatedVolumes } from './volumes.ts';
 
 export const machine: MachineInfo = {
-  cpuMillis: 4_000,
-  memoryBytes: 8 * 2 ** 30,
+  cpuMillis: NODE_CPU_MILLIS,
+  memoryBytes: NODE_MEMORY_BYTES,
   diskBytes: 100 * 2 ** 30,
   architecture: 'amd64',
   hasAppArmor: false,
@@ -57,7 +57,7 @@ export function machineAdapters(
   const hollow = hollowAdapters(runtime, base);
   const sockets = socketsOf({ host, ip: node.ip, node }, routes);
   const prober = realProber(runtime, host.clock, sockets);
-  const { files } = node;
+  const { files, volumes: disk } = node.runtime;
   return {
     ...base,
     machine,
@@ -70,10 +70,28 @@ export function machineAdapters(
       setRules: async ([rules]) => void Object.assign(node, { hostPorts: rules?.hostPorts ?? [] }),
     },
     async startServices(parts) {
-      const { sources, ...services } = processServices(base, parts, {
-        fileValues: async () => () => '',
-        attachments: async (_inputs, environment) => ({ environment, mounts: [], devices: [] }),
-      });
+      const { sources, ...services } = processServices(
+        base,
+        { ...parts, events: withSimulatedPulls(parts.events) },
+        {
+          fileValues: fileValues(disk),
+          attachments: async (inputs, environment) => ({
+            environment,
+            mounts: mountsOf(inputs, environment),
+            devices: [],
+          }),
+        },
+      );
+      node.runtime.onNotSimulated = ({ pod, name }, message) =>
+        host.life.happen(() => {
+          parts.events.container(
+            node.runtime.specOf(pod) ?? { metadata: pod },
+            name,
+            'Warning',
+            'NotSimulated',
+            message,
+          );
+        });
       const hollowServices = await hollow.startServices(parts);
       return {
         ...hollowServices,
@@ -81,19 +99,17 @@ export function machineAdapters(
         relistMs: RELIST_MS,
         // A hook of a container without a program succeeds, as on a hollow node.
         httpGet: (request, signal) =>
-          (runtime.hasProgramAt(request.host) ? sockets : hollowServices).httpGet(request, signal),
-        volumes: {
-          ...hollowVolumes,
-          setUp: (pod, notOlderThanMs) => checkVolumes(pod, sources, notOlderThanMs),
-          tearDown: async (podUid) =>
-            ['etcHosts', 'resolvConf'].forEach((file) => void files.delete(`${podUid}/${file}`)),
-        },
+          (node.runtime.notSimulatedAt(request.host) === undefined ? sockets : hollowServices).httpGet(request, signal),
+        volumes: simulatedVolumes({ ...base, disk, payloads: sources }, (podUid) => {
+          for (const file of ['etcHosts', 'resolvConf']) files.delete(`${podUid}/${file}`);
+        }),
         files: {
           hostResolver: async () => ({ nameservers: [], searches: [], options: [] }),
           hostHosts: async () => '127.0.0.1\tlocalhost\n',
           prepare: async () => undefined,
           write: async (podUid, file, text) => void files.set(`${podUid}/${file}`, text),
-          terminationMessage: async () => undefined,
+          terminationMessage: async ({ id }, bytesMax) =>
+            Buffer.from(node.runtime.terminationMessage(id) ?? '').subarray(-bytesMax),
         },
         lastAddress: {
           path: LAST_ADDRESS,
@@ -109,17 +125,18 @@ const LAST_ADDRESS = 'last-pod-address';
 /** As on a real machine. Without it a kubelet that follows events would never notice that its runtime hangs. */
 const RELIST_MS = 30_000;
 
-/** No program reads a volume, but a pod waits for the ConfigMaps and Secrets that it mounts. */
-async function checkVolumes(pod: BoundPod, sources: Parameters<typeof volumePayload>[2], notOlderThanMs: number) {
-  const { asFiles } = volumeUse(pod);
-  const failures: ReturnType<typeof setUpFailure>[] = [];
-  for (const volume of pod.spec?.volumes ?? []) {
-    if (!asFiles.has(volume.name) || (volume.configMap ?? volume.secret) === undefined) continue;
-    await volumePayload(pod, volume, sources, notOlderThanMs).catch((cause) =>
-      failures.push(setUpFailure(volume, cause)),
-    );
-  }
-  return { ready: new Map(), failures };
+/** An event must not say that an image was found in a registry, or how large it is. */
+function withSimulatedPulls(events: PodEvents): PodEvents {
+  const reworded = (message: string): string => {
+    const [, image] = /^Successfully pulled image "(.*?)"/.exec(message) ?? [];
+    if (image === undefined) return message;
+    if (imageOf(image).distribution !== 'unknown') return message.replace(/Image size: .*/, 'The pull was simulated.');
+    return `The simulation has no registry, and assumes that the image "${image}" exists`;
+  };
+  return {
+    ...events,
+    container: (pod, name, type, reason, message) => events.container(pod, name, type, reason, reworded(message)),
+  };
 }
 
 /** The peer that a link fault names for the target `docker`: a simulated engine has no socket. */
@@ -157,8 +174,9 @@ function socketsOf(origin: Origin, routes: Routes): ProbeSockets {
     dial,
     async httpGet(request, signal) {
       const url = requestUrl(request);
+      const headers = Object.fromEntries(request.headers.map(([name, value]) => [name.toLowerCase(), value]));
       const failure = (reason: string) => new Error(`Get ${quote(url)}: ${reason}`);
-      const response = await routes.get(origin, new URL(url), signal).catch((error: unknown) => {
+      const response = await routes.get(origin, new URL(url), signal, { headers }).catch((error: unknown) => {
         const address = formatHostPort(request.host, request.port);
         throw failure(signal.aborted ? HEADERS_TIMEOUT : `dial tcp ${address}: ${connectionMessage(error)}`);
       });

@@ -14,8 +14,6 @@ export class SimulatedNode {
   /** Programmed by the kubelet, as are the host ports. */
   podCidr: string | undefined;
   hostPorts: readonly HostPort[] = [];
-  /** The kubelet's files, by path. */
-  readonly files = new Map<string, string>();
   readonly #newLife: () => Life;
   #life: Life;
 

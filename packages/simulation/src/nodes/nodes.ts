@@ -2,18 +2,19 @@ import { isConditionTrue, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { hollowAddress } from '@wherry/kubelet';
 import type { ContainerRun } from '@wherry/lab';
+import type { PodResponse, RequestDetails } from '../containers/host.ts';
 import { CLUSTER_DNS, type ClusterSettings, numbers } from '../daemons/settings.ts';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
 import { localPathSpec, metricsServerSpec } from './addon-daemons.ts';
+import type { ContainerRun as RunningContainer } from './container-run.ts';
 import { hollowNodesSpecs, kubeletSpec } from './kubelet.ts';
 import { SimulatedNode } from './node.ts';
-import type { PodResponse } from './programs.ts';
 import { type Origin, Routes } from './routes.ts';
-import type { Sandbox } from './runtime.ts';
+import type { Sandbox } from './sandbox.ts';
 import { dnsSpec, proxySpec } from './traffic-daemons.ts';
 
-export interface PodRequest {
+export interface PodRequest extends RequestDetails {
   readonly url: string;
   /**
    * `namespace/name` of a running pod, or a client on the first connected node that resolves names as the pods of a
@@ -39,6 +40,8 @@ const isNamed =
 export class SimulatedNodes {
   /** The runs of containers, in the order of their starts. Hollow nodes have none. */
   readonly runs: ContainerRun[] = [];
+  /** Hears of each request that a user sends to a Service, which is named as `namespace/name`. */
+  onVisit: ((service: string, isAnswered: boolean) => void) | undefined;
   readonly #world: World;
   readonly #nodes = new Map<string, SimulatedNode>();
   readonly #routes: Routes;
@@ -85,9 +88,11 @@ export class SimulatedNodes {
    * Sends a GET on a new connection. It completes only while time passes.
    * @throws Error with the `code` that Node.js gives: ECONNREFUSED, ENOTFOUND, or ABORT_ERR after the timeout
    */
-  async request({ url, from, signal }: PodRequest): Promise<PodResponse> {
+  async request({ url, from, signal, ...details }: PodRequest): Promise<PodResponse> {
     const origin = this.#originOf(from);
-    return signal === undefined ? this.#get(origin, url, TIMEOUT_MS) : this.#routes.get(origin, new URL(url), signal);
+    return signal === undefined
+      ? this.#get(origin, url, TIMEOUT_MS)
+      : this.#routes.get(origin, new URL(url), signal, details);
   }
 
   /**
@@ -96,6 +101,11 @@ export class SimulatedNodes {
    */
   uidOf(pod: string): string | undefined {
     return this.#find(isNamed(pod))?.sandbox.spec.pod.uid;
+  }
+
+  /** @returns undefined if no such container runs on any of the nodes */
+  container(podUid: string, name: string): RunningContainer | undefined {
+    return this.machines.flatMap(({ runtime }) => runtime.runsOf(podUid)).find(({ spec }) => spec.name === name);
   }
 
   /** Like SIGSTOP and SIGCONT to the pod's processes. */
@@ -157,7 +167,7 @@ export class SimulatedNodes {
       world,
       node: `node-${number}`,
       nodeIp: hollowAddress(NODE_NETWORK, number - 1),
-      get: (sandbox, host, url, timeoutMs) => this.#get({ host, ip: sandbox.ip, node, sandbox }, url, timeoutMs),
+      network: (sandbox, host) => this.#routes.networkOf({ host, ip: sandbox.ip, node, sandbox }),
       onRun: (id, { pod, name }) => {
         const identity = `${pod.namespace}/${pod.name}/${name}`;
         const run = { id, identity, podUid: pod.uid, startedMs: world.clock.now(), endedMs: undefined };

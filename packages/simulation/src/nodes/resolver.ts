@@ -19,7 +19,7 @@ const NXDOMAIN = 3;
 
 /**
  * @param routeTo the way to a name server: a string if it refuses, undefined if packets are lost
- * @returns the first IPv4 address
+ * @returns the name that was found, and its IPv4 addresses
  * @throws Error with the code ENOTFOUND or EAI_AGAIN
  */
 export async function lookUp(
@@ -28,10 +28,10 @@ export async function lookUp(
   network: Network,
   client: NetworkHost,
   routeTo: (server: string) => { readonly from: NetworkHost; readonly address: string } | string | undefined,
-): Promise<string> {
+): Promise<{ readonly name: string; readonly addresses: readonly string[] }> {
   const lines = files.etcHosts.split('\n').map((line) => line.replace(/#.*/, '').split(/\s+/));
   const [known] = lines.find((words) => words.includes(name, 1)) ?? [];
-  if (known !== undefined) return known;
+  if (known !== undefined) return { name, addresses: [known] };
   const { nameservers, searches, options } = parseResolvConf(files.resolvConf);
   const option = (key: string, fallback: number): number =>
     Number(options.findLast((text) => text.startsWith(`${key}:`))?.split(':')[1] ?? fallback);
@@ -56,7 +56,8 @@ export async function lookUp(
   for (const candidate of isQualified ? [name, ...searched] : [...searched, name]) {
     const answers = await ask(candidate);
     if (answers === undefined) code = 'EAI_AGAIN';
-    for (const answer of answers ?? []) if (answer.type === 'A') return answer.data;
+    const addresses = (answers ?? []).flatMap((answer) => (answer.type === 'A' ? answer.data : []));
+    if (addresses.length > 0) return { name: candidate, addresses };
   }
   throw Object.assign(new Error(`getaddrinfo ${code} ${name}`), { code });
 }

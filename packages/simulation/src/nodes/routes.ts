@@ -1,12 +1,12 @@
 // The way of a connection: the rules of the node that it starts on or is addressed to, then the route to a pod.
-import { readBody } from '@wherry/client';
+import { type ApiRequest, readBody } from '@wherry/client';
 import { formatHostPort, isInCidr, parseIp } from '@wherry/formats';
+import type { PodResponse, RequestDetails } from '../containers/host.ts';
 import { HttpTransport } from '../network/http.ts';
 import type { Network, NetworkHost } from '../network/network.ts';
 import type { SimulatedNode } from './node.ts';
-import type { PodResponse } from './programs.ts';
 import { lookUp, type ResolverFiles } from './resolver.ts';
-import type { Sandbox } from './runtime.ts';
+import { CLIENT_HEADER, type PodNetwork, type Sandbox } from './sandbox.ts';
 import type { Packet } from './service-rules.ts';
 
 /** Who opens a connection: a pod, a node, or a machine outside the cluster. */
@@ -25,8 +25,8 @@ export interface Route {
   readonly address: string;
 }
 
-const systemError = (code: string, address: string): Error =>
-  Object.assign(new Error(`connect ${code} ${address}`), { code });
+/** What ICMP reports, and why if that is due to the simulation. */
+type Refusal = { readonly code: 'ECONNREFUSED' | 'EHOSTUNREACH'; readonly note?: string };
 
 export class Routes {
   readonly #network: Network;
@@ -38,10 +38,10 @@ export class Routes {
   }
 
   /**
-   * A GET on a new connection.
+   * A request on a new connection.
    * @throws Error with the `code` that Node.js gives, or the signal's reason
    */
-  async get(origin: Origin, url: URL, signal: AbortSignal): Promise<PodResponse> {
+  async get(origin: Origin, url: URL, signal: AbortSignal, details: RequestDetails = {}): Promise<PodResponse> {
     const route = await this.open(
       origin,
       url.hostname,
@@ -49,8 +49,30 @@ export class Routes {
       signal,
     );
     const transport = new HttpTransport(this.#network, route.from, route.address);
-    const response = await transport.request({ method: 'GET', path: url.pathname + url.search, signal });
-    return { status: response.status, body: String(await readBody(response)) };
+    const method = (details.method ?? 'GET') as ApiRequest['method'];
+    const sent = { host: url.host, ...details.headers, [CLIENT_HEADER]: origin.ip };
+    const response = await transport.request({ method, path: url.pathname + url.search, headers: sent, signal });
+    const { 'content-type': contentType = 'text/plain', ...headers } = response.headers as Record<string, string>;
+    return { status: response.status, body: String(await readBody(response)), contentType, headers };
+  }
+
+  /** What the programs of a pod can reach. */
+  networkOf(origin: Origin): PodNetwork {
+    return {
+      request: (url, details, signal) => this.get(origin, url, signal, details),
+      connect: async (name, port, signal) => {
+        await this.open(origin, name, port, signal);
+      },
+      lookUp: (name) => this.#lookUp(origin, name),
+    };
+  }
+
+  #lookUp(origin: Origin, name: string): ReturnType<typeof lookUp> {
+    const routeTo = (server: string) => {
+      const route = this.#find(origin, { protocol: 'udp', ip: server, port: 53, sourceIp: origin.ip });
+      return route !== undefined && 'code' in route ? route.code : route;
+    };
+    return lookUp(name, origin.resolver ?? filesOf(origin), this.#network, origin.host, routeTo);
   }
 
   /** Finds the way of a TCP connection. If its packets are lost, it waits for the signal. */
@@ -60,36 +82,33 @@ export class Routes {
         signal.throwIfAborted();
         signal.addEventListener('abort', () => reject(signal.reason), { once: true });
       });
-    const ask = (server: string) => this.#find(origin, { protocol: 'udp', ip: server, port: 53, sourceIp: origin.ip });
-    const found = parseIp(name)
-      ? name
-      : await Promise.race([
-          lookUp(name, origin.resolver ?? filesOf(origin), this.#network, origin.host, ask),
-          aborted(),
-        ]);
+    const [found = name] = parseIp(name) ? [] : (await Promise.race([this.#lookUp(origin, name), aborted()])).addresses;
     const ip = found.startsWith('127.') ? origin.ip : found;
     const route = this.#find(origin, { protocol: 'tcp', ip, port, sourceIp: origin.ip });
-    if (typeof route === 'string') throw systemError(route, formatHostPort(found, port));
-    return route ?? aborted();
+    if (route === undefined) return aborted();
+    if ('code' in route) throw Object.assign(new Error(`connect ${route.code} ${formatHostPort(found, port)}`), route);
+    return route;
   }
 
-  /** @returns the error that ICMP reports, or undefined if the packet is lost */
-  #find(origin: Origin, packet: Packet): Route | 'ECONNREFUSED' | 'EHOSTUNREACH' | undefined {
+  /** @returns undefined if the packet is lost */
+  #find(origin: Origin, packet: Packet): Route | Refusal | undefined {
     const nodes = [...this.#nodes.values()];
     const entry = nodes.find(({ ip }) => ip === packet.ip) ?? origin.node;
     const from = { life: origin.host.life, machine: entry?.name ?? origin.host.machine };
     if (origin.sandbox?.isUnplugged || !this.#connects(origin.host.machine, from.machine)) return undefined;
     const target = (entry && (hostPortOf(entry, packet) ?? entry.rules.translate(packet))) ?? packet;
-    if (typeof target === 'string') return target === 'drop' ? undefined : 'ECONNREFUSED';
+    if (typeof target === 'string') return target === 'drop' ? undefined : { code: 'ECONNREFUSED' };
     const owner = nodes.find(({ ip, podCidr }) => ip === target.ip || (podCidr && isInCidr(target.ip, podCidr)));
     if (owner !== undefined && !this.#connects(from.machine, owner.name)) return undefined;
     if (owner !== undefined && owner.ip !== target.ip) {
       const sandbox = owner.runtime.sandbox(({ ip }) => ip === target.ip);
-      if (sandbox === undefined) return 'EHOSTUNREACH';
+      if (sandbox === undefined) return { code: 'EHOSTUNREACH' };
       if (sandbox.isUnplugged) return undefined;
     }
     const address = formatHostPort(target.ip, target.port);
-    return owner === undefined || this.#network.listens(address) ? { from, address } : 'ECONNREFUSED';
+    if (owner === undefined || this.#network.listens(address)) return { from, address };
+    const what = owner.runtime.notSimulatedAt(target.ip);
+    return { code: 'ECONNREFUSED', ...(what && { note: `${what} is not simulated, so its pod listens on no port` }) };
   }
 
   #connects(one: string, other: string): boolean {
@@ -104,6 +123,6 @@ function hostPortOf({ ip: nodeIp, hostPorts }: SimulatedNode, { protocol, ip, po
 
 /** Empty for anything but a pod. */
 function filesOf({ node, sandbox }: Origin): ResolverFiles {
-  const read = (file: string) => node?.files.get(`${sandbox?.spec.pod.uid}/${file}`) ?? '';
+  const read = (file: string) => node?.runtime.files.get(`${sandbox?.spec.pod.uid}/${file}`) ?? '';
   return { etcHosts: read('etcHosts'), resolvConf: read('resolvConf') };
 }

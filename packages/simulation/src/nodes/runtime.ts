@@ -1,36 +1,29 @@
-import { WholeBody } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { formatHostPort, messageOf } from '@wherry/formats';
 import {
   type ContainerLog,
   type ContainerSpec,
+  containerNamed,
   type ExecResult,
   HollowRuntime,
+  type HollowUsage,
+  hasHollowBehaviour,
   type ImageInfo,
-  type LogLine,
   type PodIdentity,
   type RuntimeContainer,
   RuntimeError,
   type RuntimeHint,
   type SandboxSpec,
 } from '@wherry/kubelet';
-import { applets, samples } from '@wherry/presets';
-import type { HttpService } from '../network/http.ts';
+import { unknownImage } from '../containers/foresee.ts';
+import { pullFailure, sampleOf } from '../containers/images.ts';
 import type { NetworkHost } from '../network/network.ts';
 import type { World } from '../process/world.ts';
-import { Life } from '../time/life.ts';
-import { type PodResponse, type Program, type ProgramHost, programs } from './programs.ts';
-
-/** The network namespace of a pod. */
-export interface Sandbox {
-  readonly spec: SandboxSpec;
-  readonly ip: string;
-  isReady: boolean;
-  /** It loses all packets. */
-  isUnplugged: boolean;
-  /** How many requests its programs have got, other than health checks. */
-  requests: number;
-}
+import { resolvePath } from '../sh/files.ts';
+import { NotSimulated } from '../sh/process.ts';
+import type { Life } from '../time/life.ts';
+import { ContainerRun, KILLED } from './container-run.ts';
+import { NODE_CPU_MILLIS, type PodNetwork, type Sandbox } from './sandbox.ts';
+import { NodeDisk } from './volumes.ts';
 
 export interface NodeRuntimeOptions {
   readonly world: World;
@@ -38,8 +31,7 @@ export interface NodeRuntimeOptions {
   readonly nodeIp: string;
   /** Its timers end when the node loses power. */
   readonly clock: Clock;
-  /** Sends a request of a program. */
-  readonly get: (sandbox: Sandbox, host: NetworkHost, url: string, timeoutMs: number) => Promise<PodResponse>;
+  readonly network: (sandbox: Sandbox, host: NetworkHost) => PodNetwork;
   /**
    * Called when a container starts.
    * @returns what to call when it ends
@@ -48,26 +40,26 @@ export interface NodeRuntimeOptions {
 }
 
 interface Container {
-  readonly spec: ContainerSpec;
-  /** Undefined if it behaves as on a hollow node. */
-  readonly program: Program | undefined;
-  readonly args: readonly string[];
-  readonly log: { lines: LogLine[]; dropped: number };
+  readonly run: ContainerRun;
+  readonly terminationPath: string;
+  /** What was said of it in an event. */
+  readonly reported: Set<string>;
   /** Set while it runs. */
-  process?: { readonly life: Life; onTerm: () => void; readonly onExit: (() => void)[] } | undefined;
+  onExit?: (() => void)[] | undefined;
 }
 
 /** About the time that Node.js takes to start. */
 const PROGRAM_START_MS = 50;
-/** At this many lines, the older half of a container's log is dropped. */
-const LOG_LINES_MAX = 20_000;
-const KILLED = 137;
+const EXEC_OUTPUT_CHARACTERS_MAX = 16 << 10;
+const REPORTS_MAX = 10;
 
-const sampleOf = (image: string) =>
-  samples.find(({ name, version }) => image.replace(/^docker\.io\//, '') === `wherry/${name}:${version}`);
-
-/** A hollow runtime that outlives its kubelet, and in which the sample images run their programs. */
+/** A hollow runtime that outlives its kubelet, and whose containers run the programs that the simulation has. */
 export class NodeRuntime extends HollowRuntime {
+  /** The kubelet's files, by path. */
+  readonly files = new Map<string, string>();
+  readonly volumes = new NodeDisk();
+  /** Records an event. The latest kubelet sets it. */
+  onNotSimulated: ((spec: ContainerSpec, message: string) => void) | undefined;
   readonly #options: NodeRuntimeOptions;
   readonly #sandboxes = new Map<string, Sandbox>();
   readonly #containers = new Map<string, Container>();
@@ -75,9 +67,7 @@ export class NodeRuntime extends HollowRuntime {
   #onHint: ((hint: RuntimeHint) => void) | undefined;
 
   constructor(options: NodeRuntimeOptions) {
-    // No registry has the sample images, so a tag that the node lacks cannot be pulled.
-    const missingImages = { has: (image: string) => /^(docker\.io\/)?wherry\//.test(image) };
-    super({ clock: options.clock, random: options.world.random, missingImages });
+    super({ clock: options.clock, random: options.world.random, pullFailure });
     this.#options = options;
     void super.watch((hint) => this.#onHint?.(hint), new AbortController().signal);
   }
@@ -92,22 +82,40 @@ export class NodeRuntime extends HollowRuntime {
     return [...this.#sandboxes.values()].find((sandbox) => sandbox.isReady && isWanted(sandbox));
   }
 
+  /** The containers of a pod that run. */
+  runsOf(podUid: string): readonly ContainerRun[] {
+    return [...this.#containers.values()].flatMap(({ run, onExit }) =>
+      onExit && run.spec.pod.uid === podUid ? run : [],
+    );
+  }
+
   /** The processes of a pod's running containers. */
   livesOf(podUid: string): readonly Life[] {
-    return [...this.#containers.values()].flatMap(
-      ({ spec, process }) => (spec.pod.uid === podUid && process?.life) || [],
+    return this.runsOf(podUid).map(({ life }) => life);
+  }
+
+  /** Each pod with a container of which something is not simulated, and what was said of that. */
+  get notes(): readonly { readonly pod: PodIdentity; readonly text: string }[] {
+    return [...this.#containers.values()].flatMap(({ run, reported }) =>
+      [...reported].map((message) => ({ pod: run.spec.pod, text: sentence(message) })),
     );
   }
 
   /** Whether the container runs a program, which probes and hooks can reach. */
   hasProgram(id: string): boolean {
-    return this.#containers.get(id)?.program !== undefined;
+    const run = this.#containers.get(id)?.run;
+    return run !== undefined && run.notSimulated === undefined;
   }
 
-  hasProgramAt(ip: string): boolean {
-    return [...this.#containers.values()].some(
-      ({ spec, program }) => program && this.#sandboxes.get(spec.sandboxId)?.ip === ip,
-    );
+  /** What is not simulated of the containers that run at an address; undefined if all of them are. */
+  notSimulatedAt(ip: string): string | undefined {
+    const uid = this.sandbox((sandbox) => sandbox.ip === ip)?.spec.pod.uid ?? '';
+    return this.runsOf(uid).find(({ notSimulated }) => notSimulated !== undefined)?.notSimulated;
+  }
+
+  terminationMessage(id: string): string | undefined {
+    const container = this.#containers.get(id);
+    return container?.run.read(container.terminationPath);
   }
 
   killAll(): void {
@@ -150,82 +158,75 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override async createContainer(spec: ContainerSpec): Promise<string> {
+    const sandbox = this.#sandboxes.get(spec.sandboxId);
+    if (sandbox === undefined) throw new RuntimeError('refused', `No such container: ${spec.sandboxId}`);
     const id = await super.createContainer(spec);
-    const sample = sampleOf(spec.image);
-    const words = [...(spec.command ?? ['node', sample?.program ?? '']), ...(spec.args ?? [])];
-    const [name = '', ...args] = /^(\/bin\/)?node$/.test(words[0] ?? '') ? words.slice(1) : words;
-    const file = name.replace(/^\/(bin|app)\//, '');
-    const isThere = sample !== undefined && (file === sample.program || applets.includes(file));
-    this.#containers.set(id, {
+    const { world, node, network } = this.#options;
+    const { terminationMessagePath = '/dev/termination-log' } = containerNamed(this.specOf(spec.pod), spec.name) ?? {};
+    const terminationPath = resolvePath('/', terminationMessagePath);
+    const run = new ContainerRun({
+      world,
+      node,
       spec,
-      program: isThere ? programs.get(file) : undefined,
-      args,
-      log: { lines: [], dropped: 0 },
+      sandbox,
+      mounts: this.volumes.mounted(spec),
+      kubeletFiles: {
+        '/etc/hostname': `${sandbox.spec.hostname}\n`,
+        '/etc/hosts': this.files.get(`${spec.pod.uid}/etcHosts`) ?? '',
+        '/etc/resolv.conf': this.files.get(`${spec.pod.uid}/resolvConf`) ?? '',
+        [terminationPath]: '',
+      },
+      network: (host) => network(sandbox, host),
+      exit: (...end) => this.exit(id, ...end),
+      onNotSimulated: (what, isFatal) => this.#cannotGoOn(id, what, isFatal),
     });
+    this.#containers.set(id, { run, terminationPath, reported: new Set() });
     return id;
   }
 
   override async startContainer(id: string): Promise<void> {
-    const container = this.#containers.get(id);
-    if (container === undefined) throw new RuntimeError('not-found', `No such container: ${id}`);
-    const { spec, program } = container;
-    const missing = missingExecutable(spec.image, spec.command);
-    if (missing !== undefined) {
-      const message = `failed to create shim task: OCI runtime create failed: runc create failed: ${missing}`;
+    const container = this.#container(id);
+    const { run } = container;
+    const { spec, life } = run;
+    // The annotations of a hollow node say how the container behaves, in place of its image.
+    if (sampleOf(spec.image) === undefined && hasHollowBehaviour(this.specOf(spec.pod) ?? {}, spec.name))
+      run.notSimulated = `${unknownImage(spec.image)} of a pod with the annotations of a hollow node`;
+    const problem = run.notSimulated === undefined ? run.checkStart() : undefined;
+    if (problem !== undefined) {
+      const message = `failed to create shim task: OCI runtime create failed: runc create failed: ${problem}`;
       this.exit(id, 128, 'StartError', message);
       throw new RuntimeError('start', message);
     }
     await super.startContainer(id);
-    const { world, onRun } = this.#options;
-    const life = new Life(world.timeline);
-    container.process = { life, onTerm: () => this.exit(id, 143), onExit: [onRun(id, spec)] };
+    container.onExit = [this.#options.onRun(id, spec)];
     const { memoryBytes } = spec.cgroup;
     const isOverLimit = memoryBytes > 0 && (this.usage(id)?.memory.usageBytes ?? 0) > memoryBytes;
     if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED, 'OOMKilled'));
-    else if (program !== undefined) life.setTimer(PROGRAM_START_MS, () => this.#run(id, container, program));
+    else if (run.notSimulated === undefined) life.setTimer(PROGRAM_START_MS, () => run.start());
+    if (run.notSimulated !== undefined) this.#report(container, standIn(run.notSimulated));
   }
 
-  #run(id: string, { spec, args, log, process }: Container, program: Program): void {
-    const { world, node, get } = this.#options;
-    const sandbox = this.#sandboxes.get(spec.sandboxId);
-    if (sandbox === undefined || process === undefined) return;
-    const host = { life: process.life, machine: node };
-    const write = (text: string): void => {
-      if (log.lines.push({ atMs: world.clock.now(), text }) < LOG_LINES_MAX) return;
-      log.dropped += log.lines.splice(0, LOG_LINES_MAX / 2).length;
-    };
-    const listen = (port: number, answer: Parameters<ProgramHost['listen']>[1]) => {
-      const address = formatHostPort(sandbox.ip, port);
-      if (!Number.isInteger(port) || port < 0 || port > 65_535)
-        throw new Error(`options.port should be >= 0 and < 65536`);
-      if (world.network.listens(address)) throw new Error(`listen EADDRINUSE: address already in use :::${port}`);
-      const service: HttpService = async ({ path, body: sent = '' }) => {
-        if (path !== '/healthz') sandbox.requests++;
-        const { status, body, contentType } = await answer(new URL(path, 'http://pod'), Buffer.from(sent).toString());
-        return {
-          status,
-          headers: { 'content-type': contentType ?? 'text/plain; charset=utf-8' },
-          body: new WholeBody(Buffer.from(body)),
-        };
-      };
-      return world.network.listen(host, address, service);
-    };
-    try {
-      process.onTerm = program({
-        clock: process.life,
-        args,
-        environment: new Map([['VERSION', sampleOf(spec.image)?.version ?? ''], ...spec.environment]),
-        hostname: sandbox.spec.hostNetwork ? node : sandbox.spec.hostname,
-        ip: sandbox.ip,
-        log: write,
-        listen,
-        get: (url, timeoutMs) => get(sandbox, host, url, timeoutMs),
-        exit: (code) => this.exit(id, code),
-      });
-    } catch (error) {
-      write(`Error: ${messageOf(error)}`);
-      this.exit(id, 1);
-    }
+  #container(id: string): Container {
+    const container = this.#containers.get(id);
+    if (container === undefined) throw new RuntimeError('not-found', `No such container: ${id}`);
+    return container;
+  }
+
+  #cannotGoOn(id: string, what: string, isFatal: boolean): void {
+    const container = this.#container(id);
+    this.#report(container, isFatal ? standIn(what) : `${what} is not simulated, so a job in the background has ended`);
+    if (!isFatal) return;
+    container.run.notSimulated = what;
+    const { pod, container: state } = this.find(id);
+    this.scheduleExit(pod.identity, state);
+  }
+
+  /** Says it once for each run, in the log and in an event. */
+  #report({ run, reported }: Container, message: string): void {
+    if (reported.has(message) || reported.size >= REPORTS_MAX) return;
+    reported.add(message);
+    run.write(`simulation: ${message}\n`);
+    this.onNotSimulated?.(run.spec, sentence(message));
   }
 
   protected override scheduleExit(pod: PodIdentity, container: RuntimeContainer): void {
@@ -233,51 +234,82 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override async stopContainer(id: string, graceMs: number): Promise<void> {
-    const process = this.#containers.get(id)?.process;
-    if (process === undefined || !this.hasProgram(id)) return super.stopContainer(id, graceMs);
+    const { run, onExit } = this.#containers.get(id) ?? {};
+    if (run === undefined || onExit === undefined || !this.hasProgram(id)) return super.stopContainer(id, graceMs);
     const kill = this.#options.clock.setTimer(graceMs, () => this.exit(id, KILLED));
-    const exited = new Promise<void>((resolve) => process.onExit.push(() => kill.cancel(), resolve));
-    if (graceMs > 0) process.life.happen(() => process.onTerm());
+    const exited = new Promise<void>((resolve) => onExit.push(() => kill.cancel(), resolve));
+    if (graceMs > 0) run.stop();
     await exited;
   }
 
   override exit(id: string, ...end: [exitCode: number, reason?: string, message?: string]): void {
     const container = this.#containers.get(id);
-    const process = container?.process;
-    if (container !== undefined && process !== undefined) {
-      container.process = undefined;
-      process.life.end();
-      this.#options.world.network.ended(process.life);
-      for (const notify of process.onExit) notify();
+    const onExit = container?.onExit;
+    if (container !== undefined && onExit !== undefined) {
+      container.onExit = undefined;
+      container.run.end(end[0]);
+      for (const notify of onExit) notify();
     }
     super.exit(id, ...end);
   }
 
   override remove(id: string): Promise<void> {
-    if (this.#containers.get(id)?.process !== undefined) this.exit(id, KILLED);
+    if (this.#containers.get(id)?.onExit !== undefined) this.exit(id, KILLED);
     this.#containers.delete(id);
     this.#sandboxes.delete(id);
     return super.remove(id);
   }
 
-  /** A command that the image has succeeds, and does nothing. */
-  override async exec(id: string, command?: readonly string[]): Promise<ExecResult> {
-    const missing = missingExecutable(this.#containers.get(id)?.spec.image ?? '', command);
-    if (missing !== undefined) throw new RuntimeError('start', `OCI runtime exec failed: exec failed: ${missing}`);
-    return super.exec(id);
+  /** A probe or a hook. One that is not simulated succeeds. */
+  override async exec(id: string, command: readonly string[] = [], timeoutMs = Infinity): Promise<ExecResult> {
+    if (!this.hasProgram(id)) return super.exec(id);
+    const container = this.#container(id);
+    if (container.onExit === undefined) throw new RuntimeError('refused', `container ${id} is not running`);
+    const timeout = new AbortController();
+    const timer = Number.isFinite(timeoutMs)
+      ? this.#options.clock.setTimer(timeoutMs, () => timeout.abort())
+      : undefined;
+    let output = '';
+    const write = (text: string): void => {
+      output = (output + text).slice(0, EXEC_OUTPUT_CHARACTERS_MAX);
+    };
+    try {
+      const result = await container.run.exec(command, {
+        stdin: undefined,
+        stdout: write,
+        stderr: write,
+        signal: timeout.signal,
+      });
+      if (timeout.signal.aborted) throw new RuntimeError('timeout', `the command did not end within ${timeoutMs} ms`);
+      if (typeof result === 'string') throw new RuntimeError('start', result);
+      return { exitCode: result, output };
+    } catch (error) {
+      if (!(error instanceof NotSimulated)) throw error;
+      this.#report(
+        container,
+        `${error.message} is not simulated, so the probe or hook that needs it counts as a success`,
+      );
+      return { exitCode: 0, output: '' };
+    } finally {
+      timer?.cancel();
+    }
   }
 
   protected override logOf(pod: PodIdentity, container: RuntimeContainer): ContainerLog {
-    const own = this.#containers.get(container.id);
-    if (container.reason === 'StartError') return { lines: [], dropped: 0 };
-    return own?.program === undefined ? super.logOf(pod, container) : own.log;
+    return this.#containers.get(container.id)?.run.log ?? super.logOf(pod, container);
+  }
+
+  protected override usageOf(pod: PodIdentity, container: RuntimeContainer): HollowUsage {
+    const { usage, spec } = this.#containers.get(container.id)?.run ?? {};
+    if (usage === undefined) return super.usageOf(pod, container);
+    // The quota is for a period of 100 ms.
+    const quotaMicros = (container.cgroup ?? spec?.cgroup)?.cpuQuotaMicros ?? 0;
+    return { ...usage, cpuMillis: Math.min(usage.cpuMillis, quotaMicros > 0 ? quotaMicros / 100 : NODE_CPU_MILLIS) };
   }
 }
 
-/** runc's words, if it is a sample image and lacks the command. */
-function missingExecutable(image: string, [file]: readonly string[] = []): string | undefined {
-  if (file === undefined || sampleOf(image) === undefined) return undefined;
-  if (['node', 'busybox', ...applets].includes(file.replace(/^\/bin\//, ''))) return undefined;
-  const why = file.includes('/') ? `stat ${file}: no such file or directory` : 'executable file not found in $PATH';
-  return `unable to start container process: exec: ${JSON.stringify(file)}: ${why}: unknown`;
-}
+const sentence = (message: string): string => `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;
+
+/** What a container does in place of something that the simulation lacks. */
+export const standIn = (what: string): string =>
+  `${what} is not simulated, so the container only pretends to run: it passes its probes, listens on no port, and never fails`;

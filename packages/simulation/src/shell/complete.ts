@@ -2,9 +2,9 @@ import { resourceTable } from '@wherry/api';
 import { describeCommands } from '@wherry/kubectl/portable';
 import { faultNames } from '@wherry/lab';
 import { realCommands } from '../commands/names.ts';
-import { commandTree } from './builtins.ts';
-import { filterNames } from './filters.ts';
-import { PROGRAM_NAMES } from './parse-line.ts';
+import { filters } from '../sh/filters.ts';
+import { commandTree, PROGRAM_NAMES } from './command-tree.ts';
+import { EDITORS } from './programs.ts';
 
 /** What the caller knows of the cluster without asking it. */
 export interface KnownNames {
@@ -29,22 +29,25 @@ interface Typed {
 }
 
 const FILE_FLAGS = ['-f', '--filename', '--from-file', '--from-env-file', '--patch-file'];
+const FILE_PROGRAMS = ['cat', 'rm', ...EDITORS];
 const OUTPUTS = ['wide', 'yaml', 'json', 'name', 'jsonpath=', 'custom-columns='];
 
 export function completeLine(line: string, known: KnownNames): readonly string[] {
   const [, operator, command = ''] = /(?:^|([|;&\n]))([^|;&\n]*)$/.exec(line) ?? [];
   const words = command.trimStart().split(/\s+/);
   const current = words.pop() ?? '';
-  const programs = words.length === 0 ? ['kubectl', 'wherry'] : [];
+  const programs = words.length === 0 ? ['kubectl', 'wherry', 'curl', 'sleep', 'echo', 'cat'] : [];
   const all =
     operator === '|' && words.length === 0
-      ? [...filterNames, ...programs]
+      ? [...Object.keys(filters), ...programs]
       : [...programs, ...candidates(words.slice(PROGRAM_NAMES.includes(words[0] ?? '') ? 1 : 0), current, known)];
   return [...new Set(all)].filter((word) => word.startsWith(current)).sort();
 }
 
 function candidates(words: readonly string[], current: string, known: KnownNames): readonly string[] {
   const infos = new Map(describeCommands(commandTree(), '').map((info) => [info.path, info]));
+  if (FILE_PROGRAMS.includes(words[0] ?? '') || /^>>?$/.test(words.at(-1) ?? '')) return known.files;
+  if (words[0] === 'curl') return known.names(words.at(-1) === '--from' ? 'pods' : 'services', 'default');
   const args: string[] = [];
   let [path, namespace] = ['', 'default'];
   /** The flag whose value comes next. */
@@ -74,10 +77,9 @@ function candidates(words: readonly string[], current: string, known: KnownNames
 
 const isNamespaceFlag = (flag: string): boolean => flag === '-n' || flag === '--namespace';
 
-function flagValues(flag: string, { path, namespace }: Typed, known: KnownNames): readonly string[] {
+function flagValues(flag: string, { path }: Typed, known: KnownNames): readonly string[] {
   if (isNamespaceFlag(flag)) return known.names('namespaces', '');
   if (FILE_FLAGS.includes(flag)) return known.files;
-  if (flag === '--from' && path === 'curl') return known.names('pods', namespace);
   if (flag === '--dry-run') return ['client', 'server', 'none'];
   if (flag !== '-o' && flag !== '--output') return [];
   return /^(why|status|store)\b/.test(path) ? ['json'] : OUTPUTS;
@@ -107,15 +109,13 @@ const types = (current: string): readonly string[] =>
 
 function otherArguments(typed: Typed, known: KnownNames): readonly string[] {
   const { path, args, namespace, current } = typed;
-  if (path === 'cat') return known.files;
   if (['cordon', 'uncordon', 'drain'].includes(path)) return known.names('nodes', '');
   if (path === 'fault add') return args.length === 0 ? Object.keys(faultNames) : faultTargets(current, known);
   if (args.length > 0) return [];
-  if (path === 'logs' || path === 'top pod')
+  if (['logs', 'exec', 'attach', 'top pod'].includes(path))
     return current.includes('/') ? objects(typed, known) : known.names('pods', namespace);
   if (path === 'top node') return known.names('nodes', '');
   if (path === 'explain') return types(current);
-  if (path === 'curl') return known.names('services', namespace);
   if (/^store (move-leader|member (remove|promote))$/.test(path))
     return known.daemons.filter((name) => name.startsWith('store-'));
   return /^daemon (?!list)/.test(path) ? known.daemons : [];

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { SimulatedCluster } from '../cluster/cluster.ts';
 import { realCommands } from '../commands/names.ts';
-import { commandTree } from './builtins.ts';
+import { commandTree } from './command-tree.ts';
 import { completeLine, onlyReads, runCommand, runLine } from './index.ts';
 import { INSTALL_COMMAND } from './run-line.ts';
 
@@ -112,6 +112,13 @@ describe('runLine', () => {
     ["cat lines | grep -vcE 'a|c'", '4\n'],
     ['cat lines | tail -2; cat lines | tail -n +6', 'e\nb+\nb+\n'],
     ['get pod missing -o name --ignore-not-found; echo \x1b[2J', '^[[2J\n'],
+    ['export N=$(get pod web -o name)', ''],
+    ['for i in {1..2}; do echo $i $N; done > out; cat out', '1 pod/web\n2 pod/web\n'],
+    [
+      'apply --dry-run=client -o name -f - <<EOF\napiVersion: v1\nkind: Namespace\nmetadata: {name: a}\nEOF',
+      'namespace/a\n',
+    ],
+    ['exec web -- printenv HOSTNAME', 'web\n'],
     ['curl web:8080/healthz && curl -n kube-system web.default:8080/healthz', 'ok\nok\n'],
   ])('runs %s', async (line, output) => expect(await type(line)).toEqual({ code: 0, output }));
 
@@ -123,11 +130,14 @@ describe('runLine', () => {
     ['apply -f -', 1, /nothing is piped/],
     ['delete pod web -i', 1, /no answer can be typed/],
     ['label pod web a=b -o go-template={{.kind}}', 1, /^error: Go templates need kubectl/],
-    ['-n default exec web -- ls', 1, /no process to run a command in\n.*\n.*npm install/],
-    ['run -it shell --image busybox', 1, /no process to attach to\n.*\n.*npm install/],
+    ['-n default exec web -- ps', 1, /the program "ps" is not simulated\n.*\n.*npm install/],
+    ['port-forward web 8080', 1, /its curl reaches.*\n.*\n.*npm install/],
     ['fault add kill docker', 1, /no Docker engine\n.*\n.*npm install/],
-    ['kubectl edit pod web', 2, /the page's editor/],
-    ['echo first; get pods | sort', 2, /^wherry: Cannot pipe into "sort"/],
+    ['kubectl edit pod web', 1, /Only the playground has an editor/],
+    ['echo first; get pods |', 2, /^sh: a command is missing at the end\n$/],
+    ['get pods | jq', 2, /jsonpath/],
+    ['echo a > /tmp/a', 1, /the editor has no folders/],
+    ['echo a &', 2, /a job in the background is not simulated/],
     ['kubectl gte pods', 1, /did you mean "get"/],
     ['curl -n kube-system web:8080', 6, /Could not resolve host: web/],
     ['curl web:81', 7, /Connection refused/],
@@ -219,4 +229,5 @@ it.each([
   ['rollout undo deploy/web', false],
   ['fault clear --all', false],
   ['lab run leader', false],
+  ['echo $(delete pod web)', false],
 ])('onlyReads("%s") is %s', (line, expected) => expect(onlyReads(line)).toBe(expected));

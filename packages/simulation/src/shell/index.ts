@@ -1,5 +1,5 @@
 // All that is loaded with the first command.
 export { runCommand } from '../commands/run-command.ts';
 export { completeLine, type KnownNames } from './complete.ts';
-export { changesOf, onlyReads } from './only-reads.ts';
+export { onlyReads } from './only-reads.ts';
 export { runLine } from './run-line.ts';

@@ -1,36 +1,31 @@
-import { Failure } from '@wherry/kubectl/failure';
 import { normalizeArguments } from '@wherry/kubectl/portable';
 import { commandNames } from '../commands/names.ts';
-import { builtins, commandTree } from './builtins.ts';
-import { filterNames } from './filters.ts';
-import { argumentsOf, type Pipeline, parseLine } from './parse-line.ts';
+import { parse } from '../sh/parse.ts';
+import { commandsOf, SyntaxProblem, textOf } from '../sh/syntax.ts';
+import { argumentsOf, commandTree } from './command-tree.ts';
+import { programNames } from './programs.ts';
 
 const reading: readonly string[] = [
   ...'get describe explain diff logs wait events why top api-resources api-versions cluster-info version'.split(' '),
   ...['status', 'auth can-i', 'auth whoami', 'rollout status', 'rollout history', 'apply view-last-applied'],
   ...['daemon list', 'daemon logs', 'fault list', 'fault kinds'],
   ...['store status', 'store hashkv', 'store member list', 'store alarm list', 'store snapshot status'],
-  ...['--help', '-h', ...Object.keys(builtins), ...filterNames],
+  ...['--help', '-h', 'export', 'unset', ...programNames],
 ];
 
 export function onlyReads(line: string): boolean {
   try {
-    return parseLine(line).flat(2).every(isReading);
+    return [...commandsOf(parse(line))].every(
+      (command) => command.kind !== 'simple' || isReading(command.words.map(textOf)),
+    );
   } catch (error) {
-    // The line, or a command in it, is refused. What comes before that command may still run.
-    if (error instanceof Failure) return !/[;&|\n]/.test(line);
+    // The shell refuses the whole line.
+    if (error instanceof SyntaxProblem) return true;
     throw error;
   }
 }
 
-/** @throws Failure for a line that the shell refuses */
-export const changesOf = (line: string): readonly Pipeline[] =>
-  parseLine(line)
-    .flat()
-    .filter((pipeline) => !pipeline.every(isReading))
-    .map((pipeline) => pipeline.map(argumentsOf));
-
-function isReading(words: readonly string[]): boolean {
+export function isReading(words: readonly string[]): boolean {
   const args = normalizeArguments(argumentsOf(words), commandTree());
   if (reading.some((path) => path.split(' ').every((name, index) => args[index] === name))) return true;
   if (!commandNames.includes(args[0] ?? '')) return false;

@@ -1,15 +1,33 @@
 import { ownValue } from '@wherry/formats';
-import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
+import { describeError, Exit } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/portable';
-import { CommanderError } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
-import type { Write } from '../commands/program.ts';
-import { checkLength, INTERRUPTED, streamCommand } from '../commands/run-command.ts';
+import type { Editor } from '../commands/interaction.ts';
+import { INTERRUPTED, streamCommand } from '../commands/run-command.ts';
 import type { Definition } from '../commands/site.ts';
 import { textFiles } from '../commands/text-files.ts';
-import { builtins } from './builtins.ts';
-import { type Filter, filterNames, openFilter } from './filters.ts';
-import { argumentsOf, type Pipeline, parseLine } from './parse-line.ts';
+import { resolvePath } from '../sh/files.ts';
+import { parse } from '../sh/parse.ts';
+import {
+  type Keyboard,
+  NotSimulated,
+  Pace,
+  type Process,
+  type Program,
+  ProgramError,
+  readAll,
+  type System,
+  unlessKilled,
+} from '../sh/process.ts';
+import { openForWriting } from '../sh/redirect.ts';
+import { Shell } from '../sh/shell.ts';
+import { Jump, ShellState } from '../sh/state.ts';
+import { SyntaxProblem } from '../sh/syntax.ts';
+import { argumentsOf } from './command-tree.ts';
+import { EditorFiles } from './editor-files.ts';
+import { notesOn } from './notes.ts';
+import { isReading } from './only-reads.ts';
+import { EDITORS, terminalPrograms } from './programs.ts';
 
 export interface LineOptions {
   /** All that `-f` and similar flags can read, by name. */
@@ -22,6 +40,23 @@ export interface LineOptions {
   readonly columns?: number;
   /** More commands. `run` gets the words after the name, `--help` too, and may wait only for the timeline. */
   readonly commands?: Readonly<Record<string, CallerCommand>>;
+  readonly keyboard?: Keyboard;
+  /** Shows a text in an editor, and resolves to what the user makes of it. */
+  readonly edit?: Editor['edit'];
+  /** Called at the end for each file that the line has written; without a text if it has removed it. */
+  readonly onFile?: (name: string, text: string | undefined) => void;
+  /**
+   * Called before each command that may change the cluster.
+   * @returns a function that is called if the command succeeds
+   */
+  readonly onChange?: (command: ChangingCommand) => () => void;
+}
+
+export interface ChangingCommand {
+  /** Those of `wherry`. */
+  readonly args: readonly string[];
+  /** The files that it can read. Its standard input is `-`. */
+  readonly files: Readonly<Record<string, string>>;
 }
 
 interface CallerCommand {
@@ -32,121 +67,152 @@ interface CallerCommand {
 export const INSTALL_COMMAND = 'npm pack && npm install -g ./wherry-0.2.0.tgz';
 const REAL_HINT = `\nFor a real cluster, run this in a clone of Wherry, with Node.js and Docker:\n  ${INSTALL_COMMAND} && wherry up`;
 const EPILOGUE = `
-A command may begin with kubectl, k or wherry. Join commands with && or ;
-and pipe into grep, head, tail, wc -l or apply -f -.`;
+A command may begin with kubectl, k or wherry. The shell has pipes, variables,
+loops, $(…), > file and <<EOF, and these programs: curl, sleep, echo, cat, ls,
+rm, vi, grep, head, tail, wc, sort, uniq, cut, tr, base64, seq and a few more.`;
 const SYNTAX_ERROR = 2;
 
-const NO_LOOPS = 'This shell has no loops and no conditions: join commands with "&&" or ";"';
-const NO_EDITOR = `Use the page's editor: copy the output of "get <type> <name> -o yaml" into it, change it, and apply it`;
+const USE_JSONPATH = 'This shell lacks it. Use -o jsonpath, -o custom-columns, grep or cut';
 
 /** Advice for the habits of a real shell. */
 const refusals: Readonly<Record<string, string>> = {
-  ...Object.fromEntries(['for', 'while', 'until', 'if', 'case'].map((name) => [name, NO_LOOPS])),
-  ...Object.fromEntries(
-    ['edit', 'vi', 'vim', 'nano'].map((name) => [name, `No editor runs in this terminal. ${NO_EDITOR}`]),
-  ),
-  ...Object.fromEntries(filterNames.map((name) => [name, `Here ${name} reads only from a pipe: get pods | ${name} …`])),
-  ls: "The page's editor has the files",
-  watch: 'There is no "watch" here: use "get <type> -w"',
+  watch: 'Use "get <type> -w", or a loop: while sleep 2; do kubectl get pods; done',
+  alias: 'This shell has no aliases, but "k" is kubectl already',
+  nslookup: 'Run it in a pod: kubectl run -it --rm test --image busybox --restart Never -- nslookup <name>',
+  wget: 'Use curl',
+  ...Object.fromEntries(['jq', 'yq', 'awk', 'sed', 'xargs'].map((name) => [name, USE_JSONPATH])),
 };
+
+/** A cluster has one terminal, whose variables outlast a line. */
+const states = new WeakMap<SimulatedCluster, ShellState>();
+
+function stateOf(cluster: SimulatedCluster): ShellState {
+  let state = states.get(cluster);
+  if (state === undefined) {
+    state = new ShellState(new Map(), '/');
+    state.dialect = 'bash';
+    // It is interactive. A link holds only the files that its lines name, so no pattern may match others.
+    state.options = new Set(['i', 'f']);
+    states.set(cluster, state);
+  }
+  return state;
+}
 
 /**
  * Runs a line of a terminal inside the simulation. It completes only while time passes, and never rejects.
  * @returns the exit code of its last command
  */
-export async function runLine(cluster: SimulatedCluster, line: string, given: LineOptions): Promise<number> {
-  const options: LineOptions = { ...given, write: (text, stream) => given.write(escapeControls(text), stream) };
+export async function runLine(cluster: SimulatedCluster, line: string, options: LineOptions): Promise<number> {
+  const { clock, timeline, random } = cluster.world;
+  const { signal, keyboard } = options;
+  const writer = (stream: 'stdout' | 'stderr') => (text: string) => {
+    if (!signal.aborted && text !== '') options.write(escapeControls(text.replaceAll('\r\n', '\n')), stream);
+  };
+  const stderr = writer('stderr');
+  const files = new EditorFiles(options.files);
+  const system: System = {
+    clock,
+    files,
+    isBusybox: false,
+    find: (name) => programOf(name, { cluster, options, files }),
+  };
+  const streams = { stdin: undefined, stdout: writer('stdout'), stderr, keyboard, signal };
+  const process: Process = {
+    ...streams,
+    system,
+    environment: new Map(),
+    directory: '/',
+    pace: new Pace(clock),
+    depth: 0,
+  };
+  const special = (name: string) => (name === 'RANDOM' ? String(Math.floor(random.next() * 32_768)) : undefined);
+  // In an event of its own, it does not matter how many microtasks an engine takes for an `import()`.
+  await new Promise<void>((resolve) => timeline.after(0, resolve));
   try {
-    const lists = parseLine(line);
-    for (const pipeline of lists.flat()) checkPipeline(pipeline);
-    let code = 0;
-    for (const list of lists) {
-      for (const pipeline of list) {
-        code = await runPipeline(cluster, pipeline, options);
-        if (options.signal.aborted) return INTERRUPTED;
-        if (code !== 0) break;
-      }
-    }
-    return code;
+    const shell = new Shell(stateOf(cluster), { special, notBuiltIn: ['set', 'wait', 'exec'] });
+    const code = await shell.run(parse(line), process);
+    return signal.aborted ? INTERRUPTED : code;
   } catch (error) {
-    if (error instanceof CommanderError) return error.exitCode;
-    options.write(`wherry: ${describeError(error)}\n`, 'stderr');
+    if (signal.aborted) return INTERRUPTED;
+    if (error instanceof Jump) return error.value;
+    const isLacking = error instanceof NotSimulated || (error instanceof SyntaxProblem && error.kind === 'unsupported');
+    stderr(isLacking ? `simulation: ${error.message} is not simulated\n` : `sh: ${describeError(error)}\n`);
     return SYNTAX_ERROR;
+  } finally {
+    for (const name of files.changed) options.onFile?.(name, files.texts.get(name));
   }
 }
 
-const isFilter = ([name = '']: readonly string[]): boolean => filterNames.includes(name);
-
-function checkPipeline([first = [], ...rest]: Pipeline): void {
-  const refusal = ownValue(refusals, argumentsOf(first)[0] ?? '');
-  if (refusal !== undefined) throw new Failure(refusal);
-  const other = rest.find((words) => !isFilter(words) && !words.some((word) => /^(-f=?|--filename=)?-$/.test(word)));
-  if (other !== undefined)
-    throw new Failure(`Cannot pipe into "${other[0]}": only into grep, head, tail, wc -l, and commands with "-f -"`);
+interface Terminal {
+  readonly cluster: SimulatedCluster;
+  readonly options: LineOptions;
+  readonly files: EditorFiles;
 }
 
-/** Filters get each line at once. A command that reads standard input starts when the one before it has ended. */
-async function runPipeline(
-  cluster: SimulatedCluster,
-  pipeline: Pipeline,
-  options: LineOptions,
-  stdin?: string,
+/** Any other name is taken for a command of `wherry`. */
+function programOf(name: string, terminal: Terminal): Program {
+  const programs = terminalPrograms(terminal.cluster);
+  const refusal = ownValue(refusals, name);
+  if (EDITORS.includes(name)) return (args, process) => editFile(args, process, terminal);
+  return (
+    ownValue(programs, name) ??
+    ((args, process) => {
+      if (refusal !== undefined) throw new ProgramError(refusal, SYNTAX_ERROR);
+      const [first = '', ...rest] = argumentsOf([name, ...args]);
+      // `help` or the name of `wherry` may come before these.
+      const own = ['curl', 'sleep', 'echo', 'cat'].includes(first) ? programs[first] : undefined;
+      return own === undefined ? runWherry([first, ...rest], process, terminal) : own(rest, process);
+    })
+  );
+}
+
+async function editFile([name]: readonly string[], process: Process, { options, files }: Terminal): Promise<number> {
+  if (name === undefined || options.edit === undefined)
+    throw new ProgramError("name a file, to open it in the playground's editor");
+  const before = files.texts.get(resolvePath('/', name).slice(1)) ?? '';
+  // A name that cannot be written is refused before anything is typed.
+  openForWriting(process, name, true);
+  const after = await unlessKilled(options.edit(name, before), process.signal);
+  openForWriting(process, name, false)(after);
+  return 0;
+}
+
+async function runWherry(
+  args: readonly string[],
+  process: Process,
+  { cluster, options, files }: Terminal,
 ): Promise<number> {
-  const next = pipeline.findIndex((words, index) => index > 0 && !isFilter(words));
-  const [words = [], ...filterWords] = next === -1 ? pipeline : pipeline.slice(0, next);
-  let piped = '';
-  const write = (text: string): void => {
-    checkLength(piped);
-    if (next === -1) options.write(text, 'stdout');
-    else piped += text;
-  };
-  const closed = new AbortController();
-  const filtered = filterChain(filterWords, options, write, () => closed.abort());
-  const stdout = filterWords.length === 0 ? write : filtered.write;
-  const more = Object.entries(options.commands ?? {}).map(([name, command]) => [
-    name,
-    callerCommand(name, command, words),
-  ]);
-  const code = await streamCommand(cluster, argumentsOf(words), {
-    files: textFiles(options.files, stdin),
-    signal: AbortSignal.any([options.signal, closed.signal]),
-    write: (text, stream) => (stream === 'stdout' ? stdout(text) : options.write(text, stream)),
+  const { stdout, stderr, keyboard, signal } = process;
+  // A command holds virtual time while it reads, so its input must be complete before it starts.
+  const readsAll = process.stdin !== undefined && args.some((word) => /^(-f=?|--filename=)?-$/.test(word));
+  const stdin = readsAll ? await readAll(process.stdin) : undefined;
+  const texts = Object.fromEntries(files.texts);
+  const onSuccess = isReading(args) ? undefined : options.onChange?.({ args, files: { ...texts, '-': stdin ?? '' } });
+  const notes = new Set<string>();
+  const { edit, commands = {} } = options;
+  const keep = (name: string, text: string): void => options.onFile?.(name, text);
+  const code = await streamCommand(cluster, args, {
+    files: textFiles(texts, stdin),
+    user: { stdin: process.stdin, keyboard, editor: edit && { edit, keep } },
+    signal,
+    write: (text, stream) => (stream === 'stdout' ? stdout(text) : stderr(text)),
+    onResponse(request, response) {
+      for (const note of notesOn(request, response, cluster.settings.nodes > 0)) notes.add(note);
+    },
     columns: options.columns,
-    more: { ...builtins, ...Object.fromEntries(more) },
+    more: Object.fromEntries(
+      Object.entries(commands).map(([name, command]) => [name, callerCommand(name, command, args)]),
+    ),
     realHint: REAL_HINT,
     epilogue: EPILOGUE,
   });
-  if (options.signal.aborted) return INTERRUPTED;
-  const last = filtered.end() ?? code;
-  return next === -1 ? last : runPipeline(cluster, pipeline.slice(next), options, piped);
+  signal.throwIfAborted();
+  for (const note of notes) stderr(`${note}\n`);
+  if (code === 0) onSuccess?.();
+  return code;
 }
 
-/** @param close called when a filter wants no more lines, as SIGPIPE tells a process */
-function filterChain(pipeline: Pipeline, output: { write: Write }, write: (text: string) => void, close: () => void) {
-  const filters: Filter[] = [];
-  const feed = (index: number, line: string): void => {
-    const filter = filters[index];
-    if (filter === undefined) write(`${line}\n`);
-    else if (!filter.line(line)) close();
-  };
-  filters.push(...pipeline.flatMap((words, index) => openFilter(words, output, (line) => feed(index + 1, line)) ?? []));
-  let partial = '';
-  return {
-    write(text: string): void {
-      checkLength(partial);
-      const lines = (partial + text).split('\n');
-      partial = lines.pop() ?? '';
-      for (const line of lines) feed(0, line);
-    },
-    /** @returns the exit code of the last filter */
-    end(): number | undefined {
-      if (partial !== '') filters[0]?.line(partial, true);
-      return filters.map((filter) => filter.end()).at(-1);
-    },
-  };
-}
-
-function callerCommand(name: string, { summary, run }: CallerCommand, words: readonly string[]): Definition {
+function callerCommand(name: string, { summary, run }: CallerCommand, args: readonly string[]): Definition {
   return (parent, { terminal, signal }) =>
     parent
       .command(`${name} [words...]`)
@@ -154,7 +220,6 @@ function callerCommand(name: string, { summary, run }: CallerCommand, words: rea
       .helpOption(false)
       .allowUnknownOption()
       .action(async () => {
-        const args = argumentsOf(words);
         const code = await run(args.slice(args.indexOf(name) + 1), (text) => void terminal.write(text), signal);
         if (code !== 0) throw new Exit(code);
       });

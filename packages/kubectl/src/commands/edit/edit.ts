@@ -1,10 +1,6 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { ApiObject } from '@wherry/api';
-import { decodeText, readYaml, withoutManagedFields, yamlProblem } from '@wherry/client';
+import { readYaml, withoutManagedFields, yamlProblem } from '@wherry/client';
 import { goJson, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
@@ -43,17 +39,15 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
       withoutUndefined({ namespace: target.namespace, subresource: flags.subresource }),
     ),
   );
-  const folder = mkdtempSync(join(tmpdir(), 'wherry-edit-'));
-  const file = join(folder, `${target.name}.${flags.output}`);
+  const file = await session.machine.openEditedFile(session, `${target.name}.${flags.output}`);
   const firstText = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
   let text = firstText;
   let reason = '';
   let keepsFile = false;
   try {
     for (;;) {
-      writeFileSync(file, flags.output === 'json' && reason === '' ? text : HEADER + reason + text, { mode: 0o600 });
-      runEditor(session, file);
-      const edited = withoutComments(decodeText(readFileSync(file)));
+      const shownText = flags.output === 'json' && reason === '' ? text : HEADER + reason + text;
+      const edited = withoutComments(await file.edit(shownText));
       const isUnchanged = edited.trim() === text.trim();
       if (isUnchanged && reason === '') return session.terminal.err('Edit cancelled, no changes made.');
       if (edited.trim() === '') return session.terminal.err('Edit cancelled, saved file was empty.');
@@ -75,19 +69,11 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
     }
   } catch (error) {
     keepsFile = text !== firstText;
-    if (keepsFile) session.terminal.err(`A copy of your changes has been stored to "${file}"`);
+    if (keepsFile) session.terminal.err(`A copy of your changes has been stored to "${file.keep()}"`);
     throw error;
   } finally {
-    if (!keepsFile) rmSync(folder, { recursive: true, force: true });
+    if (!keepsFile) file.remove();
   }
-}
-
-function runEditor({ environment }: Context, file: string): void {
-  const editor = environment['KUBE_EDITOR'] || environment['EDITOR'] || 'vi';
-  // Run through the shell, because $EDITOR may contain flags.
-  const { status, error } = spawnSync('/bin/sh', ['-c', `${editor} "$0"`, file], { stdio: 'inherit' });
-  if (error !== undefined) throw new CommandError(`unable to launch the editor "${editor}"`, { cause: error });
-  if (status !== 0) throw new CommandError(`there was a problem with the editor "${editor}"`);
 }
 
 function withoutComments(text: string): string {

@@ -7,7 +7,6 @@ import { sendRaw } from '../../objects/write.ts';
 import { chooseContainer } from '../../pods/choose-container.ts';
 import { podsOf, podTarget, requireNotTerminal } from '../../pods/choose-pods.ts';
 import { forStreams } from '../../pods/pod-order.ts';
-import { runRemote } from '../../pods/remote-command.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import type { ExecFlags, TargetedExecFlags } from './command.ts';
 
@@ -83,18 +82,8 @@ async function streamSession(
   flags: ExecFlags,
   command: readonly string[],
 ): Promise<void> {
-  const { name = '', namespace } = pod.metadata ?? {};
-  const isTerminal = flags.tty === true && process.stdin.isTTY === true;
-  if (flags.tty === true && flags.stdin === true && !isTerminal && flags.quiet !== true) {
-    session.terminal.err('Unable to use a TTY - input is not a terminal or the right kind of file');
-  }
-  const tty = isTerminal && flags.stdin === true;
-  const query = new URLSearchParams({ container: flags.container ?? '', stdout: 'true', stderr: String(!tty) });
-  for (const arg of command) query.append('command', arg);
-  if (flags.stdin === true) query.set('stdin', 'true');
-  if (tty) query.set('tty', 'true');
-  const path = `${objectPath(resources.pods, name, namespace, kind)}?${query}`;
-  const code = await runRemote(session, path, { stdin: flags.stdin === true, tty });
+  const { container = '', stdin = false, tty = false, quiet = false } = flags;
+  const code = await session.machine.streamContainer(session, { kind, pod, container, command, stdin, tty, quiet });
   if (code !== 0) {
     if (flags.quiet !== true) session.terminal.err(`command terminated with exit code ${code}`);
     outcomeOf(session).exitCode = code;

@@ -1,5 +1,4 @@
-import type { Command } from 'commander';
-import type { Context } from '../../command-line/context.ts';
+import type { CommandDefinition } from '../../command-line/context.ts';
 import type { OverrideFlags } from '../../command-line/flags.ts';
 import {
   type ConnectionFlags,
@@ -12,7 +11,6 @@ import {
   withSaveConfig,
   withWrite,
 } from '../../command-line/flags.ts';
-import type { attachOrLog } from '../exec/exec.ts';
 
 export interface RunFlags extends ConnectionFlags, WriteFlags, OverrideFlags {
   readonly leaveStdinOpen?: boolean;
@@ -35,10 +33,7 @@ export interface RunFlags extends ConnectionFlags, WriteFlags, OverrideFlags {
   readonly podRunningTimeout: string;
 }
 
-/** Loads the code that attaches to a container, which needs a real one. */
-export type LoadAttach = () => Promise<typeof attachOrLog>;
-
-export function defineRun(parent: Command, context: Context, loadAttach: LoadAttach): void {
+export const runCommand: CommandDefinition = (parent, context) => {
   withRecord(withOverrides(withSaveConfig(withWrite(withConnectionFlags(parent.command('run'))))))
     .description('Run one pod: wherry run web --image=example/web:1, run -it --rm shell --image=busybox -- sh')
     .argument('<name>', 'name of the pod')
@@ -63,6 +58,6 @@ export function defineRun(parent: Command, context: Context, loadAttach: LoadAtt
     .option('-q, --quiet', 'print only the container’s output')
     .option('--pod-running-timeout <duration>', 'how long to wait for the pod to run', '1m')
     .action(async (name: string, args: readonly string[], flags: RunFlags) =>
-      (await import('./run.ts')).run(context, name, args, flags, loadAttach),
+      (await import('./run.ts')).run(context, name, args, flags),
     );
-}
+};

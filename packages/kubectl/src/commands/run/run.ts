@@ -15,15 +15,10 @@ import { chooseContainer } from '../../pods/choose-container.ts';
 import { watchPodUntil } from '../../pods/watch-pod.ts';
 import { qualifiedName } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
-import type { LoadAttach, RunFlags } from './command.ts';
+import { attachOrLog } from '../exec/exec.ts';
+import type { RunFlags } from './command.ts';
 
-export async function run(
-  context: Context,
-  name: string,
-  args: readonly string[],
-  flags: RunFlags,
-  loadAttach: LoadAttach,
-): Promise<void> {
+export async function run(context: Context, name: string, args: readonly string[], flags: RunFlags): Promise<void> {
   const isAttached = (flags.attach ?? flags.stdin) === true;
   if (flags.rm === true && !isAttached) throw new CommandError('--rm should only be used for attached containers');
   if (flags.tty === true && flags.stdin !== true)
@@ -39,7 +34,6 @@ export async function run(
     throw new CommandError(`Invalid image name "${flags.image}": invalid reference format`);
   if (isAttached && flags.dryRun !== 'none')
     throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
-  const attach = isAttached ? await loadAttach() : undefined;
   await withSession(context, { ...flags, local: flags.dryRun === 'client' }, async (session) => {
     const create = async (object: ApiObject) => {
       const created = await createGenerated(session, flags, withGivenNamespace(session, object), 'wherry-run');
@@ -49,9 +43,9 @@ export async function run(
     const created = [...(flags.expose === true ? [await create(buildService(name, flags))] : []), pod];
     for (const { resource, object } of isAttached ? created.slice(0, -1) : created)
       await report(context, flags, resource, object, 'created');
-    if (attach === undefined) return;
+    if (!isAttached) return;
     try {
-      await attachOrPrintLogs(session, pod.object as Pod, flags, attach);
+      await attachOrPrintLogs(session, pod.object as Pod, flags);
     } finally {
       for (const one of flags.rm === true ? created.toReversed() : []) {
         const target = { ...one, name: nameOf(one.object) };
@@ -108,12 +102,7 @@ function buildService(name: string, flags: RunFlags): ApiObject {
 }
 
 /** Attaches to the pod, or prints its log if it has already terminated. */
-async function attachOrPrintLogs(
-  session: Session,
-  pod: Pod,
-  flags: RunFlags,
-  attachOrLog: Awaited<ReturnType<LoadAttach>>,
-): Promise<void> {
+async function attachOrPrintLogs(session: Session, pod: Pod, flags: RunFlags): Promise<void> {
   const container = chooseContainer(pod, undefined, () => undefined);
   const waitUntil = (isDone: (pod: Pod) => boolean): Promise<Pod> => {
     const untilMs = session.clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);

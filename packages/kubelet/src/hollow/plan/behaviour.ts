@@ -83,6 +83,14 @@ export function hollowAnnotation(pod: Pod, setting: string, container: string): 
   return own ?? (isInitContainer(pod, container) ? undefined : annotations[PREFIX + setting]);
 }
 
+/** Whether annotations say what the container does while it runs. */
+export function hasHollowBehaviour(pod: Pod, container: string): boolean {
+  const settings = [...Object.keys(durations), 'exit-code'].filter(
+    (name) => name !== 'pull-time' && name !== 'start-time',
+  );
+  return settings.some((setting) => hollowAnnotation(pod, setting, container) !== undefined);
+}
+
 function hasOwnAnnotations(pod: Pod): boolean {
   return Object.keys(pod.metadata?.annotations ?? {}).some((key) => key.startsWith(PREFIX));
 }

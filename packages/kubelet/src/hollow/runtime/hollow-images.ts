@@ -6,12 +6,12 @@ const IMAGE_SIZE_BYTES = 10 << 20;
 
 export class HollowImages {
   readonly #clock: Clock;
-  readonly #missing: Pick<ReadonlySet<string>, 'has'>;
+  readonly #pullFailure: (reference: string) => string | undefined;
   readonly #present = new Map<string, ImageInfo>();
 
-  constructor(clock: Clock, missing: Pick<ReadonlySet<string>, 'has'> = new Set()) {
+  constructor(clock: Clock, pullFailure: (reference: string) => string | undefined = () => undefined) {
     this.#clock = clock;
-    this.#missing = missing;
+    this.#pullFailure = pullFailure;
   }
 
   get(reference: string): ImageInfo | undefined {
@@ -35,10 +35,8 @@ export class HollowImages {
   /** @throws RuntimeError */
   async pull(reference: string, ms: number, failure: string | undefined, signal?: AbortSignal): Promise<void> {
     if (ms > 0) await this.#clock.sleep(ms, signal);
-    if (failure !== undefined) throw new RuntimeError('refused', failure);
-    if (this.#missing.has(reference)) {
-      throw new RuntimeError('refused', `manifest for ${reference} not found: manifest unknown`);
-    }
+    const message = failure ?? this.#pullFailure(reference);
+    if (message !== undefined) throw new RuntimeError('refused', message);
     this.add(reference);
   }
 }

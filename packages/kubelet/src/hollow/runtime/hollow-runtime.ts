@@ -30,7 +30,7 @@ import {
 } from '../../runtime/runtime.ts';
 import { type HollowBehaviour, type HollowDefaults, hollowBehaviour } from '../plan/behaviour.ts';
 import { recoveredPod } from '../plan/recovery.ts';
-import { hollowUsage, usageSince } from '../plan/usage.ts';
+import { type HollowUsage, hollowUsage, usageSince } from '../plan/usage.ts';
 import { HollowImages } from './hollow-images.ts';
 import { type ContainerLog, hollowLines, readLog } from './hollow-log.ts';
 
@@ -39,8 +39,8 @@ export interface HollowRuntimeOptions {
   readonly random: Random;
   /** @default 20 ms to start, 10 ms to stop, none to pull */
   readonly defaults?: Partial<HollowDefaults>;
-  /** Images that cannot be pulled; every other one can. */
-  readonly missingImages?: Pick<ReadonlySet<string>, 'has'>;
+  /** Why an image cannot be pulled. By default every one can. */
+  readonly pullFailure?: (reference: string) => string | undefined;
 }
 
 interface HollowPod {
@@ -70,7 +70,7 @@ export class HollowRuntime implements Runtime {
   constructor(options: HollowRuntimeOptions) {
     this.#options = options;
     this.#defaults = { ...builtInDefaults, ...options.defaults };
-    this.#images = new HollowImages(options.clock, options.missingImages);
+    this.#images = new HollowImages(options.clock, options.pullFailure);
   }
 
   follow(pods: PodSource): void {
@@ -110,13 +110,13 @@ export class HollowRuntime implements Runtime {
     this.#owners.set(container.id, pod);
   }
 
-  #specOf(identity: PodIdentity): BoundPod | undefined {
+  specOf(identity: PodIdentity): BoundPod | undefined {
     const pod = this.source?.get(`${identity.namespace}/${identity.name}`);
     return pod?.metadata.uid === identity.uid ? pod : undefined;
   }
 
   #behaviour(identity: PodIdentity, container: string): HollowBehaviour {
-    return hollowBehaviour(this.#specOf(identity) ?? {}, container, this.#defaults);
+    return hollowBehaviour(this.specOf(identity) ?? {}, container, this.#defaults);
   }
 
   /**
@@ -124,7 +124,7 @@ export class HollowRuntime implements Runtime {
    * @throws RuntimeError
    */
   inspect(id: string): { readonly behaviour: HollowBehaviour; readonly ageMs: number } {
-    const { pod, container } = this.#find(id);
+    const { pod, container } = this.find(id);
     const ageMs = this.#options.clock.now() - (container.startedAtMs ?? container.createdAtMs);
     return { behaviour: this.#behaviour(pod.identity, container.name), ageMs };
   }
@@ -236,9 +236,9 @@ export class HollowRuntime implements Runtime {
   }
 
   async startContainer(id: string): Promise<void> {
-    const created = this.#find(id);
+    const created = this.find(id);
     await this.#options.clock.sleep(this.#behaviour(created.pod.identity, created.container.name).startMs);
-    const { pod, container } = this.#find(id);
+    const { pod, container } = this.find(id);
     const running: RuntimeContainer = { ...container, phase: 'running', startedAtMs: this.#options.clock.now() };
     pod.containers.set(id, running);
     this.scheduleExit(pod.identity, running);
@@ -246,7 +246,7 @@ export class HollowRuntime implements Runtime {
   }
 
   async updateContainer(id: string, { cpuShares, cpuQuotaMicros, memoryBytes }: CgroupSettings): Promise<void> {
-    const { pod, container } = this.#find(id);
+    const { pod, container } = this.find(id);
     pod.containers.set(id, { ...container, cgroup: { cpuShares, cpuQuotaMicros, memoryBytes } });
   }
 
@@ -306,7 +306,7 @@ export class HollowRuntime implements Runtime {
     return pod === undefined || container === undefined ? undefined : { pod, container };
   }
 
-  #find(id: string): { readonly pod: HollowPod; readonly container: RuntimeContainer } {
+  protected find(id: string): { readonly pod: HollowPod; readonly container: RuntimeContainer } {
     const found = this.#lookUp(id);
     if (found === undefined) throw new RuntimeError('not-found', `No such container: ${id}`);
     return found;
@@ -339,7 +339,7 @@ export class HollowRuntime implements Runtime {
 
   /** Exec hooks and probes always succeed. */
   exec(containerId: string): Promise<ExecResult> {
-    this.#find(containerId);
+    this.find(containerId);
     return Promise.resolve({ exitCode: 0, output: '' });
   }
 
@@ -352,14 +352,14 @@ export class HollowRuntime implements Runtime {
   }
 
   #refuse(containerId: string): Promise<never> {
-    const { name } = this.#find(containerId).container;
+    const { name } = this.find(containerId).container;
     // The message has no colon, because kubectl would parse it as YAML and show nothing.
     const message = `container "${name}" is simulated (its node is hollow), there is no process to talk to`;
     return Promise.reject(new RuntimeError('refused', message));
   }
 
   logs(containerId: string, options?: LogOptions, signal?: AbortSignal): Promise<AsyncIterable<Buffer>> {
-    const { pod } = this.#find(containerId);
+    const { pod } = this.find(containerId);
     const read = () => {
       const container = this.#lookUp(containerId)?.container;
       if (container === undefined) return { lines: [], dropped: 0, isRunning: false };
@@ -380,9 +380,13 @@ export class HollowRuntime implements Runtime {
     const { pod, container } = found;
     const atMs = this.#options.clock.now();
     const before = this.#used.get(id) ?? { atMs: container.startedAtMs ?? atMs, cpuNanos: 0 };
-    const usage = usageSince(before, atMs, hollowUsage(this.#specOf(pod.identity) ?? {}, container.name));
+    const usage = usageSince(before, atMs, this.usageOf(pod.identity, container));
     this.#used.set(id, { atMs, cpuNanos: usage.cpuNanos });
     return usage;
+  }
+
+  protected usageOf(pod: PodIdentity, container: RuntimeContainer): HollowUsage {
+    return hollowUsage(this.specOf(pod) ?? {}, container.name);
   }
 
   podUsage(): undefined {

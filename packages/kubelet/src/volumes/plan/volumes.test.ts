@@ -2,8 +2,8 @@ import type { Container, PersistentVolume, Pod } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { mountAt, parseMountTable } from '../../host/plan/mount-table.ts';
 import { memoryBytes } from '../empty-dir.ts';
-import { subPathOf } from '../volume-mounts.ts';
 import { capabilityOf, changesGroup, persistentSource } from './csi-request.ts';
+import { subPathOf } from './sub-path.ts';
 import { volumeModeMismatch, volumeUse } from './volume-use.ts';
 
 const container = (more: Partial<Container>): Container => ({ name: 'c', ...more });

@@ -1,16 +1,11 @@
 // The programs of the sample images, on virtual time. The originals are in examples/echo, examples/client and examples/webhook.
 import type { Clock } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { hasCode, messageOf } from '@wherry/formats';
+import { NotSimulated, unlessKilled } from '../sh/process.ts';
+import { type ContainerProgram, type PodResponse, withTimeout } from './host.ts';
 
-export interface PodResponse {
-  readonly status: number;
-  readonly body: string;
-  /** Plain text if absent. */
-  readonly contentType?: string;
-}
-
-/** What a program sees of its container. */
-export interface ProgramHost {
+/** What a sample sees of its container. */
+interface ProgramHost {
   readonly clock: Clock;
   readonly args: readonly string[];
   readonly environment: ReadonlyMap<string, string>;
@@ -31,15 +26,47 @@ export interface ProgramHost {
  * An exception ends it with exit code 1.
  * @returns its handler of SIGTERM
  */
-export type Program = (host: ProgramHost) => () => void;
+type Program = (host: ProgramHost) => () => void;
 
-/** By the name of the script or applet. */
-export const programs: ReadonlyMap<string, Program> = new Map([
-  ['server.mjs', echo],
-  ['client.mjs', client],
-  ['webhook.mjs', webhook],
-  ['sleep', sleep],
-]);
+const programs: Readonly<Record<string, Program>> = {
+  'server.mjs': echo,
+  'client.mjs': client,
+  'webhook.mjs': webhook,
+};
+
+/** The `node` of a sample image, which can run only that image's script. */
+export const node =
+  (script: string): ContainerProgram =>
+  ([path = '', ...args], process, host) => {
+    const program = programs[script];
+    if (program === undefined || path.replace(/^\/app\//, '') !== script)
+      throw new NotSimulated('a script for Node.js');
+    const { promise, resolve: exit } = Promise.withResolvers<number>();
+    const get = (url: string, timeoutMs: number): Promise<PodResponse> =>
+      withTimeout(process, timeoutMs, (signal) => host.request(new URL(url), {}, signal)).catch((error: unknown) => {
+        throw hasCode(error, 'ETIMEDOUT')
+          ? Object.assign(new Error('The operation was aborted'), { code: 'ABORT_ERR' })
+          : error;
+      });
+    try {
+      const onTerm = program({
+        clock: host.clock,
+        args,
+        environment: process.environment,
+        hostname: host.hostname,
+        ip: host.ip,
+        log: (line) => process.stdout(`${line}\n`),
+        listen: (port, answer) => host.listen(port, ({ url, body }) => answer(url, body)),
+        get,
+        exit,
+      });
+      process.handlers?.set('TERM', onTerm);
+    } catch (error) {
+      process.stderr(`Error: ${messageOf(error)}\n`);
+      return 1;
+    }
+    return unlessKilled(promise, process.signal);
+  };
 
 const LINGER_MS = 5_000;
 const DRAIN_MS_MAX = 15_000;
@@ -142,14 +169,4 @@ function webhook({ clock, log, listen, exit }: ProgramHost): () => void {
   });
   log(JSON.stringify({ msg: 'listening', port: 8443 }));
   return () => exit(0);
-}
-
-const UNIT_SECONDS = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 };
-
-/** As the first process of its container, it ignores SIGTERM. */
-function sleep({ clock, args: [time = ''], exit }: ProgramHost): () => void {
-  const [, number, unit] = /^(\d+(?:\.\d+)?)([smhd]?)$/.exec(time) ?? [];
-  if (unit !== undefined) clock.setTimer(Number(number) * UNIT_SECONDS[unit as ''] * 1_000, () => exit(0));
-  else if (!/^inf(inity)?$/i.test(time)) throw new Error(`sleep: invalid number '${time}'`);
-  return () => undefined;
 }

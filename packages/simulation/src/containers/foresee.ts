@@ -1,0 +1,47 @@
+// What can be said of a container from its spec alone.
+import type { Container } from '@wherry/api';
+import { builtins } from '../sh/builtins.ts';
+import { baseName } from '../sh/files.ts';
+import { parse } from '../sh/parse.ts';
+import { commandsOf, SyntaxProblem, textOf } from '../sh/syntax.ts';
+import { isSimulated, mayRun } from './container.ts';
+import { commandLine, type Image, imageOf, pullFailure } from './images.ts';
+
+export const unknownImage = (reference: string): string => `the image "${reference}"`;
+
+/** What the simulation lacks to run the container, as the subject of a sentence. More may show when it runs. */
+export function whatIsNotSimulated({ image: reference = '', command, args }: Container): string | undefined {
+  if (pullFailure(reference) !== undefined) return undefined;
+  const image = imageOf(reference);
+  const [name, ...rest] = commandLine(image, command, args);
+  if (name === undefined) return unknownImage(reference);
+  const script = /sh$/.test(name) && /^-\w*c/.test(rest[0] ?? '') ? rest[1] : undefined;
+  try {
+    const unknown = [name, ...namesIn(script ?? '')].find((each) => isUnknown(image, each));
+    return unknown && `the program "${unknown}"`;
+  } catch (error) {
+    if (!(error instanceof SyntaxProblem)) throw error;
+    return error.kind === 'unsupported' ? error.message : undefined;
+  }
+}
+
+/** A path may be that of a mounted script. */
+const isUnknown = (image: Image, name: string): boolean =>
+  !/[$/]/.test(name.replace(/^(\/usr)?\/bin\//, '')) &&
+  mayRun(image, baseName(name), true) &&
+  !isSimulated(image, baseName(name));
+
+function namesIn(script: string): readonly string[] {
+  const commands = [...commandsOf(parse(script))];
+  const functions = commands.flatMap((command) => (command.kind === 'function' ? command.name : []));
+  return commands
+    .flatMap((command) =>
+      command.kind === 'simple'
+        ? command.words
+            .map(textOf)
+            .filter((word) => word !== 'exec')
+            .slice(0, 1)
+        : [],
+    )
+    .filter((name) => !Object.hasOwn(builtins, name) && !functions.includes(name));
+}

@@ -1,0 +1,172 @@
+// The volumes of a simulated node: the counterpart of the kubelet's `DiskVolumes` and `volumeMounts`.
+import { type BoundPod, resources, type Volume as VolumeSpec } from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import type { Clock, Logger } from '@wherry/daemon';
+import {
+  ContainerConfigError,
+  type ContainerInputs,
+  type ContainerSpec,
+  envFileValue,
+  hollowVolumes,
+  setUpFailure,
+  subPathOf,
+  volumePayload,
+  volumeUse,
+} from '@wherry/kubelet';
+import type { VolumeMount } from '../containers/container-files.ts';
+import { directory, file, Volume } from '../containers/volume.ts';
+import { resolvePath } from '../sh/files.ts';
+
+/** The kubelet's `--sync-frequency`, at which it brings ConfigMaps and Secrets up to date. */
+const REFRESH_MS = 60_000;
+
+/** A node's volumes, which outlive its kubelet. */
+export class NodeDisk {
+  /** By the UID of the pod, and the name in its spec. */
+  readonly #ofPods = new Map<string, Map<string, Volume>>();
+  /** Those that outlive their pods: by the UID of the claim, or by the host's path. */
+  readonly #lasting = new Map<string, Volume>();
+
+  find(podUid: string, name: string): Volume | undefined {
+    return this.#ofPods.get(podUid)?.get(name);
+  }
+
+  /** @param lasting the key of a volume that outlives the pod */
+  add(podUid: string, name: string, lasting?: string): Volume {
+    const volume = this.#lasting.get(lasting ?? '') ?? new Volume();
+    if (lasting !== undefined) this.#lasting.set(lasting, volume);
+    this.#ofPods.set(podUid, (this.#ofPods.get(podUid) ?? new Map()).set(name, volume));
+    return volume;
+  }
+
+  removePod(podUid: string): void {
+    this.#ofPods.delete(podUid);
+  }
+
+  /** What the runtime makes of `mountsOf`. */
+  mounted({ pod, mounts }: ContainerSpec): readonly VolumeMount[] {
+    return mounts.map(({ hostPath, containerPath, readOnly }) => {
+      const [name = '', ...rest] = hostPath.split('/');
+      const subPath = resolvePath('/', rest.join('/'));
+      const volume = this.find(pod.uid, name) ?? new Volume();
+      if (volume.get(subPath) === undefined) volume.set(subPath, directory(0o777));
+      // A bind mount keeps the files that were there, while the kubelet puts new ones in their place.
+      const isKept = readOnly && subPath !== '/';
+      return { path: containerPath, volume: isKept ? volume.copy() : volume, subPath, isReadOnly: readOnly };
+    });
+  }
+}
+
+const hasPayload = ({ configMap, secret, downwardAPI, projected }: VolumeSpec): boolean =>
+  (configMap ?? secret ?? downwardAPI ?? projected) !== undefined;
+
+/** A mount's `hostPath` is the name of its volume, and its subPath. */
+export function mountsOf(
+  { pod, container }: ContainerInputs,
+  environment: ContainerSpec['environment'],
+): ContainerSpec['mounts'] {
+  return (container.volumeMounts ?? []).map((mount) => ({
+    hostPath: `${mount.name}/${subPathOf(mount, (name) => environment.get(name)) ?? ''}`,
+    containerPath: resolvePath('/', mount.mountPath),
+    readOnly:
+      mount.readOnly === true || (pod.spec?.volumes ?? []).some((each) => each.name === mount.name && hasPayload(each)),
+    propagation: 'private',
+  }));
+}
+
+/** Reads the values of `fileKeyRef` variables. */
+export const fileValues =
+  (disk: NodeDisk) =>
+  async ({ pod }: ContainerInputs) =>
+  ({ volumeName, path, key }: { volumeName: string; path: string; key: string }): string | undefined => {
+    const entry = disk.find(pod.metadata.uid, volumeName)?.get(resolvePath('/', path));
+    if (entry === undefined) throw new ContainerConfigError(`couldn't parse env file: ${path} does not exist`);
+    return envFileValue(entry.text, key);
+  };
+
+interface VolumeSources {
+  readonly disk: NodeDisk;
+  readonly payloads: Parameters<typeof volumePayload>[2];
+  readonly client: ApiClient;
+  readonly clock: Clock;
+  readonly logger: Logger;
+}
+
+export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: string) => void): typeof hollowVolumes {
+  const { disk, clock, logger } = sources;
+  const timers = new Map<string, ReturnType<Clock['setTimer']>>();
+  const setUp = async (pod: BoundPod, notOlderThanMs: number) => {
+    const { uid } = pod.metadata;
+    const { asFiles } = volumeUse(pod);
+    const volumes = (pod.spec?.volumes ?? []).filter(({ name }) => asFiles.has(name));
+    timers.get(uid)?.cancel();
+    // Only these can change unnoticed, so the other pods need no periodic sync.
+    if (volumes.some((volume) => !isTokenVolume(volume) && hasPayload(volume)))
+      timers.set(
+        uid,
+        clock.setTimer(REFRESH_MS, () => void refresh(pod)),
+      );
+    const failures: ReturnType<typeof setUpFailure>[] = [];
+    for (const volume of volumes)
+      await setUpVolume(pod, volume, sources, notOlderThanMs).catch((cause) =>
+        failures.push(setUpFailure(volume, cause)),
+      );
+    return { ready: new Map(), failures };
+  };
+  const refresh = async (pod: BoundPod): Promise<void> => {
+    for (const err of (await setUp(pod, clock.monotonicMs())).failures)
+      logger.warn({ err, pod: pod.metadata.name }, 'cannot bring the volumes of a pod up to date');
+  };
+  const release = async (podUid: string): Promise<void> => {
+    timers.get(podUid)?.cancel();
+    timers.delete(podUid);
+  };
+  return {
+    ...hollowVolumes,
+    setUp,
+    release,
+    async tearDown(podUid) {
+      await release(podUid);
+      disk.removePod(podUid);
+      onTearDown(podUid);
+    },
+  };
+}
+
+/** The volume that admission gives every pod. */
+const isTokenVolume = ({ name }: VolumeSpec): boolean => name.startsWith('kube-api-access-');
+
+async function setUpVolume(
+  pod: BoundPod,
+  spec: VolumeSpec,
+  sources: VolumeSources,
+  notOlderThanMs: number,
+): Promise<void> {
+  const { disk, client, payloads } = sources;
+  const { uid, namespace, name: podName } = pod.metadata;
+  const known = disk.find(uid, spec.name);
+  if (isTokenVolume(spec) || !hasPayload(spec)) {
+    if (known !== undefined) return;
+    const claimName = spec.ephemeral === undefined ? spec.persistentVolumeClaim?.claimName : `${podName}-${spec.name}`;
+    const claim =
+      claimName === undefined
+        ? undefined
+        : await client.get(resources.persistentvolumeclaims, claimName, { namespace });
+    const volume = disk.add(uid, spec.name, claim?.metadata?.uid ?? spec.hostPath?.path);
+    if (isTokenVolume(spec)) addTokenFiles(volume, namespace);
+    else if ((claim ?? spec.hostPath ?? spec.emptyDir) === undefined)
+      volume.set('/', { ...directory(), isUnknown: true });
+    return;
+  }
+  const payload = await volumePayload(pod, spec, payloads, notOlderThanMs);
+  const volume = known ?? disk.add(uid, spec.name);
+  volume.remove('/');
+  for (const [path, { content, mode }] of payload ?? [])
+    volume.set(`/${path}`, file(typeof content === 'string' ? content : Buffer.from(content).toString(), mode));
+}
+
+/** No simulated program calls the API, so the kubelet asks for no token. */
+function addTokenFiles(volume: Volume, namespace: string): void {
+  volume.set('/namespace', file(namespace));
+  for (const path of ['/token', '/ca.crt']) volume.set(path, { ...file(''), isUnknown: true });
+}

@@ -1,0 +1,21 @@
+import type { Context } from '@wherry/kubectl/portable';
+import type { Command } from 'commander';
+import { createProgram } from '../commands/program.ts';
+import type { CommandSite } from '../commands/site.ts';
+
+let tree: Command | undefined;
+
+/** All commands, to look at. They cannot run, since they have no context and no cluster. */
+export function commandTree(): Command {
+  tree ??= createProgram(undefined, {} as Context, { cluster: {} } as CommandSite, { write() {} });
+  return tree;
+}
+
+export const PROGRAM_NAMES: readonly string[] = ['kubectl', 'k', 'wherry'];
+
+/** The arguments of `wherry`, which may be called by another name or left out. Without any, it shows its help. */
+export function argumentsOf(words: readonly string[]): readonly string[] {
+  const rest = PROGRAM_NAMES.includes(words[0] ?? '') ? words.slice(1) : words;
+  if (rest[0] === 'help') return [...rest.slice(1), '--help'];
+  return rest.length === 0 ? ['--help'] : rest;
+}
