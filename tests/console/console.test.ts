@@ -149,7 +149,7 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   // A member notices a cut only by its election timeout. Nothing is written while that is short.
   await cluster.wherryOk(['up', '--etcd-arg=election-timeout=1000']);
   await select('store-1');
-  await press('Cut');
+  await press('Cut link');
   await shows('[data-id="store-1"]', 'preCandidate');
   await select('store-2');
   await press('Kill');

@@ -84,7 +84,7 @@ test('a bad manifest, file or experiment gives a message, and the cluster goes o
   await shows('.toast', 'line 3');
   await enter('apply -f http://127.0.0.1:1/a.yaml', /URL/);
   await enter('apply -f eco.yaml', /echo\.yaml/);
-  await enter('exec deploy/echo -- sh', 'wherry up');
+  await enter('port-forward deploy/echo 8080', 'wherry up');
   await enter('get deploy echo', '3/3');
 });
 
@@ -141,6 +141,7 @@ test('going back replays the run up to there, and what followed happens again', 
   await shows('.elapsed', /0:00:(19|20)/);
   await shows('.service', '3/3 ready');
   await page.getByLabel('Speed').selectOption('60');
+  await press('Play');
   await shows('.service', /echo.*1\/1 ready/);
 });
 
@@ -158,6 +159,50 @@ test('Back keeps the run, and a reload replays it', async () => {
   await page.reload();
   await shows('.fault', 'kill store');
   await shows('.xterm-rows', 'first created');
+});
+
+test('a lesson does not lose the run before it', async () => {
+  const { page, enter, shows, press } = await visit();
+  await enter('create namespace first', 'first created');
+  await page.locator('.course .entry').first().click();
+  await shows('.course [role=status]', 'Choose an answer');
+  await press('Return to it');
+  await shows('.xterm-rows', 'first created');
+  await shows('.time-notice', 'Time is paused');
+  await press('New cluster');
+  await shows('.toast', 'earlier run is kept');
+  await page.goBack();
+  await shows('.xterm-rows', 'first created');
+});
+
+test('a here-document, a file, edit and a shell in a pod, and a link that replays them', async () => {
+  const { page, enter, shows, press, share } = await visit();
+  const pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: cache}\nspec:\n  containers: [{name: c, image: redis}]';
+  await enter(`cat <<EOF | kubectl apply -f -\n${pod}\nEOF`, 'is not simulated');
+  await shows('.pod', /cache.*not simulated/);
+  await enter('kubectl get ns default -o name > name.txt; cat name.txt', 'namespace/default');
+  await enter('kubectl edit deployment echo', 'edit deployment');
+  await shows('.cm-content', 'Please edit the object below');
+  await page
+    .locator('.cm-line', { hasText: /^ {2}replicas: 3$/ })
+    .first()
+    .click();
+  for (const key of ['End', 'Backspace', '2', 'Control+Enter']) await page.keyboard.press(key);
+  await shows('.xterm-rows', 'deployment.apps/echo edited');
+  await shows('.service', /echo2\/2 ready/);
+  await enter('kubectl exec -it deploy/echo -- sh', /:\/app \$/);
+  await enter('echo "on $NODE_NAME"; sleep 1h', /on node-\d/);
+  await page.keyboard.press('Control+c');
+  await enter('echo "code $?"', 'code 130');
+  await enter('exit 4', 'command terminated with exit code 4');
+  await press('Editor');
+  await page.getByLabel('File', { exact: true }).selectOption('name.txt');
+  await shows('.cm-content', 'namespace/default');
+  const { link, trace } = await share();
+
+  const other = await visit(link.slice(link.indexOf('#')));
+  await other.shows('.time-notice', 'Time is paused');
+  expect(await other.share()).toEqual({ link, trace });
 });
 
 test('a saved run is an experiment that passes', async () => {

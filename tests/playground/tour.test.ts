@@ -12,6 +12,8 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   await page.locator('.stores .card:has(.leader)').click();
   await press('Kill');
   await shows('.stores .card', 'not running');
+  await shows('.guide', '500 times slower');
+  await shows('.guide', /store-\d leads now/);
   await shows('.stores .leader', /term [2-9]/);
   await enter('kubectl scale deployment echo --replicas 4', 'deployment.apps/echo scaled');
   await shows('.service', '4/4 ready');

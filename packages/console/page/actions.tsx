@@ -97,8 +97,8 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
             <Choice label="for" options={durations} value={duration} set={setDuration} />
           </div>
           <div>
-            {button(`Cut${suffix}`, 'cut', [name, peer], {})}
-            {button(`Slow${suffix}`, 'delay', [name, peer], { delay })}
+            {button(`Cut${suffix} link`, 'cut', [name, peer], {})}
+            {button(`Slow${suffix} link`, 'delay', [name, peer], { delay })}
             {kind === 'store' && button('Slow disk', 'slow-disk', [name], { delay })}
             {injectable && <Choice label="link to" options={peers} value={peer} set={setPeer} />}
             {injectable && <Choice label="delay" options={delays} value={delay} set={setDelay} />}

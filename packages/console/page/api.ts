@@ -11,6 +11,8 @@ export interface Backend {
   request<T>(path: string, body?: object): Promise<T>;
   /** Without it, the report is a link. */
   openReport?(): void;
+  /** While a cluster starts, no answer counts as late. */
+  isStarting?(): boolean;
 }
 
 /** The moment that is asked for. Without either field it is the present. */
@@ -59,8 +61,10 @@ export function useAnswerOf<T>(backend: Backend, path: string, everyMs?: number,
     let isCurrent = true;
     let timer: number | undefined;
     const fail = (error: string) => setState((before) => ({ ...before, error }));
-    const late = () =>
-      setState((before) => (before.data === undefined ? before : { ...before, error: 'The answer is late.' }));
+    const late = () => {
+      if (latestBackend.current.isStarting?.()) timer = setTimeout(late, LATE_MS);
+      else setState((before) => (before.data === undefined ? before : { ...before, error: 'The answer is late.' }));
+    };
     const ask = () => {
       timer = setTimeout(late, LATE_MS);
       last.current = last.current.then(async () => {

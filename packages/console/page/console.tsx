@@ -13,6 +13,7 @@ import './page.css';
 export type * from '../src/view/view.ts';
 export { type Backend, usePage } from './api.ts';
 export { Act, clockTime, Pick, Tabs } from './parts.tsx';
+export { pointOn, wireBetween } from './wires.tsx';
 
 const LIVE_EVERY_MS = 700;
 const PAST_EVERY_MS = 3_000;
@@ -24,6 +25,10 @@ export interface ConsoleProps extends PanelProps {
   readonly title: string;
   /** The sentence above the map while nothing is wrong. */
   readonly hint?: ComponentChildren;
+  /** Below that sentence, also while something is wrong. */
+  readonly guide?: ComponentChildren;
+  /** In the place of the header's "Live". */
+  readonly live?: ComponentChildren;
   /** How often the present is asked for. */
   readonly everyMs?: number;
   /** The view is asked for at once when this changes. */
@@ -101,7 +106,8 @@ export function Console(props: ConsoleProps) {
           </h1>
           <b class="name">{cluster}</b>
           {view.failures !== undefined && <small class="soft">{view.failures}</small>}
-          <span class={`chip dot ${tone}`}>{mode}</span>
+          {(mode !== 'Live' || props.live === undefined) && <span class={`chip dot ${tone}`}>{mode}</span>}
+          {props.live}
           {run !== undefined && run.verdict === undefined && (
             <span class="chip dot busy">running {run.experiment}</span>
           )}
@@ -117,6 +123,7 @@ export function Console(props: ConsoleProps) {
           <p class={`notice ${trouble === '' ? 'quiet' : 'bad'}`} role="status">
             {trouble || hint}
           </p>
+          {props.guide}
           {cautions !== '' && <p class="notice busy">{cautions}</p>}
           <ClusterMap overlay={props.overlay} />
         </main>

@@ -90,6 +90,7 @@ function ObjectDetails() {
         {note === undefined && <ObjectActions item={item} related={related.items} />}
       </Title>
       {(error ?? note) !== undefined && <p class="notice busy">{error ?? note}</p>}
+      {view.notSimulated?.[key] !== undefined && <p class="notice busy">{view.notSimulated[key]}</p>}
       {stale && <p class="notice busy">As last seen. It may have changed since.</p>}
       <Tabs names={tabs} shown={tab} show={setTab} />
       {revision !== undefined && ['Events', 'Logs', 'Why'].includes(tab) && <p class="soft">As of now.</p>}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { NodeView, ProbeView, Some } from '../src/view/view.ts';
+import type { NodeView, ProbeView, ServiceView, Some } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { ControlPlane, daemonStatus, FaultTags } from './control-plane.tsx';
 import { LoadSection } from './load.tsx';
@@ -47,28 +47,38 @@ export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
         <h2>Services</h2>
         <div class="cards">
           {services.items.map((service) => (
-            <Pick key={service.key} id={service.key} class={`card service ${service.tone}`}>
-              <span class="line">
-                <b class="name dot">{service.name}</b>
-                <span class="status">
-                  {service.ready}/{service.endpoints.total} ready
-                </span>
-              </span>
-              <span class="soft figures name">
-                {service.namespace} · {service.status}
-              </span>
-              {view.probe?.service === service.key && <Probe {...view.probe} />}
-            </Pick>
+            <ServiceCard key={service.key} service={service} />
           ))}
         </div>
         <More of={services} />
       </section>
       <p class="soft figures">
-        A cell of a Raft log is one entry, with its term; a hollow one is not committed. Blue lines carry traffic now.
+        The store does the job of etcd. Each cell in a member’s card is a write in its log, with the term of the leader
+        that took it; an unfilled one is not committed yet. Blue lines carry traffic now.
         {view.simulation && ' A pod’s figure is the requests that it gets.'}
       </p>
       {overlay}
     </div>
+  );
+}
+
+function ServiceCard({ service }: { service: ServiceView }) {
+  const { probe, otherRequests = [] } = usePage().view;
+  const requests = [probe, ...otherRequests].find((each) => each?.service === service.key);
+  const tone = requests !== undefined && requests.failed > 0 ? 'bad' : service.tone;
+  return (
+    <Pick id={service.key} class={`card service ${tone}`}>
+      <span class="line">
+        <b class="name dot">{service.name}</b>
+        <span class="status">
+          {service.ready}/{service.endpoints.total} ready
+        </span>
+      </span>
+      <span class="soft figures name">
+        {service.namespace} · {service.status}
+      </span>
+      {requests !== undefined && <Probe {...requests} />}
+    </Pick>
   );
 }
 
@@ -117,12 +127,17 @@ function Pods({ pods }: { pods: Some }) {
       {pods.items.map((pod) => {
         const rate = view.podTraffic[pod.key];
         const isMarked = endpoints.some((each) => each.pod === pod.key) || view.probe?.pods.includes(pod.key);
-        const look = `${isCompact ? 'cell' : 'row pod'} ${pod.tone} ${isMarked ? 'marked' : ''}`;
+        const note = view.notSimulated?.[pod.key];
+        const tone = note !== undefined && pod.tone === 'good' ? 'idle' : pod.tone;
+        const look = `${isCompact ? 'cell' : 'row pod'} ${tone} ${isMarked ? 'marked' : ''}`;
+        const status = note === undefined ? rate && rateText(rate) : 'not simulated';
         return (
-          <Pick key={pod.key} id={pod.key} class={look} title={`${fullName(pod)}: ${pod.status}`}>
+          <Pick key={pod.key} id={pod.key} class={look} title={`${fullName(pod)}: ${note ?? pod.status}`}>
             {!isCompact && <span class="name dot">{pod.name}</span>}
             {!isCompact && <FaultTags target={pod.key} />}
-            {!isCompact && <span class="status">{pod.tone === 'good' ? rate && rateText(rate) : pod.status}</span>}
+            {!isCompact && (
+              <span class="status">{pod.tone === 'good' || (note && pod.tone === 'idle') ? status : pod.status}</span>
+            )}
           </Pick>
         );
       })}

@@ -28,6 +28,8 @@ function wiresOf(view: View): readonly Wire[] {
     .filter(({ raft }) => raft?.role === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   for (const store of stores) if (leader !== undefined && store !== leader) join(leader, store, store.rate);
+  if (leader === undefined)
+    for (const [index, store] of stores.entries()) for (const peer of stores.slice(0, index)) join(peer, store);
   for (const server of servers) {
     for (const store of leader === undefined ? stores : [leader]) join(server, store, store.rate);
     if (balancer !== undefined) join(balancer, server, server.rate);
@@ -56,8 +58,10 @@ function wiresOf(view: View): readonly Wire[] {
   return [...wires.values()];
 }
 
+type Point = readonly [x: number, y: number];
+
 /** A cubic Bézier curve from one box to another, as its four points. */
-function curve(a: DOMRect, b: DOMRect): readonly (readonly [number, number])[] {
+function curve(a: DOMRect, b: DOMRect): readonly Point[] {
   const [ax, ay, bx, by] = [a.x + a.width / 2, a.y + a.height / 2, b.x + b.width / 2, b.y + b.height / 2];
   const bulge = Math.min(44, Math.abs(ay - by) / 4.5);
   const points = (xs: readonly number[], ys: readonly number[]) => xs.map((x, i) => [x, ys[i] ?? 0] as const);
@@ -68,7 +72,7 @@ function curve(a: DOMRect, b: DOMRect): readonly (readonly [number, number])[] {
 }
 
 /** The same between two rows of the map. It turns just before the lower box. */
-function drop(a: DOMRect, b: DOMRect): readonly (readonly [number, number])[] {
+function drop(a: DOMRect, b: DOMRect): readonly Point[] {
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
   const [x1, x2] = [upper.x + upper.width / 2, lower.x + lower.width / 2];
   const [y1, y2] = [upper.bottom, lower.top];
@@ -81,6 +85,27 @@ function drop(a: DOMRect, b: DOMRect): readonly (readonly [number, number])[] {
   ];
 }
 
+/**
+ * The curve from one card of the map to another, relative to the map.
+ * @param from like `to`, the `data-id` of a card or of something in it
+ */
+export function wireBetween(map: HTMLElement, from: string, to: string): readonly Point[] | undefined {
+  const cardOf = (id: string) => map.querySelector(`[data-id="${CSS.escape(id)}"]`)?.closest('.card');
+  const [a, b] = [cardOf(from), cardOf(to)];
+  if (!a || !b) return undefined;
+  const [origin, start, end] = [map.getBoundingClientRect(), a.getBoundingClientRect(), b.getBoundingClientRect()];
+  const isLevel = a.matches('.daemon') && b.matches('.daemon');
+  const points = (isLevel ? curve : drop)(start, end).map(([x, y]): Point => [x - origin.x, y - origin.y]);
+  return isLevel || start.y < end.y ? points : points.toReversed();
+}
+
+/** @param share of the way, from 0 to 1 */
+export function pointOn(points: readonly Point[], share: number): Point {
+  const weight = (index: number): number => (index % 3 === 0 ? 1 : 3) * share ** index * (1 - share) ** (3 - index);
+  const along = (axis: 0 | 1): number => points.reduce((sum, point, index) => sum + point[axis] * weight(index), 0);
+  return [along(0), along(1)];
+}
+
 /** Draws behind the map, whose layout the browser makes. It measures the boxes after each update. */
 export function Wires({ view }: { view: View }) {
   const svg = useRef<SVGSVGElement>(null);
@@ -88,16 +113,12 @@ export function Wires({ view }: { view: View }) {
   useLayoutEffect(() => {
     const map = svg.current?.parentElement as HTMLElement;
     const draw = () => {
-      const origin = map.getBoundingClientRect();
-      const boxOf = (id: string) => map.querySelector(`[data-id="${CSS.escape(id)}"]`)?.closest('.card');
       const measured = wiresOf(view).flatMap((wire) => {
-        const [a, b] = [boxOf(wire.from), boxOf(wire.to)];
-        if (!a || !b) return [];
-        const shape = `${wire.from}${wire.to}`.includes('/') ? drop : curve;
-        const points = shape(a.getBoundingClientRect(), b.getBoundingClientRect());
-        const [start, ...rest] = points.map(([x, y]) => `${x - origin.x} ${y - origin.y}`);
-        const middle = (axis: 0 | 1) => points.reduce((sum, at, i) => sum + (at[axis] * (i % 3 ? 3 : 1)) / 8, 0);
-        return [{ ...wire, d: `M${start}C${rest.join()}`, x: middle(0) - origin.x, y: middle(1) - origin.y }];
+        const points = wireBetween(map, wire.from, wire.to);
+        if (points === undefined) return [];
+        const [start, ...rest] = points.map((point) => point.join(' '));
+        const [x, y] = pointOn(points, 0.5);
+        return [{ ...wire, d: `M${start}C${rest.join()}`, x, y }];
       });
       setPaths(measured);
     };

@@ -60,7 +60,7 @@ function statementItem(statement) {
     timeline.choose({ statement });
     timeline.event.scrollIntoView({ behavior: 'smooth', block: 'end' });
   };
-  const first = phase === 'fault' ? `at ${time(atMs - run.startedMs)}` : 'throughout';
+  const first = { fault: `at ${time(atMs - run.startedMs)}`, impact: 'throughout' }[phase] ?? 'at once';
   const when = atMs === sinceMs ? first : `after ${time(atMs - sinceMs)}`;
   const who = { writes: 'API clients', traffic: 'app users' }[lane] ?? lane.replace(/^node /, '');
   return make(

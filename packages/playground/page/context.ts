@@ -7,8 +7,8 @@ import type { Session } from './session.ts';
 /** What every part of the playground needs. */
 export interface Playground {
   readonly status: RunStatus;
-  /** Replaces the cluster with a new one. */
-  readonly open: (scene: Scene) => void;
+  /** Replaces the cluster with a new one, and resolves to whether it has. */
+  readonly open: (scene: Scene) => Promise<boolean>;
   /** Shows the error if it fails. */
   readonly act: (action: Action) => Promise<void>;
   /** Virtual seconds for each real one: 0 pauses, and Infinity is as fast as it goes. */

@@ -41,7 +41,8 @@ export function ChallengePage(props: {
       </blockquote>
       <p>
         Find the cause and repair it in the terminal. Good first commands are <Command line="kubectl get pods -A" />,{' '}
-        <Command line="kubectl events -A" /> and <Command line="wherry status" />. The pods run no program.
+        <Command line="kubectl events -A" /> and <Command line="wherry status" />. The nodes here are hollow, as their
+        names say: they report on their pods, and run no program.
       </p>
       <button type="button" class="action primary" aria-disabled={!mayCheck} onClick={onCheck}>
         Check

@@ -7,7 +7,7 @@ import { usePlayground } from './context.ts';
 import { usePace } from './course-pace.ts';
 import { Text } from './course-prose.tsx';
 
-const RUNNING = 'Watch the map.';
+const RUNNING = 'Watch the map, and the steps below.';
 
 export function LessonPage(props: {
   lesson: Lesson;
@@ -127,6 +127,13 @@ export function LessonPage(props: {
   );
 }
 
+const isWorthShowing = ({ what, note, problem }: ExperimentStatus['steps'][number]): boolean =>
+  !what.startsWith('wait ') || (note ?? problem) !== undefined;
+
+/** The report has the regular expressions and the fields that a step waits for. */
+const withoutPatterns = (what: string): string =>
+  what.replace(/ (prints|contains) (\{|.*[\\^[(]).*/, ' is as expected').replace(/\{\{(\w+)\}\}/g, '<$1>');
+
 function Steps({ steps, isLive = false }: { steps: ExperimentStatus['steps']; isLive?: boolean }) {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
@@ -134,9 +141,9 @@ function Steps({ steps, isLive = false }: { steps: ExperimentStatus['steps']; is
   }, [steps.length]);
   return (
     <ol class={isLive ? 'activity live' : 'activity'} aria-label="Steps" ref={list}>
-      {steps.map(({ what, note, problem }, index) => (
+      {steps.filter(isWorthShowing).map(({ what, note, problem }, index) => (
         <li key={index} class={problem === undefined ? 'good' : 'bad'}>
-          {what}
+          {withoutPatterns(what)}
           <span class="soft">{problem ?? note}</span>
         </li>
       ))}

@@ -23,7 +23,15 @@ export function CourseList(props: {
     );
   };
   const playable = challengeCatalog.filter(({ whyNot }) => whyNot === undefined);
-  const lessonsDone = lessons.filter(({ experiment }) => experiment in progress.lessons).length;
+  const lessonsDone = lessons.filter(({ experiment }) => progress.lessons[experiment] === 'right').length;
+  const lessonRows = (areNumbered: boolean) =>
+    lessons
+      .filter(({ title }) => /^\d/.test(title) === areNumbered)
+      .map(({ experiment, title }) => {
+        const result = progress.lessons[experiment];
+        if (result === 'right') return row('experiment', experiment, title, 'predicted right');
+        return row('experiment', experiment, title, undefined, result && 'try again');
+      });
   const solved = playable.filter(({ name }) => name in progress.challenges).length;
   return (
     <section>
@@ -31,12 +39,10 @@ export function CourseList(props: {
         Lessons <Count done={lessonsDone} of={lessons.length} />
       </h2>
       <p class="soft">Each starts a new cluster. Predict what a failure does, then watch.</p>
-      <ul class="list">
-        {lessons.map(({ experiment, title }) => {
-          const result = progress.lessons[experiment];
-          return row('experiment', experiment, title, result && (result === 'right' ? 'predicted right' : 'done'));
-        })}
-      </ul>
+      <h3>First steps: pods and Deployments</h3>
+      <ul class="list">{lessonRows(false)}</ul>
+      <h3>When the cluster itself fails</h3>
+      <ul class="list">{lessonRows(true)}</ul>
       <h2>
         Challenges <Count done={solved} of={playable.length} />
       </h2>

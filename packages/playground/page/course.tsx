@@ -58,7 +58,7 @@ export default function Course() {
     setClicks(clicks + 1);
   };
   const start = (scene: Scene) => {
-    open(scene);
+    void open(scene).then((isOpen) => isOpen || setPart(running));
     setPart(partOf(scene));
     setAttempt(attempt + 1);
     show(false);

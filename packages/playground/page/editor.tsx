@@ -1,62 +1,57 @@
-import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
-import { yaml } from '@codemirror/lang-yaml';
-import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
-import { EditorState } from '@codemirror/state';
-import { EditorView, keymap, lineNumbers } from '@codemirror/view';
-import { tags } from '@lezer/highlight';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
+import type { RunStatus } from '../src/protocol/status.ts';
+import { Code } from './code.tsx';
 import { useLayout, usePlayground } from './context.ts';
-import { download, FILE_CHARACTERS_MAX } from './files.ts';
-
-const colours = HighlightStyle.define([
-  { tag: tags.propertyName, color: 'var(--accent)' },
-  { tag: tags.string, color: 'var(--good)' },
-  { tag: [tags.comment, tags.meta], color: 'var(--soft)' },
-]);
+import { download } from './files.ts';
 
 const isExperiment = (text: string): boolean => /^steps:/m.test(text) && !/^kind:/m.test(text);
 
 export default function Editor() {
+  const { editing } = usePlayground().status;
+  return editing === undefined ? <FileEditor /> : <CommandEditor key={editing.count} {...editing} />;
+}
+
+/** The text that `kubectl edit` or `vi` waits for. */
+function CommandEditor({ name, text }: NonNullable<RunStatus['editing']>) {
+  const { act } = usePlayground();
+  const edited = useRef(text);
+  const save = () => act({ kind: 'answer', text: edited.current });
+  return (
+    <div class="editor">
+      <div class="buttons">
+        <b>{name}</b>
+        <button type="button" class="action primary" onClick={save}>
+          Save and close
+        </button>
+        <button type="button" class="action" onClick={() => act({ kind: 'answer' })}>
+          Cancel
+        </button>
+      </div>
+      <Code
+        name={name}
+        text={text}
+        takesFocus
+        onChange={(changed) => {
+          edited.current = changed;
+        }}
+        onSubmit={save}
+      />
+      <p class="soft figures">The terminal’s command waits for this text. Ctrl-Enter saves and closes.</p>
+    </div>
+  );
+}
+
+function FileEditor() {
   const { session, file, edit, addFiles } = useLayout();
   const { files } = session;
   const text = files.texts.get(file) ?? '';
   const [, redraw] = useState<unknown>();
-  const element = useRef<HTMLDivElement>(null);
   const picker = useRef<HTMLInputElement>(null);
-  const submit = useRef(() => undefined);
-  submit.current = useSubmit(file);
-  useEffect(() => {
-    if (!files.texts.has(file)) return undefined;
-    const view = new EditorView({
-      parent: element.current as HTMLDivElement,
-      doc: text,
-      extensions: [
-        lineNumbers(),
-        history(),
-        yaml(),
-        syntaxHighlighting(colours),
-        keymap.of([
-          { key: 'Mod-Enter', run: () => !submit.current() },
-          indentWithTab,
-          ...defaultKeymap,
-          ...historyKeymap,
-        ]),
-        EditorView.contentAttributes.of({ 'aria-label': file }),
-        // The page takes a dropped file as a file of its own.
-        EditorView.domEventHandlers({ drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0 }),
-        EditorState.changeFilter.of(({ newDoc }) => {
-          if (newDoc.length > FILE_CHARACTERS_MAX) session.say('A file has at most 256 KiB.', 'bad');
-          return newDoc.length <= FILE_CHARACTERS_MAX;
-        }),
-        EditorView.updateListener.of(({ docChanged, state }) => {
-          if (!docChanged) return;
-          files.save(file, String(state.doc));
-          redraw(state.doc);
-        }),
-      ],
-    });
-    return () => view.destroy();
-  }, [file]);
+  const submit = useSubmit(file);
+  const save = (changed: string) => {
+    files.save(file, changed);
+    redraw(changed);
+  };
   const create = () => {
     const name = prompt('The name of the new file', 'new.yaml');
     if (name !== null) void addFiles([new File([], name)]);
@@ -79,7 +74,7 @@ export default function Editor() {
             <option key={name}>{name}</option>
           ))}
         </select>
-        <button type="button" class="action primary" disabled={!files.texts.has(file)} onClick={() => submit.current()}>
+        <button type="button" class="action primary" disabled={!files.texts.has(file)} onClick={submit}>
           {isExperiment(text) ? 'Run on a new cluster' : 'Apply'}
         </button>
         {button('New', create, false)}
@@ -97,13 +92,15 @@ export default function Editor() {
           }}
         />
       </div>
-      <div class="text" ref={element} />
+      {files.texts.has(file) && (
+        <Code key={`${file} ${files.written}`} name={file} text={text} onChange={save} onSubmit={submit} />
+      )}
       <p class="soft figures">Drop files here. Ctrl-Enter applies or runs. Escape, then Tab, leaves the editor.</p>
     </div>
   );
 }
 
-function useSubmit(file: string): () => undefined {
+function useSubmit(file: string): () => void {
   const { session, enter, showTab } = useLayout();
   const { act } = usePlayground();
   const runExperiment = async (text: string) => {
@@ -115,6 +112,5 @@ function useSubmit(file: string): () => undefined {
     const text = session.files.texts.get(file) ?? '';
     if (isExperiment(text)) void runExperiment(text);
     else enter(`apply -f ${file}`);
-    return undefined;
   };
 }

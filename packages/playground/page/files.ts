@@ -1,4 +1,5 @@
 import { text as examples } from '#built/files/examples';
+import type { FileChange } from '../src/protocol/calls.ts';
 import type { Recording } from '../src/protocol/recording.ts';
 
 const STORAGE_KEY = 'wherry-playground-files';
@@ -8,6 +9,8 @@ export const FILE_CHARACTERS_MAX = 256 << 10;
 /** The editor's files. They stay in this browser, and are the only files that a command can read. */
 export class Files {
   readonly texts = new Map<string, string>(Object.entries(JSON.parse(examples)));
+  /** Counts the changes that commands have made. */
+  written = 0;
   readonly #warn: (text: string) => void;
 
   constructor(warn: (text: string) => void) {
@@ -53,6 +56,18 @@ export class Files {
     }
   }
 
+  /** Takes what a command has written. A replayed one never replaces or removes a file, which may have been edited since. */
+  take({ name, text, isReplayed }: FileChange): void {
+    const exists = this.texts.has(name);
+    if (exists ? isReplayed : text === undefined) return;
+    if (!exists && this.texts.size >= FILES_MAX) {
+      this.#warn(`The editor holds at most ${FILES_MAX} files, so ${name} was not stored.`);
+      return;
+    }
+    this.save(name, text);
+    this.written++;
+  }
+
   /** Adds the last version of each file that a link has used, as far as there is room. */
   adopt({ scene, actions }: Recording): void {
     const used = new Map(
@@ -70,7 +85,9 @@ export class Files {
 
   /** A link holds only the files that its commands have named. A line that may have misspelt one gets all the names. */
   namedIn(line: string): Readonly<Record<string, string>> {
-    const wantsFile = /(^|\s)(-f|--filename|--from-file|cat)\b/.test(line);
+    const wantsFile = /(^|\s)(-f|--filename|--from-file|cat|ls)\b|>/.test(line);
+    // A variable may hold any name.
+    if (/(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line)) return Object.fromEntries(this.texts);
     return Object.fromEntries(
       [...this.texts].flatMap(([name, text]) => (line.includes(name) ? [[name, text]] : wantsFile ? [[name, '']] : [])),
     );

@@ -4,6 +4,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { RunStatus } from '../src/protocol/status.ts';
 import { type Layout, LayoutContext, type Playground, PlaygroundContext, usePlayground } from './context.ts';
 import { readText } from './files.ts';
+import { ElectionGuide, Hint } from './guide.tsx';
 import { MessageDots, MessageList } from './messages.tsx';
 import { Session } from './session.ts';
 import { HeaderButtons, Report } from './share.tsx';
@@ -12,7 +13,7 @@ import '@xterm/xterm/css/xterm.css';
 import './playground.css';
 
 const VIEW_EVERY_MS = 250;
-const TOAST_MS = 7_000;
+const TOAST_MS = 10_000;
 /** What a phone shows, one at a time. */
 const panes = ['Map', 'Panel', 'Terminal'] as const;
 
@@ -31,14 +32,6 @@ function lazy<Props extends object>(load: () => Promise<{ default: ComponentType
 const Course = lazy(() => import('./course.tsx'));
 const Editor = lazy(() => import('./editor.tsx'));
 const Terminal = lazy(() => import('./terminal.tsx'));
-
-function Hint() {
-  const { scene } = usePlayground().status;
-  if (scene.kind !== 'application') return 'Select anything to look into it, or to break it.';
-  return (
-    <b class="invitation">This cluster runs in your tab. Select the store’s leader, kill it, and watch the election.</b>
-  );
-}
 
 /** Says why the cluster does not move as usual. */
 function TimeNotice() {
@@ -95,6 +88,10 @@ function App() {
   useEffect(() => void (generation > 1 && setTab(({ name }) => ({ name }))), [generation]);
 
   const showTab = (name: string) => setTab({ name });
+  useEditing(status?.editing !== undefined && status.phase === 'ready', tab.name, showTab, setPane);
+  useEffect(() => {
+    if (isWide) document.querySelector('.map .node')?.closest('section')?.scrollIntoView({ block: 'start' });
+  }, [isWide]);
   const type = (keys: string) => {
     setPane('Terminal');
     requestAnimationFrame(() => session.type(keys));
@@ -114,7 +111,7 @@ function App() {
   const openReport = () => void session.call('report').then(setReport, complain);
   const controls = useMemo<Omit<Playground, 'status'>>(
     () => ({
-      open: (scene) => void session.open(scene),
+      open: (scene) => session.open(scene),
       act: async (action) => void (await session.act(action).catch(complain)),
       setSpeed: (speed) => void session.call('setSpeed', speed).catch(complain),
       type,
@@ -123,7 +120,7 @@ function App() {
     }),
     [],
   );
-  const backend = useMemo(() => ({ request, openReport }), []);
+  const backend = useMemo(() => ({ request, openReport, isStarting: () => session.status?.phase !== 'ready' }), []);
   const isRunning = status !== undefined;
   // The status changes ten times a second. Only the parts that use it are drawn again.
   const page = useMemo(
@@ -132,6 +129,8 @@ function App() {
         backend={backend}
         title="playground"
         hint={<Hint />}
+        guide={<ElectionGuide />}
+        live={<TimeNotice />}
         everyMs={VIEW_EVERY_MS}
         refresh={changes}
         header={<HeaderButtons />}
@@ -153,7 +152,6 @@ function App() {
         }
         footer={
           <>
-            <TimeNotice />
             <TimeControls />
             <Deselect on={tab} />
             <FollowFaults />
@@ -190,6 +188,11 @@ function App() {
           {toast !== undefined && (
             <div class={`toast notice ${toast.tone}`}>
               {toast.text}
+              {toast.earlierRun !== undefined && (
+                <button type="button" class="action" onClick={() => returnTo(toast.earlierRun ?? '')}>
+                  Return to it
+                </button>
+              )}
               <button type="button" class="action" onClick={() => session.say(undefined)}>
                 Dismiss
               </button>
@@ -199,6 +202,30 @@ function App() {
       </PlaygroundContext.Provider>
     </LayoutContext.Provider>
   );
+}
+
+function returnTo(link: string): void {
+  session.say(undefined);
+  location.assign(link);
+}
+
+/** Shows the editor while a command waits for it, and afterwards what was shown before. */
+function useEditing(
+  isEditing: boolean,
+  tab: string,
+  showTab: (name: string) => void,
+  showPane: (pane: (typeof panes)[number]) => void,
+): void {
+  useEffect(() => {
+    if (!isEditing) return undefined;
+    showTab('Editor');
+    showPane('Panel');
+    return () => {
+      showTab(tab);
+      showPane('Terminal');
+      requestAnimationFrame(() => session.focusTerminal());
+    };
+  }, [isEditing]);
 }
 
 /** The console's requests. A cluster of an experiment's own replaces this one. */

@@ -1,5 +1,5 @@
 // Raft messages and watch events on their way: as a list, and as dots on the map.
-import { usePage } from '@wherry/console/page';
+import { pointOn, usePage, wireBetween } from '@wherry/console/page';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { MessageView } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
@@ -77,20 +77,17 @@ export function MessageDots() {
   const layer = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const map = layer.current?.parentElement as HTMLElement;
-    const boxOf = (name: string) => map.querySelector(`[data-id="${CSS.escape(name)}"]`)?.getBoundingClientRect();
     for (const [index, { from, to, progress }] of messages.entries()) {
-      const [origin, start, end] = [map.getBoundingClientRect(), boxOf(from), boxOf(to)];
+      const points = wireBetween(map, from, to);
       const dot = layer.current?.children[index] as HTMLElement;
-      dot.hidden = start === undefined || end === undefined;
-      if (start === undefined || end === undefined) continue;
-      // Messages in opposite directions pass each other, and none hides in a card's middle.
-      const share = 0.3 + 0.6 * progress;
-      const side = start.x === end.x ? (start.y < end.y ? -1 : 1) * (20 + (index % 4) * 18) : 0;
-      const between = (a: number, b: number) => a + (b - a) * share;
-      const x = between(start.x + start.width / 2, end.x + end.width / 2) + side;
-      const y = between(start.y + start.height / 2, end.y + end.height / 2);
-      dot.style.translate = `${x - origin.x}px ${y - origin.y}px`;
-      dot.style.rotate = `${Math.atan2(end.y + end.height / 2 - start.y - start.height / 2, end.x + end.width / 2 - start.x - start.width / 2)}rad`;
+      dot.hidden = points === undefined;
+      if (points === undefined) continue;
+      // It keeps clear of the cards at the ends of its line.
+      const share = 0.15 + 0.7 * progress;
+      const [x, y] = pointOn(points, share);
+      const [nextX, nextY] = pointOn(points, share + 0.01);
+      dot.style.translate = `${x}px ${y}px`;
+      dot.style.rotate = `${Math.atan2(nextY - y, nextX - x)}rad`;
     }
   });
   const open = (id: number) => {

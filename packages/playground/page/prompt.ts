@@ -1,10 +1,20 @@
+import { isIncomplete } from '@wherry/simulation/sh';
 import type { Terminal } from '@xterm/xterm';
 import type { Output } from '../src/protocol/calls.ts';
-import { afterEnter, completed, emptyLine, keysOf, type Line, press, printable } from '../src/terminal/line-editor.ts';
+import {
+  afterEnter,
+  completed,
+  emptyLine,
+  insert,
+  keysOf,
+  type Line,
+  press,
+  printable,
+} from '../src/terminal/line-editor.ts';
 import type { Session } from './session.ts';
 
-const PROMPT = '\x1b[1;34m$\x1b[0m ';
-const PROMPT_COLUMNS = 2;
+const PROMPT = '$ ';
+const CONTINUATION = '> ';
 const CANDIDATES_MAX = 100;
 const KEYS_AHEAD_MAX = 10_000;
 const GREETING = 'Try “kubectl get pods”, or “help”.\n';
@@ -23,6 +33,12 @@ export class Prompt {
   /** Rows between the prompt and the cursor; undefined while no prompt is shown. */
   #rows: number | undefined;
   #isAtLineStart = true;
+  /** The prompt of a command that waits for a line, such as a shell in a container. */
+  #asked: string | undefined;
+  /** The earlier lines of a text that is not complete yet, such as a here-document. */
+  #pending = '';
+  /** A text of several lines that is on the screen already, so that its echo is left out. */
+  #shown: string | undefined;
 
   constructor(terminal: Terminal, session: Session) {
     this.#terminal = terminal;
@@ -42,7 +58,7 @@ export class Prompt {
   /** As if it were typed. */
   input(data: string): void {
     for (const key of keysOf(data)) {
-      if (key === '\x03' && this.#isBusy) {
+      if (key === '\x03' && (this.#isBusy || this.#asked === '')) {
         this.#keys.length = 0;
         this.#session.act({ kind: 'interrupt' }).catch(this.#session.complain);
       } else if (this.#keys.length < KEYS_AHEAD_MAX) this.#keys.push(key);
@@ -69,9 +85,13 @@ export class Prompt {
       if (kind === 'line' && text === this.#offered[0]) this.#offered = this.#offered.slice(1);
       if (kind === 'end') this.#fillPrompt();
       if (kind === 'restart') this.#write(`\x1b[H\x1b[2J\x1b[3J${GREETING}`, '\n');
-      else if (kind === 'line') this.#write(`${PROMPT}\x1b[1m${printable(text)}\x1b[0m\n`, '\n');
+      else if (kind === 'line' || kind === 'answer') this.#echo(text);
+      else if (kind === 'prompt') this.#asked = printable(text).replace(/\s/g, ' ');
       else this.#write(kind === 'stderr' ? `\x1b[31m${printable(text)}\x1b[0m` : printable(text), text);
-      if (kind !== 'stdout' && kind !== 'stderr') this.#isBusy = kind === 'line';
+      if (kind === 'stdout' || kind === 'stderr') continue;
+      this.#isBusy = kind === 'line' || kind === 'answer';
+      if (kind !== 'prompt') this.#asked = undefined;
+      this.#pending = '';
     }
     this.#takeKeys();
   }
@@ -83,6 +103,16 @@ export class Prompt {
     if (next !== undefined && !isTyping) this.#line = press(this.#line, next);
   }
 
+  get #prompt(): string {
+    return this.#pending === '' ? (this.#asked ?? PROMPT) : CONTINUATION;
+  }
+
+  #echo(text: string): void {
+    if (!this.#isAtLineStart) this.#write('\n', '\n');
+    if (text !== this.#shown) this.#write(`${coloured(this.#asked ?? PROMPT)}\x1b[1m${printable(text)}\x1b[0m\n`, '\n');
+    this.#shown = undefined;
+  }
+
   #takeKeys(): void {
     while (!this.#isBusy && this.#keys.length > 0) this.#take(this.#keys.shift() as string);
     if (!this.#isBusy) this.#draw();
@@ -91,17 +121,48 @@ export class Prompt {
   #take(key: string): void {
     const { text } = this.#line;
     if (key === '\x03') this.#offered = [];
-    if (key === '\t') void this.#complete();
-    else if (key === '\x03') this.#leave(`${text}^C`, emptyLine(this.#line.history));
+    if (key === '\t' && this.#prompt !== PROMPT) this.#line = insert(this.#line, key);
+    else if (key === '\t') void this.#complete();
+    else if (key === '\x03') this.#discard();
+    else if (key === '\x04' && text === '' && this.#asked !== undefined) this.#answer(undefined);
     else if (key === '\x0c') this.#clear();
     else if (!/^[\r\n]/.test(key)) this.#line = press(this.#line, key);
-    else if (text.endsWith('\\')) this.#line = press(press(this.#line, '\x05'), '\x7f');
-    else if (text.trim() === '') this.#leave('', afterEnter(this.#line));
-    else {
-      this.#line = afterEnter(this.#line);
-      if (text.trim() === 'clear') this.#clear();
-      else this.#run(text);
+    else this.#enter();
+  }
+
+  #discard(): void {
+    this.#leave(`${this.#line.text}^C`, emptyLine(this.#line.history));
+    this.#pending = '';
+  }
+
+  #enter(): void {
+    const { text, history } = this.#line;
+    const whole = this.#pending + text;
+    const isForShell = this.#asked !== '';
+    if (isForShell && (whole.trim() === '' || isIncomplete(whole))) {
+      this.#leave(text, emptyLine(history));
+      this.#pending = whole.trim() === '' ? '' : `${whole}\n`;
+      return;
     }
+    if (this.#pending !== '') {
+      this.#leave(text, this.#line);
+      this.#shown = whole;
+      this.#pending = '';
+    }
+    // The line editor holds one line, so a here-document is not recalled.
+    const joined = whole.replaceAll('\\\n', '');
+    this.#line = afterEnter({ ...this.#line, text: joined.includes('\n') ? '' : joined });
+    if (isForShell && whole.trim() === 'clear') this.#clear();
+    else if (this.#asked === undefined) this.#run(whole);
+    else this.#answer(whole);
+  }
+
+  #answer(text: string | undefined): void {
+    this.#isBusy = true;
+    this.#session.act({ kind: 'answer', ...(text !== undefined && { text }) }).catch((error: unknown) => {
+      this.#session.complain(error);
+      this.#isBusy = false;
+    });
   }
 
   #run(line: string): void {
@@ -137,7 +198,7 @@ export class Prompt {
   /** Keeps a text after the prompt, and goes on below it. */
   #leave(text: string, next: Line): void {
     this.#erase();
-    this.#write(`${PROMPT}${printable(text)}\n`, '\n');
+    this.#write(`${coloured(this.#prompt)}${printable(text)}\n`, '\n');
     this.#line = next;
   }
 
@@ -151,10 +212,14 @@ export class Prompt {
     if (!this.#isAtLineStart) this.#write('\n', '\n');
     const { text, cursor } = this.#line;
     const { cols } = this.#terminal;
-    const [at, end] = [PROMPT_COLUMNS + [...text.slice(0, cursor)].length, PROMPT_COLUMNS + [...text].length];
+    const prompt = this.#prompt;
+    const at = [...(prompt + text.slice(0, cursor))].length;
+    const end = [...(prompt + text)].length;
     this.#rows = Math.floor(at / cols);
     // The space makes a line that fills its last row wrap, as any other does.
-    this.#terminal.write(`${PROMPT}${text} ${up(Math.floor(end / cols) - this.#rows)}\x1b[${(at % cols) + 1}G`);
+    this.#terminal.write(
+      `${coloured(prompt)}${text.replaceAll('\t', ' ')} ${up(Math.floor(end / cols) - this.#rows)}\x1b[${(at % cols) + 1}G`,
+    );
   }
 
   #erase(): void {
@@ -167,5 +232,7 @@ export class Prompt {
     if (text !== '') this.#isAtLineStart = text.endsWith('\n');
   }
 }
+
+const coloured = (prompt: string): string => `\x1b[1;34m${prompt}\x1b[0m`;
 
 const up = (rows: number): string => (rows > 0 ? `\x1b[${rows}A` : '');

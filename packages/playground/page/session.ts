@@ -9,6 +9,7 @@ import { Files } from './files.ts';
 declare const WHERRY_VERSION: string;
 
 const UNSHOWN_MAX = 1_000;
+const LEAVE_MS_MAX = 5_000;
 
 interface Terminal {
   show(output: readonly Output[]): void;
@@ -20,6 +21,8 @@ interface Terminal {
 export interface Toast {
   readonly text: string;
   readonly tone: 'bad' | 'busy' | 'idle';
+  /** The link of an earlier run, to which a button returns. */
+  readonly earlierRun?: string;
 }
 
 /** The page's state: the current run, and how it is replaced by another. */
@@ -50,6 +53,7 @@ export class Session {
   #linked = '';
   /** Marks the entries of the browser's history that belong to this run. */
   #mark = 0;
+  #hasFailed = false;
 
   /** Opens the run in the URL. After a bad link the cluster goes on, or a new one starts. */
   async followLink(): Promise<void> {
@@ -57,7 +61,9 @@ export class Session {
     if (this.#current !== undefined && (history.state === this.#mark || runInUrl() === this.#linked))
       return this.#writeUrl(this.#linked);
     const linked = runInUrl();
-    const recording = await fromLink(location.hash, WHERRY_VERSION).catch(this.complain);
+    // An entry of the history without a run in its URL is that of a new cluster.
+    const fragment = linked === '' && history.state !== null ? 'seed=1' : location.hash;
+    const recording = await fromLink(fragment, WHERRY_VERSION).catch(this.complain);
     const isReplay = recording !== undefined && recording.untilUs > 0;
     if (recording !== undefined && (await this.#start(recording, isReplay ? 0 : 1))) {
       this.#writeUrl(linked);
@@ -69,12 +75,37 @@ export class Session {
       await this.#start(newRecording(WHERRY_VERSION, { kind: 'application' }), 1);
   }
 
-  /** @returns false if the old cluster goes on */
+  /**
+   * The run that it replaces stays in the browser's history.
+   * @returns false if the old cluster goes on
+   */
   async open(scene: Scene): Promise<boolean> {
     this.say(undefined);
-    const isOpen = await this.#start(newRecording(WHERRY_VERSION, scene), 1);
-    if (isOpen) this.#writeUrl(scene.kind === 'application' || 'text' in scene ? '' : `${scene.kind}=${scene.name}`);
-    return isOpen;
+    const left = await this.#leave();
+    const earlierRun = location.href;
+    if (left === 'too long' && !confirm('This run is too long to be kept as a link. Discard it?')) return false;
+    if (!(await this.#start(newRecording(WHERRY_VERSION, scene), 1))) return false;
+    history.pushState(this.#mark, '');
+    this.#writeUrl(scene.kind === 'application' || 'text' in scene ? '' : `${scene.kind}=${scene.name}`);
+    if (left === 'kept') {
+      this.toast = { text: 'This is a new cluster. Your earlier run is kept.', tone: 'idle', earlierRun };
+      this.#notify();
+    }
+    return true;
+  }
+
+  /** Puts the run up to now into the URL, if the user has done more than start its experiment. */
+  async #leave(): Promise<'kept' | 'too long' | 'untouched'> {
+    if (this.#current === undefined || this.#starting !== undefined || this.#hasFailed) return 'untouched';
+    // A Worker that hangs must not keep the user from a new cluster. The URL has the run up to its last action.
+    const late = new Promise<'kept'>((resolve) => setTimeout(resolve, LEAVE_MS_MAX, 'kept'));
+    const keep = async () => {
+      const { actions } = await this.call('recording');
+      if (actions.every(([, { kind }]) => kind === 'experiment')) return 'untouched' as const;
+      await this.link();
+      return 'kept' as const;
+    };
+    return Promise.race([late, keep().catch(() => 'too long' as const)]);
   }
 
   /** Replays the run up to a time of the cluster's clock. Later actions follow again, unless the user acts first. */
@@ -129,6 +160,10 @@ export class Session {
     this.#terminal?.focus();
   }
 
+  focusTerminal(): void {
+    this.#terminal?.focus();
+  }
+
   say(text: string | undefined, tone: Toast['tone'] = 'idle'): void {
     this.toast = text ? { text, tone } : undefined;
     this.#notify();
@@ -162,6 +197,7 @@ export class Session {
         this.#current?.close();
         [this.#current, this.#starting, this.replayUntilUs] = [next, undefined, recording.untilUs];
         this.generation++;
+        this.#hasFailed = false;
         this.#mark = Math.random();
         this.#show([{ kind: 'restart', text: '' }]);
         for (const notice of early) this.#receive(notice);
@@ -182,7 +218,13 @@ export class Session {
   }
 
   #receive(notice: Notice): void {
+    if (notice.kind === 'file') {
+      this.files.take(notice);
+      this.#notify();
+      return;
+    }
     if (notice.kind === 'failure') {
+      this.#hasFailed = true;
       this.say(`The cluster has stopped: ${notice.message}`, 'bad');
       return;
     }

@@ -1,9 +1,10 @@
 import { usePage } from '@wherry/console/page';
-import { useRef } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { useLayout, usePlayground } from './context.ts';
 
 const speeds: readonly (readonly [number, string])[] = [
   [0.001, '1/1000'],
+  [0.002, '1/500'],
   [0.01, '1/100'],
   [0.1, '1/10'],
   [1, 'Real time'],
@@ -26,6 +27,12 @@ export function TimeControls() {
   const playing = useRef(1);
   if (speed > 0) playing.current = speed;
   const isPaused = speed === 0 && !isSkipping;
+  const [, redraw] = useState(0);
+  const choose = (chosen: number) => {
+    playing.current = chosen;
+    if (isPaused) redraw(chosen);
+    else setSpeed(chosen);
+  };
   const disabled = phase !== 'ready';
   const step = () => {
     showTab('Messages');
@@ -66,7 +73,7 @@ export function TimeControls() {
         aria-label="Speed"
         disabled={disabled}
         value={playing.current}
-        onChange={({ currentTarget }) => setSpeed(Number(currentTarget.value))}
+        onChange={({ currentTarget }) => choose(Number(currentTarget.value))}
       >
         {[...speeds, ...(known ? [] : [[playing.current, `${playing.current} ×`] as const])].map(([value, label]) => (
           <option key={value} value={value}>

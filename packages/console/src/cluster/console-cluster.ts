@@ -1,6 +1,6 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import type { Cpus, TimelineEvent, Visit } from '@wherry/lab';
-import type { DaemonView, ExperimentView, FaultOrder, FaultView, Item, ObjectMap } from '../view/view.ts';
+import type { DaemonView, ExperimentView, FaultOrder, FaultView, Item, ObjectMap, View } from '../view/view.ts';
 
 export interface RunOutcome {
   readonly verdict: string;
@@ -24,6 +24,8 @@ export interface ConsoleCluster {
     readonly lacks: Readonly<Record<string, string>>;
     /** For a page, which would otherwise show the last sample while time is paused. */
     daemonsNow(): Promise<readonly DaemonView[]>;
+    /** For a page. */
+    present?(): Pick<View, 'otherRequests' | 'notSimulated'>;
   };
   /** For a page: `View.failures`. */
   failures?(): string;

@@ -116,6 +116,7 @@ export class Monitor {
       map,
       podTraffic: this.cluster.podTraffic?.(map) ?? {},
       ...(probe && { probe }),
+      ...this.cluster.simulation?.present?.(),
       activity: this.daemons.activity.rows(Number.POSITIVE_INFINITY),
       stories: this.#stories.until(this.clock.now()),
     };

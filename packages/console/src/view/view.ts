@@ -232,6 +232,10 @@ export interface View {
   /** Set for a simulated cluster. `lacks` has the kinds of faults that it cannot make, with the reasons. */
   readonly simulation?: { readonly lacks: Readonly<Record<string, string>> };
   readonly probe?: ProbeView;
+  /** In a simulation, the requests that others send to Services, such as an experiment. */
+  readonly otherRequests?: readonly ProbeView[];
+  /** By the key of a pod: what of it the simulation lacks, in a sentence. */
+  readonly notSimulated?: Readonly<Record<string, string>>;
   /** The requests a second that a probe sends. */
   readonly probeRate: number;
   /** Newest first. */

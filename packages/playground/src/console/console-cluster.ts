@@ -13,6 +13,7 @@ import { messageOf } from '@wherry/formats';
 import { eventsOfLogs, historyText, objectHistory, parseFaultFlags } from '@wherry/lab';
 import { describeFailures } from '@wherry/presets';
 import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
+import { countServiceRequests } from './service-requests.ts';
 import { SimulatedDaemons } from './simulated-daemons.ts';
 
 const LOG_LINES = 300;
@@ -26,6 +27,7 @@ export function simulatedConsole(
 ): ConsoleCluster {
   const { faults, processes } = cluster;
   const daemons = new SimulatedDaemons(cluster);
+  const serviceRequests = countServiceRequests(cluster);
   let podRequests: ReadonlyMap<string, Count> = new Map();
   const requireDaemon = (name: string): SimulatedProcess => {
     const found = processes.get(name);
@@ -38,6 +40,7 @@ export function simulatedConsole(
     simulation: {
       lacks: { 'slow-cpu': whyNotSimulatedFault({ kind: 'slow-cpu', targets: [], forMs: 0 }) ?? '' },
       daemonsNow: () => daemons.now(),
+      present: () => ({ otherRequests: serviceRequests(), notSimulated: notesOnPods(cluster) }),
     },
     daemons() {
       podRequests = countRequests(cluster, podRequests);
@@ -91,6 +94,11 @@ async function* followLogs(cluster: SimulatedCluster, signal: AbortSignal, onRea
     if (logs.length > 0) yield* eventsOfLogs(logs).toSorted((a, b) => a.atMs - b.atMs);
     onRead(clock.now());
   } while (await pause(clock, LOGS_EVERY_MS, signal));
+}
+
+function notesOnPods({ nodes }: SimulatedCluster): Record<string, string> {
+  const notes = nodes.machines.flatMap(({ runtime }) => runtime.notes);
+  return Object.fromEntries(notes.map(({ pod, text }) => [keyOf('pods', pod.namespace, pod.name), text]));
 }
 
 function countRequests({ nodes, world }: SimulatedCluster, last: ReadonlyMap<string, Count>): Map<string, Count> {

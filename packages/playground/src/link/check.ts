@@ -30,6 +30,7 @@ function isMode(mode: unknown): boolean {
 const actions: Readonly<Record<Action['kind'], (action: Fields) => boolean>> = {
   console: ({ path, body }) => isName(path) && isFields(body),
   command: ({ line, files = {} }) => isText(line) && isFields(files) && Object.values(files).every(isText),
+  answer: ({ text = '' }) => isText(text),
   interrupt: () => true,
   drop: ({ message }) => isWhole(message, 1, Number.MAX_SAFE_INTEGER),
   experiment: () => true,

@@ -29,10 +29,21 @@ export interface Calls {
   report(): Promise<string>;
 }
 
-/** What the terminal shows: a command's line, its text, and its end. After `restart` it is another run's. */
+/**
+ * What the terminal shows: a command's line, its text, and its end. A command that wants a line sends its `prompt`,
+ * and then the `answer`. After `restart` it is another run's.
+ */
 export interface Output {
-  readonly kind: 'line' | 'stdout' | 'stderr' | 'end' | 'restart';
+  readonly kind: 'line' | 'stdout' | 'stderr' | 'prompt' | 'answer' | 'end' | 'restart';
   readonly text: string;
+}
+
+/** A file that a command has written; without a text if it has removed it. */
+export interface FileChange {
+  readonly name: string;
+  readonly text: string | undefined;
+  /** The command was replayed, so the editor may have a newer text. */
+  readonly isReplayed: boolean;
 }
 
 export interface Call {
@@ -45,5 +56,6 @@ export type FromWorker =
   | { readonly kind: 'result'; readonly id: number; readonly value: unknown }
   | { readonly kind: 'refusal'; readonly id: number; readonly message: string }
   | { readonly kind: 'status'; readonly status: RunStatus; readonly output: readonly Output[] }
+  | ({ readonly kind: 'file' } & FileChange)
   /** The run cannot go on. */
   | { readonly kind: 'failure'; readonly message: string };

@@ -14,6 +14,8 @@ export type Action =
   | { readonly kind: 'console'; readonly path: string; readonly body: object }
   /** A line of the terminal, with the editor's files that it names. */
   | { readonly kind: 'command'; readonly line: string; readonly files?: Readonly<Record<string, string>> }
+  /** What the running command has asked for: a line, or an edited text. Without one it is Ctrl-D. */
+  | { readonly kind: 'answer'; readonly text?: string }
   /** Ctrl-C. */
   | { readonly kind: 'interrupt' }
   /** Loses a message that is on its way. */

@@ -67,8 +67,12 @@ export interface RunStatus {
   /** Only while time is paused or very slow, and at most 100. */
   readonly messages: readonly MessageView[];
   readonly isCommandRunning: boolean;
+  /** The text that a command waits for the user to edit. `count` tells one request from the next. */
+  readonly editing?: { readonly name: string; readonly text: string; readonly count: number };
   /** Whether time runs ahead to the next thing that happens. */
   readonly isSkipping: boolean;
+  /** The first election of the opening cluster, which is shown slowly. */
+  readonly election?: 'slow' | 'over';
   readonly experiment?: ExperimentStatus;
   readonly challenge?: ChallengeStatus;
 }

@@ -1,10 +1,12 @@
 import type { FaultRequest } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
+import type { ChangingCommand } from '@wherry/simulation/lab';
 import type { Action } from '../protocol/recording.ts';
 
 /** A change of the cluster. Faults are taken from the cluster, so it does not matter where they were asked for. */
 export type Change =
-  | Action
+  | Extract<Action, { readonly kind: 'console' }>
+  | ({ readonly kind: 'run' } & ChangingCommand)
   | { readonly kind: 'fault'; readonly id: string; readonly request: FaultRequest; readonly leader?: string }
   | { readonly kind: 'undo'; readonly id: string };
 
@@ -60,7 +62,7 @@ export class Draft {
     const { daemon } = action.body as { readonly daemon?: string };
     const verb = this.#cluster.processes.get(daemon ?? '')?.state === 'paused' ? 'resume' : 'start';
     const keep = this.reserve(
-      action.path === 'revive' ? { kind: 'command', line: `daemon ${verb} ${daemon}` } : action,
+      action.path === 'revive' ? { kind: 'run', args: ['daemon', verb, daemon ?? ''], files: {} } : action,
     );
     const result = await post();
     keep();

@@ -1,7 +1,7 @@
 import { readDocuments, toYaml } from '@wherry/client';
 import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
 import { BadExperiment, type FaultRequest, readExperiment, targetedPod } from '@wherry/lab';
-import { changesOf } from '@wherry/simulation/lab';
+import type { ChangingCommand } from '@wherry/simulation/lab';
 import { builtInText } from '../course/files.ts';
 import type { Change } from './draft.ts';
 import type { Run } from './run.ts';
@@ -9,7 +9,7 @@ import { applicationObjects } from './scenes.ts';
 
 const STEPS_MAX = 200;
 const DESCRIPTION =
-  'Saved from the playground. Commands that only read or that failed are left out, and so are dropped messages, which a real network cannot repeat.\n';
+  'Saved from the playground. Commands that only read, that failed or that ran in a container are left out, and so are dropped messages, which a real network cannot repeat.\n';
 
 type Step = Readonly<Record<string, unknown>>;
 
@@ -17,7 +17,7 @@ type Step = Readonly<Record<string, unknown>>;
  * What the user has done, as a file for `wherry lab run`.
  * @throws Error if that is no valid experiment
  */
-export async function experimentFile(run: Run): Promise<string> {
+export function experimentFile(run: Run): string {
   const { recording, draft, cluster, experiments } = run;
   const { scene } = recording;
   if (scene.kind === 'challenge')
@@ -35,7 +35,7 @@ export async function experimentFile(run: Run): Promise<string> {
   for (const { atMs, change } of draft.changes) {
     if (change.kind === 'fault') endsMs.set(change.id, atMs + change.request.forMs);
     if (change.kind === 'undo' && atMs >= (endsMs.get(change.id) ?? 0)) continue;
-    const more = await stepsOf(change, steps);
+    const more = stepsOf(change, steps);
     if (more.length > 0) waitUntil(atMs);
     steps.push(...more);
   }
@@ -61,22 +61,20 @@ const applicationSteps = (): Step[] => [
   { traffic: 'default/echo', name: 'requests' },
 ];
 
-async function stepsOf(change: Change, earlier: readonly Step[]): Promise<readonly Step[]> {
+function stepsOf(change: Change, earlier: readonly Step[]): readonly Step[] {
   switch (change.kind) {
     case 'fault':
       return faultSteps(change.id, change.request, change.leader);
     case 'undo':
       return earlier.some(({ name }) => name === `fault-${change.id}`) ? [{ stop: `fault-${change.id}` }] : [];
-    case 'command':
-      return commandSteps(change.line, change.files ?? {});
+    case 'run':
+      return commandSteps(change);
     case 'console': {
       const { key = '', force } = change.body as { key?: string; force?: boolean };
       const [, namespace, name] = key.split('/');
       if (change.path !== 'delete') return [];
       return onAnyPod(`delete pod ${name} -n ${namespace} --wait=false${force ? ' --force --grace-period=0' : ''}`);
     }
-    default:
-      return [];
   }
 }
 
@@ -102,23 +100,24 @@ function faultSteps(id: string, request: FaultRequest, leader: string | undefine
   return [{ fault: alias, target, for: formatDuration(forMs), name: `fault-${id}`, ...withoutUndefined(more) }];
 }
 
-async function commandSteps(line: string, files: Readonly<Record<string, string>>): Promise<readonly Step[]> {
-  const steps: Step[] = [];
-  for (const [[name = '', ...words] = [], ...piped] of await changesOf(line)) {
-    if (name === 'fault' || name === 'lab') continue;
-    if (piped.length > 0) throw new Error(`An experiment has no pipes, so "${line}" cannot be saved.`);
-    const command = [name, ...words].map(quoted).join(' ');
-    const texts = words.flatMap((word) => ownValue(files, word.replace(/^(-f|--filename)=?/, '')) ?? []);
-    const namespace = /(?:-n|--namespace)[= ](\S+)/.exec(command)?.[1];
-    const inNamespace = (object: unknown): unknown => {
-      const { metadata, ...rest } = object as { readonly metadata: object };
-      return { ...rest, metadata: { ...withoutUndefined({ namespace }), ...metadata } };
-    };
-    const isApply = texts.length > 0 && ['apply', 'create'].includes(name);
-    const step = { apply: isApply ? texts.flatMap((text) => readDocuments(text)).map(inNamespace) : [] };
-    steps.push(...(isValid(step) ? [step] : onAnyPod(command, namespace)));
-  }
-  return steps;
+function commandSteps({ args, files }: ChangingCommand): readonly Step[] {
+  const [name = '', ...words] = args;
+  if (['fault', 'lab', 'exec', 'attach'].includes(name)) return [];
+  const command = args.map(quoted).join(' ');
+  if (name === 'edit')
+    throw new Error(`An experiment has no editor, so "${command}" cannot be saved. Use patch or apply.`);
+  const paths = words.map((word) => word.replace(/^(-f|--filename)=?/, ''));
+  const texts = paths.flatMap((path) => ownValue(files, path) ?? []);
+  const namespace = /(?:-n|--namespace)[= ](\S+)/.exec(command)?.[1];
+  const inNamespace = (object: unknown): unknown => {
+    const { metadata, ...rest } = object as { readonly metadata: object };
+    return { ...rest, metadata: { ...withoutUndefined({ namespace }), ...metadata } };
+  };
+  const isApply = texts.length > 0 && ['apply', 'create'].includes(name);
+  const step = { apply: isApply ? texts.flatMap((text) => readDocuments(text)).map(inNamespace) : [] };
+  if (isValid(step)) return [step];
+  if (paths.includes('-')) throw new Error(`An experiment has no pipes, so "${command}" cannot be saved.`);
+  return onAnyPod(command, namespace);
 }
 
 /** An `apply` step takes only the built-in kinds. For others the command stays, and needs its file. */

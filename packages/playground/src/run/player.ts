@@ -7,6 +7,7 @@ import type { Action, Recording } from '../protocol/recording.ts';
 import type { MessageView, RunStatus } from '../protocol/status.ts';
 import { complete } from './complete.ts';
 import { Run, type RunHost } from './run.ts';
+import { ELECTION_SPEED, SlowElection } from './slow-election.ts';
 
 const TICK_MS = 20;
 /** If the machine is slower than that, the cluster falls behind instead of catching up. */
@@ -37,6 +38,7 @@ export class Player implements Calls {
   #isReplaying = true;
   /** Replaced or removed to end a skip. */
   #skip: object | undefined;
+  readonly #election = new SlowElection();
   #measured = { atMs: 0, nowUs: 0, reached: 0 };
 
   /** @param onFailure called if an event of the simulation throws; time then stops */
@@ -59,8 +61,10 @@ export class Player implements Calls {
       reached: this.#measured.reached,
       trace: run.cluster.world.trace.hash,
       messages: this.#speed > MESSAGES_SPEED_MAX || this.#isReplaying || this.#skip ? [] : messagesOf(run),
-      isCommandRunning: run.shell.isRunning,
+      isCommandRunning: run.shell.isRunning && !run.shell.isAsking,
       isSkipping: this.#skip !== undefined,
+      ...(run.shell.editing && { editing: run.shell.editing }),
+      ...(this.#election.state && { election: this.#election.state }),
       ...(run.experiments.status && { experiment: run.experiments.status }),
       ...(run.scene.challenge && { challenge: run.scene.challenge.status }),
     };
@@ -82,7 +86,7 @@ export class Player implements Calls {
     const isRead = action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
     const { result } = await this.#inTurn(async (run) => {
       const begun = await run.act(action);
-      if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.ended, run.nowUs + READ_US_MAX);
+      if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.untilIdle(), run.nowUs + READ_US_MAX);
       return begun;
     });
     return result;
@@ -166,9 +170,22 @@ export class Player implements Calls {
       this.#measure(atMs, run.nowUs);
       const portionUs = this.#skip === undefined ? Math.floor(Math.min(owedUs, PORTION_US)) : 0;
       owedUs -= portionUs;
-      if (portionUs > 0) await this.#enqueue(() => run.advanceTo(run.nowUs + portionUs));
+      if (portionUs > 0) await this.#enqueue(() => this.#advance(run, run.nowUs + portionUs));
       if (portionUs < PORTION_US) await this.#clock.sleep(TICK_MS);
     }
+  }
+
+  /** It changes the speed only from real time and back, so a speed that the user has chosen stays. */
+  async #advance(run: Run, untilUs: number): Promise<void> {
+    const election = this.#election;
+    if (election.state === undefined && this.#speed === 1 && this.#started?.recording.scene.kind === 'application') {
+      if ((await election.advance(run, untilUs)) && this.#speed === 1) this.#speed = ELECTION_SPEED;
+      return;
+    }
+    await run.advanceTo(untilUs);
+    if (election.state !== 'slow' || !election.hasEnded(run)) return;
+    election.state = 'over';
+    if (this.#speed === ELECTION_SPEED) this.#speed = 1;
   }
 
   #measure(atMs: number, nowUs: number): void {

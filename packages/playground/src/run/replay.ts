@@ -25,8 +25,11 @@ export async function replayLink(
 ): Promise<{ readonly version: string; readonly trace: string }> {
   const recording = await fromLink(link, version);
   if (recording === undefined)
-    throw new Error('This link holds no run. The button "Link" of the playground makes one.');
-  const show = ({ kind, text }: Output): void => write(kind === 'line' ? `$ ${text}\n` : text);
+    throw new Error('This link holds no run. The button "Share" of the playground makes one.');
+  const show = ({ kind, text }: Output): void => {
+    if (kind === 'line') write(`$ ${text}\n`);
+    else write(kind === 'answer' ? `${text}\n` : text);
+  };
   const run = await Run.start(recording, { nextTurn, write: show });
   do {
     signal.throwIfAborted();

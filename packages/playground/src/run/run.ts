@@ -4,7 +4,7 @@ import { changeFailures, type FailureSettings } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
-import type { Output } from '../protocol/calls.ts';
+import type { FileChange, Output } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import { Draft } from './draft.ts';
 import { Experiments } from './experiments.ts';
@@ -17,6 +17,7 @@ const ACTION_CHARACTERS_MAX = 16 << 20;
 export interface RunHost {
   readonly nextTurn: NextTurn;
   readonly write: (output: Output) => void;
+  readonly onFile?: (change: FileChange) => void;
 }
 
 /**
@@ -73,7 +74,7 @@ export class Run {
     const { client, world } = this.cluster;
     this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, world.clock);
     this.api = consoleApi(this.monitor);
-    this.shell = new Shell(this.cluster, this.experiments, this.draft, host.write);
+    this.shell = new Shell(this.cluster, this.experiments, this.draft, host);
   }
 
   get recording(): Recording {
@@ -84,6 +85,7 @@ export class Run {
   async advanceTo(untilUs: number): Promise<void> {
     for (let next = this.#actions[this.#done]; next && next[0] <= untilUs; next = this.#actions[this.#done]) {
       await this.#passTo(next[0]);
+      this.shell.isReplayed = true;
       const { result } = await this.#take(next[1]);
       result.catch((error: unknown) => this.#host.write({ kind: 'stderr', text: `${messageOf(error)}\n` }));
     }
@@ -106,6 +108,7 @@ export class Run {
     if (this.#done >= ACTIONS_MAX || characters > ACTION_CHARACTERS_MAX)
       throw new Error('A run holds at most 10,000 actions and 16 MiB of them. Start a new cluster.');
     this.#actions.splice(this.#done, Infinity, [this.nowUs, action]);
+    this.shell.isReplayed = false;
     return this.#take(action);
   }
 
@@ -133,6 +136,8 @@ export class Run {
         return this.draft.during(action, () => this.api.post(action.path, action.body));
       case 'command':
         return this.shell.start(action);
+      case 'answer':
+        return this.shell.answer(action.text);
       case 'interrupt':
         return this.shell.interrupt();
       case 'drop':

@@ -35,10 +35,11 @@ export function press(line: Line, key: string): Line {
   const next = cursor + (/^./su.exec(after)?.[0].length ?? 0);
   const wordStart = before.search(/\S*\s*$/);
   const move = (to: number): Line => ({ ...line, cursor: to });
-  const replace = (from: number, to: number, added = ''): Line =>
-    text.length + added.length > LINE_CHARACTERS_MAX
-      ? line
-      : { ...line, text: text.slice(0, from) + added + text.slice(to), cursor: from + added.length };
+  const remove = (from: number, to: number): Line => ({
+    ...line,
+    text: text.slice(0, from) + text.slice(to),
+    cursor: from,
+  });
   switch (key.replace('\x1bO', '\x1b[')) {
     case '\x1b[D':
     case '\x02':
@@ -62,24 +63,31 @@ export function press(line: Line, key: string): Line {
       return move(text.length);
     case '\x7f':
     case '\b':
-      return replace(previous, cursor);
+      return remove(previous, cursor);
     case '\x1b[3~':
     case '\x04':
-      return replace(cursor, next);
+      return remove(cursor, next);
     case '\x17':
     case '\x1b\x7f':
-      return replace(wordStart, cursor);
+      return remove(wordStart, cursor);
     case '\x15':
-      return replace(0, cursor);
+      return remove(0, cursor);
     case '\x0b':
-      return replace(cursor, text.length);
+      return remove(cursor, text.length);
     case '\x1b[A':
       return recall(line, line.back + 1);
     case '\x1b[B':
       return recall(line, line.back - 1);
     default:
-      return /^\p{Cc}/u.test(key) ? line : replace(cursor, cursor, key);
+      return /^\p{Cc}/u.test(key) ? line : insert(line, key);
   }
+}
+
+/** Also takes a tab, which `press` ignores. */
+export function insert(line: Line, added: string): Line {
+  const { text, cursor } = line;
+  if (text.length + added.length > LINE_CHARACTERS_MAX) return line;
+  return { ...line, text: text.slice(0, cursor) + added + text.slice(cursor), cursor: cursor + added.length };
 }
 
 function recall(line: Line, back: number): Line {

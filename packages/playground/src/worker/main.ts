@@ -1,7 +1,7 @@
 // The Worker: one run, and the page's calls.
 import { type Clock, sleepOn } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import type { Call, FromWorker, Output } from '../protocol/calls.ts';
+import type { Call, FileChange, FromWorker, Output } from '../protocol/calls.ts';
 import { Player } from '../run/player.ts';
 import { nextTurn } from './next-turn.ts';
 
@@ -42,7 +42,9 @@ function write(added: Output): void {
   output = [{ kind: 'stderr', text: '[earlier output is not shown]\n' }, ...output.reverse()];
 }
 
-const player = new Player({ nextTurn, write }, clock, (error) =>
+const onFile = (change: FileChange): void => scope.postMessage({ kind: 'file', ...change });
+
+const player = new Player({ nextTurn, write, onFile }, clock, (error) =>
   scope.postMessage({ kind: 'failure', message: messageOf(error) }),
 );
 

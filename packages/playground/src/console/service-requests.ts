@@ -1,0 +1,40 @@
+import { keyOf, type ProbeView } from '@wherry/console';
+import type { SimulatedCluster } from '@wherry/simulation';
+
+/** Two seconds of an experiment's requests. */
+const RECENT = 40;
+/** A Service that has got no request for this long loses its figures. */
+const QUIET_MS = 5_000;
+
+interface Requests {
+  readonly total: { answered: number; failed: number };
+  /** Whether each was answered. */
+  readonly recent: boolean[];
+  lastMs: number;
+}
+
+/**
+ * Counts the requests that anyone sends to Services from outside, such as an experiment's step `traffic`.
+ * @returns a function that gives the figures
+ */
+export function countServiceRequests({ nodes, world }: SimulatedCluster): () => readonly ProbeView[] {
+  const services = new Map<string, Requests>();
+  const isCurrent = ({ lastMs }: Requests): boolean => world.clock.now() - lastMs < QUIET_MS;
+  nodes.onVisit = (service, isAnswered) => {
+    for (const [name, each] of services) if (!isCurrent(each)) services.delete(name);
+    const requests = services.get(service) ?? { total: { answered: 0, failed: 0 }, recent: [], lastMs: 0 };
+    services.set(service, requests);
+    requests.lastMs = world.clock.now();
+    requests.total[isAnswered ? 'answered' : 'failed']++;
+    if (requests.recent.push(isAnswered) > RECENT) requests.recent.shift();
+  };
+  return () =>
+    [...services]
+      .filter(([, requests]) => isCurrent(requests))
+      .map(([service, { total, recent }]) => {
+        const [namespace = '', name = ''] = service.split('/');
+        const answered = recent.filter(Boolean).length;
+        const failed = recent.length - answered;
+        return { service: keyOf('services', namespace, name), answered, failed, total: { ...total }, pods: [] };
+      });
+}

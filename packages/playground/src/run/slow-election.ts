@@ -1,0 +1,44 @@
+import type { Run } from './run.ts';
+
+/** A message is then on its way for a second. */
+export const ELECTION_SPEED = 0.002;
+/** An election takes about half of this. One that fails is not shown to its end. */
+const SHOWN_US_MAX = 25_000;
+/** The winner's first messages. */
+const AFTER_WIN_US = 2_500;
+
+/** Finds the first election that a visitor causes. It takes some milliseconds, and could not be seen in real time. */
+export class SlowElection {
+  /** Undefined until it begins. */
+  state: 'slow' | 'over' | undefined;
+  #endUs = 0;
+
+  /**
+   * Lets time pass, but only until a member asks for votes.
+   * @returns whether one has
+   */
+  async advance(run: Run, untilUs: number): Promise<boolean> {
+    if (hasLeader(run)) {
+      await run.advanceTo(untilUs);
+      return false;
+    }
+    const asked = Promise.withResolvers<void>();
+    run.inFlight.onSend = ({ open }) => {
+      if (!/^(preVote|requestVote),/.test(open().summary)) return;
+      this.state = 'slow';
+      asked.resolve();
+    };
+    await run.advanceUntil(asked.promise, untilUs);
+    run.inFlight.onSend = () => undefined;
+    this.#endUs = run.nowUs + SHOWN_US_MAX;
+    return this.state === 'slow';
+  }
+
+  /** Whether all of it has been shown. */
+  hasEnded(run: Run): boolean {
+    if (hasLeader(run)) this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
+    return run.nowUs >= this.#endUs;
+  }
+}
+
+const hasLeader = ({ cluster: { store } }: Run): boolean => store.slots.some(({ name }) => store.leads(name));
