@@ -1,5 +1,5 @@
 // The commands of the lessons' exercises and of the challenges' hints, on simulated clusters in this process.
-import { runLine, SimulatedCluster } from '@wherry/simulation/lab';
+import { playOn, runLine, SimulatedCluster } from '@wherry/simulation/lab';
 import { expect, test } from 'vitest';
 import { challengeCatalog } from '../../packages/playground/src/course/catalog.ts';
 import { challengeSettings, startChallenge } from '../../packages/playground/src/course/challenges.ts';
@@ -8,6 +8,7 @@ import { lessons } from '../../packages/playground/src/course/lessons.ts';
 import { testSeed } from '../harness/seed.ts';
 
 const { signal } = new AbortController();
+const playOptions = { seed: 1, profile: 'upstream', command: '', node: '', signal, onStep() {} };
 
 async function start(settings) {
   const cluster = new SimulatedCluster({ ...settings, seed: testSeed(), nextTurn: setImmediate });
@@ -31,9 +32,27 @@ async function startPlay(name) {
 
 /** For each command of a lesson's exercises: the seconds that a student takes before it, and what the lesson says it shows. */
 const exercises = {
+  'pod-deleted': [
+    [0, /deleted.*deleted/s],
+    [2, /^NAME.*\n(lab-web.* Running .*\n){2}$/],
+    [0, /replicaset/i],
+  ],
+  'container-crashes': [
+    [0, /Exit Code: +2/],
+    [0, /^usage: client/],
+    [0, /image updated/],
+    [5, /1\/1 +Running +0/],
+  ],
+  'rollout-stuck': [
+    [0, /image updated/],
+    [5, /ImagePullBackOff|ErrImagePull/],
+    [0, /^Hello from lab-web/],
+    [0, /rolled back/],
+  ],
   'leader-kill': [
     [0, /pause/],
-    [5, /leader +\d+ +2 /],
+    [0, /^$/],
+    [0, /leader +\d+ +2 /],
   ],
   'leader-cut-off': [
     [0, /→/],
@@ -95,10 +114,12 @@ const exercises = {
   'retry-storm-with-fairness': [[0, /^/]],
 };
 
-test.each(lessons)('the exercises of "$title" show what it says', async ({ experiment, exercises: prose }) => {
+test.each(lessons)('the exercises of "$title" show what it says', async ({ title, experiment, exercises: prose }) => {
   const lines = prose.filter(({ tag }) => tag === 'command').map(({ children }) => children[0]);
   expect(lines).toHaveLength(exercises[experiment].length);
   const { cluster, type } = await start(builtInExperiment(experiment).cluster);
+  // The exercises of the first steps use what their experiments leave.
+  if (!/^\d/.test(title)) await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
   for (const [index, [afterS, shows]] of exercises[experiment].entries()) {
     await cluster.advance(afterS * 1000);
     expect((await type(lines[index])).output, lines[index]).toMatch(shows);

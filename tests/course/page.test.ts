@@ -28,6 +28,9 @@ async function visit(fragment = '', options = {}) {
 
 /** What the story or the steps of each run show, and only the right answer predicts. */
 const evidence = {
+  'pod-deleted': /a pod with a new name.*Nothing has replaced lab-single/,
+  'container-crashes': /reaction · 3\d\.\d s · labThe third restart/,
+  'rollout-stuck': /detection · 3\d\.\d s · labThe Deployment reports ProgressDeadlineExceeded.*answered all/,
   'herd-after-restart': /each watch gets 410/,
   'retry-storm': /most informers still have no list/,
   'retry-storm-with-fairness': /Every informer has had its turn/,
@@ -78,9 +81,9 @@ test.each(challengeCatalog.filter(({ whyNot }) => !whyNot))('challenge $name', a
 
 test('a lesson by keyboard, with a wrong prediction; the progress outlasts the page until it is reset', async () => {
   const { page, says, shows, press, focused } = await visit();
-  await page.locator('.course .entry').first().press('Enter');
+  await page.locator('.course .entry').nth(3).press('Enter');
   await says('Choose an answer');
-  expect(await focused()).toBe(lessons[0].title);
+  expect(await focused()).toBe(lessons[3].title);
   for (const key of ['Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
   await says('Not this time. The answer is B: A follower');
   expect(await focused()).toBe('Run the experiment');
@@ -91,14 +94,15 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Next lesson' }).press('Enter');
   await says('Choose an answer');
-  expect(await focused()).toBe(lessons[1].title);
+  expect(await focused()).toBe(lessons[4].title);
 
   await page.goto('about:blank');
   await page.goto(site.url);
-  await shows('.course h2', 'Lessons 1 of 13');
+  await shows('.course .entry', /Raft and its leader.*try again/);
+  await shows('.course h2', 'Lessons 0 of 16');
   page.once('dialog', (dialog) => dialog.accept());
   await press('Reset progress');
-  await shows('.course h2', 'Lessons 0 of 13');
+  await shows('.course .entry', /Raft and its leader\s*$/);
 });
 
 test('a pause is not overruled, and the prediction outlasts other tabs', async () => {
@@ -110,8 +114,16 @@ test('a pause is not overruled, and the prediction outlasts other tabs', async (
   await press('Editor');
   await press('Course');
   await page.getByLabel('Speed').selectOption('10');
+  await says('The experiment is paused');
+  await press('Play');
   await says('You predicted right');
   expect(await page.getByLabel('Speed').inputValue()).toBe('10');
+});
+
+test("a Service is not green while an experiment's requests fail", async () => {
+  const { predict, shows } = await visit('#experiment=node-dies');
+  await predict(2);
+  await shows('.service.bad', /lab-web4\/4 ready.*[1-9]\d* of the last 40 failed/);
 });
 
 const phone = { viewport: { width: 375, height: 700 } };
@@ -129,6 +141,6 @@ test('a phone without storage shows the map during the run, and then the answer'
   await says('You predicted right');
   expect(await page.locator('aside').evaluate((aside) => aside.scrollWidth)).toBe(375);
   await press('All lessons and challenges');
-  await shows('.course h2', 'Lessons 1 of 13');
+  await shows('.course h2', 'Lessons 1 of 16');
   await shows('.course', 'does not store your progress');
 });

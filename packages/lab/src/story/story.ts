@@ -78,7 +78,7 @@ function markedEpisode(run: StoryRecord): Episode | undefined {
   const isRepaired = steps.some(({ phase }) => phase === 'recovery');
   const period = { fromMs, toMs: (isRepaired ? next?.startedMs : undefined) ?? run.endedMs + 1 };
   const statements = steps.flatMap(({ phase, what, note, startedMs, endedMs }) => {
-    const atMs = /^(until|for) /.test(what) ? endedMs : startedMs;
+    const atMs = /^(until|for|wherry wait|wherry rollout status) /.test(what) ? endedMs : startedMs;
     return phase === undefined ? [] : [{ phase, atMs: Math.max(atMs, fromMs), lane: 'lab', text: note ?? what }];
   });
   return episode(

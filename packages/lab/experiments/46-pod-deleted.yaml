@@ -1,0 +1,43 @@
+title: A pod is deleted
+description: |
+  Nothing brings a deleted pod back. A ReplicaSet counts the pods that match its selector, and creates another when one
+  is missing. That pod has a new name and a new address. A pod that has no controller is not replaced.
+cluster: { nodes: 2, failures: upstream }
+steps:
+  - run: create deployment lab-web --image wherry/echo:1 --replicas 2
+  - run: run lab-single --image wherry/echo:1
+  - until: { pods: app=lab-web, ready: 2 }
+    within: 90s
+  - until: { pods: run=lab-single, ready: 1 }
+    within: 90s
+  - run: get pods -l app=lab-web -o name
+    matches: pod/(\S+)
+    saveAs: pod
+  - wait: 3s
+  - run: delete pod {{pod}} lab-single --wait=false
+    name: deleted
+    phase: fault
+    note: A pod of the Deployment and the pod lab-single are deleted.
+  - until: { run: get pods -l app=lab-web, matches: '(lab-web-[^\n]*\n){2}lab-web-' }
+    name: created
+    phase: reaction
+    note: The ReplicaSet has created a pod with a new name, while the old one is still Terminating.
+  - until: { run: get pods -l app=lab-web, matches: '^NAME.*(\nlab-web-\S+ +1/1 +Running .*){2}\n?$' }
+    within: 90s
+    phase: recovery
+    note: The old pod is gone, and the Deployment has two ready pods again.
+  - run: get pod {{pod}}
+    fails: true
+    matches: NotFound
+  - until: { object: pods/default/lab-single, exists: false }
+  - assert: { object: pods/default/lab-single, exists: false }
+    for: 10s
+    phase: impact
+    note: Nothing has replaced lab-single.
+expect:
+  - name: from the deletion until another pod exists
+    from: deleted
+    to: created
+    atMost: 5s
+    upstream: at once; a ReplicaSet does not count a pod that is terminating
+    source: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/
