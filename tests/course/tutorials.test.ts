@@ -1,4 +1,4 @@
-// What the usual tutorials do, typed into the playground's terminal. Each expectation is what real containers give.
+// What the usual tutorials do, typed into the playground's terminal.
 import { runLine, SimulatedCluster } from '@wherry/simulation/lab';
 import { beforeAll, expect, test } from 'vitest';
 

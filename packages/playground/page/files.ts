@@ -11,6 +11,8 @@ export class Files {
   readonly texts = new Map<string, string>(Object.entries(JSON.parse(examples)));
   /** Counts the changes that commands have made. */
   written = 0;
+  /** The files whose texts the last command has got. */
+  #given = new Set<string>();
   readonly #warn: (text: string) => void;
 
   constructor(warn: (text: string) => void) {
@@ -56,15 +58,20 @@ export class Files {
     }
   }
 
-  /** Takes what a command has written. A replayed one never replaces or removes a file, which may have been edited since. */
+  /**
+   * Takes what a command has written. It replaces or removes only a file that the command has seen, and so never one
+   * that was edited after a replayed command first ran.
+   */
   take({ name, text, isReplayed }: FileChange): void {
     const exists = this.texts.has(name);
     if (exists ? isReplayed : text === undefined) return;
-    if (!exists && this.texts.size >= FILES_MAX) {
-      this.#warn(`The editor holds at most ${FILES_MAX} files, so ${name} was not stored.`);
-      return;
+    try {
+      if (exists && this.#given.has(name)) this.save(name, text);
+      else if (text === undefined) this.#warn(`${name} stays: to remove it, name it in the command.`);
+      else if (this.add(name, text) !== name) this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
+    } catch (error) {
+      this.#warn((error as Error).message);
     }
-    this.save(name, text);
     this.written++;
   }
 
@@ -87,9 +94,10 @@ export class Files {
   namedIn(line: string): Readonly<Record<string, string>> {
     const wantsFile = /(^|\s)(-f|--filename|--from-file|cat|ls)\b|>/.test(line);
     // A variable may hold any name.
-    if (/(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line)) return Object.fromEntries(this.texts);
+    const wantsAll = /(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line);
+    this.#given = new Set([...this.texts.keys()].filter((name) => wantsAll || line.includes(name)));
     return Object.fromEntries(
-      [...this.texts].flatMap(([name, text]) => (line.includes(name) ? [[name, text]] : wantsFile ? [[name, '']] : [])),
+      [...this.texts].flatMap(([name, text]) => (this.#given.has(name) ? [[name, text]] : wantsFile ? [[name, '']] : [])),
     );
   }
 }

@@ -7,8 +7,7 @@ export function Hint() {
   if (scene.kind !== 'application') return 'Select anything to look into it, or to break it.';
   return (
     <b class="invitation">
-      This cluster runs in your tab. Begin with the first lesson, or select the store’s leader, kill it, and watch the
-      election.
+      Begin with the first lesson. Or select the store’s leader, kill it, and watch the election.
     </b>
   );
 }
@@ -37,7 +36,7 @@ export function ElectionGuide() {
   };
   return (
     <p class="notice good guide" role="status">
-      <b>{leader.name} leads now</b>, with two of the three votes. Next,{' '}
+      <b>{leader.name} leads now</b>: two of three members are a quorum. Next,{' '}
       <button type="button" class="link" onClick={() => select(dead.name)}>
         bring {dead.name} back
       </button>{' '}

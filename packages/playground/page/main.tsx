@@ -57,9 +57,15 @@ function Deselect({ on }: { on: unknown }) {
   return null;
 }
 
-/** On a small screen, what a new fault has hit may be out of view. */
+/** On a small screen, what a new fault has hit may be out of view. So may the requests that an experiment sends. */
 function FollowFaults() {
-  const newest = usePage().view.faults.at(-1);
+  const { faults, otherRequests = [], probe } = usePage().view;
+  const newest = faults.at(-1);
+  const isFailing = otherRequests.some(({ failed }) => failed > 0);
+  const hasRequests = otherRequests.some(({ service }) => service !== probe?.service);
+  useEffect(() => {
+    if (hasRequests || isFailing) document.querySelector('.map .service:has(.probe)')?.scrollIntoView({ block: 'nearest' });
+  }, [hasRequests, isFailing]);
   useEffect(() => {
     const tag = [...document.querySelectorAll('.map .tag')].find(({ textContent }) => textContent === newest?.kind);
     tag?.closest('.card')?.scrollIntoView({ block: 'nearest' });

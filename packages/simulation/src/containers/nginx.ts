@@ -1,5 +1,5 @@
 // nginx as a server of files. Its error pages and log lines are those of the real one.
-import { FileProblem, type Files } from '../sh/files.ts';
+import { FileProblem, type Files, resolvePath } from '../sh/files.ts';
 import { readOptions } from '../sh/options.ts';
 import { NotSimulated, type Process, ProgramError } from '../sh/process.ts';
 import { formatTime } from '../sh/text.ts';
@@ -63,7 +63,7 @@ export const nginx: ContainerProgram = (args, process, host) => {
     process.stderr(`nginx: configuration file ${path} test is successful\n`);
     return 0;
   }
-  makeTemporaryDirectory(files);
+  writeOwnFiles(files, named(main, 'pid')[0]?.args[0]);
   const staysInFront = /daemon +off/.test(options.value('g') ?? '') || named(main, 'daemon')[0]?.args[0] === 'off';
   // As a container's first process it leaves a daemon behind and exits, which ends the container.
   if (!staysInFront && process.handlers !== undefined) return 0;
@@ -99,15 +99,24 @@ export const nginx: ContainerProgram = (args, process, host) => {
   );
 };
 
-/** This fails for a user other than root, and on a read-only root. */
-function makeTemporaryDirectory(files: Files): void {
-  try {
-    if (files.status(TEMPORARY) === undefined) files.makeDirectory(TEMPORARY);
-  } catch (error) {
-    if (!(error instanceof FileProblem)) throw error;
-    const number = { 'Permission denied': 13, 'Read-only file system': 30 }[error.message] ?? 2;
-    throw new ProgramError(`[emerg] mkdir() "${TEMPORARY}" failed (${number}: ${error.message})`);
-  }
+/** This fails for a user other than root, and on a read-only root, unless volumes are mounted there. */
+function writeOwnFiles(files: Files, pidFile: string | undefined): void {
+  const attempt = (call: string, act: () => void): string | undefined => {
+    try {
+      act();
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof FileProblem)) throw error;
+      const number = { 'Permission denied': 13, 'Read-only file system': 30 }[error.message] ?? 2;
+      return `[emerg] ${call} failed (${number}: ${error.message})`;
+    }
+  };
+  const problem = files.status(TEMPORARY) ? undefined : attempt(`mkdir() "${TEMPORARY}"`, () => files.makeDirectory(TEMPORARY));
+  if (problem !== undefined) throw new ProgramError(problem);
+  // In the image these two are one directory, so a volume may be mounted at either.
+  const paths = pidFile === undefined ? ['/run/nginx.pid', '/var/run/nginx.pid'] : [resolvePath('/etc/nginx', pidFile)];
+  const problems = paths.map((path) => attempt(`open() "${path}"`, () => files.write(path, '1\n', 'replace')));
+  if (!problems.includes(undefined)) throw new ProgramError(problems[0] ?? '');
 }
 
 /** @throws NotSimulated for the forms of directives that `respond` does not have */

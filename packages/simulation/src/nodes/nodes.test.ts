@@ -70,7 +70,7 @@ it('has the limits of the programs in examples/', () => {
   const originals = ['echo/server', 'client/client', 'webhook/webhook'].flatMap((name) =>
     limits(`../../../../examples/${name}.mjs`),
   );
-  expect(limits('programs.ts')).toEqual(originals);
+  expect(limits('../containers/samples.ts')).toEqual(originals);
 });
 
 it('reaches a pod by name, cluster IP, node port and host port, and shows its log', async () => {
@@ -122,7 +122,7 @@ it('probes the program, and reports why containers do not run', async () => {
   const ip = await run('deaf', 'node-1', { readinessProbe, env: [{ name: 'PORT', value: '9' }] });
   await run('typo', 'node-1', { command: ['/there/is/none'] }, { restartPolicy: 'Never' });
   await run('untagged', 'node-1', { image: 'wherry/echo:none' });
-  await run('other', 'node-1', { image: 'nginx:1', readinessProbe });
+  await run('other', 'node-1', { image: 'redis:7', readinessProbe });
   await run(
     'unmounted',
     'node-1',

@@ -15,7 +15,7 @@ import {
   type SandboxSpec,
 } from '@wherry/kubelet';
 import { unknownImage } from '../containers/foresee.ts';
-import { pullFailure, sampleOf } from '../containers/images.ts';
+import { imageOf, pullFailure, sampleOf } from '../containers/images.ts';
 import type { NetworkHost } from '../network/network.ts';
 import type { World } from '../process/world.ts';
 import { resolvePath } from '../sh/files.ts';
@@ -134,7 +134,11 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override async image(reference: string): Promise<ImageInfo | undefined> {
-    if (sampleOf(reference) === undefined) return super.image(reference);
+    if (sampleOf(reference) === undefined) {
+      const image = await super.image(reference);
+      // `runAsNonRoot` must not refuse an image whose user is not known.
+      return image && imageOf(reference).distribution === 'unknown' ? { ...image, user: '65534' } : image;
+    }
     const id = `hollow:${reference}`;
     return { id, reference: id, names: [reference], sizeBytes: 130 << 20, user: '65534:65534' };
   }

@@ -118,7 +118,7 @@ describe('runLine', () => {
       'apply --dry-run=client -o name -f - <<EOF\napiVersion: v1\nkind: Namespace\nmetadata: {name: a}\nEOF',
       'namespace/a\n',
     ],
-    ['exec web -- printenv HOSTNAME', 'web\n'],
+    ['exec web -- hostname', 'web\n'],
     ['curl web:8080/healthz && curl -n kube-system web.default:8080/healthz', 'ok\nok\n'],
   ])('runs %s', async (line, output) => expect(await type(line)).toEqual({ code: 0, output }));
 

@@ -6,7 +6,7 @@ import { whatIsNotSimulated } from '../containers/foresee.ts';
 import { standIn } from '../nodes/runtime.ts';
 
 const CONTROL_PLANE =
-  'Note: etcd, the API server, the scheduler, the controller-manager, DNS and kube-proxy run as processes here, and not as pods. "wherry status" lists them.';
+  'Note: etcd, the API server, the scheduler, the controller-manager, DNS and kube-proxy run as processes here, and not as pods.\n"wherry status" lists them.';
 const USAGE = "Note: usage is simulated. It is half of a container's requests, unless the container runs stress.";
 
 const withoutEffect = {
@@ -38,7 +38,7 @@ export function notesOn(
   if (!/\b(image|command|args)\b/.test(request)) return [];
   return allContainers(podSpecOf(object)).flatMap((container) => {
     const what = hasMachines ? whatIsNotSimulated(container) : 'a program on a hollow node';
-    return what === undefined ? [] : `${subject}, container "${container.name}": ${standIn(what)}`;
+    return what === undefined ? [] : `${subject}, container "${container.name}": ${standIn(what).replace(', so the', ',\n  so the')}`;
   });
 }
 
