@@ -68,7 +68,8 @@ export class Files {
     try {
       if (exists && this.#given.has(name)) this.save(name, text);
       else if (text === undefined) this.#warn(`${name} stays: to remove it, name it in the command.`);
-      else if (this.add(name, text) !== name) this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
+      else if (this.add(name, text) !== name)
+        this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
     } catch (error) {
       this.#warn((error as Error).message);
     }
@@ -97,7 +98,9 @@ export class Files {
     const wantsAll = /(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line);
     this.#given = new Set([...this.texts.keys()].filter((name) => wantsAll || line.includes(name)));
     return Object.fromEntries(
-      [...this.texts].flatMap(([name, text]) => (this.#given.has(name) ? [[name, text]] : wantsFile ? [[name, '']] : [])),
+      [...this.texts].flatMap(([name, text]) =>
+        this.#given.has(name) ? [[name, text]] : wantsFile ? [[name, '']] : [],
+      ),
     );
   }
 }

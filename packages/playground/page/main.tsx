@@ -64,7 +64,8 @@ function FollowFaults() {
   const isFailing = otherRequests.some(({ failed }) => failed > 0);
   const hasRequests = otherRequests.some(({ service }) => service !== probe?.service);
   useEffect(() => {
-    if (hasRequests || isFailing) document.querySelector('.map .service:has(.probe)')?.scrollIntoView({ block: 'nearest' });
+    if (hasRequests || isFailing)
+      document.querySelector('.map .service:has(.probe)')?.scrollIntoView({ block: 'nearest' });
   }, [hasRequests, isFailing]);
   useEffect(() => {
     const tag = [...document.querySelectorAll('.map .tag')].find(({ textContent }) => textContent === newest?.kind);

@@ -154,6 +154,8 @@ it('refuses only images that certainly do not exist', () => {
 it.each([
   [{ image: 'nginx' }, undefined],
   [{ image: 'python', command: ['sh', '-c', 'f() { exit 1; }; f'] }, undefined],
+  [{ image: 'wherry/echo:1' }, undefined],
+  [{ image: 'wherry/echo:1', command: ['node', '-e', '1'] }, 'a script for Node.js'],
   [{ image: 'redis' }, 'the image "redis"'],
   [{ image: 'perl', command: ['perl', '-e', '1'] }, 'the program "perl"'],
   [{ image: 'alpine', args: ['sh', '-c', 'while :; do echo $(apk info); done'] }, 'the program "apk"'],

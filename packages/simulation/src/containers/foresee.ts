@@ -5,7 +5,8 @@ import { baseName } from '../sh/files.ts';
 import { parse } from '../sh/parse.ts';
 import { commandsOf, SyntaxProblem, textOf } from '../sh/syntax.ts';
 import { isSimulated, mayRun } from './container.ts';
-import { commandLine, type Image, imageOf, pullFailure } from './images.ts';
+import { commandLine, type Image, imageOf, pullFailure, sampleOf } from './images.ts';
+import { OTHER_SCRIPT } from './samples.ts';
 
 export const unknownImage = (reference: string): string => `the image "${reference}"`;
 
@@ -15,6 +16,12 @@ export function whatIsNotSimulated({ image: reference = '', command, args }: Con
   const image = imageOf(reference);
   const [name, ...rest] = commandLine(image, command, args);
   if (name === undefined) return unknownImage(reference);
+  if (
+    image.distribution === 'sample' &&
+    baseName(name) === 'node' &&
+    baseName(rest[0] ?? '') !== sampleOf(reference)?.program
+  )
+    return OTHER_SCRIPT;
   const script = /sh$/.test(name) && /^-\w*c/.test(rest[0] ?? '') ? rest[1] : undefined;
   try {
     const unknown = [name, ...namesIn(script ?? '')].find((each) => isUnknown(image, each));

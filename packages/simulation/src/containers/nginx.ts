@@ -111,7 +111,9 @@ function writeOwnFiles(files: Files, pidFile: string | undefined): void {
       return `[emerg] ${call} failed (${number}: ${error.message})`;
     }
   };
-  const problem = files.status(TEMPORARY) ? undefined : attempt(`mkdir() "${TEMPORARY}"`, () => files.makeDirectory(TEMPORARY));
+  const problem = files.status(TEMPORARY)
+    ? undefined
+    : attempt(`mkdir() "${TEMPORARY}"`, () => files.makeDirectory(TEMPORARY));
   if (problem !== undefined) throw new ProgramError(problem);
   // In the image these two are one directory, so a volume may be mounted at either.
   const paths = pidFile === undefined ? ['/run/nginx.pid', '/var/run/nginx.pid'] : [resolvePath('/etc/nginx', pidFile)];

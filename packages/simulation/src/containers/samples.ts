@@ -34,13 +34,14 @@ const programs: Readonly<Record<string, Program>> = {
   'webhook.mjs': webhook,
 };
 
+export const OTHER_SCRIPT = 'a script for Node.js';
+
 /** The `node` of a sample image, which can run only that image's script. */
 export const node =
   (script: string): ContainerProgram =>
   ([path = '', ...args], process, host) => {
     const program = programs[script];
-    if (program === undefined || path.replace(/^\/app\//, '') !== script)
-      throw new NotSimulated('a script for Node.js');
+    if (program === undefined || path.replace(/^\/app\//, '') !== script) throw new NotSimulated(OTHER_SCRIPT);
     const { promise, resolve: exit } = Promise.withResolvers<number>();
     const get = (url: string, timeoutMs: number): Promise<PodResponse> =>
       withTimeout(process, timeoutMs, (signal) => host.request(new URL(url), {}, signal)).catch((error: unknown) => {

@@ -193,9 +193,10 @@ export class NodeRuntime extends HollowRuntime {
     const { run } = container;
     const { spec, life } = run;
     // The annotations of a hollow node say how the container behaves, in place of its image.
-    if (sampleOf(spec.image) === undefined && hasHollowBehaviour(this.specOf(spec.pod) ?? {}, spec.name))
-      run.notSimulated = `${unknownImage(spec.image)} of a pod with the annotations of a hollow node`;
-    const problem = run.notSimulated === undefined ? run.checkStart() : undefined;
+    const isAnnotated =
+      sampleOf(spec.image) === undefined && hasHollowBehaviour(this.specOf(spec.pod) ?? {}, spec.name);
+    if (isAnnotated) run.notSimulated = unknownImage(spec.image);
+    const problem = isAnnotated ? undefined : run.checkStart();
     if (problem !== undefined) {
       const message = `failed to create shim task: OCI runtime create failed: runc create failed: ${problem}`;
       this.exit(id, 128, 'StartError', message);
@@ -207,7 +208,9 @@ export class NodeRuntime extends HollowRuntime {
     const isOverLimit = memoryBytes > 0 && (this.usage(id)?.memory.usageBytes ?? 0) > memoryBytes;
     if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED, 'OOMKilled'));
     else if (run.notSimulated === undefined) life.setTimer(PROGRAM_START_MS, () => run.start());
-    if (run.notSimulated !== undefined) this.#report(container, standIn(run.notSimulated));
+    if (isAnnotated)
+      run.write(`simulation: ${run.notSimulated} is not run: the pod's annotations say what the container does\n`);
+    else if (run.notSimulated !== undefined) this.#report(container, standIn(run.notSimulated));
   }
 
   #container(id: string): Container {

@@ -1,7 +1,8 @@
 // What the terminal adds to a command's output, where the simulation differs from the cluster that its user expects.
-import { type ApiObject, allContainers, type PodSpec, type Service } from '@wherry/api';
+import { type ApiObject, allContainers, type Pod, type Service } from '@wherry/api';
 import { type ApiRequest, type ApiResponse, WholeBody } from '@wherry/client';
 import { ownValue } from '@wherry/formats';
+import { hasHollowBehaviour } from '@wherry/kubelet';
 import { whatIsNotSimulated } from '../containers/foresee.ts';
 import { standIn } from '../nodes/runtime.ts';
 
@@ -36,18 +37,24 @@ export function notesOn(
     return [`${subject}: the simulation has no load balancer, so its external IP stays pending`];
   // A change of the labels or the replicas would only repeat the warning.
   if (!/\b(image|command|args)\b/.test(request)) return [];
-  return allContainers(podSpecOf(object)).flatMap((container) => {
+  const pod = podOf(object) ?? {};
+  return allContainers(pod.spec).flatMap((container) => {
+    // Whoever writes these annotations knows that no program runs.
+    if (hasHollowBehaviour(pod, container.name)) return [];
     const what = hasMachines ? whatIsNotSimulated(container) : 'a program on a hollow node';
-    return what === undefined ? [] : `${subject}, container "${container.name}": ${standIn(what).replace(', so the', ',\n  so the')}`;
+    return what === undefined
+      ? []
+      : `${subject}, container "${container.name}": ${standIn(what).replace(', so the', ',\n  so the')}`;
   });
 }
 
 interface Workload {
-  readonly spec?: { readonly jobTemplate?: Workload; readonly template?: { readonly spec?: PodSpec } };
+  readonly spec?: { readonly jobTemplate?: Workload; readonly template?: Pod };
 }
 
-function podSpecOf(object: ApiObject): PodSpec | undefined {
+/** A pod, or a workload's template. */
+function podOf(object: ApiObject): Pod | undefined {
   if (!/^(apps\/|batch\/)?v1$/.test(object.apiVersion ?? '')) return undefined;
   const { spec } = object as Workload;
-  return object.kind === 'Pod' ? (spec as PodSpec) : (spec?.jobTemplate?.spec ?? spec)?.template?.spec;
+  return object.kind === 'Pod' ? (object as Pod) : (spec?.jobTemplate?.spec ?? spec)?.template;
 }
