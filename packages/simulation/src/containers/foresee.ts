@@ -12,7 +12,7 @@ export const unknownImage = (reference: string): string => `the image "${referen
 
 /** What the simulation lacks to run the container, as the subject of a sentence. More may show when it runs. */
 export function whatIsNotSimulated({ image: reference = '', command, args }: Container): string | undefined {
-  if (pullFailure(reference) !== undefined) return undefined;
+  if (sampleOf(reference) === undefined && pullFailure(reference) !== undefined) return undefined;
   const image = imageOf(reference);
   const [name, ...rest] = commandLine(image, command, args);
   if (name === undefined) return unknownImage(reference);
