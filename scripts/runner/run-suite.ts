@@ -13,8 +13,7 @@ import { sets } from './suites.ts';
 /** Each suite's latest output and report, and each command's summary. */
 export const resultsFolder = join(repository, '.cache', 'test-results');
 
-/** After this time a suite counts as hung. The long one has no limit. */
-const LIMIT_SECONDS = 2_400;
+const DEFAULT_MINUTES_MAX = 40;
 /** How long a suite has to exit before it is killed. */
 const GRACE_MS = 30_000;
 const FOLLOW_MS = 250;
@@ -44,7 +43,7 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   const problem = await runToEnd(commandLine(suite, files.report), {
     output,
     environment: { [LEFT_OUT_FILE]: files.leftOut, [DAEMON_LOGS_FOLDER]: files.daemons, [SEED_VARIABLE]: `${seed}` },
-    limitSeconds: name === 'long' ? undefined : LIMIT_SECONDS,
+    limitSeconds: 60 * (suite.minutesMax ?? DEFAULT_MINUTES_MAX),
     signal,
   });
   const [seconds, endMs] = [(performance.now() - startMs) / 1000, Date.now()];
@@ -88,7 +87,7 @@ interface ProcessSettings {
   /** A file, not a pipe: a daemon that outlives the suite would keep a pipe open. */
   readonly output: number;
   readonly environment: Readonly<Record<string, string>>;
-  readonly limitSeconds: number | undefined;
+  readonly limitSeconds: number;
   readonly signal: AbortSignal;
 }
 
@@ -118,7 +117,7 @@ function runToEnd([program = '', ...args]: readonly string[], settings: ProcessS
   };
   const interrupt = (): void => end('interrupted');
   signal.addEventListener('abort', interrupt);
-  if (limitSeconds !== undefined)
+  if (Number.isFinite(limitSeconds))
     timers.push(setTimeout(() => end(`did not end within ${duration(limitSeconds)}`), limitSeconds * 1000));
   return new Promise<string | undefined>((resolve) => {
     child.once('error', (error) => resolve(`cannot run ${program}: ${error.message}`));

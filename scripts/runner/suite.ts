@@ -27,6 +27,11 @@ export interface Suite {
   readonly fetch?: () => Promise<unknown>;
   /** The suite is skipped where kubectl is unavailable. */
   readonly needsKubectl?: boolean;
+  /**
+   * After this time it counts as hung. Infinity is no limit.
+   * @default 40
+   */
+  readonly minutesMax?: number;
   /** Debian packages that are installed for it, as root. With `docker.io` among them the engine is started, too. */
   readonly packages?: readonly string[];
 }

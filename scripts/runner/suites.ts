@@ -89,7 +89,7 @@ const full: Queue = [
   { name: 'explore' },
   { name: 'lab-simulated', ...among('lab', ['simulated']) },
   { name: 'lab-agreement', ...among('lab', ['agreement']) },
-  { name: 'lab-real-facts', ...among('lab', ['real-facts']), packages: nodes },
+  { name: 'lab-real-facts', ...among('lab', ['real-facts']), packages: nodes, minutesMax: 150 },
   { name: 'challenges', ...among('lab', ['challenges']) },
   {
     name: 'api-servers',
@@ -189,4 +189,9 @@ const full: Queue = [
   },
 ];
 
-export const sets: Sets = { test, system, full: [full], long: [[{ name: 'long' }]] };
+export const sets: Sets = {
+  test,
+  system,
+  full: [full],
+  long: [[{ name: 'long', minutesMax: Number.POSITIVE_INFINITY }]],
+};
