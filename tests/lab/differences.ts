@@ -34,11 +34,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     fact: 'a read got 500',
     reason: 'While etcd 3.5 stops, it answers some calls without a gRPC header, and its client does not repeat those.',
   },
-  inSimulation(
-    'one-way-cut',
-    'controller-manager exited',
-    "Chance decides whether a Lease's renewal meets the cut-off member twice in a row. It does with none of the three seeds.",
-  ),
   { experiment: 'list-expired', fact: 'a write got 503', reason: WHILE_STOPPING },
   inSimulation('list-expired', 'scheduler exited', SLOW_START),
   { experiment: 'member-replaced', fact: 'a read got 500', reason: BY_LEARNER },
@@ -50,6 +45,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     fact: 'a write hung',
     reason: "On two busy cores, a write to the flooded kube-apiserver takes over 5 s. Wherry's are faster.",
   },
+  { experiment: 'certificate-ends', fact: 'a write got 503', reason: WHILE_STOPPING },
   { experiment: 'expired-certificate', fact: 'controller-manager exited', reason: SLOW_START },
   { experiment: 'expired-certificate', fact: 'scheduler exited', reason: SLOW_START },
   {
@@ -68,7 +64,15 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     'a client got 429',
     'A starting API server answers 429 until its watch cache is filled. A simulated one pays for its start before it listens.',
   ),
-  inSimulation('retry-storm', 'a client got 403', BEFORE_RBAC),
+  { experiment: 'herd-after-restart', fact: 'controller-manager exited', reason: SLOW_START, only: 'real' },
+  { experiment: 'herd-after-restart', fact: 'scheduler exited', reason: SLOW_START, only: 'real' },
+  {
+    experiment: 'retry-storm',
+    fact: 'a client got 429',
+    reason:
+      "Wherry's API server listens sooner than kube-apiserver, so its clients meet it while it fills its watch cache.",
+    only: 'real',
+  },
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('retry-storm-with-fairness', 'a client got 403', BEFORE_RBAC),
   inSimulation('retry-storm-with-back-off', 'a client got 403', BEFORE_RBAC),

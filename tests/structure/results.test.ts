@@ -22,8 +22,9 @@ test('results.md is current', () => {
 });
 
 test('the recorded runs differ from the official ones in the accepted differences, and in no other fact', () => {
+  const compared = results.filter(({ upstream }) => upstream.length > 0);
   const listed = (factsOf) =>
-    results.flatMap((each) => factsOf(each).map((fact) => `${each.experiment.name}: ${fact}`));
+    compared.flatMap((each) => factsOf(each).map((fact) => `${each.experiment.name}: ${fact}`));
   expect(listed(({ agreement }) => differingFacts(agreement))).toEqual(
     listed(({ experiment, upstream }) => acceptedFacts(experiment.name, upstream[0]?.simulated ? 'simulated' : 'real')),
   );

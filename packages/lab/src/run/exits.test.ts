@@ -27,6 +27,7 @@ test.each([
   ['a short kill that takes effect late', 'rrr--r', { outages: [outage('kill', 0, 1000)] }, []],
   ['a stop', 'rr--r', { events: [sigterm] }, []],
   ['a restart by a command', 'rr--r', { steps: [up] }, []],
+  ['a restart by a rotation of the CA', 'rr--r', { steps: [{ ...up, what: 'wherry pki rotate-ca' }] }, []],
   ['an exit during that command', 'rr--r', { steps: [up], events: [logged] }, [[2000, 4000]]],
   ['an exit during a partition', 'rr--', { outages: [outage('cut', 0, 9000)] }, [[2000, undefined]]],
   ['an exit before a killed daemon is ready', 'r--r--', { outages: [outage('kill', 500, 9000)] }, [[4000, undefined]]],

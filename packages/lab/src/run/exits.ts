@@ -9,7 +9,7 @@ export const EXITED = 'exited by itself';
 /** The faults and commands that end a process from outside. A store member whose disk fails exits by itself. */
 const endingKinds = ['kill', 'stop', 'down', 'move', 'kill-node', 'power-loss'];
 /** The commands that stop daemons and start them again. */
-const restartingCommand = /^wherry (up|certs|store (snapshot restore|recover))\b/;
+const restartingCommand = /^wherry (up|pki rotate-ca|certs|store (snapshot restore|recover))\b/;
 /** Longer than it takes to kill a daemon, or to stop it with SIGTERM. */
 const STOP_MS_MAX = 15_000;
 
