@@ -2,5 +2,6 @@ import { suiteConfig } from '../harness/suite-config.ts';
 
 export default suiteConfig({
   include: ['tests/explore/**/*.test.ts'],
-  testTimeout: 900_000,
+  testTimeout: 1_800_000,
+  maxConcurrency: 2,
 });

@@ -1,4 +1,4 @@
-import { describeObserved, factRows, type RunResult } from '@wherry/lab';
+import { describeObserved, factRows, isAsExpected, type RunResult } from '@wherry/lab';
 
 /** Why a run did not pass; empty if it did. */
 export function problemsOf({
@@ -9,7 +9,7 @@ export function problemsOf({
   return [
     ...steps.flatMap(({ what, problem }) => (problem === undefined ? [] : `${what}: ${problem}`)),
     ...expectations.flatMap((each) => (each.held ? [] : `${each.what}: ${describeObserved(each)} (${each.wanted})`)),
-    ...invariants.flatMap(({ id, problems }) => problems.map((problem) => `${id}: ${problem}`)),
+    ...invariants.filter((each) => !isAsExpected(each)).map(({ id, problems }) => `${id}: ${problems.join('; ')}`),
   ];
 }
 

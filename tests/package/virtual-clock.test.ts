@@ -70,6 +70,34 @@ test('a cluster on a virtual clock serves a real client, repeats itself, and lea
   expect(user.leftovers()).toEqual([]);
 });
 
+const checked = `import assert from 'node:assert/strict';
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { startCluster } from 'wherry';
+
+const [clock, ...upArgs] = process.argv.slice(2);
+const cluster = await startCluster({ clock, upArgs, invariants: true });
+await cluster.fault('kill', 'scheduler');
+await cluster.wherry('create', 'configmap', 'mine');
+const { problems, invariants, report } = await cluster.check();
+await assert.rejects(cluster.check(), /can be called once/);
+await cluster.stop();
+assert(existsSync(report));
+rmSync(join(report, '../..'), { recursive: true });
+assert.equal(invariants.find(({ id }) => id === 'no-lost-write').verdict, 'held');
+console.log(JSON.stringify([...new Set(problems.map((problem) => problem.split(':')[0]))]));
+`;
+
+test.each([
+  [['virtual'], []],
+  [['real'], []],
+  [['virtual', '--bug=rebind-pods'], ['one-node-per-pod']],
+])('check() judges the invariants and writes a report: %j', async (args, violated) => {
+  const user = newUser();
+  expect(JSON.parse(await succeed(usersNode, [user.write('script.mjs', checked), ...args], user))).toEqual(violated);
+  expect(user.leftovers()).toEqual([]);
+});
+
 test('an experiment is simulated from the package, and a seed repeats it', async () => {
   const user = newUser();
   const simulate = async (seed) => {

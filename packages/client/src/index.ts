@@ -31,7 +31,12 @@ export type { Regarding } from './events/reference.ts';
 export { SeriesRecorder } from './events/series-recorder.ts';
 export type { IndexFunction } from './informer/indexer.ts';
 export { type Change, type Informer, InformerCache, withoutManagedFields } from './informer/informer.ts';
-export { InformerFactory, type InformerFactoryOptions, type InformerOptions } from './informer/informer-factory.ts';
+export {
+  InformerFactory,
+  type InformerFactoryOptions,
+  type InformerOptions,
+  type ReflectedCache,
+} from './informer/informer-factory.ts';
 export { OwnWrites } from './informer/own-writes.ts';
 export { BackedOffReconnect, type Ending } from './informer/reconnect.ts';
 export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';

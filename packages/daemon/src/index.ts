@@ -1,4 +1,4 @@
-export { type Clock, type Loaded, pause, sleepOn, type Timer } from './clock/clock.ts';
+export { type Clock, type Loaded, pause, routineClock, sleepOn, type Timer } from './clock/clock.ts';
 export { TokenBucket, type TokenRate } from './clock/token-bucket.ts';
 export { VirtualClock } from './clock/virtual-clock.ts';
 export * from './deprecated.ts';

@@ -2,7 +2,7 @@
 
 import { objectKey, resources } from '@wherry/api';
 import { EndpointPublisher, InformerFactory, type Platform } from '@wherry/client';
-import { Health, type Host, type Logger, parseBindAddress, pause } from '@wherry/daemon';
+import { Health, type Host, type Logger, parseBindAddress, pause, routineClock } from '@wherry/daemon';
 import { InformerView, serviceCache, sliceCache } from './cluster/informer-view.ts';
 import { ownSlices, publishedAddresses } from './cluster/own-endpoints.ts';
 import type { Flags } from './flags.ts';
@@ -147,7 +147,7 @@ function followUpstreams(
   };
   read();
   scope.run('resolv.conf', async (signal) => {
-    while (await pause(clock, RESOLV_CONF_MS, signal)) read();
+    while (await pause(routineClock(clock), RESOLV_CONF_MS, signal)) read();
   });
   return () => upstreams;
 }

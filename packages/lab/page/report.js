@@ -20,11 +20,16 @@ const phases = {
   recovery: ['Recovery', 'The record shows none.'],
 };
 
+function invariantSummary({ what, problems, isViolationExpected }) {
+  if (problems.length > 0) return `${isViolationExpected ? 'Violated, as expected' : 'Violated'}: ${what}.`;
+  return isViolationExpected ? `Not violated, although that was expected: ${what}.` : [];
+}
+
 function head() {
   const profile = run.profile === 'fast' ? 'shortened timings (profile fast)' : "upstream's own timings";
   const outcome = run.verdict ?? (run.held ? 'passed' : 'failed');
   const failures = [
-    ...run.invariants.filter(({ problems }) => problems.length > 0).map(({ what }) => `Violated: ${what}.`),
+    ...run.invariants.flatMap(invariantSummary),
     ...run.expectations.filter(({ held }) => !held).map(({ what }) => `Not as expected: ${what}.`),
     ...run.steps.filter(({ problem }) => problem !== undefined).map(({ what }) => `Step failed: ${what}.`),
   ];
@@ -197,7 +202,7 @@ function invariants() {
 }
 
 function steps() {
-  const items = run.steps.map(({ what, note, problem, output, startedMs, endedMs }) =>
+  const items = run.steps.map(({ what, note, problem, ignoredProblem, output, startedMs, endedMs }) =>
     make(
       'li',
       {},
@@ -208,6 +213,7 @@ function steps() {
         what,
         note && make('div', { class: 'soft small' }, note),
         problem && make('div', { class: 'bad' }, problem),
+        ignoredProblem && make('div', { class: 'soft small' }, `This optional step failed: ${ignoredProblem}`),
         output && make('pre', { tabindex: 0 }, output),
       ),
       make('span', { class: 'soft' }, time(endedMs - startedMs)),

@@ -9,7 +9,7 @@ import {
   InformerFactory,
   ownSlice,
 } from '@wherry/client';
-import { Health, type Host, pause } from '@wherry/daemon';
+import { Health, type Host, pause, routineClock } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import { authoritiesIn } from './access/delegated-auth.ts';
 import type { Serving } from './api/routes.ts';
@@ -44,7 +44,7 @@ export async function runMetricsServer(
   });
   const resolutionMs = flags['metric-resolution'];
   const readings = new Readings(resolutionMs);
-  const scraper = new Scraper({ nodes, read, readings, resolutionMs, clock, logger, metrics });
+  const scraper = new Scraper({ nodes, read, readings, resolutionMs, clock: routineClock(clock), logger, metrics });
   scope.run('scrape', (signal) => scraper.run(signal));
   const health = new Health();
   health.addReady('metric-storage-ready', () => (scraper.isReady ? undefined : 'no node has been scraped yet'));
@@ -99,7 +99,7 @@ async function* followAuthorities(
       if (signal.aborted) return;
       logger.warn({ err: error }, 'cannot read ConfigMap extension-apiserver-authentication');
     }
-  } while (await pause(clock, known === '' ? RETRY_MS : AUTHORITIES_MS, signal));
+  } while (await pause(routineClock(clock), known === '' ? RETRY_MS : AUTHORITIES_MS, signal));
 }
 
 /** Keeps a node's labels, addresses and kubelet port. */

@@ -1,5 +1,6 @@
 // What the simulation needs to run members and to operate them. None of it imports a module of Node.js.
 export { CallFailed } from './etcd/client/errors.ts';
+export { range } from './mvcc/range.ts';
 export type { Channel, OperatorMachine } from './operator/machine.ts';
 export { operate } from './operator/operate.ts';
 export type { Operation } from './operator/operations.ts';

@@ -1,6 +1,6 @@
 // Upstream: pkg/controlplane/reconcilers/lease.go.
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
-import { type Clock, pause } from '@wherry/daemon';
+import { type Clock, pause, routineClock } from '@wherry/daemon';
 import { isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing, createOrChange } from './loopback-writes.ts';
@@ -21,7 +21,7 @@ export class EndpointReconciler {
 
   constructor(server: ControllerContext, clock: Clock, address: string, port: number) {
     this.#server = server;
-    this.#clock = clock;
+    this.#clock = routineClock(clock);
     this.#address = address;
     this.#port = port;
   }

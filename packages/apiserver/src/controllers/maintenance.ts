@@ -1,4 +1,4 @@
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
 import type { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
 import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
 
@@ -36,5 +36,5 @@ export async function repairRegularly(
     } catch (error) {
       logger.warn({ err: error }, 'repair of service allocations failed');
     }
-  } while (await pause(clock, REPAIR_EVERY_MS, signal));
+  } while (await pause(routineClock(clock), REPAIR_EVERY_MS, signal));
 }

@@ -1,4 +1,4 @@
-import type { Clock } from '@wherry/daemon';
+import { type Clock, routineClock } from '@wherry/daemon';
 
 /** Debounces changes that arrive together. */
 const SETTLE_MS = 20;
@@ -10,7 +10,7 @@ export class Wakeups {
   #waiting: (() => void) | undefined;
 
   constructor(clock: Clock) {
-    this.#clock = clock;
+    this.#clock = routineClock(clock);
   }
 
   wake(): void {

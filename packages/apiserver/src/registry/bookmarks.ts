@@ -1,4 +1,4 @@
-import { type Clock, pause } from '@wherry/daemon';
+import { type Clock, pause, routineClock } from '@wherry/daemon';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import type { Watcher } from '../cache/watcher.ts';
 
@@ -12,7 +12,7 @@ export class Bookmarks {
 
   constructor(watchCache: WatchCache, clock: Clock) {
     this.#watchCache = watchCache;
-    this.#clock = clock;
+    this.#clock = routineClock(clock);
   }
 
   add(watcher: Watcher): void {

@@ -76,12 +76,19 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .description('play random faults on simulated clusters until an invariant breaks, and save them as an experiment')
     .addOption(bugOption())
     .option('--seed <number>', 'seed of all trials, to repeat an earlier search')
-    .option('--for <duration>', 'start no trial after this time', '1m')
+    .option('--trials <count>', 'play this many trials, which are the same on every machine')
+    .option('--for <duration>', 'start no trial after this time (default: 1m, unless --trials is given)')
+    .option('--parallel <count>', 'play this many trials at once (default: one for each core, at most 8)')
+    .option('-f, --filename <file>', 'add the faults to your own experiment or manifests')
     .addOption(
       new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),
     )
     .addHelpText('after', '\nExit code: 2 if it found a violation, 0 if not, 1 if it could not run.')
     .action(async (flags: ExploreFlags) => (await import('../lab/explore.ts')).exploreLab(context, flags));
+  group
+    .command('play-trials', { hidden: true })
+    .description('play the trials that "lab explore" sends')
+    .action(async () => (await import('../lab/trial-pool.ts')).playTrials(context));
   challengeCommands(group, context);
   clusterCommand(group, 'watch', 'stream the decisions and actions of all daemons of a cluster')
     .option('--all', 'show every log record')

@@ -1,55 +1,138 @@
-import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
+import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { basename, join } from 'node:path';
+import { decodeText } from '@wherry/client';
+import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
-import { type Experiment, explore, shrink, type Trial } from '@wherry/lab';
+import {
+  BadExperiment,
+  Coverage,
+  type Exercised,
+  explore,
+  type GivenFile,
+  type Play,
+  playGivenFile,
+  readGivenFile,
+  shrink,
+  type Trial,
+} from '@wherry/lab';
 import { changeBugs } from '@wherry/presets';
 import { shellWord } from '../bundles/invocation.ts';
-import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 import { CHECK_FAILED, chooseSeed, runFolder, saveRun } from './runs.ts';
+import { TrialPool } from './trial-pool.ts';
 
 export interface ExploreFlags {
   readonly bug?: readonly string[];
   readonly seed?: string;
-  readonly for: string;
+  readonly for?: string;
+  readonly trials?: string;
+  readonly parallel?: string;
+  readonly filename?: string;
   readonly output?: 'json';
 }
 
+const DEFAULT_DURATION = '1m';
+/** Each process takes about half a gigabyte. */
+const DEFAULT_PARALLEL_MAX = 8;
+const PARALLEL_MAX = 256;
+
+type Say = (line: string) => void;
+
 /** `wherry lab explore`. The experiment that it finds is saved beside the report of its run. */
 export async function exploreLab(context: Context, flags: ExploreFlags): Promise<void> {
-  const { clock, terminal, signal } = context;
-  const forMs = parseDuration(flags.for);
-  if (forMs === undefined || forMs <= 0)
-    throw new Failure(`--for is "${flags.for}", must be a duration such as 30s or 5m`);
-  const [seed, bugs] = [chooseSeed(context, flags.seed), changeBugs([], flags.bug)];
-  const say = flags.output === undefined ? terminal.out : terminal.err;
-  const { simulate } = await loadSimulation(context.root);
-  const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
-  const common = {
-    bugs,
-    nextTurn,
-    signal,
-    profile: 'upstream',
-    command: '',
-    node: process.version,
-    onStep() {},
-  } as const;
-  const play = (experiment: Experiment, seed: number) => simulate(experiment, { ...common, seed });
+  const { clock, terminal } = context;
+  const trialsMax = countOf('--trials', flags.trials, Number.MAX_SAFE_INTEGER);
+  const duration = flags.for ?? (trialsMax === undefined ? DEFAULT_DURATION : undefined);
+  const forMs = duration === undefined ? Number.POSITIVE_INFINITY : (parseDuration(duration) ?? 0);
+  if (forMs <= 0) throw new Failure(`--for is "${flags.for}", must be a duration such as 30s or 5m`);
+  const parallel =
+    countOf('--parallel', flags.parallel, PARALLEL_MAX) ?? Math.min(availableParallelism(), DEFAULT_PARALLEL_MAX);
+  const seed = chooseSeed(context, flags.seed);
+  const bugs = changeBugs([], flags.bug);
+  const given = flags.filename === undefined ? undefined : readFileOfUser(flags.filename);
+  const say: Say = flags.output === undefined ? terminal.out : terminal.err;
+  using pool = new TrialPool(context, bugs);
+  const { play } = pool;
+  if (given !== undefined) await requirePassing(given, play, say);
 
-  say(`Exploring with seed ${seed} for ${flags.for}`);
-  const endMs = clock.monotonicMs() + forMs;
-  const isOver = () => clock.monotonicMs() >= endMs;
-  const { trials, found } = await explore({ seed, play, isOver, onTrial: (trial) => say(trialLine(trial)) });
-  const summary = { seed, bugs, trials, found: found !== undefined };
+  const limits = [trialsMax === undefined ? [] : plural(trialsMax, 'trial'), duration ?? []].flat();
+  say(`Exploring with seed ${seed} for ${limits.join(' or ')}, ${plural(parallel, 'trial')} at a time`);
+  const startedMs = clock.monotonicMs();
+  const coverage = new Coverage(given !== undefined);
+  const counts = { played: 0, endedEarly: 0 };
+  const showProgress = (): void =>
+    terminal.status(
+      `${plural(counts.played, 'trial')} in ${formatDuration(wholeSeconds(clock.monotonicMs() - startedMs))}`,
+    );
+  const { trials, found } = await explore({
+    seed,
+    play,
+    parallel,
+    given,
+    isOver: (begun) => begun === trialsMax || clock.monotonicMs() - startedMs >= forMs,
+    onTrial(trial, number) {
+      coverage.add(trial);
+      counts.played++;
+      if (trial.endedEarly !== undefined) counts.endedEarly++;
+      terminal.status('');
+      say(trialLine(trial, number));
+      showProgress();
+    },
+  }).finally(() => terminal.status(''));
+
+  const { exercised } = coverage;
+  const summary = { seed, bugs, trials, endedEarly: counts.endedEarly, found: found !== undefined, exercised };
+  const details = found === undefined ? {} : await saveFinding(context, found, play, bugs, say);
   if (found === undefined) {
-    say(`\nNo violation in ${trials} ${trials === 1 ? 'trial' : 'trials'}.`);
-    if (flags.output === 'json') terminal.out(JSON.stringify(summary, undefined, 2));
-    return;
-  }
+    for (const line of exercisedLines(exercised)) say(line);
+    const early = counts.endedEarly === 0 ? '' : `, of which ${counts.endedEarly} ended early`;
+    say(`\nNo violation in ${plural(trials, 'trial')}${early}.`);
+  } else process.exitCode = CHECK_FAILED;
+  if (flags.output === 'json') terminal.out(JSON.stringify({ ...summary, ...details }, undefined, 2));
+}
 
+function countOf(flag: string, text: string | undefined, most: number): number | undefined {
+  if (text === undefined) return undefined;
+  const count = Number(text);
+  if (Number.isInteger(count) && count >= 1 && count <= most) return count;
+  throw new Failure(
+    `${flag} is "${text}", must be a whole number from 1${most === Number.MAX_SAFE_INTEGER ? ' up' : ` to ${most}`}`,
+  );
+}
+
+function readFileOfUser(path: string): GivenFile {
+  try {
+    return readGivenFile(basename(path), decodeText(readFileSync(path)));
+  } catch (error) {
+    throw new Failure(
+      error instanceof BadExperiment ? error.message : `Cannot read ${path}`,
+      error instanceof BadExperiment ? {} : { cause: error },
+    );
+  }
+}
+
+async function requirePassing(given: GivenFile, play: Play, say: Say): Promise<void> {
+  say('Playing the file without added faults');
+  const { violations, endedEarly } = await playGivenFile(given, seededRandom(1), play);
+  const problem = violations[0]?.problem ?? endedEarly;
+  if (problem !== undefined)
+    throw new Failure(`The file fails without added faults, so there is nothing to search for: ${problem}`);
+}
+
+/** Shrinks it, and saves its file and its report. */
+async function saveFinding(
+  context: Context,
+  found: Trial,
+  play: Play,
+  bugs: readonly string[],
+  say: Say,
+): Promise<object> {
+  const { terminal } = context;
   say('\nShrinking');
-  const { text, lines, result, violations } = await shrink(found, { play });
+  const onRun = (steps: number) => terminal.status(`${steps} steps are left`);
+  const { text, lines, result, violations } = await shrink(found, { play, onRun }).finally(() => terminal.status(''));
   const folder = runFolder(context, result);
   const file = join(folder, `${result.experiment}.yaml`);
   const command = [
@@ -62,12 +145,36 @@ export async function exploreLab(context: Context, flags: ExploreFlags): Promise
   for (const { what } of result.steps) say(`  ${what}`);
   for (const { invariant, problem } of violations) say(`\n✗ ${invariant}: ${problem}`);
   say(`\nReport: ${page}\nReplay: ${command}`);
-  const details = { violations, steps: lines.length, file, command, trace: result.trace, run, report: page };
-  if (flags.output === 'json') terminal.out(JSON.stringify({ ...summary, ...details }, undefined, 2));
-  process.exitCode = CHECK_FAILED;
+  return { violations, steps: lines.length, file, command, trace: result.trace, run, report: page };
 }
 
-function trialLine({ result: { outages, startedMs, endedMs }, violations: [violation] }: Trial): string {
-  const played = `${outages.length} faults in ${formatDuration(Math.round((endedMs - startedMs) / 1000) * 1000)} of virtual time`;
-  return violation === undefined ? `  ✓ ${played}` : `  ✗ ${played}: ${violation.invariant}`;
+const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+const wholeSeconds = (ms: number): number => Math.round(ms / 1000) * 1000;
+
+function trialLine({ result, violations: [violation], endedEarly }: Trial, number: number): string {
+  const { outages, startedMs, endedMs, failures } = result;
+  const played = `trial ${number}, ${failures}: ${plural(outages.length, 'fault')} in ${formatDuration(wholeSeconds(endedMs - startedMs))} of virtual time`;
+  if (violation !== undefined) return `  ✗ ${played}: ${violation.invariant}`;
+  return endedEarly === undefined ? `  ✓ ${played}` : `  - ${played}, ended early at ${endedEarly}`;
+}
+
+const headings: Readonly<Record<keyof Exercised, string>> = {
+  clusters: 'Clusters',
+  changes: 'Changes by users',
+  faults: 'Faults',
+  events: 'What the daemons went through',
+  checks: 'What the checks judged',
+};
+
+function exercisedLines(exercised: Exercised): readonly string[] {
+  return Object.entries(headings).flatMap(([group, heading]) => {
+    const counts = Object.entries(exercised[group as keyof Exercised]);
+    const done = counts.filter(([, count]) => count > 0).map(([name, count]) => `${name} (${count})`);
+    const missing = counts.filter(([, count]) => count === 0).map(([name]) => name);
+    return [
+      `\n${heading}`,
+      `  Exercised: ${done.join(', ') || 'nothing'}`,
+      ...(missing.length === 0 ? [] : [`  Not exercised: ${missing.join(', ')}`]),
+    ];
+  });
 }

@@ -10,6 +10,7 @@ import {
   type Experiment,
   type Faults,
   hasLimits,
+  isAsExpected,
   killsEngine,
   type LabCluster,
   missingFlags,
@@ -308,9 +309,18 @@ async function report(
   if (!result.held) process.exitCode = CHECK_FAILED;
 }
 
-function stepLine({ what, startedMs, endedMs, problem }: StepResult): string {
+function stepLine({ what, startedMs, endedMs, problem, ignoredProblem }: StepResult): string {
+  if (ignoredProblem !== undefined) return `  - ${what} (optional): ${ignoredProblem}`;
   const took = formatDuration(endedMs - startedMs);
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
+}
+
+function invariantLine(invariant: RunResult['invariants'][number]): string {
+  const { what, unchecked, isViolationExpected } = invariant;
+  const mark = isAsExpected(invariant) ? '✓' : '✗';
+  const reason = unchecked === undefined ? '' : ` (not checked: ${unchecked})`;
+  if (isViolationExpected) return `${mark} expected to be violated: ${what}${reason}`;
+  return `${unchecked === undefined ? mark : '-'} ${what}${reason}`;
 }
 
 function printResult({ terminal }: Context, result: RunResult): void {
@@ -322,9 +332,9 @@ function printResult({ terminal }: Context, result: RunResult): void {
     const observed = describeObserved(expectation);
     terminal.out(`${held ? '✓' : '✗'} ${what}: ${observed} (${wanted}${upstream && `; upstream: ${upstream}`})`);
   }
-  for (const { what, problems, unchecked } of invariants) {
-    if (unchecked !== undefined) terminal.out(`- ${what} (not checked: ${unchecked})`);
-    else terminal.out(`${problems.length === 0 ? '✓' : '✗'} ${what}`);
+  for (const invariant of invariants) {
+    const { problems } = invariant;
+    terminal.out(invariantLine(invariant));
     for (const line of problems.slice(0, 10).flatMap((problem) => problem.split('\n'))) terminal.out(`    ${line}`);
   }
   if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);

@@ -16,6 +16,7 @@ const clusterOptions = [
   'signal',
   'clock',
   'seed',
+  'invariants',
 ];
 const durations = ['for', 'delay', 'jitter', 'skew'];
 const clientOptions = ['resource', 'verb', 'status', 'times', 'after', 'expire'];
@@ -39,6 +40,7 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     signal,
     clock = 'real',
     seed,
+    invariants = false,
   } = options;
   const countArgs = counts.flatMap((name) => {
     const count = options[name];
@@ -57,8 +59,14 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   if (seed !== undefined && clock === 'real') throw new TypeError("seed needs clock: 'virtual'");
   if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
     throw badValue('seed', 'a whole number, 0 or more', seed);
+  if (typeof invariants !== 'boolean') throw badValue('invariants', 'true or false', invariants);
   const upArgs = [...failureArgs(options), ...otherArgs];
-  const common = { kind: 'start', cwd, manifests: manifestSources(manifests, cwd) } as const;
+  const common = {
+    kind: 'start',
+    cwd,
+    manifests: manifestSources(manifests, cwd),
+    ...(invariants && { invariants }),
+  } as const;
   if (clock === 'virtual') {
     const given = Object.fromEntries(
       counts.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])),

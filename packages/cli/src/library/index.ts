@@ -4,13 +4,13 @@ import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { checkedStrings, durationText, faultArgs, manifestSources, startRequest } from './arguments.ts';
 import { type Supervised, startSupervised } from './start-supervised.ts';
-import type { Cluster, startCluster as declared, Fault } from './types.ts';
+import type { CheckedCluster, ClusterOptions, startCluster as declared, Fault } from './types.ts';
 
 // In a release this file's bundle is at the same depth (bundles/library.ts).
 const launcher = resolve(import.meta.dirname, '../../../../wherry');
 
 /** Documented in types.ts. */
-export const startCluster: typeof declared = async (options = {}) => {
+export const startCluster: typeof declared = async (options: ClusterOptions = {}) => {
   const request = startRequest(options, process.cwd());
   const name = `test-${randomBytes(4).toString('hex')}`;
   return clusterHandle(name, await startSupervised(launcher, name, request, options.signal), !!request.simulation);
@@ -20,7 +20,7 @@ function clusterHandle(
   name: string,
   { supervisor, kubeconfig, stop, isStopped }: Supervised,
   isVirtual: boolean,
-): Cluster {
+): CheckedCluster {
   const advance = (duration: unknown) => supervisor.ask({ kind: 'advance', duration: durationText(duration) });
   const wherry = async (...args: string[]): Promise<string> =>
     supervisor.ask({ kind: 'run', cwd: process.cwd(), args: checkedStrings('The arguments of wherry()', args) });
@@ -49,6 +49,7 @@ function clusterHandle(
     async clearFaults() {
       await wherry('fault', 'clear', '--all');
     },
+    check: async () => JSON.parse(await supervisor.ask({ kind: 'check' })),
     [Symbol.asyncDispose]: stop,
   };
 }

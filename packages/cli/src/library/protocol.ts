@@ -21,6 +21,8 @@ export interface StartRequest {
   /** Set for a virtual clock. `upArgs` then has only the user's arguments. */
   readonly simulation?: SimulationSettings;
   readonly manifests: readonly ManifestSource[];
+  /** Whether a `check` may follow. */
+  readonly invariants?: boolean;
   /** The daemons' logs are copied below this folder before the removal, unless `passed` was sent. */
   readonly logsFolder?: string;
 }
@@ -37,8 +39,11 @@ export type Request =
   /** This process is killed with its descendants if it outlives the one that sent this. */
   | { readonly kind: 'command'; readonly pid: number }
   | { readonly kind: 'passed' }
+  | { readonly kind: 'check' }
   | { readonly kind: 'advance'; readonly duration: string }
   | { readonly kind: 'run'; readonly cwd: string; readonly args: readonly string[] };
+
+export const NOTHING_TO_CHECK = 'check() needs startCluster({ invariants: true }), and can be called once';
 
 /** Requests are numbered from 1. */
 export type NumberedRequest = Request & { readonly id: number };
@@ -46,7 +51,7 @@ export type NumberedRequest = Request & { readonly id: number };
 /** The id of the supervisor's last reply, which says whether the cluster was removed. */
 export const REMOVAL_ID = 0;
 
-/** The value is the kubeconfig's path for `start`, the time in milliseconds for `advance`, and standard output for `run`. */
+/** The value is the kubeconfig's path for `start`, the time in milliseconds for `advance`, JSON for `check`, and standard output for `run`. */
 export type Reply = { readonly id: number } & ({ readonly value: string } | { readonly error: string });
 
 /** @returns undefined for a partial line, which a process leaves when it is killed mid-write */

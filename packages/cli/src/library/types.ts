@@ -60,6 +60,11 @@ export interface ClusterOptions {
    * @default 1
    */
   readonly seed?: number | undefined;
+  /**
+   * Runs the lab's background load and records the cluster from its start, so that `check` can judge it.
+   * @default false
+   */
+  readonly invariants?: boolean | undefined;
   /** Cancels the start, and removes what it has made. It has no effect on a cluster that was returned. */
   readonly signal?: Signal | undefined;
 }
@@ -97,6 +102,31 @@ export interface Cluster {
   /** Removes the cluster: processes, containers and files. A second call waits for the first. */
   stop(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
+}
+
+/** What `startCluster({ invariants: true })` returns. */
+export interface CheckedCluster extends Cluster {
+  /**
+   * Ends all faults, waits until the cluster takes writes, checks the lab's invariants and writes its report. It covers the
+   * time since the start, and can be called once.
+   */
+  check(): Promise<CheckResult>;
+}
+
+export interface CheckResult {
+  /** Empty if the cluster has recovered and no invariant was violated. */
+  readonly problems: readonly string[];
+  readonly invariants: readonly {
+    /** For example `no-lost-write`. */
+    readonly id: string;
+    readonly what: string;
+    readonly verdict: 'held' | 'violated' | 'not-checked';
+    readonly problems: readonly string[];
+    /** Why it was not checked. */
+    readonly unchecked?: string | undefined;
+  }[];
+  /** The path of the HTML report, which outlasts the cluster. */
+  readonly report: string;
 }
 
 /** `wherry fault kinds` explains each. */
@@ -179,4 +209,5 @@ export interface Fault {
  * Starts a cluster on free loopback ports. It is removed by `stop()`, or when this process ends in any way.
  * @throws TypeError for bad options; Error when the cluster does not start or a manifest is refused. Nothing is left then.
  */
+export declare function startCluster(options: ClusterOptions & { readonly invariants: true }): Promise<CheckedCluster>;
 export declare function startCluster(options?: ClusterOptions): Promise<Cluster>;

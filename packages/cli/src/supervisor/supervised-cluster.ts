@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type { Manifest } from '@wherry/kubectl/lazy';
+import type { OpenRun } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killDaemon, killProcess } from '../daemons/stop.ts';
@@ -12,7 +13,7 @@ import { waitWhileProgressing, watchedDaemons } from '../daemons/wait-for-progre
 import { reservePorts } from '../host/port-reservations.ts';
 import { identify, killWithDescendants, type ProcessIdentity } from '../host/process-identity.ts';
 import { listProcesses } from '../host/process-list.ts';
-import type { Request, StartRequest } from '../library/protocol.ts';
+import { NOTHING_TO_CHECK, type Request, type StartRequest } from '../library/protocol.ts';
 import { faultSocket } from '../specs/specs.ts';
 import { runsController } from '../state/controllers.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
@@ -41,6 +42,7 @@ export class SupervisedCluster {
   #isUp = false;
   #command: ProcessIdentity | undefined;
   #logsFolder: string | undefined;
+  #run: OpenRun | undefined;
 
   constructor(context: Context, name: string) {
     this.#layout = clusterLayout(context.home, name);
@@ -66,14 +68,28 @@ export class SupervisedCluster {
         return '';
       case 'advance':
         throw new Failure("Only a cluster that was started with clock: 'virtual' can be advanced");
-      case 'run':
-        return runCommand(this.#context, request.args, request.cwd);
+      case 'check':
+        return this.#check();
+      case 'run': {
+        const command = () => runCommand(this.#context, request.args, request.cwd);
+        return this.#run?.record(`wherry ${request.args.join(' ')}`, command) ?? command();
+      }
     }
+  }
+
+  async #check(): Promise<string> {
+    const run = this.#run;
+    if (run === undefined) throw new Failure(NOTHING_TO_CHECK);
+    await run.record('wherry fault clear --all', () => runCommand(this.#context, ['fault', 'clear', '--all'], '/'));
+    this.#run = undefined;
+    return (await import('./invariant-check.ts')).saveCheck(this.#context, this.#layout.name, await run.end());
   }
 
   /** @throws Failure if the removal fails; the message gives the command to retry it */
   async remove(): Promise<void> {
     try {
+      // The aborted signal fails the run, whose load would otherwise keep this process alive.
+      await Promise.allSettled([this.#run?.end()]);
       if (this.#command !== undefined) killWithDescendants(this.#command);
       const [context, folder] = [{ ...this.#context, signal: new AbortController().signal }, this.#logsFolder];
       if (folder === undefined) return;
@@ -144,6 +160,10 @@ export class SupervisedCluster {
     this.#isUp = true;
     // Held for the cluster's lifetime, so that a daemon killed by a fault gets its port back.
     await reservePorts(readConfig(this.#layout)?.ports);
+    if (request.invariants) {
+      this.#run = (await import('./invariant-check.ts')).openRealRun(this.#context, this.#layout);
+      await this.#run.started;
+    }
     await this.#apply(manifests);
   }
 

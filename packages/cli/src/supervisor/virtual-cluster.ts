@@ -4,10 +4,17 @@ import { writeAtomically } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import { simulatedMachine } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import type { OpenRun } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Simulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
-import { type ManifestSource, type Request, type SimulationSettings, simulationFolder } from '../library/protocol.ts';
+import {
+  type ManifestSource,
+  NOTHING_TO_CHECK,
+  type Request,
+  type SimulationSettings,
+  simulationFolder,
+} from '../library/protocol.ts';
 import { type Gateway, openGateway, SETTLE_MS } from './simulation-gateway.ts';
 
 /** A simulated cluster in this process, for `startCluster({ clock: 'virtual' })`. */
@@ -16,7 +23,9 @@ export class VirtualCluster {
   readonly #simulation: Simulation;
   readonly #name: string;
   readonly #cluster: SimulatedCluster;
+  readonly #seed: number;
   #gateway: Gateway | undefined;
+  #run: OpenRun | undefined;
 
   /** @throws Error for settings or arguments that a simulated cluster does not have */
   constructor(
@@ -29,9 +38,17 @@ export class VirtualCluster {
     this.#context = context;
     this.#simulation = simulation;
     this.#name = name;
+    this.#seed = seed;
     const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
     const settings = simulation.parseUpArgs(upArgs);
-    this.#cluster = new simulation.SimulatedCluster({ ...counts, ...settings, seed, profile, nextTurn });
+    this.#cluster = new simulation.SimulatedCluster({
+      ...counts,
+      ...settings,
+      seed,
+      profile,
+      nextTurn,
+      skipsIdleTime: true,
+    });
     const { timeline } = this.#cluster.world;
     // Fails whatever is waiting, such as a long `advance`.
     context.signal.addEventListener('abort', () => timeline.fail(context.signal.reason));
@@ -43,6 +60,7 @@ export class VirtualCluster {
     switch (request.kind) {
       case 'start':
         await cluster.run(cluster.up());
+        if (request.invariants) await this.#openRun();
         await this.#apply(request.manifests);
         return this.#listen();
       case 'apply':
@@ -58,17 +76,40 @@ export class VirtualCluster {
       case 'command':
       case 'passed':
         throw new Failure('"with-cluster" has no virtual clock');
+      case 'check':
+        return this.#check();
       case 'run': {
-        // For relative paths of files.
-        process.chdir(request.cwd);
-        const { code, stdout, stderr } = await cluster.run(
-          this.#simulation.runCommand(cluster, request.args, this.#context.signal, this.#simulation.nodeFiles),
-        );
-        await cluster.advance(SETTLE_MS);
-        if (code === 0) return stdout;
-        throw new Failure(`"wherry ${request.args[0] ?? ''}" failed (exit code ${code}):\n${stderr.trimEnd()}`);
+        const command = () => this.#command(request.args, request.cwd);
+        return this.#run?.record(`wherry ${request.args.join(' ')}`, command) ?? command();
       }
     }
+  }
+
+  async #command(args: readonly string[], cwd: string): Promise<string> {
+    const cluster = this.#cluster;
+    // For relative paths of files.
+    process.chdir(cwd);
+    const { code, stdout, stderr } = await cluster.run(
+      this.#simulation.runCommand(cluster, args, this.#context.signal, this.#simulation.nodeFiles),
+    );
+    await cluster.advance(SETTLE_MS);
+    if (code === 0) return stdout;
+    throw new Failure(`"wherry ${args[0] ?? ''}" failed (exit code ${code}):\n${stderr.trimEnd()}`);
+  }
+
+  async #openRun(): Promise<void> {
+    const { openVirtualRun } = await import('./invariant-check.ts');
+    this.#run = openVirtualRun(this.#context, this.#simulation, this.#cluster, this.#seed);
+    await this.#cluster.run(this.#run.started);
+  }
+
+  async #check(): Promise<string> {
+    const run = this.#run;
+    if (run === undefined) throw new Failure(NOTHING_TO_CHECK);
+    this.#run = undefined;
+    await run.record('wherry fault clear --all', () => this.#command(['fault', 'clear', '--all'], process.cwd()));
+    const result = await this.#cluster.run(run.end());
+    return (await import('./invariant-check.ts')).saveCheck(this.#context, this.#name, result);
   }
 
   async remove(): Promise<void> {

@@ -2,7 +2,7 @@
 import { type Clock, type Logger, type Metrics, QuickHistogram, TokenBucket } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import { DURATION_BUCKETS, isWatch } from '../transport/counted-transport.ts';
-import { deadlineMsOf } from '../transport/timeout.ts';
+import { timeLeftMs } from '../transport/timeout.ts';
 import type { ApiRequest } from '../transport/transport.ts';
 import type { ApiClient } from './api-client.ts';
 
@@ -55,7 +55,7 @@ export class ClientThrottle {
 
   async #wait(bucket: TokenBucket, { method, path, signal }: ApiRequest): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
-    const waitMs = bucket.reserve(nowMs, deadlineMsOf(signal) - nowMs);
+    const waitMs = bucket.reserve(nowMs, timeLeftMs(signal));
     if (waitMs === undefined) throw waitError(new Error('rate: Wait(n=1) would exceed context deadline'));
     this.#waits?.labels({ verb: method }).observe(waitMs / 1000);
     if (waitMs === 0) return;

@@ -30,6 +30,14 @@ export interface InformerOptions<T extends ApiObject> {
   readonly incremental?: boolean;
 }
 
+/** A cache that a reflector fills, until the signal aborts. */
+export interface ReflectedCache {
+  readonly resource: Resource;
+  readonly selection: Pick<InformerOptions<ApiObject>, 'namespace' | 'labelSelector' | 'fieldSelector'>;
+  readonly cache: Informer<ApiObject>;
+  readonly signal: AbortSignal;
+}
+
 /** A daemon passes its `Host` and a client. */
 export interface InformerFactoryOptions extends Mitigated {
   readonly client: ApiClient;
@@ -38,6 +46,8 @@ export interface InformerFactoryOptions extends Mitigated {
   readonly logger: Logger;
   /** Owns the reflectors. */
   readonly scope: Scope;
+  /** Only the host of a simulated daemon has it, so that the lab can compare each cache with the store. */
+  readonly onReflect?: (reflected: ReflectedCache) => void;
 }
 
 /**
@@ -62,12 +72,13 @@ export class InformerFactory {
       return interner?.intern(projected) ?? projected;
     });
     const reconnect = new this.#Reconnect(random);
-    scope.run(`reflect ${resource.resource}`, (signal) =>
-      reflect<T>(
+    scope.run(`reflect ${resource.resource}`, (signal) => {
+      this.#options.onReflect?.({ resource, selection, cache, signal });
+      return reflect<T>(
         { client, resource, cache, clock, random, logger, reconnect, skipsManagedFields: true, ...selection },
         signal,
-      ),
-    );
+      );
+    });
     return cache;
   }
 
@@ -77,8 +88,10 @@ export class InformerFactory {
   feed<T extends ApiObject>(cache: InformerCache<T>, resource: Resource<T>, stop: AbortSignal): void {
     const { client, clock, random, logger, scope } = this.#options;
     const reconnect = new this.#Reconnect(random);
-    scope.run(`reflect ${resource.resource}`, (signal) =>
-      reflect({ client, resource, cache, clock, random, logger, reconnect }, AbortSignal.any([signal, stop])),
-    );
+    scope.run(`reflect ${resource.resource}`, (closed) => {
+      const signal = AbortSignal.any([closed, stop]);
+      this.#options.onReflect?.({ resource, selection: {}, cache, signal });
+      return reflect({ client, resource, cache, clock, random, logger, reconnect }, signal);
+    });
   }
 }

@@ -8,6 +8,7 @@ import {
   type Mitigated,
   pause,
   type Random,
+  routineClock,
   type Scope,
 } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
@@ -68,6 +69,7 @@ export class LeaderElector {
       retryPeriodMs: 2_000,
       releasesLease: true,
       ...options,
+      clock: routineClock(options.clock),
     };
     this.#renewUntilLost = isMitigated(options, 'step-down-at-once') ? renewUntilInDoubt : renewUntilDeadline;
   }

@@ -1,10 +1,11 @@
 import type { Clock } from '@wherry/daemon';
 
-const deadlines = new WeakMap<AbortSignal, number>();
+/** How much time each signal has left, on the clock that will abort it. */
+const deadlines = new WeakMap<AbortSignal, () => number>();
 
-/** When a signal of `withTimeout` will abort, on the monotonic clock. Any other signal has no deadline. */
-export function deadlineMsOf(signal: AbortSignal | undefined): number {
-  return (signal && deadlines.get(signal)) ?? Infinity;
+/** How long it is until a signal of `withTimeout` aborts. Any other signal has no deadline. */
+export function timeLeftMs(signal: AbortSignal | undefined): number {
+  return (signal && deadlines.get(signal)?.()) ?? Infinity;
 }
 
 /** Runs `request` with a signal that aborts after `ms`, or with `parent`. */
@@ -16,7 +17,8 @@ export async function withTimeout<T>(
 ): Promise<T> {
   const deadline = new AbortController();
   const signal = parent === undefined ? deadline.signal : AbortSignal.any([parent, deadline.signal]);
-  deadlines.set(signal, Math.min(deadlineMsOf(parent), clock.monotonicMs() + ms));
+  const deadlineMs = clock.monotonicMs() + ms;
+  deadlines.set(signal, () => Math.min(timeLeftMs(parent), deadlineMs - clock.monotonicMs()));
   const timer = clock.setTimer(ms, () => deadline.abort(new Error(`No answer in ${Math.round(ms)} ms`)));
   try {
     return await request(signal);

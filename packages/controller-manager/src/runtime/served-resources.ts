@@ -1,5 +1,6 @@
 import { type Resource, resources, resourceTable, type Stored } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
+import { routineClock } from '@wherry/daemon';
 import { metadataOnly } from './caches.ts';
 import { Controller, type RuntimeContext } from './controller.ts';
 import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
@@ -40,7 +41,10 @@ export class ServedResources {
   constructor(context: RuntimeContext, factory: InformerFactory) {
     this.#context = context;
     this.#factory = factory;
-    this.#controller = new Controller(context, KEY, { baseMs: 250, maxMs: 5_000 });
+    this.#controller = new Controller({ ...context, clock: routineClock(context.clock) }, KEY, {
+      baseMs: 250,
+      maxMs: 5_000,
+    });
   }
 
   /** The result of the last discovery. */

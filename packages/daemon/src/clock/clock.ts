@@ -16,7 +16,16 @@ export interface Clock {
   setTimer(ms: number, fn: () => void): Timer;
   /** Resolves after `ms`; rejects with the signal's reason when aborted. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
+  /** See `routineClock`. */
+  readonly routine?: Clock;
 }
+
+/**
+ * The clock for work that changes nothing in a healthy, idle cluster: heartbeats, polls, and the timeouts that wait for
+ * them. It is the given clock, except in a simulation that lets idle time pass cheaply. There it runs slowly while nothing
+ * happens, so its `monotonicMs` must not be compared with that of another clock.
+ */
+export const routineClock = (clock: Clock): Clock => clock.routine ?? clock;
 
 /** Waits for an `import()`. A simulation stops its time meanwhile. */
 export type Loaded = <T>(module: Promise<T>) => Promise<T>;

@@ -1,6 +1,6 @@
 import { type EndpointSlice, isConflict, isNotFound, objectKey, resources, type Stored } from '@wherry/api';
 import { type ApiClient, type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, pause, type Random, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, pause, type Random, routineClock, type Scope } from '@wherry/daemon';
 import { encode } from 'dns-packet';
 import type { Exchange } from '../forward/exchange.ts';
 import type { Upstream } from '../forward/upstreams.ts';
@@ -42,7 +42,7 @@ export class PeerWatch {
   run(scope: Scope): void {
     scope.run('watch other name servers', async (signal) => {
       await this.#options.slices.synced(signal);
-      while (await pause(this.#options.clock, PERIOD_MS, signal)) await this.#probeAll(signal);
+      while (await pause(routineClock(this.#options.clock), PERIOD_MS, signal)) await this.#probeAll(signal);
     });
   }
 

@@ -1,7 +1,7 @@
 // Builds the components that run the pods of one node, and connects them. Real and hollow nodes both start here.
 
 import type { Service } from '@wherry/api';
-import type { Scope } from '@wherry/daemon';
+import { routineClock, type Scope } from '@wherry/daemon';
 import { type EventSink, podEvents } from '../apiclient/pod-events.ts';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
@@ -62,7 +62,10 @@ export async function assemble(
   const { relistMs, lastAddress, devices, ...containerServices } = await adapters.startServices(parts);
   const wake = (uid: string): void => workers.wake(uid);
   const complete = cni && ((pod: RuntimePod) => cni.withAddresses(pod));
-  const cache = new shared.Pleg({ runtime, clock, logger, scope, counts, timings, complete, onChange: wake }, relistMs);
+  const cache = new shared.Pleg(
+    { runtime, clock: routineClock(clock), logger, scope, counts, timings, complete, onChange: wake },
+    relistMs,
+  );
   const network = new PodNetwork({
     networkPlugin: adapters.networkPlugin,
     cni,

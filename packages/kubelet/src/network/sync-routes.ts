@@ -1,7 +1,7 @@
 // Keeps routes and firewall rules in sync with the Node objects. One sync runs at a time, always with the latest state.
 import { type Node, resources } from '@wherry/api';
 import type { ApiClient, Informer } from '@wherry/client';
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, pause, routineClock, type Scope } from '@wherry/daemon';
 import { isLoopbackNode } from './plan/node-routes.ts';
 import { asksForOverlay, POD_NETWORK_ANNOTATION } from './plan/overlay.ts';
 import type { PodNetwork } from './pod-network.ts';
@@ -80,7 +80,7 @@ export function syncRoutes(options: SyncRoutesOptions): void {
   scope.run('check the node network', async (signal) => {
     await nodes.synced(signal);
     onChange();
-    while (await pause(clock, CHECK_MS, signal)) {
+    while (await pause(routineClock(clock), CHECK_MS, signal)) {
       isCheckDue = true;
       onChange();
     }

@@ -3,7 +3,7 @@
 
 import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
 import { type ApiClient, withoutManagedFields, withTimeout } from '@wherry/client';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
 import { exponentialBackoffMs, rfc3339Micro } from '@wherry/formats';
 
 const NAMESPACE = 'kube-node-lease';
@@ -103,6 +103,7 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
   const periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
   const { timeoutMs = heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds), retry = quickLeaseRetry } =
     options;
+  const clock = routineClock(options.clock);
   let lease: Lease | undefined;
   let isFirst = true;
   let failures = 0;
@@ -115,13 +116,13 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
       else if (isFirst) waitMs = options.firstWaitMs ?? periodMs;
       if (lease !== undefined) isFirst = false;
       if (lease !== undefined && options.alignMs !== undefined)
-        waitMs = Math.max(0, waitMs - ((options.clock.monotonicMs() + waitMs) % options.alignMs));
+        waitMs = Math.max(0, waitMs - ((clock.monotonicMs() + waitMs) % options.alignMs));
     } catch (error) {
       options.logger.warn({ err: error }, 'cannot renew the node lease');
       failures++;
       if (failures > 1) options.onRepeatedFailure?.();
       waitMs = retry(failures, periodMs);
     }
-    if (!(await pause(options.clock, waitMs, signal))) return;
+    if (!(await pause(clock, waitMs, signal))) return;
   }
 }

@@ -14,7 +14,7 @@ import {
   resources,
 } from '@wherry/api';
 import { type ApiClient, type Informer, withTimeout } from '@wherry/client';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { waitAtMost } from '../concurrency/deadline.ts';
@@ -145,7 +145,7 @@ export class NodeStatusManager {
         hasFailed = true;
         waitMs = Math.min(checkMs, REPORT_RETRY_MS);
       }
-      const tick = clock.setTimer(waitMs, this.#wake.resolve);
+      const tick = routineClock(clock).setTimer(waitMs, this.#wake.resolve);
       await this.#wake.promise;
       tick.cancel();
     }

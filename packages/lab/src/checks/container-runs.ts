@@ -6,6 +6,8 @@ export interface ContainerRun {
   /** `namespace/pod/container`. */
   readonly identity: string;
   readonly podUid: string;
+  /** Known in a simulation. */
+  readonly node?: string;
   readonly startedMs: number;
   /** Undefined while it runs. */
   readonly endedMs: number | undefined;

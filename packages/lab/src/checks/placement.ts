@@ -9,6 +9,7 @@ import {
   objectKey,
   type Pod,
   podRequests,
+  toleratesTaint,
   untoleratedTaint,
 } from '@wherry/api';
 import type { ObservedEvent } from './watch-history.ts';
@@ -68,21 +69,34 @@ export function unfitReason(pod: Pod, node: Node, others: readonly Pod[]): strin
   }
   const taint = untoleratedTaint(node.spec?.taints, tolerations, ['NoSchedule', 'NoExecute']);
   if (taint !== undefined) return `has the taint ${taint.key}`;
+  if (node.spec?.unschedulable === true && !toleratesTaint(tolerations, CORDON)) return 'is cordoned';
+  const port = hostPorts(pod).find((each) => others.flatMap(hostPorts).includes(each));
+  if (port !== undefined) return `has a pod on port ${port}`;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   if (
     !labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels) ||
     (required && !nodeSelectorMatches(required, node))
   )
-    return 'it does not select';
-  const terms = affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  const rival = others.find(({ metadata }) =>
-    terms.some(
-      ({ topologyKey, labelSelector, namespaces, namespaceSelector }) =>
-        node.metadata?.labels?.[topologyKey] !== undefined &&
-        (namespaces ?? namespaceSelector) === undefined &&
-        metadata?.namespace === pod.metadata?.namespace &&
-        labelSelectorMatches(labelSelector, metadata?.labels),
-    ),
+    return 'is not selected by the pod';
+  const rival = others.find((other) => repels(pod, other, node) || repels(other, pod, node));
+  return rival && `runs ${objectKey(rival)}, against an anti-affinity`;
+}
+
+const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+
+/** Those on all addresses of the node. */
+const hostPorts = ({ spec }: Pod): readonly string[] =>
+  (spec?.containers ?? [])
+    .flatMap(({ ports = [] }) => ports)
+    .flatMap(({ hostPort, hostIP, protocol }) => (hostPort && !hostIP ? `${hostPort}/${protocol}` : []));
+
+function repels(pod: Pod, { metadata }: Pod, node: Node): boolean {
+  const terms = pod.spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
+  return terms.some(
+    ({ topologyKey, labelSelector, namespaces, namespaceSelector }) =>
+      node.metadata?.labels?.[topologyKey] !== undefined &&
+      (namespaces ?? namespaceSelector) === undefined &&
+      metadata?.namespace === pod.metadata?.namespace &&
+      labelSelectorMatches(labelSelector, metadata?.labels),
   );
-  return rival && `runs ${objectKey(rival)}, against the pod's anti-affinity`;
 }

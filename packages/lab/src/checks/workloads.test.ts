@@ -37,8 +37,8 @@ test.each([
   [pod('a', {}, '901m'), node(), 1, expect.stringContaining('cpu for requests')],
   [pod('a'), node(), 2, 'has 2 pods already'],
   [pod('a'), node({ taints }), 0, 'has the taint full'],
-  [pod('a', { nodeSelector: { host: 'm' } }), node(), 0, 'it does not select'],
-  [pod('a', { affinity: apart }), node(), 1, "runs b, against the pod's anti-affinity"],
+  [pod('a', { nodeSelector: { host: 'm' } }), node(), 0, 'is not selected by the pod'],
+  [pod('a', { affinity: apart }), node(), 1, 'runs b, against an anti-affinity'],
 ])('a pod fits a node or not: %#', (given, target, others, reason) => {
   expect(unfitReason(given, target, Array(others).fill(pod('b')))).toEqual(reason);
 });

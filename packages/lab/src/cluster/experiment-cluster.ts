@@ -1,6 +1,7 @@
 import type { ApiClient, Transport } from '@wherry/client';
 import type { ContainerRun } from '../checks/container-runs.ts';
 import type { Visit } from '../load/traffic.ts';
+import type { ClusterInternals } from './internals.ts';
 import type { LabCluster, Member } from './lab-cluster.ts';
 
 /**
@@ -22,6 +23,8 @@ export interface ExperimentCluster
    * @throws Error if they cannot
    */
   reach(service: string, client: ApiClient): Promise<Visit>;
+  /** Only a simulated cluster shows them. */
+  readonly internals?: ClusterInternals;
   /** Undefined if the containers are out of reach. */
   observeContainers?(): ContainerRuns | undefined;
   /** A serving certificate, its key and its new CA, as PEM. */

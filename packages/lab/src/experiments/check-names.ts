@@ -1,4 +1,12 @@
-import { type ApiObject, groupVersion, type Resource, resources } from '@wherry/api';
+import {
+  type ApiObject,
+  type CustomResourceDefinition,
+  groupVersion,
+  parseGroupVersion,
+  type Resource,
+  resources,
+  resourceTable,
+} from '@wherry/api';
 import { isClientFault } from '../faults/client-faults.ts';
 import { targetedPod } from '../faults/request.ts';
 import { allSteps, type ClusterSize, type Experiment, type Step } from './experiment.ts';
@@ -62,13 +70,16 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     }
   };
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
+  const plurals = [...Object.keys(resources), ...customPlurals(steps)];
   const variables = ['folder', ...steps.flatMap((step) => ('saveAs' in step ? (step.saveAs ?? []) : []))];
 
   const checkStep = (step: Step, path: Path): void => {
     const condition = 'condition' in step ? step.condition : undefined;
     const given: Partial<Record<'object' | 'command' | 'run' | 'daemon' | 'traffic' | 'clients' | 'since', string>> &
       Pick<Step, 'kind'> = { ...step, ...condition };
-    require(given.object?.split('/')[0], Object.keys(resources), path, 'there is no resource');
+    const plural = given.object?.split('/')[0];
+    // With its group, it may be a custom resource that a command has installed.
+    if (plural?.includes('.') !== true) require(plural, plurals, path, 'there is no resource');
     require(given.traffic, namesOf('traffic'), path, 'no traffic step has the name');
     require(given.clients, namesOf('clients'), path, 'no clients step has the name');
     require(given.since, namesOf(), path, 'no step has the name');
@@ -85,6 +96,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       ), path, 'no fault, clients or traffic step has the name');
     // With `times`, later objects repeat the first ones.
     for (const [index, { apiVersion = '', kind }] of step.kind === 'apply' ? step.objects.entries() : []) {
+      if (isCustomApiVersion(apiVersion)) continue;
       const at = [...path, 'apply', index];
       require(kind, all.map((each) => each.kind), [...at, 'kind'], 'there is no built-in kind');
       const versions = all.filter((each) => each.kind === kind).map(groupVersion);
@@ -111,6 +123,19 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     ], 'no traffic or clients step has the name');
     requireTarget(expectation.daemon, ['expect', index, 'daemon']);
   }
+}
+
+/** The plural names that the steps define by a CustomResourceDefinition. */
+function customPlurals(steps: readonly Step[]): readonly string[] {
+  const applied = steps.flatMap((step) => (step.kind === 'apply' ? step.objects : []));
+  const definitions = applied.filter(({ kind }) => kind === resources.customresourcedefinitions.kind);
+  return definitions.flatMap((each) => (each as CustomResourceDefinition).spec?.names?.plural ?? []);
+}
+
+/** Whether its group can be that of a CustomResourceDefinition, which needs a dot. */
+export function isCustomApiVersion(apiVersion: string): boolean {
+  const group = parseGroupVersion(apiVersion)?.group ?? '';
+  return group.includes('.') && !resourceTable.some((each) => each.group === group);
 }
 
 /** Whether one named step is sure to complete before another. Steps in different branches have no order. */

@@ -1,5 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import type { FailureMode } from '@wherry/daemon';
+import type { InvariantId } from '../checks/invariants.ts';
 import type { ApiLoadRequest } from '../clients/request.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { FaultRequest } from '../faults/request.ts';
@@ -23,6 +24,19 @@ export interface ClusterFailures {
   /** The mitigations that are on in spite of `upstream`. */
   readonly mitigations?: readonly string[] | undefined;
 }
+
+/** The options of `wherry up` that give flags to all daemons of a kind, in camel case. */
+export const daemonFlagKeys = [
+  'etcdArg',
+  'kubeApiserverArg',
+  'kubeSchedulerArg',
+  'kubeControllerManagerArg',
+  'kubeletArg',
+  'kubeProxyArg',
+] as const;
+
+/** Each entry is `name=value`. */
+export type DaemonFlags = { readonly [Key in (typeof daemonFlagKeys)[number]]?: readonly string[] };
 
 export const defaultClusterSize: ClusterSize = {
   stores: 1,
@@ -61,6 +75,8 @@ export type Condition =
     }
   /** The nodes, and the workloads of this namespace with their containers, are as their specs ask. */
   | { readonly settled: string }
+  /** In a simulation: no daemon has anything left to do, by the models of `models/duties`. */
+  | { readonly converged: true }
   /** The number of ready endpoints of a Service (`namespace/name`). */
   | { readonly endpoints: string; readonly count: number }
   /** `resource/name` or `resource/namespace/name`. `exists` defaults to true; for `contains` see `containsFields`. */
@@ -85,38 +101,47 @@ export type Phase = (typeof phases)[number];
 /** A duration, optionally different for each timing profile. */
 export type ProfileTime = number | { readonly upstream: number; readonly fast: number };
 
-/** `as` is the step's `name` in the file. It names the time at which the step completes, for use in expectations. */
-export type Step = { readonly as?: string; readonly note?: string; readonly phase?: Phase } & (
-  | { readonly kind: 'wait'; readonly fromMs: number; readonly toMs: number }
-  | { readonly kind: 'fault'; readonly request: FaultRequest }
-  /** Ends the named fault, clients or traffic early. */
-  | { readonly kind: 'stop'; readonly step: string }
-  /** With `fails`, objects are applied in order until one is rejected. */
-  | { readonly kind: 'apply'; readonly objects: readonly ApiObject[]; readonly fails: boolean }
-  /**
-   * Runs a `wherry` command. `fails` expects a non-zero exit code; `matches` is a pattern that the output must match.
-   * `saveAs` saves the match, or its first group, as `{{name}}` for later commands.
-   */
-  | {
-      readonly kind: 'run';
-      readonly command: string;
-      readonly fails: boolean;
-      readonly matches?: string;
-      readonly saveAs?: string;
-    }
-  /** Starts concurrent API clients that run until a `stop` step. */
-  | { readonly kind: 'clients'; readonly request: ApiLoadRequest }
-  /** Sends requests to the NodePort of a Service (`namespace/name`) until a `stop` step. */
-  | { readonly kind: 'traffic'; readonly service: string }
-  /** Creates a TLS Secret with the name of a Service (`namespace/name`), and saves its CA in base64. */
-  | { readonly kind: 'certificate'; readonly service: string; readonly saveAs: string }
-  | { readonly kind: 'delete'; readonly object: string }
-  | { readonly kind: 'until'; readonly condition: Condition; readonly withinMs: ProfileTime }
-  /** The condition must be true now, and stay true for the whole duration. */
-  | { readonly kind: 'assert'; readonly condition: Condition; readonly forMs: ProfileTime }
-  /** Runs the branches at the same time, until all have completed or one has failed. */
-  | { readonly kind: 'parallel'; readonly branches: readonly (readonly Step[])[] }
-);
+interface AnyStep {
+  /** The step's `name` in the file. It names the time at which the step completes, for use in expectations. */
+  readonly as?: string;
+  readonly note?: string;
+  readonly phase?: Phase;
+  /** If it fails, the run goes on and can pass. */
+  readonly optional?: boolean;
+}
+
+export type Step = AnyStep &
+  (
+    | { readonly kind: 'wait'; readonly fromMs: number; readonly toMs: number }
+    | { readonly kind: 'fault'; readonly request: FaultRequest }
+    /** Ends the named fault, clients or traffic early. */
+    | { readonly kind: 'stop'; readonly step: string }
+    /** With `fails`, objects are applied in order until one is rejected. */
+    | { readonly kind: 'apply'; readonly objects: readonly ApiObject[]; readonly fails: boolean }
+    /**
+     * Runs a `wherry` command. `fails` expects a non-zero exit code; `matches` is a pattern that the output must match.
+     * `saveAs` saves the match, or its first group, as `{{name}}` for later commands.
+     */
+    | {
+        readonly kind: 'run';
+        readonly command: string;
+        readonly fails: boolean;
+        readonly matches?: string;
+        readonly saveAs?: string;
+      }
+    /** Starts concurrent API clients that run until a `stop` step. */
+    | { readonly kind: 'clients'; readonly request: ApiLoadRequest }
+    /** Sends requests to the NodePort of a Service (`namespace/name`) until a `stop` step. */
+    | { readonly kind: 'traffic'; readonly service: string }
+    /** Creates a TLS Secret with the name of a Service (`namespace/name`), and saves its CA in base64. */
+    | { readonly kind: 'certificate'; readonly service: string; readonly saveAs: string }
+    | { readonly kind: 'delete'; readonly object: string }
+    | { readonly kind: 'until'; readonly condition: Condition; readonly withinMs: ProfileTime }
+    /** The condition must be true now, and stay true for the whole duration. */
+    | { readonly kind: 'assert'; readonly condition: Condition; readonly forMs: ProfileTime }
+    /** Runs the branches at the same time, until all have completed or one has failed. */
+    | { readonly kind: 'parallel'; readonly branches: readonly (readonly Step[])[] }
+  );
 
 /** A selector such as `name{label="value"}`, and the daemon whose series are summed. */
 export interface MetricQuery {
@@ -162,9 +187,11 @@ export interface Experiment {
   /** What it teaches, in a few plain sentences. */
   readonly learn: string;
   readonly incident?: Incident;
-  readonly cluster: ClusterSize & ClusterFailures;
+  readonly cluster: ClusterSize & ClusterFailures & DaemonFlags;
   readonly steps: readonly Step[];
   readonly expect: readonly Expectation[];
+  /** The invariants that the run must violate to pass. */
+  readonly expectViolations?: readonly InvariantId[];
   /** Writes acknowledged between these two steps may be lost, because the store is restored from a backup. */
   readonly allowDataLoss?: {
     readonly from: string;
@@ -181,6 +208,10 @@ export const allSteps = (steps: readonly Step[]): readonly Step[] =>
 /** Whether a step limits a daemon's CPU or memory. */
 export const hasLimits = (steps: readonly Step[]): boolean =>
   allSteps(steps).some((step) => step.kind === 'fault' && isLimit(step.request.kind));
+
+/** Whether a step waits for the condition `converged`. Only then are the daemons held to upstream's times. */
+export const awaitsConvergence = (steps: readonly Step[]): boolean =>
+  allSteps(steps).some((step) => 'condition' in step && 'converged' in step.condition);
 
 export const timeFor = (time: ProfileTime, profile: 'upstream' | 'fast'): number =>
   typeof time === 'number' ? time : time[profile];

@@ -14,6 +14,7 @@ type Duration = string | { readonly upstream: string; readonly fast: string };
 export interface RawStep extends ClientOptions, RawClients {
   readonly note?: string;
   readonly phase?: Phase;
+  readonly optional?: boolean;
   readonly wait?: string | readonly [string, string];
   readonly fault?: string;
   readonly target?: string | readonly string[];
@@ -48,7 +49,7 @@ export interface RawStep extends ClientOptions, RawClients {
  */
 export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: ErrorAt): readonly Step[] {
   const parse = (step: RawStep, at: Path): Step => {
-    const common = withoutUndefined({ as: step.name, note: step.note, phase: step.phase });
+    const common = withoutUndefined({ as: step.name, note: step.note, phase: step.phase, optional: step.optional });
     const branches = step.parallel?.map((branch, index) =>
       Array.isArray(branch)
         ? branch.map((each, position) => parse(each, [...at, 'parallel', index, position]))

@@ -1,14 +1,15 @@
 import { withoutUndefined } from '@wherry/formats';
 import { checkNames } from './check-names.ts';
-import { type ClusterFailures, type ClusterSize, defaultClusterSize, type Experiment } from './experiment.ts';
+import { defaultClusterSize, type Experiment } from './experiment.ts';
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
 import { parseSteps, type RawStep } from './parse-steps.ts';
 import { readFile } from './read-file.ts';
 import { experimentFile } from './schema.ts';
 
-interface RawExperiment extends Pick<Experiment, 'title' | 'incident' | 'allowDataLoss'> {
+/** An experiment as written in a file, after `readFile` has checked it against `experimentFile`. */
+export interface RawExperiment extends Pick<Experiment, 'title' | 'incident' | 'allowDataLoss' | 'expectViolations'> {
   readonly description?: string;
-  readonly cluster?: Partial<ClusterSize> & ClusterFailures;
+  readonly cluster?: Partial<Experiment['cluster']>;
   readonly steps: readonly RawStep[];
   readonly expect?: readonly RawExpectation[];
 }
@@ -21,14 +22,14 @@ interface RawExperiment extends Pick<Experiment, 'title' | 'incident' | 'allowDa
  */
 export function readExperiment(name: string, text: string, isSized = false): Experiment {
   const { content, errorAt } = readFile<RawExperiment>(name, text, experimentFile);
-  const { title, description = '', incident, allowDataLoss, expect = [] } = content;
+  const { title, description = '', incident, allowDataLoss, expectViolations, expect = [] } = content;
   const experiment = {
     name,
     title,
     learn: description.trim(),
     cluster: { ...defaultClusterSize, ...content.cluster },
     steps: parseSteps(content.steps, ['steps'], errorAt),
-    ...withoutUndefined({ incident, allowDataLoss }),
+    ...withoutUndefined({ incident, allowDataLoss, expectViolations }),
     expect: expect.map((each, index) => parseExpectation(each, ['expect', index], errorAt)),
   };
   checkNames(experiment, isSized, errorAt);

@@ -1,9 +1,10 @@
 import { failureModes, mitigationNames } from '@wherry/daemon';
+import { invariantIds } from '../checks/invariants.ts';
 import { patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { faultNames, standardFaultName } from '../faults/request.ts';
-import { phases } from './experiment.ts';
+import { daemonFlagKeys, phases } from './experiment.ts';
 import { flag, integer, listOf, matching, number, type Schema, shape, text, withOldNames } from './file-schema.ts';
 import { measureNames } from './parse-expectation.ts';
 
@@ -30,6 +31,7 @@ const condition = {
     conditionKind({ node: text, ready: flag }),
     conditionKind({ pods: text, ready: count }, { namespace: text, onNode: text, notOnNode: text }),
     conditionKind({ settled: text }),
+    conditionKind({ converged: { enum: [true] } }),
     conditionKind({ endpoints: service, count }),
     conditionKind({ object }, { exists: flag, contains: { type: 'object', description: 'a mapping' } }),
     conditionKind({ run: text, matches: text }),
@@ -40,8 +42,10 @@ const condition = {
   ],
 };
 
+const keysOfAnyStep = { name: text, note: text, phase: { enum: phases }, optional: flag };
+
 const stepKind = (required: Record<string, Schema>, optional: Record<string, Schema> = {}): Schema =>
-  shape('step', { ...required, ...optional, name: text, note: text, phase: { enum: phases } }, Object.keys(required));
+  shape('step', { ...required, ...optional, ...keysOfAnyStep }, Object.keys(required));
 
 const apiObject = {
   title: 'object',
@@ -106,6 +110,8 @@ export const failureKeys = {
   mitigations: listOf({ enum: mitigationNames }, 0, mitigationNames.length),
 };
 
+const daemonFlags = listOf(matching('^[a-z][a-z0-9-]*=', 'flag=value'), 0, 50);
+
 export const clusterSchema = shape('cluster', {
   stores: { enum: [1, 3, 5, 7] },
   apiservers: replicas,
@@ -115,6 +121,7 @@ export const clusterSchema = shape('cluster', {
   hollowNodes: integer(0, 5000),
   dns: integer(1, 3),
   ...failureKeys,
+  ...Object.fromEntries(daemonFlagKeys.map((key) => [key, daemonFlags])),
 });
 
 const bound = {
@@ -158,6 +165,7 @@ export const experimentFile = shape(
     steps: stepsSchema,
     allowDataLoss: shape('period', { from: text, to: text, revisionGoesBack: { type: 'boolean' } }, ['from', 'to']),
     expect: listOf(expectation, 0, 200),
+    expectViolations: listOf({ enum: invariantIds }, 1, invariantIds.length),
   },
   ['title', 'steps'],
 );

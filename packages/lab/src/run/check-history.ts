@@ -2,8 +2,8 @@ import type { ConfigMap } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { type Histories, lostWrites, nonLinearizable } from '../checks/counter-history.ts';
+import type { Finding } from '../checks/invariants.ts';
 import { type History, OPERATIONS_MAX, versionOf } from '../load/history.ts';
-import type { Finding } from './invariants.ts';
 
 const SEARCH_MS_MAX = 10_000;
 /** For one object: about 40 MB. */

@@ -1,7 +1,6 @@
-import { type ApiObject, isPodReady, objectKey, type Pod, type Resource, resources } from '@wherry/api';
+import { type ApiObject, isPodReady, objectKey, type Pod, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
-import { ownValue } from '@wherry/formats';
 import { strayContainers } from '../checks/container-runs.ts';
 import { settledResources, unmetSpecs } from '../checks/settled.ts';
 import type { ApiLoad } from '../clients/api-load.ts';
@@ -9,9 +8,11 @@ import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-clu
 import type { Condition } from '../experiments/experiment.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { Traffic } from '../load/traffic.ts';
+import type { ModelChecker } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
 import { containsFields } from './contains-fields.ts';
+import { findObject } from './objects.ts';
 
 /** Writes count as stopped after this long without an acknowledgement. */
 const SILENCE_MS = 2_000;
@@ -36,7 +37,12 @@ export interface ConditionContext {
   readonly moments?: ReadonlyMap<string, number>;
   readonly containers?: Pick<ContainerRuns, 'runs'> | undefined;
   readonly variables: ReadonlyMap<string, string>;
+  /** Only a simulated run has them. */
+  readonly models?: Pick<ModelChecker, 'progress'> | undefined;
 }
+
+/** Ends the wait for a condition before its time is over. */
+export class NeverHolds extends Error {}
 
 /** @returns true if the condition holds, otherwise a description of the actual state */
 export function checkCondition(
@@ -88,6 +94,7 @@ async function check(
     return ready.length === condition.ready || `${ready.length} of ${items.length} pods are ready there`;
   }
   if ('settled' in condition) return checkSettled(condition.settled, context, signal);
+  if ('converged' in condition) return checkConverged(context);
   if ('endpoints' in condition) {
     const [namespace = '', name = ''] = condition.endpoints.split('/');
     const labelSelector = `kubernetes.io/service-name=${name}`;
@@ -126,7 +133,7 @@ async function check(
     const holds = condition.are === 'succeeding' ? succeeding === clients : failing > clients / 2;
     return holds || `of ${clients} clients ${succeeding} succeed and ${failing} fail (${tally.summary})`;
   }
-  const { resource, name, ...where } = parseObjectPath(condition.object);
+  const { resource, name, ...where } = await findObject(client, condition.object, signal);
   const found = await unlessNotFound(client.get(resource, name, { ...where, signal }));
   if (condition.exists === false) return found === undefined || `${condition.object} exists`;
   if (found === undefined) return `${condition.object} does not exist`;
@@ -142,6 +149,13 @@ async function checkFact(
   if (fromMs === undefined) return `the step "${since}" has not completed`;
   const facts = new Set((await observed()).filter(({ atMs }) => atMs >= fromMs).map((each) => each.fact));
   return facts.has(fact) === seen || `seen: ${[...facts].sort().join(', ') || 'nothing'}`;
+}
+
+function checkConverged({ models }: ConditionContext): true | string {
+  if (models === undefined) throw new NeverHolds('the condition "converged" needs an experiment with --simulate');
+  const { outstanding, overdue } = models.progress();
+  if (overdue.length > 0) throw new NeverHolds(overdue.slice(0, UNMET_SHOWN_MAX).join('; '));
+  return outstanding.length === 0 || outstanding.slice(0, UNMET_SHOWN_MAX).join('; ');
 }
 
 async function checkSettled(
@@ -166,17 +180,3 @@ async function checkSettled(
 
 const names = (members: readonly { readonly name: string }[]): string =>
   members.length === 0 ? 'none' : members.map(({ name }) => name).join(', ');
-
-/**
- * Parses `resource/name` or `resource/namespace/name`.
- * @throws Error for an unknown resource
- */
-export function parseObjectPath(text: string) {
-  const [plural = '', ...rest] = text.split('/');
-  const found = ownValue<Resource<ApiObject>>(resources, plural);
-  if (found === undefined) throw new Error(`There is no resource "${plural}"`);
-  const [first = '', second] = rest;
-  const name = second ?? first;
-  const namespace = second === undefined ? 'default' : first;
-  return { resource: found, name, ...(found.namespaced ? { namespace } : {}) };
-}

@@ -122,6 +122,7 @@ function describeCondition(condition: Condition): string {
     return `${ready} pods ${pods} are ready${where}`;
   }
   if ('settled' in condition) return `namespace ${condition.settled} has settled`;
+  if ('converged' in condition) return 'the cluster has converged';
   if ('endpoints' in condition) return `${condition.endpoints} has ${condition.count} endpoints`;
   if ('run' in condition) return `wherry ${condition.run} prints ${condition.matches}`;
   if ('are' in condition) return `"${condition.clients}" are ${condition.are}`;

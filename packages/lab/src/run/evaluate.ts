@@ -1,7 +1,9 @@
 import { formatDuration, messageOf } from '@wherry/formats';
+import type { InvariantId } from '../checks/invariants.ts';
 import type { RequestOutcome } from '../clients/tally.ts';
 import { type Expectation, type Experiment, timeFor } from '../experiments/experiment.ts';
 import type { HostLoad } from '../record/host-load.ts';
+import { judgeInvariant } from './invariants.ts';
 import { metricValue, type Scrape } from './metrics.ts';
 import type { ExpectationResult, InvariantResult, RunResult } from './result.ts';
 
@@ -23,15 +25,31 @@ export interface Observations {
 
 /** Checks the observations against the experiment's expectations and the invariants. */
 export function evaluateRun(
-  { expect }: Pick<Experiment, 'expect'>,
+  { expect, expectViolations = [] }: Pick<Experiment, 'expect' | 'expectViolations'>,
   profile: 'upstream' | 'fast',
   moments: ReadonlyMap<string, number>,
   observed: Observations,
 ): Pick<RunResult, 'expectations' | 'invariants' | 'held'> {
   const expectations = expect.map((each) => checkExpectation(each, profile, moments, observed));
-  const { invariants } = observed;
-  const held = expectations.every((each) => each.held) && invariants.every(({ problems }) => problems.length === 0);
+  const invariants = withExpectedViolations(observed.invariants, expectViolations);
+  const held = expectations.every((each) => each.held) && invariants.every(isAsExpected);
   return { expectations, invariants, held };
+}
+
+function withExpectedViolations(
+  invariants: readonly InvariantResult[],
+  expected: readonly InvariantId[],
+): readonly InvariantResult[] {
+  const absent = expected.filter((id) => !invariants.some((each) => each.id === id));
+  const unchecked = absent.map((id) => judgeInvariant(id, { problems: [], unchecked: 'it needs --simulate' }));
+  return [...invariants, ...unchecked].map((each) =>
+    expected.some((id) => id === each.id) ? { ...each, isViolationExpected: true } : each,
+  );
+}
+
+/** Whether it is violated exactly if the experiment expects that. */
+export function isAsExpected({ problems, isViolationExpected }: InvariantResult): boolean {
+  return isViolationExpected === true ? problems.length > 0 : problems.length === 0;
 }
 
 /** Load excuses a time that is out of its bounds, and nothing else. */
@@ -42,7 +60,7 @@ export function runVerdict(
   if (held) return 'passed';
   const missedOnlyTimes =
     steps.every(({ problem }) => problem === undefined) &&
-    invariants.every(({ problems }) => problems.length === 0) &&
+    invariants.every(isAsExpected) &&
     expectations.every((each) => each.held || each.observedMs !== undefined);
   return missedOnlyTimes && host?.overloaded === true ? 'inconclusive' : 'failed';
 }

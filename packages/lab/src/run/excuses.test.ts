@@ -17,19 +17,27 @@ test('a writer is in doubt from a fault on its way until its requests have timed
   ]);
 });
 
-test('a daemon has crashed if an error is its last word, and no fault or command explains it', () => {
-  const events = [{ lane: 'store-1', kind: 'problem', text: 'apply failed', details: ['assertion'], isError: true }];
-  const found = (state, ...outages) => crashes([{ name: 'store-1', state }], outages, events);
-  expect(found('gone', outage('kill', 'store-1'))).toEqual(['store-1 exited: apply failed: assertion']);
-  expect(found('running')).toEqual([]);
-  expect(found('gone', outage('corrupt-disk', 'store-1'))).toEqual([]);
-  expect(found('gone', outage('kill', 'store-1', 'wherry daemon kill store-1'))).toEqual([]);
+const logged = (text, more = {}) => ({ lane: 'store-1', kind: 'problem', text, atMs: 5000, ...more });
+const failed = logged('apply failed', { details: ['assertion'], isError: true });
+const exit = { daemon: 'store-1', kind: 'store', atMs: 5400 };
+const member = (state) => [{ name: 'store-1', state }];
+
+test('an exit after an error is a crash, unless a fault explains it', () => {
+  const found = (...outages) => crashes([exit], member('running'), outages, [failed, logged('exited by itself')]);
+  expect(found()).toEqual(['store-1 exited: apply failed: assertion']);
+  expect(found(outage('corrupt-disk', 'store-1'))).toEqual([]);
 });
 
-test('a daemon that is restarted has crashed only if an error came before its exit', () => {
-  const logged = (text, isError) => ({ lane: 'scheduler-1', kind: 'problem', text, isError });
-  const found = (state, before) =>
-    crashes([{ name: 'scheduler-1', state }], [], [before, logged('exited by itself', true)]);
-  expect(found('gone', logged('stopped'))).toEqual([]);
-  expect(found('running', logged('binding failed', true))).toEqual(['scheduler-1 exited: binding failed']);
+test('an error without an exit is no crash, whatever it says', () => {
+  expect(crashes([], member('running'), [], [logged('unhandled error', { isError: true })])).toEqual([]);
+});
+
+test('a daemon that stops in order has not crashed', () => {
+  expect(crashes([exit], member('gone'), [], [logged('stopping', { kind: 'life' }), failed])).toEqual([]);
+});
+
+test('a daemon that cannot start after a kill has crashed', () => {
+  const found = (cause) => crashes([], member('gone'), [cause], [failed]);
+  expect(found(outage('kill', 'store-1'))).toEqual(['store-1 exited: apply failed: assertion']);
+  expect(found(outage('kill', 'store-1', 'wherry daemon kill store-1'))).toEqual([]);
 });

@@ -1,11 +1,14 @@
 // What the faults of a run explain, so that it is no violation.
 import type { Member } from '../cluster/lab-cluster.ts';
+import type { Exit } from '../facts/facts.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { EXITED } from './exits.ts';
 import type { Outage } from './result.ts';
 
 /** Longer than any request of a daemon can be in flight. */
 const DOUBT_MS = 120_000;
+/** A process that crashes ends within this time of logging its error. */
+const LAST_LINES_MS = 1_000;
 const writePath = ['store', 'apiserver', 'balancer'];
 
 /** Whether one of these daemons is on the way of every write, or is of the kind `writer`. */
@@ -32,30 +35,36 @@ export function knowsOwnWrites(
 }
 
 /**
- * The daemons that an error ended, although no fault broke their disk or limited their memory, and no command stopped them. One that stops in
- * order, as after a lost Lease, has not crashed.
+ * The exits that an error caused, although no fault broke the daemon's disk or limited its memory. A daemon that stops in
+ * order, as after a lost Lease, has not crashed. The log only tells which of the two an exit was.
  */
 export function crashes(
+  exits: readonly Exit[],
   membersAtEnd: readonly Member[],
   outages: readonly Outage[],
   events: readonly TimelineEvent[],
 ): readonly string[] {
-  const excused = outages
-    .filter(
-      ({ kind = '', what }) =>
-        /^(full|failing|corrupt)-disk|torn-write|limit-memory/.test(kind) || what.startsWith('wherry '),
-    )
-    .flatMap(({ members }) => members);
-  return membersAtEnd.flatMap(({ name, state }) => {
-    const own = excused.includes(name) ? [] : events.filter(({ lane, kind }) => lane === name && kind !== 'request');
-    const isLastWord = (index: number) =>
-      index === own.length - 1 ? state === 'gone' : own[index + 1]?.text === EXITED;
-    const fatal = own.find(
-      ({ isError, text }, index) =>
-        isError && text !== EXITED && (isLastWord(index) || /^(uncaught|unhandled) /.test(text)),
-    );
-    return fatal === undefined
-      ? []
-      : `${name} exited: ${[fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ')}`;
+  const hit = (isCause: (outage: Outage) => boolean) => outages.filter(isCause).flatMap(({ members }) => members);
+  const broken = hit(({ kind = '' }) => /^(full|failing|corrupt)-disk|torn-write|limit-memory/.test(kind));
+  const stopped = hit(({ what }) => what.startsWith('wherry '));
+  // One that cannot start after a fault has killed it was never seen to run again, so it is not among the exits.
+  const missing = membersAtEnd
+    .filter(({ name, state }) => state === 'gone' && !stopped.includes(name))
+    .map(({ name }) => ({ daemon: name, atMs: Number.POSITIVE_INFINITY }));
+  const problems = [...exits, ...missing].flatMap(({ daemon, atMs }) => {
+    const own = events.filter((event) => event.lane === daemon && event.atMs <= atMs);
+    const fatal = broken.includes(daemon) ? undefined : fatalError(own);
+    if (fatal === undefined) return [];
+    return `${daemon} exited: ${[fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ')}`;
   });
+  return [...new Set(problems)];
+}
+
+/** @param events those of one daemon, up to its exit */
+function fatalError(events: readonly TimelineEvent[]): TimelineEvent | undefined {
+  const lines = events.filter(({ kind, text }) => kind !== 'request' && text !== EXITED);
+  const lastMs = lines.at(-1)?.atMs ?? 0;
+  const isOrderly = lines.findLast(({ kind }) => kind === 'life')?.text.startsWith('stop') === true;
+  const error = lines.findLast(({ isError, atMs }) => isError && atMs >= lastMs - LAST_LINES_MS);
+  return isOrderly && !/^uncaught /.test(error?.text ?? '') ? undefined : error;
 }

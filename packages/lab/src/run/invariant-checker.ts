@@ -2,6 +2,7 @@ import { type ApiObject, resources } from '@wherry/api';
 import { ApiClient, type Transport } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { overlaps } from '../checks/container-runs.ts';
+import type { Finding } from '../checks/invariants.ts';
 import { lateResponses } from '../checks/late-responses.ts';
 import { duplicateLeaders, termLed } from '../checks/leaders.ts';
 import { misplacedPods } from '../checks/placement.ts';
@@ -10,6 +11,7 @@ import { hashProblems } from '../checks/store-hashes.ts';
 import { surplusPods } from '../checks/surplus-pods.ts';
 import { type WatchHistory, withoutReplays } from '../checks/watch-history.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Exit } from '../facts/facts.ts';
 import { REVISION_WENT_BACK, WATCH_ENDED, WATCH_EXPIRED } from '../facts/names.ts';
 import type { Observations } from '../facts/observations.ts';
 import { observedTransport } from '../facts/observed-transport.ts';
@@ -19,10 +21,11 @@ import { type Pace, REQUEST_TIMEOUT_MS } from '../load/pace.ts';
 import { PodWriter } from '../load/pod-writer.ts';
 import { Reader } from '../load/reader.ts';
 import type { TrafficRequest } from '../load/traffic.ts';
+import { ModelChecker } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { checkHistory } from './check-history.ts';
 import { crashes, knowsOwnWrites } from './excuses.ts';
-import { type Finding, judgeInvariants } from './invariants.ts';
+import { judgeInvariants } from './invariants.ts';
 import type { InvariantResult, Outage } from './result.ts';
 import { Watchers } from './watchers.ts';
 
@@ -32,7 +35,7 @@ export const NAMESPACE = 'wherry-lab';
 const COMMON_LOAD = { writeMs: 100, readMs: 200, timeoutMs: REQUEST_TIMEOUT_MS };
 /** On mitigated processes, for which the bounds in users' experiment files are set. It would overload upstream's programs. */
 const HEAVY_LOAD = { writeMs: 20, readMs: 40, timeoutMs: 15_000 };
-/** In experiments with limits. The common load would use up most of a small share of a core. */
+/** The common load would use up most of a small share of a core, and a third of the CPU of a search among workloads. */
 const LIGHT_LOAD = { writeMs: 500, readMs: 1_000, timeoutMs: REQUEST_TIMEOUT_MS };
 const DIRECT_READ_MS = 200;
 const WHILE_HEALTHY = 'while the control plane was known to be healthy';
@@ -45,7 +48,11 @@ interface Circumstances {
   /** As in Kubernetes, an API server starts without a history, and a restore may take the revision back. */
   readonly failsAsUpstream: boolean;
   readonly slowsDown: boolean;
-  readonly isLimited: boolean;
+  /** The store's history may be so short that any watch can get 410. */
+  readonly compactsEarly: boolean;
+  readonly hasLightLoad: boolean;
+  /** Whether the invariant `in-time` is checked. */
+  readonly hasDeadlines: boolean;
   readonly observations: Observations;
   readonly pace: Pace;
 }
@@ -55,6 +62,7 @@ interface Happened {
   readonly startedMs: number;
   readonly events: readonly TimelineEvent[];
   readonly outages: readonly Outage[];
+  readonly exits: readonly Exit[];
   readonly visits: readonly TrafficRequest[];
   readonly forgotten: LostWriteWindow | undefined;
 }
@@ -63,6 +71,8 @@ interface Happened {
 export class InvariantChecker {
   readonly writer: NumberedWriter;
   readonly watchers: Watchers;
+  /** Undefined unless the cluster is simulated. */
+  readonly models: ModelChecker | undefined;
   readonly #podWriter: PodWriter;
   readonly #pace: Pace;
   readonly #load: typeof COMMON_LOAD;
@@ -83,11 +93,20 @@ export class InvariantChecker {
     cluster: ExperimentCluster,
     transport: Transport,
     clock: Clock,
-    { forgets, failsAsUpstream, slowsDown, isLimited, observations, pace }: Circumstances,
+    {
+      forgets,
+      failsAsUpstream,
+      compactsEarly,
+      slowsDown,
+      hasLightLoad,
+      hasDeadlines,
+      observations,
+      pace,
+    }: Circumstances,
   ) {
     this.#pace = pace;
     const usual = failsAsUpstream || slowsDown ? COMMON_LOAD : HEAVY_LOAD;
-    this.#load = isLimited ? LIGHT_LOAD : usual;
+    this.#load = hasLightLoad ? LIGHT_LOAD : usual;
     this.#observations = observations;
     this.#revisionMayGoBack = forgets && failsAsUpstream;
     this.#cluster = cluster;
@@ -105,15 +124,17 @@ export class InvariantChecker {
       pace,
     });
     this.#podWriter = new PodWriter(this.#client, clock, NAMESPACE);
-    this.watchers = new Watchers(this.#client, clock, NAMESPACE, forgets || failsAsUpstream);
+    this.watchers = new Watchers(this.#client, clock, NAMESPACE, forgets || failsAsUpstream || compactsEarly);
     this.watchers.pods.onBreak = (isExpired) => {
       observations.note(WATCH_ENDED);
       if (isExpired) observations.note(WATCH_EXPIRED);
     };
     this.containers = cluster.observeContainers?.();
+    this.models = cluster.internals && new ModelChecker(cluster.internals, clock, hasDeadlines);
   }
 
   async start(): Promise<void> {
+    this.models?.start();
     const shared = {
       clock: this.#clock,
       namespace: NAMESPACE,
@@ -149,14 +170,21 @@ export class InvariantChecker {
   /**
    * Call after `stopLoad`. An invariant that could not be checked is reported as such, with the reason, never as passed.
    */
-  async invariants({ startedMs, events, outages, visits, forgotten }: Happened): Promise<readonly InvariantResult[]> {
+  async invariants({
+    startedMs,
+    events,
+    outages,
+    exits,
+    visits,
+    forgotten,
+  }: Happened): Promise<readonly InvariantResult[]> {
     const hasStore = (await this.#cluster.logs()).some(({ member }) => member.startsWith('store'));
     const { writer, watchers } = this;
     const stepsBack = this.#readers.flatMap((reader) => reader.stepsBack);
     // Every watcher then misses changes, so only what the lab's watchers saw before the restore is judged.
     const rewoundMs = this.#revisionMayGoBack && stepsBack.length > 0 ? forgotten?.fromMs : undefined;
     const rewound = rewoundMs === undefined ? undefined : { problems: [], unchecked: REWOUND };
-    const watched = rewound ?? (await watchers.check(this.#cluster));
+    const watched = rewound ?? (await watchers.check(this.models?.storedHistory ?? this.#cluster.storedHistory));
     const seenBy = <T extends ApiObject>(watcher: WatchHistory<T>) =>
       withoutReplays(watcher.events).filter(({ atMs }) => rewoundMs === undefined || atMs < rewoundMs);
     const pods = seenBy(watchers.pods);
@@ -193,7 +221,11 @@ export class InvariantChecker {
         readsStore: storedObjects !== undefined,
         isForgotten: (name) => forgotten !== undefined && writer.touches(name, forgotten),
       })),
-      'one-leader-per-term': finding(duplicateLeaders(events), hasLeader, hasStore ? 'no member led' : NO_STORE),
+      'one-leader-per-term': finding(
+        aroundRestore(events, forgotten).flatMap(duplicateLeaders),
+        hasLeader,
+        hasStore ? 'no member led' : NO_STORE,
+      ),
       'same-history': hasStore
         ? await this.#compareMembers(rewound ? 0n : (this.#readers[0]?.revision ?? 0n))
         : { problems: [], unchecked: NO_STORE },
@@ -218,7 +250,8 @@ export class InvariantChecker {
         misplaced.judged > 0,
         `no scheduler logged a binding ${WHILE_HEALTHY}`,
       ),
-      'no-crash': finding(crashes(members, outages, events), members.length > 0, 'the daemons are out of reach'),
+      'no-crash': finding(crashes(exits, members, outages, events), members.length > 0, 'the daemons are out of reach'),
+      ...this.models?.findings(outages),
       ...(forgotten?.revisionGoesBack === true && unorderedRevisions),
     });
   }
@@ -247,7 +280,7 @@ const unorderedRevisions = {
   'ordered-watch': revisionWentBack,
 };
 
-/** A restore takes back what it forgets, such as a binding, so the events before and after it are judged apart. */
+/** A restore takes back what it forgets, such as a binding or a term, so the events before and after it are judged apart. */
 function aroundRestore<T extends { readonly atMs: number }>(
   events: readonly T[],
   forgotten: LostWriteWindow | undefined,

@@ -36,7 +36,9 @@ export function faultOutage(
  * the start of the one that undoes it, because the record does not say when in a command the process ended or began.
  */
 export function commandOutages(steps: readonly StepResult[], members: readonly Member[], endedMs: number): Outage[] {
-  const commands = steps.filter(({ problem, what }) => problem === undefined && !what.endsWith('(is refused)'));
+  const commands = steps.filter(
+    ({ problem, ignoredProblem, what }) => (problem ?? ignoredProblem) === undefined && !what.endsWith('(is refused)'),
+  );
   const changes = commands.flatMap(({ what, startedMs }) => {
     const [, verb, target] =
       /^wherry (down|up|(?:daemon|node) (?:kill|pause|start|resume))(?: +([^-\s]\S*)|\s|$)/.exec(what) ?? [];

@@ -83,6 +83,8 @@ export interface StepResult {
   readonly endedMs: number;
   /** Why the step failed. */
   readonly problem?: string;
+  /** Why an optional step failed. It then has no `problem`. */
+  readonly ignoredProblem?: string;
   /** The end of what the step's last command printed. */
   readonly output?: string;
   /** Set on the step from which the first expectation is measured. */
@@ -141,4 +143,8 @@ export interface InvariantResult {
   readonly problems: readonly string[];
   /** Why this run could not check the invariant. */
   readonly unchecked?: string;
+  /** The experiment expects a violation, and fails without one. */
+  readonly isViolationExpected?: true;
+  /** How many cases of each kind the check has judged, if it counts them. */
+  readonly judged?: Readonly<Record<string, number>>;
 }

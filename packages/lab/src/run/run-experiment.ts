@@ -4,7 +4,7 @@ import type { FailureMode } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { RequestOutcome } from '../clients/tally.ts';
 import type { DaemonState, Member } from '../cluster/lab-cluster.ts';
-import { allSteps, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
+import { allSteps, awaitsConvergence, type Experiment, hasLimits, type Step } from '../experiments/experiment.ts';
 import { AbsenceObserver } from '../facts/absences.ts';
 import { allObservations, type Exit, factsOf } from '../facts/facts.ts';
 import { type Observation, Observations } from '../facts/observations.ts';
@@ -37,13 +37,21 @@ const AFTERWARDS_MS = 5_000;
 /** The options of the steps that a run provides itself. */
 type OwnOptions = 'client' | 'lastWriteMs' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
 
-export interface RunOptions extends Omit<StepOptions, OwnOptions | 'containers'> {
+/** A program that acts on the cluster itself, after the experiment's steps. */
+export interface OutsideScript {
+  /** Resolves when the program is done, and all its faults have ended. */
+  run(onStep: (result: StepResult) => void): Promise<void>;
+  outages(): readonly Outage[];
+}
+
+export interface RunOptions extends Omit<StepOptions, OwnOptions | 'containers' | 'models'> {
   /** Without it the host's load is not measured, and the result has no `host`. */
   readonly cpus?: Cpus;
   /** Whether the cluster has any of upstream's programs. */
   readonly isOfficial?: boolean;
   /** @default 'mitigated' */
   readonly failures?: FailureMode | undefined;
+  readonly outside?: OutsideScript;
   readonly seed: number;
   readonly command: string;
   readonly node: string;
@@ -89,8 +97,21 @@ class Run {
     const observations = new Observations(clock, () => pace.quicken());
     this.#observations = observations;
     this.#absences = new AbsenceObserver(() => cluster.daemons?.() ?? [], clock);
-    const isLimited = hasLimits(experiment.steps);
-    const circumstances = { forgets, failsAsUpstream, slowsDown, isLimited, observations, pace };
+    const hasDeadlines = awaitsConvergence(experiment.steps);
+    const isAboutWorkloads = hasDeadlines && experiment.cluster.nodes > 0 && experiment.expect.length === 0;
+    const hasLightLoad = hasLimits(experiment.steps) || isAboutWorkloads;
+    const compactsEarly =
+      experiment.cluster.kubeApiserverArg?.some((arg) => arg.startsWith('etcd-compaction-interval=')) === true;
+    const circumstances = {
+      forgets,
+      failsAsUpstream,
+      compactsEarly,
+      slowsDown,
+      hasLightLoad,
+      hasDeadlines,
+      observations,
+      pace,
+    };
     this.#checker = new InvariantChecker(cluster, transport, clock, circumstances);
     this.#recorder = new Recorder(cluster);
     this.#runner = new StepRunner({
@@ -98,6 +119,7 @@ class Run {
       client,
       pace,
       containers: this.#checker.containers,
+      models: this.#checker.models,
       lastWriteMs: () => this.#lastWriteMs(),
       events: () => this.#recorder.logged(),
       observations,
@@ -122,6 +144,7 @@ class Run {
       const sampler = this.#newSampler();
       const sampling = sampler?.run(ended.signal);
       await this.#runner.run(this.#experiment.steps);
+      await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
       const what = 'writes are acknowledged again';
       await during(
@@ -143,6 +166,7 @@ class Run {
       ended.abort();
       await this.#checker.stopLoad();
       await this.#checker.watchers.stop();
+      this.#checker.models?.stop();
       await during('end the faults', this.#runner.stopAll());
       // Best effort: the cluster may no longer respond.
       await withTimeout(clock, REQUEST_MS_MAX, (signal) =>
@@ -186,7 +210,9 @@ class Run {
 
   #outages(): readonly Outage[] {
     const members = this.#runner.members ?? this.#members;
-    return [...this.#runner.outages.values(), ...commandOutages(this.#steps, members, this.#options.clock.now())];
+    const { clock, outside } = this.#options;
+    const faults = [...this.#runner.outages.values(), ...(outside?.outages() ?? [])];
+    return [...faults, ...commandOutages(this.#steps, members, clock.now())];
   }
 
   #exits(events: readonly TimelineEvent[]): readonly Exit[] {
@@ -214,6 +240,7 @@ class Run {
     const observations = this.#observations.all;
     const outages = this.#outages();
     const events = await this.#recorder.stop(this.#steps.map(stepEvent));
+    const exits = this.#exits(events);
     const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
     const members = this.#runner.members ?? this.#members;
     const outcome = evaluateRun(this.#experiment, profile, this.#runner.moments, {
@@ -224,6 +251,7 @@ class Run {
         startedMs,
         events,
         outages,
+        exits,
         visits,
         forgotten: this.#allowedLoss(),
       }),
@@ -267,7 +295,7 @@ class Run {
       lanes,
       events,
       observations,
-      exits: this.#exits(events),
+      exits,
       held,
     };
   }

@@ -1,4 +1,4 @@
-import { type ApiObject, groupVersion, type Resource, resources, StatusError } from '@wherry/api';
+import type { ApiObject } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
@@ -12,9 +12,11 @@ import { observedClients } from '../facts/observed-transport.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
+import { CHECK_EVERY_MS } from '../models/model-checker.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
-import { type ConditionContext, checkCondition, parseObjectPath } from './conditions.ts';
+import { type ConditionContext, checkCondition, NeverHolds } from './conditions.ts';
 import { describeStep } from './describe.ts';
+import { applyAll, findObject } from './objects.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
@@ -38,7 +40,7 @@ export interface Faults {
 }
 
 export interface StepOptions
-  extends Pick<ConditionContext, 'lastWriteMs' | 'events' | 'observed' | 'containers'>,
+  extends Pick<ConditionContext, 'lastWriteMs' | 'events' | 'observed' | 'containers' | 'models'>,
     WaitOptions {
   readonly cluster: ExperimentCluster;
   readonly client: ApiClient;
@@ -90,7 +92,7 @@ export class StepRunner {
   }
 
   /**
-   * Stops at the first failed step, because later steps depend on it.
+   * Stops at the first failed step that is not optional, because later steps depend on it.
    * @returns that step, if any
    */
   run(steps: readonly Step[]): Promise<StepResult | undefined> {
@@ -121,10 +123,11 @@ export class StepRunner {
         problem = messageOf(error);
       }
       const { startedMs, output } = attempt;
-      const more = withoutUndefined({ note: step.note, phase: step.phase, problem, output });
-      const result = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
+      const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
+      const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, output });
+      const result: StepResult = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
       onStep(result, step);
-      if (problem !== undefined) return result;
+      if (result.problem !== undefined) return result;
     }
     return undefined;
   }
@@ -147,7 +150,12 @@ export class StepRunner {
         await this.#stop(step.step);
         break;
       case 'apply':
-        await applyAll(client, { ...step, objects: step.objects.map((each) => this.#withVariables(each)) }, signal);
+        await applyAll(
+          client,
+          { ...step, objects: step.objects.map((each) => this.#withVariables(each)) },
+          clock,
+          signal,
+        );
         break;
       case 'certificate': {
         const [namespace = '', service = ''] = step.service.split('/');
@@ -160,7 +168,7 @@ export class StepRunner {
           type: 'kubernetes.io/tls',
           data,
         };
-        await applyAll(client, { kind: 'apply', objects: [secret], fails: false }, signal);
+        await applyAll(client, { kind: 'apply', objects: [secret], fails: false }, clock, signal);
         this.variables.set(step.saveAs, btoa(ca));
         break;
       }
@@ -178,7 +186,7 @@ export class StepRunner {
         break;
       }
       case 'delete': {
-        const { resource, name: object, ...where } = parseObjectPath(step.object);
+        const { resource, name: object, ...where } = await findObject(client, step.object, signal);
         await client.delete(resource, object, where);
         break;
       }
@@ -304,7 +312,10 @@ export async function pollUntil(
   const startedMs = clock.now();
   for (;;) {
     // An error during a fault only means that the condition does not hold yet.
-    const answer = await check().catch(messageOf);
+    const answer = await check().catch((error: unknown) => {
+      if (error instanceof NeverHolds) throw error;
+      return messageOf(error);
+    });
     if (answer === true) return;
     if (clock.now() > startedMs + msMax) throw new Error(`not within ${msMax} ms: ${answer}`);
     await clock.sleep(Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), signal);
@@ -317,33 +328,6 @@ const pollMs = (waitedMs: number, { slowsDown }: Pick<StepOptions, 'slowsDown'>)
 function pollMsMin(condition: Condition, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number {
   // It lists a dozen resources.
   if ('settled' in condition) return POLL_MS_MAX;
+  if ('converged' in condition) return CHECK_EVERY_MS;
   return 'run' in condition && slowsDown !== true ? REAL_COMMAND_PAUSE_MS : 0;
-}
-
-async function applyAll(
-  client: ApiClient,
-  { objects, fails }: Step & { kind: 'apply' },
-  signal: AbortSignal,
-): Promise<void> {
-  try {
-    for (const object of objects) {
-      const resource = findResource(object);
-      const where = resource.namespaced ? { namespace: object.metadata?.namespace ?? 'default' } : {};
-      const options = { fieldManager: 'wherry-lab', signal, ...where };
-      // A Binding is never stored, so there is nothing to apply it to.
-      if (resource === resources.bindings) await client.create(resource, object, options);
-      else await client.apply(resource, object, { ...options, force: true });
-    }
-  } catch (error) {
-    if (fails && error instanceof StatusError) return;
-    throw error;
-  }
-  if (fails) throw new Error('nothing was refused');
-}
-
-function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
-  const all: readonly Resource<ApiObject>[] = Object.values(resources);
-  const found = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
-  if (found === undefined) throw new Error(`There is no kind ${kind} in ${apiVersion}`);
-  return found;
 }

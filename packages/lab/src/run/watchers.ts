@@ -2,11 +2,11 @@ import { type ApiObject, type Node, type Pod, type ReplicaSet, type Resource, re
 import { type ApiClient, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import type { Finding } from '../checks/invariants.ts';
 import { dueEvents, type StoredHistory, watchGaps } from '../checks/watch-gaps.ts';
 import { WatchHistory, type WatchScope } from '../checks/watch-history.ts';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import { SELECTED } from '../load/numbered-writer.ts';
-import type { Finding } from './invariants.ts';
 
 /** How long a watcher gets for the last changes. A connection that a fault has left silent is dropped within 60 s. */
 const CATCH_UP_MS_MAX = 70_000;
@@ -60,7 +60,7 @@ export class Watchers {
   }
 
   /** Call when the load has stopped. Lets the watchers catch up, and stops them. */
-  async check({ storedHistory }: ExperimentCluster): Promise<Finding> {
+  async check(storedHistory: ExperimentCluster['storedHistory']): Promise<Finding> {
     const first = Number(this.pods.firstRevision);
     const prefixes = this.#all.map(({ prefix }) => prefix);
     let found: Finding;

@@ -1,7 +1,7 @@
 // Upstream: pkg/proxy/servicechangetracker.go and endpointschangetracker.go; pkg/proxy/runner.
 import { type EndpointSlice, type Node, objectKey, type Service, type Stored, serviceKeyOf } from '@wherry/api';
 import { type Informer, logPlan } from '@wherry/client';
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, type Logger, pause, routineClock, type Scope } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Dataplane } from '../dataplane/dataplane.ts';
 import { type RuleChange, ruleChanges, ruleOf } from '../plan/difference.ts';
@@ -111,7 +111,7 @@ export class ServiceProxy {
     });
     scope.run('sync', (signal) => this.#loop(signal));
     scope.run('check', async (signal) => {
-      while (await pause(clock, checkPeriodMs, signal)) {
+      while (await pause(routineClock(clock), checkPeriodMs, signal)) {
         this.#isCheckDue = true;
         this.#wake();
       }

@@ -1,11 +1,11 @@
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport } from '@wherry/client';
 import type { Member } from '@wherry/lab';
-import { bugs, failureFlagsFor, replaceFlags } from '@wherry/presets';
+import { bugs, type ExtraFlagChanges, failureFlagsFor, replaceFlags } from '@wherry/presets';
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
 import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
-import { apiAddress, type ClusterSettings, checkSettings, defaultSettings } from '../daemons/settings.ts';
+import { apiAddress, type ClusterSettings, changeArgs, checkSettings, defaultSettings } from '../daemons/settings.ts';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { NetworkHost } from '../network/network.ts';
 import { ensureAddons } from '../nodes/addons.ts';
@@ -13,10 +13,14 @@ import { SimulatedNodes } from '../nodes/nodes.ts';
 import { type DaemonSpec, type SimulatedHost, SimulatedProcess } from '../process/process.ts';
 import { createWorld, type World, type WorldOptions } from '../process/world.ts';
 import { SimulatedStore } from '../store/store.ts';
+import type { IdleTime } from '../time/idle-time.ts';
 import { SimulatedFaults } from './faults.ts';
 import { checkAlarm, StoreAlarm, untilNoProblem, untilReady } from './readiness.ts';
 
-export type ClusterOptions = WorldOptions & Partial<ClusterSettings>;
+export type ClusterOptions = WorldOptions & Partial<ClusterSettings> & ExtraFlagChanges;
+
+/** What an idle cluster writes: Leases, the status of nodes, and the record of its last compaction. */
+const ROUTINE_KEYS = /^\/registry\/(leases|masterleases|minions)\/|compact_rev_key$/;
 
 const ADMIN: Identity = { name: 'kubernetes-admin', groups: ['system:masters'] };
 
@@ -36,16 +40,18 @@ export class SimulatedCluster {
   readonly faults: SimulatedFaults;
 
   /** @throws Error for settings beyond the limits */
-  constructor({ seed, nextTurn, print, ...settings }: ClusterOptions) {
-    this.world = createWorld({ seed, nextTurn, print });
+  constructor({ seed, nextTurn, print, skipsIdleTime, ...settings }: ClusterOptions) {
+    this.world = createWorld({ seed, nextTurn, print, skipsIdleTime });
     for (const [path, text] of Object.entries(apiserverFiles(seed))) this.world.files.set(path, text);
-    this.settings = checkSettings({ ...defaultSettings, ...settings });
+    const args = changeArgs(settings.args ?? {}, settings);
+    this.settings = checkSettings({ ...defaultSettings, ...settings, args });
     this.outside = { life: this.world.clock, machine: 'outside' };
     this.client = new ApiClient(this.transport());
     this.nodes = new SimulatedNodes(this.world);
     this.store = new SimulatedStore(this.world, this.settings.stores, () => this.#updateSpecs());
     this.faults = new SimulatedFaults(this);
     this.#updateSpecs();
+    if (this.world.idle !== undefined) this.#watchActivity(this.world.idle);
   }
 
   /** Lets time pass until `work` settles. */
@@ -54,7 +60,9 @@ export class SimulatedCluster {
   }
 
   advance(ms: number): Promise<void> {
-    return this.world.timeline.advance(ms);
+    const { timeline, idle } = this.world;
+    idle?.allowUntil(timeline.nowMs + ms);
+    return timeline.advance(ms);
   }
 
   /**
@@ -144,6 +152,19 @@ export class SimulatedCluster {
    */
   async untilReady(processes = [...this.processes.values()].filter(({ state }) => state === 'running')): Promise<void> {
     for (const process of processes) await untilReady(this.world.clock, process);
+  }
+
+  /** Members of the store and API servers expect to hear from each other on the true clock, so there must be one of each. */
+  #watchActivity(idle: IdleTime): void {
+    idle.isHealthy = () =>
+      this.settings.stores === 1 &&
+      this.settings.apiservers === 1 &&
+      this.faults.active.size === 0 &&
+      [...this.processes.values()].every(({ state }) => state === 'running');
+    this.store.followWrites(({ key, value }) => {
+      const isExpiry = value === undefined && key.startsWith('/registry/events/');
+      if (!isExpiry && !ROUTINE_KEYS.test(key)) idle.wake();
+    });
   }
 
   /** A changed spec takes effect at the daemon's next start. */

@@ -47,6 +47,7 @@ export class SimulatedFaults implements Faults {
     const plan = this.#planOnPod(request, id) ?? planFault(request, await this.#members(), '', id);
     const active = [...this.active.values()].flatMap(({ steps }) => steps.map(({ step }) => step));
     rejectSecondLimit(plan, active);
+    this.#cluster.world.idle?.wake();
     trace.line(`fault ${id}: ${JSON.stringify(request)}`);
     const steps: DoneStep[] = [];
     const expiry = clock.setTimer(

@@ -5,11 +5,9 @@ import { Exit, Failure } from '@wherry/kubectl/failure';
 import { type Context, collectArray, table } from '@wherry/kubectl/portable';
 import {
   changeBugs,
-  changeExtraFlags,
   changeFailures,
   describeFailures,
   type ExtraFlagChanges,
-  type ExtraFlags,
   extraFlagOptions,
   type FailureChanges,
   restartColumns,
@@ -17,7 +15,7 @@ import {
 } from '@wherry/presets';
 import { Command, Option } from 'commander';
 import { unreadiness } from '../cluster/readiness.ts';
-import type { ClusterSettings } from '../daemons/settings.ts';
+import { type ClusterSettings, changeArgs } from '../daemons/settings.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { CommandSite } from './site.ts';
 
@@ -132,17 +130,10 @@ function upOptions(command: Command): Command {
 type UpSettings = Pick<ClusterSettings, 'args' | 'bugs' | 'failures' | 'mitigations'>;
 
 function changeSettings<T extends UpSettings>(settings: T, flags: UpFlags): T {
-  const recorded: ExtraFlags = mapValues(settings.args, (args) =>
-    Object.fromEntries(args.map((arg) => (/^--([^=]*)=?(.*)$/s.exec(arg) ?? []).slice(1))),
-  );
-  const changed = changeExtraFlags(recorded, flags, (path) => path) ?? {};
-  const args = mapValues(changed, (values) => Object.entries(values).map(([name, value]) => `--${name}=${value}`));
+  const args = changeArgs(settings.args, flags);
   const { failures, mitigations } = changeFailures(settings, flags);
   return { ...settings, args, failures, mitigations, bugs: changeBugs(settings.bugs, flags.bug) };
 }
-
-const mapValues = <A, B>(record: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> =>
-  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
 
 /** @throws Failure for flags of `wherry up` that a simulated cluster does not have */
 export function parseUpArgs(args: readonly string[]): UpSettings {

@@ -1,4 +1,13 @@
-import { changeBugs, changeFailures, type FailureSettings, type Profile } from '@wherry/presets';
+import {
+  changeBugs,
+  changeExtraFlags,
+  changeFailures,
+  type ExtraFlagChanges,
+  type ExtraFlags,
+  extraFlagOptions,
+  type FailureSettings,
+  type Profile,
+} from '@wherry/presets';
 
 /** What a simulated cluster consists of. The names are those of `wherry up`. */
 export interface ClusterSettings extends FailureSettings {
@@ -54,6 +63,22 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
   );
   return { ...settings, failures, mitigations, bugs: changeBugs([], settings.bugs) };
 }
+
+/**
+ * Applies the daemons' `--…-arg` of `wherry up`.
+ * @throws Error for a malformed change or a protected flag
+ */
+export function changeArgs(args: ClusterSettings['args'], changes: ExtraFlagChanges): ClusterSettings['args'] {
+  if (extraFlagOptions.every(({ key }) => changes[key] === undefined)) return args;
+  const recorded: ExtraFlags = mapValues(args, (flags) =>
+    Object.fromEntries(flags.map((flag) => (/^--([^=]*)=?(.*)$/s.exec(flag) ?? []).slice(1))),
+  );
+  const changed = changeExtraFlags(recorded, changes, (path) => path) ?? {};
+  return mapValues(changed, (values) => Object.entries(values).map(([name, value]) => `--${name}=${value}`));
+}
+
+const mapValues = <A, B>(record: Readonly<Record<string, A>>, change: (value: A) => B): Record<string, B> =>
+  Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
 
 export const SERVICE_CIDR = '10.96.0.0/12';
 export const CLUSTER_DNS = '10.96.0.10';

@@ -4,6 +4,7 @@ import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { reach } from '../cluster/reach.ts';
 import { serviceCertificate } from '../daemons/keys.ts';
 import type { SimulatedProcess } from '../process/process.ts';
+import { internalsOf } from './internals.ts';
 import { runCommand } from './lazy-commands.ts';
 
 /**
@@ -23,6 +24,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
       if (host === undefined || state === 'paused') throw new Error('no answer');
       return host.metrics.registry.metrics();
     },
+    internals: internalsOf(cluster),
     storeHashes: () => store.hashes(),
     storedObjects: (path) => store.storedObjects(path),
     storedHistory: (prefixes, afterRevision) => store.storedHistory(prefixes, afterRevision),

@@ -6,7 +6,10 @@ import { type ClusterOptions, SimulatedCluster } from '../cluster/cluster.ts';
 import { experimentCluster } from './experiment-cluster.ts';
 import { whyNotSimulated } from './needs-real.ts';
 
-type PlayOptions = Pick<RunOptions, 'seed' | 'profile' | 'command' | 'node' | 'signal' | 'onStep' | 'onWait'> & {
+type PlayOptions = Pick<
+  RunOptions,
+  'seed' | 'profile' | 'command' | 'node' | 'signal' | 'onStep' | 'onWait' | 'outside'
+> & {
   /** What its commands can read; by default nothing. */
   readonly files?: Files;
 };

@@ -119,7 +119,7 @@ export class HttpTransport implements Transport {
     };
     connection.onClientReset = answered;
     connection.toServer(() => connection.toClient(answered));
-    this.#ping = this.#host.life.setTimer(SILENT_MS_MAX, () => {
+    this.#ping = (this.#host.routine ?? this.#host.life).setTimer(SILENT_MS_MAX, () => {
       this.#ping = undefined;
       connection.close('client');
       if (!isAnswered) this.#failAll(connectionError('ETIMEDOUT', `${this.#address} does not answer a ping`));

@@ -1,4 +1,4 @@
-import { DelayQueue, type Direction, type FaultRegistry, type Random } from '@wherry/daemon';
+import { type Clock, DelayQueue, type Direction, type FaultRegistry, type Random } from '@wherry/daemon';
 import type { Budget } from '../capacity/budget.ts';
 import { Life } from '../time/life.ts';
 import type { Timeline } from '../time/timeline.ts';
@@ -10,6 +10,8 @@ export interface NetworkHost {
   readonly machine: string;
   /** Its link faults apply to the connections that it opens, as in a real daemon. */
   readonly linkFaults?: FaultRegistry;
+  /** See `routineClock`. */
+  readonly routine?: Clock | undefined;
   /** Only daemons have one. */
   readonly budget?: Budget;
 }

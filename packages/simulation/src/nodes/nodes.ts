@@ -170,10 +170,21 @@ export class SimulatedNodes {
       network: (sandbox, host) => this.#routes.networkOf({ host, ip: sandbox.ip, node, sandbox }),
       onRun: (id, { pod, name }) => {
         const identity = `${pod.namespace}/${pod.name}/${name}`;
-        const run = { id, identity, podUid: pod.uid, startedMs: world.clock.now(), endedMs: undefined };
+        const run = {
+          id,
+          identity,
+          podUid: pod.uid,
+          node: node.name,
+          startedMs: world.clock.now(),
+          endedMs: undefined,
+        };
         if (this.runs.push(run) >= RUNS_MAX) this.runs.splice(0, RUNS_MAX / 2);
         world.trace.line(`${node.name}  runs ${identity}`);
-        return () => Object.assign(run, { endedMs: world.clock.now() });
+        return () => {
+          Object.assign(run, { endedMs: world.clock.now() });
+          // The kubelet may learn of it only from a poll.
+          world.idle?.wake();
+        };
       },
     });
     this.#nodes.set(node.name, node);

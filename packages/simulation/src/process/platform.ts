@@ -1,4 +1,12 @@
-import { ApiClient, countedTransport, type Platform, type Transport, withRetryAfter } from '@wherry/client';
+import {
+  ApiClient,
+  type ApiRequest,
+  type ApiResponse,
+  countedTransport,
+  type Platform,
+  type Transport,
+  withRetryAfter,
+} from '@wherry/client';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { SimulatedHost } from './process.ts';
 
@@ -33,13 +41,24 @@ export function simulatedTransport(
   const plain = new HttpTransport(world.network, host, server, identity);
   const transport = world.wrapTransport(
     {
-      request: (request) => plain.request({ ...request, headers: { 'user-agent': userAgent, ...request.headers } }),
+      request: (request) =>
+        observed(host, { ...request, headers: { 'user-agent': userAgent, ...request.headers } }, plain),
       close: () => plain.close(),
     },
     host,
   );
   host.scope.onClose(() => transport.close());
   return withRetryAfter(transport, host.clock);
+}
+
+/** The observers are told beside the daemon and not before it, so that they do not change the order of its work. */
+function observed(host: SimulatedHost, request: ApiRequest, transport: Transport): Promise<ApiResponse> {
+  const response = transport.request(request);
+  for (const observer of host.world.observers) {
+    const onResponse = observer.onRequest(host, request);
+    response.then(onResponse, () => onResponse()).catch((error: unknown) => host.world.timeline.fail(error));
+  }
+  return response;
 }
 
 /** @throws Error if the simulation has no such file */

@@ -1,3 +1,4 @@
+import type { ReflectedCache } from '@wherry/client';
 import {
   FaultRegistry,
   failureFlags,
@@ -55,6 +56,9 @@ export interface SimulatedHost extends Host, NetworkHost {
   readonly world: World;
   readonly linkFaults: FaultRegistry;
   readonly budget: Budget;
+  /** The caches that its reflectors fill now. */
+  readonly caches: ReadonlySet<ReflectedCache>;
+  onReflect(cache: ReflectedCache): void;
   /** Set from the command line before `DaemonSpec.run`. */
   mitigations?: Mitigated['mitigations'];
   /** Whether `DaemonSpec.run` has completed. */
@@ -223,6 +227,7 @@ export class SimulatedProcess {
   }
 
   #note(what: string): void {
+    this.#world.idle?.wake();
     this.#world.trace.line(`${this.name}  ${what}`);
   }
 
@@ -241,7 +246,9 @@ export class SimulatedProcess {
       world.onCrash(name, error);
     };
     const registry = new FaultRegistry(world.clock, random);
-    return {
+    const routine = world.idle?.clockOf(life);
+    const caches = new Set<ReflectedCache>();
+    const host: SimulatedHost = {
       name,
       machine,
       world,
@@ -249,12 +256,19 @@ export class SimulatedProcess {
       random,
       logger,
       print,
-      clock: faultyClock(life, registry),
+      routine,
+      clock: { ...faultyClock(life, registry), ...(routine && { routine: faultyClock(routine, registry) }) },
       metrics: portableMetrics(),
       scope: new Scope(name, logger, (work, error) => crash(error, `${work} failed`)),
       linkFaults: registry,
       budget: new Budget(life, costsOf(this.spec.kind), () => this.#exit(KILLED_CODE, OOM_KILLED)),
       faults: { registry, connect: refuseSocket },
+      caches,
+      onReflect(cache) {
+        caches.add(cache);
+        cache.signal.addEventListener('abort', () => caches.delete(cache), { once: true });
+        for (const observer of world.observers) observer.onReflect(host, cache);
+      },
       crash,
       exit: (code, reason) => {
         if (!life.isDead) void this.stop(reason, code);
@@ -266,6 +280,7 @@ export class SimulatedProcess {
         this.#begin();
       },
     };
+    return host;
   }
 }
 

@@ -1,13 +1,8 @@
+import type { StoreWrite } from '@wherry/lab';
 import type { WatchEvent } from '@wherry/store/client';
-import type { RunningMember } from '@wherry/store/member';
+import { type RunningMember, range } from '@wherry/store/member';
 
-/** A put or a deletion. The writes of one transaction share a revision. */
-export interface StoreWrite {
-  readonly key: string;
-  /** Undefined for a deletion. */
-  readonly value: Buffer | undefined;
-  readonly revision: number;
-}
+export type { StoreWrite };
 
 /**
  * Reports each write once and in order, as soon as the first member applies it. It reads the members' states directly,
@@ -16,6 +11,9 @@ export interface StoreWrite {
 export class WriteFollower {
   /** The first revision that was not reported yet. */
   nextRevision: number;
+  /** If set, it gets all that the first attached member has, and the writes are reported from there on. */
+  onState: ((revision: number, writes: readonly StoreWrite[]) => void) | undefined;
+  #needsState = true;
   readonly #onWrite: (write: StoreWrite) => void;
   /** How to stop following each member. */
   readonly #stops = new Map<string, () => void>();
@@ -29,6 +27,7 @@ export class WriteFollower {
   attach(name: string, member: RunningMember): void {
     this.#stops.get(name)?.();
     const { replica } = member;
+    if (this.#needsState) this.#reportState(member);
     const read = (): void => {
       const { watches } = replica.mvcc;
       for (let batch = watches.take(watcher); batch !== undefined; batch = watches.take(watcher)) {
@@ -45,6 +44,23 @@ export class WriteFollower {
 
   stop(): void {
     for (const stop of this.#stops.values()) stop();
+  }
+
+  /** The store is replaced by one that has this revision. */
+  restart(revision: number): void {
+    this.stop();
+    this.nextRevision = revision + 1;
+    this.#needsState = true;
+  }
+
+  #reportState({ replica: { mvcc } }: RunningMember): void {
+    this.#needsState = false;
+    if (this.onState === undefined) return;
+    const found = range(mvcc, { key: '\0', rangeEnd: '\0' });
+    if ('refused' in found) throw new Error(`Cannot read the store's state: ${found.refused}`);
+    this.nextRevision = found.revision + 1;
+    const writes = found.kvs.map(({ key, value, modRevision }) => ({ key: String(key), value, revision: modRevision }));
+    this.onState(found.revision, writes);
   }
 
   #report(events: readonly WatchEvent[]): void {

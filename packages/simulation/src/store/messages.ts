@@ -13,6 +13,13 @@ export interface MessageFaults {
   readonly delayMsMax: number;
 }
 
+/** Sees messages and changes nothing. `member` is the object that `wrap` got. */
+interface MessageObserver {
+  sends(message: Message, member: object): void;
+  /** Called just before the member sees it. */
+  arrives(message: Message, member: object): void;
+}
+
 /** The single Raft messages of a store. It wraps the real transport of each member. */
 export class RaftMessages {
   faults: MessageFaults = { loss: 0, duplication: 0, truncation: 0, reordering: 0, delayMsMax: 0 };
@@ -20,6 +27,7 @@ export class RaftMessages {
   onSend: (message: Message) => boolean = () => true;
   /** Gets each message that has reached a member's process, and decides when the member sees it. */
   onArrival: (message: Message, life: Life, deliver: () => void) => void = (_message, _life, deliver) => deliver();
+  observer: MessageObserver | undefined;
   readonly #world: World;
   /** The latest process of each member. A delayed message may reach a later process than it was sent to. */
   readonly #receivers = new Map<object, { readonly life: Life; readonly events: PeerEvents }>();
@@ -30,8 +38,11 @@ export class RaftMessages {
 
   /** @param member the same object for all processes of a member */
   wrap(peers: Peers, member: object, life: Life): Peers {
-    const passes = (message: Message): boolean =>
-      !life.isDead && this.onSend(message) && !this.#happens(this.faults.loss);
+    const passes = (message: Message): boolean => {
+      if (life.isDead) return false;
+      this.observer?.sends(message, member);
+      return this.onSend(message) && !this.#happens(this.faults.loss);
+    };
     return {
       setMembers: (cluster) => peers.setMembers(cluster),
       send: (message) => !passes(message) || peers.send(this.#truncated(message)),
@@ -42,7 +53,7 @@ export class RaftMessages {
           // A duplicated proposal would be applied twice.
           if (arrived.kind !== 'propose' && this.#happens(this.faults.duplication)) this.#delay(member, arrived);
           if (this.#happens(this.faults.reordering)) this.#delay(member, arrived);
-          else this.onArrival(arrived, life, () => events.message(arrived));
+          else this.onArrival(arrived, life, () => this.#deliver(member, events, arrived));
         };
         peers.start({ ...events, message });
       },
@@ -53,8 +64,13 @@ export class RaftMessages {
     const { timeline, random } = this.#world;
     timeline.after(random.next() * this.faults.delayMsMax, () => {
       const receiver = this.#receivers.get(member);
-      receiver?.life.happen(() => receiver.events.message(message));
+      receiver?.life.happen(() => this.#deliver(member, receiver.events, message));
     });
+  }
+
+  #deliver(member: object, events: PeerEvents, message: Message): void {
+    this.observer?.arrives(message, member);
+    events.message(message);
   }
 
   #truncated(message: Message): Message {

@@ -1,5 +1,5 @@
 import type { ApiObject } from '@wherry/api';
-import type { StoredHistory } from '@wherry/lab';
+import type { InternalsObserver, StoredHistory } from '@wherry/lab';
 import { type Operation, operate, raftPage } from '@wherry/store/member';
 import type { DaemonSpec } from '../process/process.ts';
 import type { World } from '../process/world.ts';
@@ -8,6 +8,7 @@ import { type StoreWrite, WriteFollower } from './history.ts';
 import { type MemberPlace, SimulatedMember } from './member.ts';
 import { RaftMessages } from './messages.ts';
 import { SimulatedOperator } from './operator.ts';
+import { RaftChecker } from './raft-checker.ts';
 
 export const CLUSTER_TOKEN = 'wherry-simulated';
 
@@ -35,6 +36,7 @@ export class SimulatedStore {
   #joins = false;
   readonly #onChange: () => void;
   readonly #followers = new Set<WriteFollower>();
+  #raft: { checker: RaftChecker; readonly report: (problem: string | undefined) => void } | undefined;
 
   /** @param onChange called when `specs` has another result */
   constructor(world: World, members: number, onChange: () => void) {
@@ -45,6 +47,8 @@ export class SimulatedStore {
       const [name, machine] = [`store-${index + 1}`, new SimulatedMember(world, this.messages)];
       machine.onStart = (running) => {
         for (const follower of this.#followers) follower.attach(name, running);
+        const problem = this.#raft?.checker.started(running.replica.raft.inspect);
+        if (problem !== undefined) this.#raft?.report(problem);
       };
       return {
         name,
@@ -87,7 +91,9 @@ export class SimulatedStore {
 
   /** Gives a stopped member an empty disk. */
   loseData(name: string): void {
-    this.#slot(name).machine.loseData();
+    const { machine } = this.#slot(name);
+    machine.loseData();
+    if (machine.id !== undefined) this.#raft?.checker.forget(machine.id);
   }
 
   /** Gives a stopped member a new peer address without telling the other members. */
@@ -117,10 +123,8 @@ export class SimulatedStore {
       if (draft === undefined) slot.machine.loseData();
       else slot.machine.disk = draft;
     }
-    for (const follower of this.#followers) {
-      follower.stop();
-      follower.nextRevision = revision + 1;
-    }
+    for (const follower of this.#followers) follower.restart(revision);
+    if (this.#raft !== undefined) this.#raft.checker = new RaftChecker();
     this.#joins = drafts.size < this.slots.length;
     drafts.clear();
     this.#onChange();
@@ -172,9 +176,48 @@ export class SimulatedStore {
    * @returns a function that ends this
    */
   followWrites(onWrite: (write: StoreWrite) => void, fromRevision = 1): () => void {
-    const follower = new WriteFollower(fromRevision, onWrite);
+    return this.#follow(new WriteFollower(fromRevision, onWrite));
+  }
+
+  /**
+   * Reports all that the store has, and then each write as `followWrites` does. After a restore it begins anew.
+   * @returns a function that ends this
+   */
+  followState(observer: Pick<InternalsObserver, 'onState' | 'onWrite'>): () => void {
+    const follower = new WriteFollower(1, (write) => observer.onWrite(write));
+    follower.onState = (revision, writes) => observer.onState(revision, writes);
+    return this.#follow(follower);
+  }
+
+  /**
+   * Checks every message and every start of a member against Raft's rules.
+   * @param report called for each of them, with the rule that it broke, if any
+   * @returns a function that ends this
+   */
+  checkRaft(report: (problem: string | undefined) => void): () => void {
+    const raft = { checker: new RaftChecker(), report };
+    const stateOf = (member: object) => (member as SimulatedMember).running?.replica.raft.inspect;
+    this.#raft = raft;
+    this.messages.observer = {
+      sends(message, member) {
+        const state = stateOf(member);
+        if (state !== undefined) report(raft.checker.sends(message, state));
+      },
+      arrives(message, member) {
+        const state = stateOf(member);
+        if (state !== undefined) raft.checker.arrives(message, state);
+      },
+    };
+    return () => {
+      this.#raft = undefined;
+      this.messages.observer = undefined;
+    };
+  }
+
+  #follow(follower: WriteFollower): () => void {
     this.#followers.add(follower);
-    for (const { name, machine } of this.slots)
+    const revisionOf = ({ machine }: Slot) => machine.running?.replica.mvcc.revision ?? 0;
+    for (const { name, machine } of this.slots.toSorted((left, right) => revisionOf(right) - revisionOf(left)))
       if (machine.running !== undefined) follower.attach(name, machine.running);
     return () => {
       this.#followers.delete(follower);

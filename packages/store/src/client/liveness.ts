@@ -1,6 +1,6 @@
 // Upstream: the keepalive of gRPC's HTTP/2 client, with the values of
 // k8s.io/apiserver/pkg/storage/storagebackend/factory/etcd3.go.
-import type { Timer } from '@wherry/daemon';
+import { routineClock, type Timer } from '@wherry/daemon';
 import type { StoreConnection } from '../transport/connection.ts';
 import type { EndpointsParts } from './endpoints.ts';
 
@@ -36,7 +36,7 @@ export class Liveness {
     this.#parts = parts;
     this.#connection = connection;
     this.#received = connection.received;
-    this.#timer = parts.clock.setTimer(TICK_MS, () => this.#tick());
+    this.#timer = routineClock(parts.clock).setTimer(TICK_MS, () => this.#tick());
   }
 
   /** A request is about to be sent. */
@@ -51,7 +51,7 @@ export class Liveness {
 
   #tick(): void {
     const { received } = this.#connection;
-    this.#timer = this.#parts.clock.setTimer(TICK_MS, () => this.#tick());
+    this.#timer = routineClock(this.#parts.clock).setTimer(TICK_MS, () => this.#tick());
     if (received !== this.#received) {
       this.#received = received;
       this.#silentTicks = 0;

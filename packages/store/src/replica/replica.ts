@@ -1,3 +1,4 @@
+import { routineClock } from '@wherry/daemon';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Raft } from '../raft/raft.ts';
 import {
@@ -106,7 +107,7 @@ export class Replica {
     this.leases = new LeaseTimer(clock);
     this.tasks = new TaskQueue(clock);
     this.#leaderWaiters = new LeaderWaiters(clock);
-    this.#ticker = new Ticker(clock, heartbeatMs, (late) => {
+    this.#ticker = new Ticker(routineClock(clock), heartbeatMs, (late) => {
       if (late) this.counts.lateTicks++;
       this.#guard(() => this.#tick());
     });

@@ -1,4 +1,12 @@
-import type { Clock, FaultInjector, Health, Logger, Metrics, Random } from '@wherry/daemon';
+import {
+  type Clock,
+  type FaultInjector,
+  type Health,
+  type Logger,
+  type Metrics,
+  type Random,
+  routineClock,
+} from '@wherry/daemon';
 import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
 import { bootstrapFromPeers } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
@@ -211,7 +219,7 @@ function endWatchesWithoutLeader(
 ): () => Promise<void> {
   const everyMs = replica.options.electionMs;
   let leaderless = 0;
-  const ticker = new Ticker(clock, everyMs, () => {
+  const ticker = new Ticker(routineClock(clock), everyMs, () => {
     leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
     if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
     for (const session of sessions) session.endWatches('noLeader');

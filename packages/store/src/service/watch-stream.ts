@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '@wherry/daemon';
+import { type Clock, routineClock, type Timer } from '@wherry/daemon';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import type { Watcher } from '../mvcc/watch-hub.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -127,6 +127,6 @@ export class WatchStream {
   #armProgress(): void {
     this.#progressTimer?.cancel();
     if (!this.#progressNotify || this.#closed) return;
-    this.#progressTimer = this.#clock.setTimer(PROGRESS_INTERVAL_MS, () => this.askProgress());
+    this.#progressTimer = routineClock(this.#clock).setTimer(PROGRESS_INTERVAL_MS, () => this.askProgress());
   }
 }

@@ -1,5 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/watch.go.
+
 import { badRequest, exactFieldValue, expired, internalError, type Status } from '@wherry/api';
+import { routineClock } from '@wherry/daemon';
 import type { Entry } from '../../cache/entry.ts';
 import type { WatchEncoder } from '../../cache/watch-encoder.ts';
 import { type WatchEnd, Watcher, type WatcherStart } from '../../cache/watcher.ts';
@@ -119,7 +121,7 @@ function run(
     end,
     watchMetrics.of(context.kind.resource),
   );
-  const timer = clock.setTimer(seconds * 1000, () => {
+  const timer = routineClock(clock).setTimer(seconds * 1000, () => {
     if (options.allowWatchBookmarks) {
       watcher.bookmark(watchCache.revision);
     }

@@ -14,7 +14,7 @@ import {
   zoneKeyOf,
 } from '@wherry/api';
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
-import { pause } from '@wherry/daemon';
+import { pause, routineClock } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { outageMs } from '../../clients/outage-discount.ts';
 import { PodControl } from '../../clients/pod-control.ts';
@@ -35,7 +35,7 @@ function hasTaintsAndLabels(node: Stored<Node>, taints: readonly Taint[]): boole
 }
 
 export function startNodeLifecycle(context: ControllerContext): void {
-  new NodeLifecycle(context).start();
+  new NodeLifecycle({ ...context, clock: routineClock(context.clock) }).start();
 }
 
 /** Keys are node names. Each node is checked once in every monitor period, and queued whenever it changes. */

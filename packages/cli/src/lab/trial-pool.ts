@@ -1,0 +1,92 @@
+// Plays the trials of a search in processes of their own, one for each core. They exchange lines of JSON.
+import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import type { Readable, Writable } from 'node:stream';
+import { messageOf } from '@wherry/formats';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Experiment, Play, RunResult } from '@wherry/lab';
+import { commandLineFile } from '../bundles/programs.ts';
+import { loadSimulation } from '../bundles/simulation.ts';
+import type { Context } from '../context/context.ts';
+
+interface TrialRequest {
+  readonly experiment: Experiment;
+  readonly seed: number;
+  readonly bugs: readonly string[];
+}
+
+type TrialReply = { readonly result: RunResult } | { readonly error: string };
+
+interface Worker {
+  readonly child: ChildProcessByStdio<Writable, Readable, null>;
+  readonly replies: AsyncIterator<string>;
+}
+
+/** It starts a process whenever all that it has are busy. */
+export class TrialPool implements Disposable {
+  readonly #context: Context;
+  readonly #bugs: readonly string[];
+  readonly #all: Worker[] = [];
+  readonly #idle: Worker[] = [];
+
+  constructor(context: Context, bugs: readonly string[]) {
+    this.#context = context;
+    this.#bugs = bugs;
+    context.signal.addEventListener('abort', () => this[Symbol.dispose](), { once: true });
+  }
+
+  readonly play: Play = async (experiment, seed) => {
+    this.#context.signal.throwIfAborted();
+    const worker = this.#idle.pop() ?? this.#start();
+    const request: TrialRequest = { experiment, seed, bugs: this.#bugs };
+    worker.child.stdin.write(`${JSON.stringify(request)}\n`);
+    const { done, value } = await worker.replies.next();
+    this.#context.signal.throwIfAborted();
+    if (done)
+      throw new Failure(`The process that played ${experiment.name} has ended; with little memory, try --parallel 1`);
+    this.#idle.push(worker);
+    const reply = JSON.parse(value) as TrialReply;
+    if ('error' in reply) throw new Failure(`Cannot play ${experiment.name}: ${reply.error}`);
+    return reply.result;
+  };
+
+  [Symbol.dispose](): void {
+    for (const { child } of this.#all.splice(0)) child.kill('SIGKILL');
+  }
+
+  #start(): Worker {
+    const { node, root, environment } = this.#context;
+    const child = spawn(node, [commandLineFile(root), 'lab', 'play-trials'], {
+      env: environment,
+      stdio: ['pipe', 'pipe', 'inherit'],
+    });
+    // Its output then ends too, and `play` reports that.
+    child.stdin.on('error', () => child.kill('SIGKILL'));
+    const worker = { child, replies: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
+    this.#all.push(worker);
+    return worker;
+  }
+}
+
+/** `wherry lab play-trials`: a process of the pool. It ends with its input. */
+export async function playTrials({ root, clock, signal }: Context): Promise<void> {
+  const { simulate, nodeFiles: files } = await loadSimulation(root);
+  const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
+  const common = {
+    nextTurn,
+    signal,
+    files,
+    profile: 'upstream',
+    command: '',
+    node: process.version,
+    onStep() {},
+  } as const;
+  for await (const line of createInterface({ input: process.stdin, signal })) {
+    const { experiment, seed, bugs } = JSON.parse(line) as TrialRequest;
+    const reply: TrialReply = await simulate(experiment, { ...common, seed, bugs }).then(
+      (result) => ({ result }),
+      (error: unknown) => ({ error: messageOf(error) }),
+    );
+    process.stdout.write(`${JSON.stringify(reply)}\n`);
+  }
+}

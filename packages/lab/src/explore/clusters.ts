@@ -1,0 +1,38 @@
+import { mitigationNames } from '@wherry/daemon';
+import type { Experiment } from '../experiments/experiment.ts';
+import type { Script } from './script.ts';
+
+export type Cluster = Experiment['cluster'];
+
+/**
+ * Draws a trial's cluster. Its logs and histories are short, so that snapshots, compactions and 410 are common, and its
+ * nodes are given up soon, because virtual time costs CPU.
+ * @param focus a trial about the store has several members and no nodes
+ */
+export function drawCluster(script: Script, focus: 'store' | 'workloads'): Cluster {
+  const isUpstream = script.happens(0.5);
+  const mitigations = mitigationNames.filter(() => script.happens(0.3));
+  const toleration = script.between(2, 12);
+  const graceSeconds = script.pick(16, 20);
+  return {
+    stores: focus === 'store' ? script.pick(3, 3, 3, 5) : script.pick(1, 1, 3),
+    apiservers: script.pick(1, 2),
+    schedulers: focus === 'store' ? 1 : script.pick(1, 1, 2),
+    controllerManagers: focus === 'store' ? 1 : script.pick(1, 1, 2),
+    nodes: focus === 'store' ? 0 : script.pick(2, 3, 3, 4),
+    hollowNodes: 0,
+    failures: isUpstream ? 'upstream' : 'mitigated',
+    ...(isUpstream && script.happens(0.3) && { mitigations }),
+    etcdArg: [
+      `snapshot-count=${script.pick(30, 200, 10_000)}`,
+      `snapshot-catchup-entries=${script.pick(0, 20, 5_000)}`,
+    ],
+    kubeApiserverArg: [
+      `etcd-compaction-interval=${script.pick('3s', '15s', '5m')}`,
+      `default-not-ready-toleration-seconds=${toleration}`,
+      `default-unreachable-toleration-seconds=${toleration}`,
+    ],
+    kubeControllerManagerArg: [`node-monitor-grace-period=${graceSeconds}s`],
+    kubeletArg: [`node-lease-duration-seconds=${graceSeconds}`],
+  };
+}

@@ -1,0 +1,70 @@
+import { controllerFaults, electionFaults, nodeFaults, serverFaults, storeFaults } from './faults.ts';
+import { operations } from './generate.ts';
+import type { Trial } from './trial.ts';
+import { disruptions, workloads } from './workloads.ts';
+
+/** How often something was exercised, by group and name. What was not has a 0. */
+export type Exercised = Record<'clusters' | 'changes' | 'faults' | 'events' | 'checks', Record<string, number>>;
+
+/** What must happen inside the daemons for some of their code to run, by the start of the log line that tells of it. */
+const events = {
+  'elections in the store': 'leader in term',
+  'snapshots that a member installed': 'snapshot installed',
+  'watches that resumed': 'watch resumed',
+  'lists after a 410': 'watch expired, listing again',
+  'new leading schedulers and controller-managers': 'became leader',
+  'daemons that exited by themselves': 'exited by itself',
+};
+
+const zeros = (names: readonly string[]): Record<string, number> => Object.fromEntries(names.map((name) => [name, 0]));
+
+/** Counts what the trials of a search have really done. A move that a fault kept from beginning does not count. */
+export class Coverage {
+  readonly exercised: Exercised;
+
+  /** @param isAroundFile such a search has no workloads and operations of its own */
+  constructor(isAroundFile: boolean) {
+    const changes = isAroundFile
+      ? [disruptions.moves]
+      : [...Object.values(workloads).map(({ moves }) => moves), operations];
+    const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, nodeFaults];
+    this.exercised = {
+      clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
+      changes: zeros(changes.flatMap((moves) => Object.keys(moves))),
+      faults: zeros(faults.flatMap((moves) => Object.keys(moves))),
+      events: zeros(Object.keys(events)),
+      checks: {},
+    };
+  }
+
+  add({ head, result }: Trial): void {
+    const { clusters, changes, faults, checks } = this.exercised;
+    const {
+      failures = 'mitigated',
+      stores = 1,
+      apiservers = 1,
+      schedulers = 1,
+      controllerManagers = 1,
+    } = head?.cluster ?? {};
+    count(clusters, `${failures} mode`, 1);
+    count(clusters, 'several members', Number(stores > 1));
+    count(clusters, 'several API servers', Number(apiservers > 1));
+    count(clusters, 'standby leaders', Number(schedulers + controllerManagers > 2));
+    for (const { note = '', problem, ignoredProblem } of result.steps) {
+      const group = [changes, faults].find((each) => Object.hasOwn(each, note));
+      if (group !== undefined && (problem ?? ignoredProblem) === undefined) count(group, note, 1);
+    }
+    for (const [name, start] of Object.entries(events)) {
+      const logged = result.events.filter(({ text, atMs }) => atMs > result.startedMs && text.startsWith(start));
+      count(this.exercised.events, name, logged.length);
+    }
+    for (const { id = '', verdict, judged } of result.invariants) {
+      if (judged === undefined) count(checks, `trials that checked ${id}`, Number(verdict !== 'not-checked'));
+      for (const [name, cases] of Object.entries(judged ?? {})) count(checks, name, cases);
+    }
+  }
+}
+
+function count(group: Record<string, number>, name: string, more: number): void {
+  group[name] = (group[name] ?? 0) + more;
+}

@@ -1,0 +1,175 @@
+// A trial is a cluster, some workloads and a few rounds. In a round, users and faults act side by side, and then the
+// cluster must converge. Each trial leaves out most kinds of moves, so that those it has meet each other often.
+import { type Random, shuffled } from '@wherry/daemon';
+import type { RawExperiment } from '../experiments/read-experiment.ts';
+import { type Cluster, drawCluster } from './clusters.ts';
+import { controllerFaults, electionFaults, nodeFaults, serverFaults, storeFaults, type Target } from './faults.ts';
+import { type Line, type Moves, Script } from './script.ts';
+import { type Workload, workloads } from './workloads.ts';
+
+/** A generated experiment. */
+export interface Plan {
+  /** All of its file but the steps. */
+  readonly head: Omit<RawExperiment, 'steps'>;
+  readonly lines: readonly Line[];
+}
+
+export const TITLE = 'Found by wherry lab explore';
+export const BEFORE_BACKUP = 'backup';
+export const RESTORED = 'restored';
+
+/** Moves of an administrator. They take a round without faults, since a fault would only make them fail. */
+export const operations: Moves<Target> = {
+  'send traffic during a rollout'({ script }) {
+    const name = `traffic-${script.lines.length}`;
+    script.attempt({ traffic: 'default/web', name }, { run: 'rollout restart deployment web' });
+    script.wait(10_000, 14_000);
+    script.attempt({ stop: name });
+  },
+  'transfer the leadership': ({ script, cluster }) =>
+    script.attempt({ run: `store move-leader store-${script.between(1, cluster.stores)}` }),
+  'replace a member of the store'({ script, cluster }) {
+    const member = `store-${script.between(1, cluster.stores)}`;
+    const saveAs = script.variable();
+    const until = (run: string, matches: string) => ({ until: { run, matches }, within: '2m' });
+    script.add(
+      { run: 'store member list', matches: `${member} .*?(https://\\S+)`, saveAs },
+      { run: `daemon kill ${member}` },
+      until(`store member remove ${member}`, 'voter'),
+      until(`store member add {{${saveAs}}} --learner`, 'daemon start'),
+      { run: `daemon start ${member}` },
+      until(`store member promote ${member}`, `${member} +started +voter`),
+    );
+  },
+  'restore the store from a backup'(target) {
+    const { script } = target;
+    script.add({ wait: '0s', name: BEFORE_BACKUP }, { run: 'store snapshot save {{folder}}/backup.db' });
+    script.wait(1_000, 5_000);
+    script.add(
+      { run: 'down' },
+      { run: 'store snapshot restore {{folder}}/backup.db --bump-revision 1000000000' },
+      { run: 'up', name: RESTORED },
+    );
+  },
+};
+
+/** One trial in this many is about the store alone. Such a trial is short, and has more elections. */
+const STORE_TRIAL_EVERY = 3;
+
+/** @param number counts the trials of a search from 1 */
+export function generate(random: Random, number: number): Plan {
+  const script = new Script(random);
+  const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
+  const cluster = drawCluster(script, focus);
+  const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, script.between(3, 4));
+  const rounds = new Rounds(script, cluster, chosen);
+  for (const workload of chosen) script.addAlone({ apply: workload.objects(rounds) });
+  const count = focus === 'store' ? script.between(2, 4) : script.between(2, 3);
+  const operationAt = script.happens(0.4) ? script.between(1, count) : 0;
+  for (let round = 1; round <= count; round++) {
+    if (round === operationAt) rounds.playOperation();
+    rounds.play();
+  }
+  return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
+}
+
+/** Deals the moves of some tables, each once before any is dealt again. */
+class Deck<Subject> {
+  readonly #script: Script;
+  readonly #moves: Moves<Subject>;
+  readonly #left: string[] = [];
+
+  constructor(script: Script, tables: readonly Moves<Subject>[]) {
+    this.#script = script;
+    this.#moves = Object.assign({}, ...tables);
+  }
+
+  play(subject: Subject): void {
+    if (this.#left.length === 0) this.#left.push(...shuffled(this.#script.random, Object.keys(this.#moves)));
+    const name = this.#left.pop();
+    if (name !== undefined) this.#script.play(this.#moves, name, subject);
+  }
+}
+
+/** Writes the rounds of one trial. */
+export class Rounds implements Target {
+  readonly script: Script;
+  readonly cluster: Cluster;
+  readonly nodes: number;
+  readonly workloads: readonly Workload[];
+  readonly #changes: Deck<Target>;
+  readonly #faults: readonly Deck<Target>[];
+  readonly #nodeFaults: Deck<Rounds>;
+  readonly #afterRound: (() => void)[] = [];
+
+  constructor(script: Script, cluster: Cluster, chosen: readonly Workload[]) {
+    this.script = script;
+    this.cluster = cluster;
+    this.nodes = cluster.nodes;
+    this.workloads = chosen;
+    const hasNodes = cluster.nodes > 0;
+    this.#changes = new Deck(script, hasNodes ? chosen.map(({ moves }) => moves) : []);
+    this.#nodeFaults = new Deck(script, hasNodes ? [nodeFaults] : []);
+    const elections = cluster.stores > 1 ? [electionFaults] : [];
+    const tables = hasNodes
+      ? [[controllerFaults], [controllerFaults], [controllerFaults], [serverFaults], [storeFaults, ...elections]]
+      : [elections, elections, [storeFaults], [serverFaults, storeFaults]];
+    this.#faults = tables.map((each) => new Deck(script, each));
+  }
+
+  change(): void {
+    this.#changes.play(this);
+  }
+
+  afterRound(end: () => void): void {
+    this.#afterRound.push(end);
+  }
+
+  play(): void {
+    const { script } = this;
+    script.scene++;
+    this.#playUsers();
+    for (let branches = script.between(1, 2); branches > 0; branches--)
+      this.#branch(script.between(1, 2), () => script.pick(...this.#faults).play(this));
+    if (script.happens(0.4)) this.#branch(1, () => this.#nodeFaults.play(this));
+    this.#converge();
+  }
+
+  playOperation(): void {
+    const { script, cluster } = this;
+    const possible = Object.keys(operations).filter((name) => {
+      if (name.includes('traffic')) return this.workloads.includes(workloads.deployments);
+      return name.includes('restore') || cluster.stores > 1;
+    });
+    const name = script.pick(...possible);
+    script.scene++;
+    this.#playUsers();
+    this.#branch(1, () => script.play(operations, name, this));
+    this.#converge();
+  }
+
+  #playUsers(): void {
+    for (let users = Math.min(this.workloads.length, 2); users > 0; users--)
+      this.#branch(this.script.between(2, 3), () => this.change());
+  }
+
+  #branch(moves: number, play: () => void): void {
+    const { script } = this;
+    script.branch = (script.branch ?? 0) + 1;
+    for (let move = 0; move < moves; move++) {
+      script.addAlone({ wait: `${script.between(0, 2_000)}ms` });
+      play();
+    }
+  }
+
+  #converge(): void {
+    const { script } = this;
+    script.branch = undefined;
+    script.converge();
+    if (this.#afterRound.length === 0) return;
+    // Some controllers look only every 20 s, and must then leave things as they are.
+    script.addAlone({ wait: `${script.between(20, 45)}s` });
+    for (const end of this.#afterRound.splice(0)) end();
+    script.converge();
+  }
+}

@@ -1,0 +1,126 @@
+// When a kubelet may start and stop containers. The runtimes say what ran, and the store's history what was asked for.
+import { isBeingDeleted, isPodReady, isSidecar, type Pod } from '@wherry/api';
+import type { ContainerRun } from '../checks/container-runs.ts';
+import type { Finding } from '../checks/invariants.ts';
+import { outcomeOf } from './history/objects.ts';
+import type { StoreHistory, Write } from './history/store-history.ts';
+
+/** A period in which a fault or a command affected daemons. */
+export interface Disturbance {
+  readonly kind?: string;
+  readonly members: readonly string[];
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+interface PodRecord {
+  readonly pod: Pod;
+  readonly writes: readonly Write<Pod>[];
+  /** By the container's name, in the order of their starts. */
+  readonly runs: ReadonlyMap<string, readonly ContainerRun[]>;
+  /** Whether its node ever lost power, which ends containers. */
+  readonly lostPower: boolean;
+  /** Whether its kubelet was ever disturbed. A new kubelet knows no back-off, and sends SIGTERM again. */
+  readonly wasDisturbed: boolean;
+}
+
+/** The servers of generated pods go on for at least this long after SIGTERM. */
+const LINGER_MS = 5_000;
+/** A server that is younger may have no handler for SIGTERM yet. */
+const START_MS = 1_000;
+/** A back-off is ten seconds from a time that the API has in whole seconds. */
+const BACKOFF_MS_MIN = 9_000;
+
+export function judgeContainers(
+  history: StoreHistory,
+  allRuns: readonly ContainerRun[],
+  disturbances: readonly Disturbance[],
+): Finding {
+  const uidOf = ({ before, after }: Write) => (after ?? before)?.metadata?.uid;
+  const writesByPod = Map.groupBy(history.between<Pod>('Pod', 0), uidOf);
+  const problems: string[] = [];
+  let pods = 0;
+  for (const [uid, own] of Map.groupBy(allRuns, ({ podUid }) => podUid)) {
+    const writes = writesByPod.get(uid) ?? [];
+    const pod = writes.findLast(({ after }) => after !== undefined)?.after;
+    // What happened to a pod before the history began is not known.
+    if (pod === undefined || (writes[0]?.revision ?? 0) <= history.firstRevision) continue;
+    pods++;
+    const hits = disturbances.filter(({ members }) => members.includes(`kubelet-${pod.spec?.nodeName}`));
+    const lostPower = hits.some(
+      ({ kind, members }) => kind === 'power-loss' || members.includes(`proxy-${pod.spec?.nodeName}`),
+    );
+    const runs = Map.groupBy(own, ({ identity }) => identity.split('/')[2] ?? '');
+    const record = { pod, writes, runs, lostPower, wasDisturbed: hits.length > 0 };
+    for (const problem of [...startProblems(record), ...stopProblems(record), ...outcomeProblems(record)])
+      problems.push(`pod ${writes[0]?.key} ${problem}`);
+  }
+  return {
+    problems,
+    judged: { 'pods that ran containers': pods },
+    unchecked: pods === 0 ? 'no pod ran a container' : undefined,
+  };
+}
+
+function* startProblems({ pod, runs, lostPower, writes }: PodRecord): Generator<string> {
+  const { containers = [], initContainers = [], restartPolicy } = pod.spec ?? {};
+  const firstStartMs = Math.min(
+    ...containers.map(({ name }) => runs.get(name)?.[0]?.startedMs ?? Number.POSITIVE_INFINITY),
+  );
+  for (const { name } of initContainers.filter((container) => !isSidecar(container))) {
+    const hasEnded = runs.get(name)?.some(({ endedMs }) => endedMs !== undefined && endedMs <= firstStartMs);
+    if (Number.isFinite(firstStartMs) && !hasEnded)
+      yield `started a container before its init container ${name} had ended`;
+  }
+  const isEdited = writes.some(({ after }) => (after?.metadata?.generation ?? 1) > 1 && !isBeingDeleted(after ?? {}));
+  if (lostPower || isEdited) return;
+  const staysUp = outcomeOf(pod) === 'ready' || outcomeOf(pod) === 'unready';
+  for (const container of containers) {
+    const count = runs.get(container.name)?.length ?? 0;
+    const isOnce = restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && outcomeOf(pod) === 'succeeds');
+    if (count > 1 && container.restartPolicy === undefined && (isOnce || staysUp))
+      yield `ran its container ${container.name} ${count} times, without a reason to restart it`;
+  }
+}
+
+function* stopProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generator<string> {
+  if (wasDisturbed || outcomeOf(pod) !== 'ready') return;
+  const marking = writes.find(({ after }) => after === undefined || isBeingDeleted(after));
+  const removal = writes.find(({ after }) => after === undefined || after.metadata?.deletionGracePeriodSeconds === 0);
+  const graceMs = 1000 * Number(marking?.after?.metadata?.deletionGracePeriodSeconds ?? 0);
+  for (const { name } of pod.spec?.containers ?? []) {
+    const { startedMs = 0, endedMs } = runs.get(name)?.at(-1) ?? {};
+    if (endedMs === undefined || (removal !== undefined && removal.atMs < endedMs)) continue;
+    if (marking === undefined || endedMs < marking.atMs) yield `lost its container ${name}, and nobody had deleted it`;
+    else if (endedMs - startedMs > START_MS && endedMs - marking.atMs < Math.min(graceMs, LINGER_MS))
+      yield `lost its container ${name} after ${endedMs - marking.atMs} ms of a grace period of ${graceMs} ms`;
+  }
+}
+
+function* outcomeProblems({ pod, runs, writes, lostPower, wasDisturbed }: PodRecord): Generator<string> {
+  const versions = writes.flatMap(({ after }) => after ?? []);
+  const undeleted = versions.filter((version) => !isBeingDeleted(version));
+  const reached = (phase: string) => undeleted.some(({ status }) => status?.phase === phase);
+  switch (outcomeOf(pod)) {
+    case 'unready':
+      if (versions.some(isPodReady)) yield 'was ready, although its readiness probe always fails';
+      break;
+    case 'fails':
+      if (reached('Succeeded')) yield 'succeeded, although its container fails';
+      break;
+    case 'succeeds':
+      if (reached('Failed') && !lostPower && !wasDisturbed) yield 'failed, although its container succeeds';
+      break;
+    case 'restarts':
+      // A container that a probe has killed is restarted in the same pass, with the back-off of its predecessor.
+      if (pod.spec?.containers.some(({ livenessProbe }) => livenessProbe !== undefined)) break;
+      if (!wasDisturbed && [...runs.values()].some(skipsBackoff)) yield 'was restarted without a back-off';
+      break;
+    case 'ready':
+    case undefined:
+  }
+}
+
+/** The first restart is immediate. */
+const skipsBackoff = (runs: readonly ContainerRun[]): boolean =>
+  runs.some(({ startedMs }, index) => index >= 2 && startedMs - (runs[index - 1]?.endedMs ?? 0) < BACKOFF_MS_MIN);

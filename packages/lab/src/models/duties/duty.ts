@@ -1,0 +1,47 @@
+import { type ApiObject, objectKey } from '@wherry/api';
+import type { ContainerRun } from '../../checks/container-runs.ts';
+import type { State } from '../history/store-history.ts';
+
+/** Something that a daemon has yet to do. */
+export interface Duty {
+  /** A sentence that says what is amiss. It stays the same for as long as that lasts. */
+  readonly text: string;
+  /** As in a `Decision`. A daemon whose requests have failed gets the time of its back-off too. */
+  readonly author: string;
+  readonly withinMs: number;
+}
+
+/** The cluster at one moment. */
+export interface Moment extends State {
+  readonly nowMs: number;
+  readonly nodeGraceMs: number;
+  /** The containers that run. */
+  readonly running: readonly ContainerRun[];
+  /** How long ago a Lease was last written; infinite if there is none. */
+  leaseAgeMs(key: string): number;
+  /** Whether a node has a kubelet that runs without a fault, and whose caches are current. */
+  isHealthy(node: string | undefined): boolean;
+}
+
+/**
+ * Upstream's controllers act as soon as their caches tell them. This allows for their request limits, for the kubelet's
+ * period of ten seconds, and for one retry.
+ */
+export const PROMPTLY_MS = 30_000;
+
+export function duty(author: string, object: ApiObject, what: string, withinMs = PROMPTLY_MS): Duty {
+  return { author, text: `${object.kind} ${objectKey(object)} ${what}`, withinMs };
+}
+
+/** A duty for each field of a status that has another number. */
+export function statusDuties(
+  author: string,
+  object: ApiObject & { readonly status?: object },
+  wanted: Readonly<Record<string, number | undefined>>,
+): readonly Duty[] {
+  const shown = (object.status ?? {}) as Readonly<Record<string, unknown>>;
+  const wrong = Object.entries(wanted).filter(([field, value]) => (shown[field] ?? 0) !== (value ?? 0));
+  return wrong.map(([field, value]) =>
+    duty(author, object, `has status.${field} ${shown[field] ?? 0}, not ${value ?? 0}`),
+  );
+}

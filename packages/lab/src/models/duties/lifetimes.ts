@@ -1,0 +1,111 @@
+// What must be collected, and what must follow the pods: endpoints, budgets, quotas and claims.
+import {
+  type ApiObject,
+  isBeingDeleted,
+  isPodReady,
+  isPodTerminal,
+  labelFilterOf,
+  labelSelectorMatches,
+  labelsMatch,
+  objectKey,
+  type Pod,
+  resources,
+  type Service,
+} from '@wherry/api';
+import { claimsOf, isServing, refersTo } from '../history/objects.ts';
+import { type Duty, duty, type Moment, PROMPTLY_MS, statusDuties } from './duty.ts';
+
+/** The garbage collector looks for new resources every 30 s. */
+const COLLECTION_MS = 30_000 + PROMPTLY_MS;
+/** The namespace controller waits for 5 s, and then for half of the pods' grace period, or backs off for up to 60 s. */
+const NAMESPACE_MS = 65_000 + PROMPTLY_MS;
+
+export function* collectionDuties(moment: Moment): Generator<Duty> {
+  const author = 'generic-garbage-collector';
+  const all = moment.all();
+  const byUid = new Map(all.map((object) => [object.metadata?.uid, object]));
+  const kinds = new Set(
+    [
+      ...Object.values(resources),
+      ...moment.list(resources.customresourcedefinitions).map(({ spec }) => spec.names),
+    ].map(({ kind }) => kind),
+  );
+  const waits = (owner: ApiObject | undefined, finalizer: string) =>
+    owner !== undefined && isBeingDeleted(owner) && owner.metadata?.finalizers?.includes(finalizer) === true;
+  for (const object of all) {
+    const owners = object.metadata?.ownerReferences ?? [];
+    // The collector keeps what has an owner of a kind that it does not know.
+    const gone = owners.filter(
+      ({ uid, kind }) => kinds.has(kind) && (!byUid.has(uid) || waits(byUid.get(uid), 'foregroundDeletion')),
+    );
+    if (gone.length > 0 && !isBeingDeleted(object) && owners.every(({ kind }) => kinds.has(kind)))
+      yield duty(author, object, `has lost its owner ${gone[0]?.name}`, COLLECTION_MS);
+    if (waits(object, 'orphan')) yield duty(author, object, 'waits for its dependents to be orphaned', COLLECTION_MS);
+    if (waits(object, 'foregroundDeletion') && !all.some((other) => refersTo(other, object)?.blockOwnerDeletion))
+      yield duty(author, object, 'waits for dependents, and has none', COLLECTION_MS);
+  }
+  for (const namespace of moment.list(resources.namespaces).filter(isBeingDeleted)) {
+    const contents = all.filter(({ metadata }) => metadata?.namespace === namespace.metadata?.name);
+    // Its pods go first, and all else waits for them.
+    const pods = contents.filter(({ kind }) => kind === 'Pod');
+    const left = (pods.length > 0 ? pods : contents).find((object) => !isBeingDeleted(object));
+    if (left !== undefined)
+      yield duty('namespace-controller', namespace, `still has ${left.kind} ${left.metadata?.name}`, NAMESPACE_MS);
+    if (contents.length === 0) yield duty('namespace-controller', namespace, 'is empty, and still there', NAMESPACE_MS);
+  }
+}
+
+export function* followerDuties(moment: Moment): Generator<Duty> {
+  const podsBeside = ({ metadata }: ApiObject) =>
+    moment.list(resources.pods).filter((pod) => pod.metadata?.namespace === metadata?.namespace);
+  const isLive = (object: ApiObject) =>
+    !isBeingDeleted(object) &&
+    moment.get(resources.namespaces, object.metadata?.namespace ?? '')?.status?.phase === 'Active';
+  for (const service of moment.list(resources.services).filter(isLive))
+    yield* endpointDuties(service, podsBeside(service), moment);
+  for (const budget of moment.list(resources.poddisruptionbudgets).filter(isLive)) {
+    const { selector, minAvailable } = budget.spec ?? {};
+    const pods = podsBeside(budget).filter(({ metadata }) => labelSelectorMatches(selector, metadata?.labels));
+    // An eviction that the API server admitted and did not carry out counts for two minutes.
+    if (typeof minAvailable !== 'number' || Object.keys(budget.status?.disruptedPods ?? {}).length > 0) continue;
+    const currentHealthy = pods.filter(isServing).length;
+    const disruptionsAllowed = Math.max(0, currentHealthy - minAvailable);
+    yield* statusDuties('disruption-controller', budget, { currentHealthy, disruptionsAllowed });
+  }
+  for (const quota of moment.list(resources.resourcequotas).filter(isLive)) {
+    if (quota.spec?.hard?.['pods'] === undefined || (quota.spec.scopes ?? quota.spec.scopeSelector) !== undefined)
+      continue;
+    const pods = podsBeside(quota).filter((pod) => !isPodTerminal(pod));
+    const used = Number(quota.status?.used?.['pods']);
+    // A creation that was admitted and then failed stays counted until the controller's resync, five minutes later.
+    if (!pods.some(isBeingDeleted) && !(used >= pods.length))
+      yield duty('resourcequota-controller', quota, `counts ${used} of ${pods.length} pods`, 300_000 + PROMPTLY_MS);
+  }
+  for (const claim of moment.list(resources.persistentvolumeclaims).filter(isBeingDeleted)) {
+    const isUsed = podsBeside(claim).some((pod) => pod.spec?.nodeName && claimsOf(pod).includes(objectKey(claim)));
+    if (!isUsed && claim.metadata?.finalizers?.includes('kubernetes.io/pvc-protection'))
+      yield duty('pvc-protection-controller', claim, 'is deleted and unused, and still protected');
+  }
+}
+
+function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: Moment): Generator<Duty> {
+  const { selector = {}, publishNotReadyAddresses, type, ipFamilies = [] } = service.spec ?? {};
+  if (Object.keys(selector).length === 0 || type === 'ExternalName' || ipFamilies.length > 1) return;
+  const pods = neighbours.filter(
+    (pod) => labelsMatch(labelFilterOf(selector), pod.metadata?.labels) && pod.status?.podIP && !isPodTerminal(pod),
+  );
+  // The controller leaves out the pods of a node that is gone, but only when it next looks at the Service.
+  if (pods.some(({ spec }) => moment.get(resources.nodes, spec?.nodeName ?? '') === undefined)) return;
+  const describe = (address: string | undefined, isReady: boolean) => `${address}${isReady ? '' : ' (not ready)'}`;
+  const wanted = pods.map((pod) =>
+    describe(pod.status?.podIP, publishNotReadyAddresses === true || (isPodReady(pod) && !isBeingDeleted(pod))),
+  );
+  const endpoints = moment
+    .list(resources.endpointslices)
+    .filter((slice) => refersTo(slice, service) !== undefined)
+    .flatMap((slice) => slice.endpoints ?? []);
+  const listed = endpoints.map(({ addresses, conditions }) => describe(addresses[0], conditions?.ready !== false));
+  const text = (addresses: readonly string[]) => [...new Set(addresses)].sort().join(', ') || 'none';
+  if (text(listed) !== text(wanted))
+    yield duty('endpointslice-controller', service, `has the endpoints ${text(listed)}, not ${text(wanted)}`);
+}

@@ -1,0 +1,85 @@
+// What the models need to know of objects. None of it comes from the daemons whose decisions they judge.
+import {
+  type ApiObject,
+  controllerOf,
+  type DaemonSet,
+  isBeingDeleted,
+  isConditionTrue,
+  isPodReady,
+  type Job,
+  labelFilterOf,
+  labelsMatch,
+  type Node,
+  type OwnerReference,
+  type Pod,
+  type PodTemplateSpec,
+  type Taint,
+  tolerates,
+} from '@wherry/api';
+import { jsonEqual, omit } from '@wherry/formats';
+
+/** An annotation by which a generated pod says what its container does, so that the models need not know its program. */
+export const OUTCOME = 'lab.wherry.io/outcome';
+export type Outcome = 'ready' | 'unready' | 'restarts' | 'succeeds' | 'fails';
+
+export const outcomeOf = ({ metadata }: Pod): Outcome | undefined =>
+  metadata?.annotations?.[OUTCOME] as Outcome | undefined;
+
+export const ownedBy = <T extends ApiObject>(owner: ApiObject, objects: readonly T[]): readonly T[] =>
+  objects.filter(({ metadata }) => controllerOf(metadata)?.uid === owner.metadata?.uid);
+
+/** The key of another object in the same namespace. */
+export const keyBeside = ({ metadata }: ApiObject, name: string | undefined): string =>
+  `${metadata?.namespace}/${name}`;
+
+export const refersTo = ({ metadata }: ApiObject, owner: ApiObject): OwnerReference | undefined =>
+  metadata?.ownerReferences?.find(({ uid }) => uid === owner.metadata?.uid);
+
+export const isServing = (pod: Pod): boolean => isPodReady(pod) && !isBeingDeleted(pod);
+export const priorityOf = ({ spec }: Pod): number => spec?.priority ?? 0;
+export const ordinalOf = ({ metadata }: Pod): number => Number(metadata?.name?.split('-').at(-1));
+export const isNodeReady = ({ status }: Node): boolean => isConditionTrue(status?.conditions, 'Ready');
+
+export const hasFinished = ({ status }: Job): boolean =>
+  isConditionTrue(status?.conditions, 'Complete') || isConditionTrue(status?.conditions, 'Failed');
+
+export const claimsOf = (pod: Pod): readonly string[] =>
+  (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
+    claim ? keyBeside(pod, claim.claimName) : [],
+  );
+
+export const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
+  (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
+
+/** How long a pod may stay on a node: infinite if no taint drives it away. */
+export function toleratedMs(pod: Pod, node: Node | undefined): number {
+  const times = noExecuteTaints(node).map((taint) => {
+    const toleration = pod.spec?.tolerations?.find((each) => tolerates(each, taint));
+    return toleration === undefined ? 0 : 1000 * Number(toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY);
+  });
+  return Math.min(...times);
+}
+
+/** Whether two templates are equal but for what a controller adds to its copy. */
+export function isSameTemplate(left: PodTemplateSpec | undefined, right: PodTemplateSpec | undefined): boolean {
+  const content = (template: PodTemplateSpec | undefined) => ({
+    spec: template?.spec,
+    labels: omit(template?.metadata?.labels ?? {}, 'pod-template-hash'),
+    annotations: template?.metadata?.annotations ?? {},
+  });
+  return jsonEqual(content(left), content(right));
+}
+
+/** The node of a DaemonSet's pod, which its affinity names before it is bound. */
+export function daemonNodeOf({ spec }: Pod): string | undefined {
+  const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
+  return spec?.nodeName || required?.nodeSelectorTerms[0]?.matchFields?.[0]?.values?.[0];
+}
+
+/** Whether a DaemonSet certainly belongs on a node: it selects the node, and only a cordon taints it. */
+export function wantsNode({ spec }: DaemonSet, node: Node): boolean {
+  const { nodeSelector = {}, affinity, nodeName } = spec?.template.spec ?? {};
+  const isTainted = node.spec?.taints?.some(({ key }) => key !== 'node.kubernetes.io/unschedulable') === true;
+  if (isTainted || affinity !== undefined || nodeName) return false;
+  return labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels);
+}

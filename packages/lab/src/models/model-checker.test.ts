@@ -1,0 +1,167 @@
+import { resources } from '@wherry/api';
+import { InformerCache, WholeBody } from '@wherry/client';
+import { VirtualClock } from '@wherry/daemon';
+import { expect, test } from 'vitest';
+import { ModelChecker } from './model-checker.ts';
+
+const object = (resource, name, rest = {}, metadata = {}) => ({
+  apiVersion: resource.group === '' ? 'v1' : `${resource.group}/${resource.version}`,
+  kind: resource.kind,
+  metadata: { name, uid: `uid-${name}`, ...(resource.namespaced && { namespace: 'default' }), ...metadata },
+  ...rest,
+});
+const pod = (name, spec = {}, metadata = {}) =>
+  object(
+    resources.pods,
+    name,
+    { spec: { schedulerName: 'default-scheduler', containers: [{ name: 'app' }], ...spec } },
+    metadata,
+  );
+const large = { containers: [{ name: 'app', resources: { requests: { cpu: '3' } } }] };
+const node = (spec = {}) =>
+  object(resources.nodes, 'node-1', { spec, status: { allocatable: { cpu: '4', pods: '110' } } });
+const ownedBy = ({ apiVersion, kind, metadata: { name, uid } }) => ({
+  ownerReferences: [{ apiVersion, kind, name, uid, controller: true }],
+});
+
+/** A store and one daemon, played by hand. */
+function cluster(kind, account = '') {
+  const clock = new VirtualClock();
+  const process = { name: `${kind}-1`, kind, hadClockFault: false };
+  const faults = [];
+  let observer = {};
+  let revision = 1;
+  const internals = {
+    containerRuns: [],
+    faults: () => faults,
+    running: () => new Map(),
+    nodeGraceMs: () => 50_000,
+    observe(given) {
+      observer = given;
+      observer.onState(revision, []);
+      return () => undefined;
+    },
+  };
+  const checker = new ModelChecker(internals, clock, true);
+  checker.start();
+  const write = (written, isRemoved = false) => {
+    revision++;
+    const value = isRemoved ? undefined : Buffer.from(JSON.stringify(written));
+    observer.onWrite({ key: `/registry/${written.kind}/${written.metadata.name}`, value, revision });
+    return { ...written, metadata: { ...written.metadata, resourceVersion: String(revision) } };
+  };
+  const request = (method, path, written, isRemoved) => {
+    const respond = observer.onRequest(process, {
+      method,
+      path: `/api/v1/namespaces/default/${path}`,
+      headers: { 'user-agent': account },
+    });
+    respond({ status: 200, headers: {}, body: new WholeBody(Buffer.from(JSON.stringify(write(written, isRemoved)))) });
+  };
+  return {
+    clock,
+    faults,
+    write,
+    request,
+    bind: ({ metadata, spec }) =>
+      request('POST', `pods/${metadata.name}/binding`, pod(metadata.name, { ...spec, nodeName: 'node-1' })),
+    /** A cache that has the given objects, and claims the present revision. */
+    cache(resource, items = []) {
+      const cache = new InformerCache({}, (each) => each);
+      observer.onCache(process, { resource, selection: {}, cache, signal: new AbortController().signal });
+      cache.replace(items, String(revision));
+      return cache;
+    },
+    problems: (id) => checker.findings([])[id].problems,
+  };
+}
+
+test('a cache that skips an event differs from the history, although a later event repairs it', () => {
+  const { cache, write, problems } = cluster('scheduler');
+  const pods = cache(resources.pods);
+  const deliver = (written) => {
+    pods.upsert(written);
+    pods.progress(written.metadata.resourceVersion);
+  };
+  deliver(write(pod('a')));
+  expect(problems('caches-match-history')).toEqual([]);
+  write(pod('b'));
+  deliver(write(pod('c')));
+  deliver(write(pod('b')));
+  expect(problems('caches-match-history')).toEqual([
+    'scheduler-1 has reached revision 4 with Pod default/b absent, where the store has it at 3',
+  ]);
+});
+
+test.each([
+  [true, []],
+  [false, ['scheduler-1 bound Pod default/a at revision 5, although node-1 is cordoned']],
+])('a cordon counts only if the scheduler has seen it (its cache lags: %s)', async (lags, wanted) => {
+  const { cache, write, bind, clock, problems } = cluster('scheduler');
+  const nodes = cache(resources.nodes, [write(node())]);
+  const cordoned = write(node({ unschedulable: true }));
+  if (!lags) nodes.replace([cordoned], cordoned.metadata.resourceVersion);
+  await clock.advance(5_000);
+  bind(write(pod('a')));
+  expect(problems('writes-have-reasons')).toEqual(wanted);
+});
+
+test('a scheduler must count its own bindings, however old its cache is', () => {
+  const { cache, write, bind, problems } = cluster('scheduler');
+  write(node());
+  const pending = [write(pod('a', large)), write(pod('b', large))];
+  cache(resources.pods, pending);
+  for (const each of pending) bind(each);
+  expect(problems('writes-have-reasons')).toEqual([
+    expect.stringMatching(/bound Pod default\/b .* node-1 has 4000 cpu for requests of 6000/),
+  ]);
+});
+
+test.each([
+  [1, []],
+  [0, [expect.stringContaining('although no pod of a higher priority waited')]],
+])('a pod of priority %i preempts one of priority 0', (priority, wanted) => {
+  const { write, request, problems } = cluster('scheduler');
+  write(node());
+  const victim = write(pod('victim', { ...large, nodeName: 'node-1' }));
+  write(pod('waiting', { ...large, priority }));
+  request('DELETE', 'pods/victim', victim, true);
+  expect(problems('writes-have-reasons')).toEqual(wanted);
+});
+
+test.each([
+  [true, []],
+  [false, [expect.stringContaining('although it had a living owner')]],
+])('the garbage collector deletes a dependent whose owner its cache lacks (the owner is gone: %s)', (isGone, wanted) => {
+  const { cache, write, request, problems } = cluster('controller-manager', 'generic-garbage-collector');
+  cache(resources.configmaps);
+  const owner = write(object(resources.configmaps, 'owner'));
+  const dependent = write(pod('a', {}, ownedBy(owner)));
+  if (isGone) write(owner, true);
+  request('DELETE', 'pods/a', dependent, true);
+  expect(problems('writes-have-reasons')).toEqual(wanted);
+});
+
+test('a ReplicaSet must count the pods that it has created', () => {
+  const { cache, write, request, problems } = cluster('controller-manager', 'replicaset-controller');
+  const set = write(object(resources.replicasets, 'web', { spec: { replicas: 2, selector: {} } }));
+  cache(resources.pods);
+  for (const name of ['a', 'b', 'c']) request('POST', 'pods', pod(name, {}, ownedBy(set)));
+  expect(problems('writes-have-reasons')).toEqual([
+    expect.stringMatching(/created Pod default\/c .* had all its pods/),
+  ]);
+});
+
+test('an eviction is due after the toleration, and not while the control plane has a fault', async () => {
+  const { write, faults, clock, problems } = cluster('controller-manager');
+  const late = () => problems('in-time').filter((text) => text.includes('evicted'));
+  write(node({ taints: [{ key: 'repair', effect: 'NoExecute' }] }));
+  write(pod('a', { nodeName: 'node-1', tolerations: [{ operator: 'Exists', tolerationSeconds: 20 }] }));
+  faults.push({ kind: 'kill', targets: ['store'] });
+  await clock.advance(60_000);
+  faults.pop();
+  await clock.advance(25_000);
+  expect(late()).toEqual([]);
+  await clock.advance(10_000);
+  expect(late()).toEqual(['Pod default/a is not evicted from node-1']);
+});

@@ -1,0 +1,200 @@
+// Why a pod may be bound, preempted, evicted or removed, and why a node may be given up.
+import {
+  getCondition,
+  isBeingDeleted,
+  isPodTerminal,
+  type Node,
+  nodeSelectorMatches,
+  type Pod,
+  resources,
+} from '@wherry/api';
+import { unfitReason } from '../../checks/placement.ts';
+import { claimsOf, isNodeReady, noExecuteTaints, priorityOf, toleratedMs } from '../history/objects.ts';
+import { isBinding } from '../history/process-follower.ts';
+import type { Snapshot, View } from '../history/view.ts';
+import { type Case, deletes, type Rule, rule, unless } from './rule.ts';
+
+/** The pods that take room on a node, with the scheduler's own bindings that the snapshot does not have yet. */
+function podsOn(nodeName: string, { revision, objects }: Snapshot<Pod>, { earlier, key }: Case<Pod>): readonly Pod[] {
+  const assumed = earlier.filter((each) => each.revision > revision && each.key !== key && isBinding(each));
+  const pods: readonly Pod[] = [...objects, ...assumed.flatMap(({ after }) => after ?? [])];
+  return pods.filter((pod) => pod.spec?.nodeName === nodeName && !isPodTerminal(pod));
+}
+
+/** A pod with volumes or devices waits for them between the choice of its node and its binding. */
+function viewOfChoice({ view, object: pod, kind, key }: Case<Pod>): View {
+  if (claimsOf(pod).length === 0 && pod.spec?.resourceClaims === undefined) return view;
+  const creation = view.history.writesOf(kind, key).find(({ after }) => after?.metadata?.uid === pod.metadata?.uid);
+  return view.since(creation?.revision ?? 0);
+}
+
+function volumeObjection({ object: pod, view, revision }: Case<Pod>, nodes: readonly Node[]): string | undefined {
+  const state = view.history.stateAt(revision);
+  for (const key of claimsOf(pod)) {
+    const names = view.existing(resources.persistentvolumeclaims, key).flatMap(({ spec }) => spec?.volumeName || []);
+    if (names.length === 0) return `its claim ${key} had no volume`;
+    const reaches = (name: string) => {
+      const required = state.get(resources.persistentvolumes, name)?.spec?.nodeAffinity?.required;
+      return required === undefined || nodes.some((node) => nodeSelectorMatches(required, node));
+    };
+    if (!names.some(reaches)) return `the volume of its claim ${key} is on another node`;
+  }
+  return undefined;
+}
+
+const schedulerRules = [
+  rule({
+    what: 'pods that were bound',
+    author: 'scheduler',
+    resource: resources.pods,
+    applies: isBinding,
+    objection(decision) {
+      const view = viewOfChoice(decision);
+      const nodeName = decision.after?.spec?.nodeName ?? '';
+      const nodes = view.existing(resources.nodes, nodeName);
+      let reason: string | undefined = 'did not exist';
+      const fits = (snapshot: Snapshot<Pod>, node: Node) => {
+        reason = unfitReason(decision.object, node, podsOn(nodeName, snapshot, decision));
+        return reason === undefined;
+      };
+      if (view.some(resources.pods, (snapshot) => nodes.some((node) => fits(snapshot, node))))
+        return volumeObjection(decision, nodes);
+      return `${nodeName} ${reason}`;
+    },
+  }),
+  rule({
+    what: 'pods that were preempted',
+    author: 'scheduler',
+    resource: resources.pods,
+    applies: deletes,
+    objection({ object: victim, view }) {
+      const waiting = view
+        .all(resources.pods)
+        .filter(({ spec }) => !spec?.nodeName && spec?.preemptionPolicy !== 'Never');
+      const preemptors = waiting.filter((pod) => priorityOf(pod) > priorityOf(victim));
+      if (preemptors.length === 0) return 'no pod of a higher priority waited';
+      // Other pods of the node may matter to a preemptor too, so this asks only whether an empty node would do.
+      const nodes = view.existing(resources.nodes, victim.spec?.nodeName ?? '');
+      const helps = preemptors.some((pod) => nodes.some((node) => unfitReason(pod, node, []) === undefined));
+      return unless(helps, 'no waiting pod of a higher priority could use its node');
+    },
+  }),
+];
+
+/** The clocks of the store's history and of a daemon are read at different moments of one event. */
+const ROUNDING_MS = 10;
+
+const isUnknown = (node: Node | undefined): boolean =>
+  getCondition(node?.status?.conditions, 'Ready')?.status === 'Unknown';
+const hasConditionTaint = (node: Node | undefined): boolean =>
+  noExecuteTaints(node).some(({ key }) => /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key));
+
+/** The earliest time at which a controller can have begun to count a toleration on a node. */
+function firstTaintedMs({ view, process }: Case<Pod>, nodeName: string): number {
+  const writes = view.history.writesOf<Node>('Node', nodeName).filter(({ revision }) => revision <= view.lastRevision);
+  const first = writes.find(({ after }) => noExecuteTaints(after).length > 0);
+  const wasTaintedAtStart = first !== undefined && first.revision <= view.history.firstRevision;
+  return process.hadClockFault || wasTaintedAtStart ? 0 : (first?.atMs ?? 0);
+}
+
+const nodeRules = [
+  rule({
+    what: 'nodes that were marked as unknown',
+    author: 'node-controller',
+    resource: resources.nodes,
+    applies: ({ before, after }) => isUnknown(after) && !isUnknown(before),
+    objection({ key, view, sentMs, nodeGraceMs, process }) {
+      const { history } = view;
+      const kind = 'Lease.coordination.k8s.io';
+      const heartbeat = history.writeAt(kind, `kube-node-lease/${key}`, view.firstRevision(kind));
+      if (heartbeat === undefined || heartbeat.revision <= history.firstRevision || process.hadClockFault)
+        return undefined;
+      const silentMs = sentMs - heartbeat.atMs;
+      return unless(silentMs + ROUNDING_MS >= nodeGraceMs, `its Lease had been renewed ${silentMs} ms before`);
+    },
+  }),
+  rule({
+    what: 'nodes that were tainted',
+    author: 'node-controller',
+    resource: resources.nodes,
+    applies: ({ before, after }) => hasConditionTaint(after) && !hasConditionTaint(before),
+    objection: ({ key, view }) => unless(!view.existing(resources.nodes, key).every(isNodeReady), 'it was Ready'),
+  }),
+  rule({
+    what: 'pods that a taint evicted',
+    author: 'node-controller',
+    resource: resources.pods,
+    applies: deletes,
+    objection(decision) {
+      const { object: pod, view, sentMs } = decision;
+      const nodeName = pod.spec?.nodeName ?? '';
+      const allowedMs = Math.min(...view.existing(resources.nodes, nodeName).map((node) => toleratedMs(pod, node)));
+      if (!Number.isFinite(allowedMs)) return `no taint of ${nodeName} drove it away`;
+      const waitedMs = sentMs - firstTaintedMs(decision, nodeName);
+      return unless(
+        waitedMs + ROUNDING_MS >= allowedMs,
+        `only ${waitedMs} ms of its toleration of ${allowedMs} ms had passed`,
+      );
+    },
+  }),
+  rule({
+    what: 'pods that the pod garbage collector removed',
+    author: 'pod-garbage-collector',
+    resource: resources.pods,
+    applies: deletes,
+    objection({ key, view }) {
+      const isAbandoned = (pod: Pod) => {
+        if (!pod.spec?.nodeName) return isBeingDeleted(pod);
+        const isOutOfService = (node: Node) =>
+          !isNodeReady(node) && node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
+        return view
+          .versions(resources.nodes, pod.spec.nodeName)
+          .some((node) => !node || (isBeingDeleted(pod) && isOutOfService(node)));
+      };
+      return unless(
+        view.existing(resources.pods, key).some((pod) => isPodTerminal(pod) || isAbandoned(pod)),
+        'its node may still run it',
+      );
+    },
+  }),
+  rule({
+    what: 'pods that a kubelet removed',
+    author: 'kubelet',
+    resource: resources.pods,
+    applies: deletes,
+    objection({ object, containerRuns, sentMs }) {
+      if (!isBeingDeleted(object)) return 'nobody had deleted it';
+      const own = containerRuns.filter(
+        ({ podUid, startedMs }) => podUid === object.metadata?.uid && startedMs < sentMs,
+      );
+      return unless(
+        own.every(({ endedMs }) => endedMs !== undefined && endedMs <= sentMs),
+        'a container of it still ran',
+      );
+    },
+  }),
+];
+
+/** Only the kubelet, which has stopped the containers, and the pod garbage collector may skip a grace period. */
+const gracefulRules = [
+  'replicaset-controller',
+  'statefulset-controller',
+  'daemon-set-controller',
+  'node-controller',
+  'scheduler',
+].map((author) =>
+  rule({
+    what: 'grace periods of deleted pods',
+    author,
+    resource: resources.pods,
+    applies: deletes,
+    objection({ object: pod, after }) {
+      const needsTime =
+        Boolean(pod.spec?.nodeName) && !isPodTerminal(pod) && Number(pod.spec?.terminationGracePeriodSeconds) > 0;
+      const isForced = !isBeingDeleted(pod) && Number(after?.metadata?.deletionGracePeriodSeconds ?? 0) === 0;
+      return unless(!needsTime || !isForced, 'it was due a grace period, and got none');
+    },
+  }),
+);
+
+export const nodeAndPodRules: readonly Rule[] = [...schedulerRules, ...nodeRules, ...gracefulRules];

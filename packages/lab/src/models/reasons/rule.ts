@@ -1,0 +1,58 @@
+import { type ApiObject, controllerOf, type Resource } from '@wherry/api';
+import type { ContainerRun } from '../../checks/container-runs.ts';
+import { keyBeside } from '../history/objects.ts';
+import type { Decision } from '../history/process-follower.ts';
+import { kindOf } from '../history/store-history.ts';
+
+/** What the store's history does not tell. */
+export interface Circumstances {
+  readonly nodeGraceMs: number;
+  readonly containerRuns: readonly ContainerRun[];
+}
+
+export interface Case<T extends ApiObject> extends Decision<T>, Circumstances {
+  /** The object before the write, or the new one. */
+  readonly object: T;
+  /** The acknowledged writes that the same author has sent shortly before, which it must take into account. */
+  readonly earlier: readonly Decision[];
+}
+
+/** A condition without which a daemon must not make a write. It is necessary, and seldom sufficient. */
+export interface Rule<T extends ApiObject = ApiObject> {
+  /** The writes that it judges, in the plural: `pods that a ReplicaSet created`. */
+  readonly what: string;
+  readonly author: string;
+  /** Undefined for all kinds. */
+  readonly resource?: Resource<T>;
+  applies(decision: Decision<NoInfer<T>>): boolean;
+  /** @returns the end of a sentence that begins with "although"; undefined if there was a reason */
+  objection(decision: Case<NoInfer<T>>): string | undefined;
+}
+
+/** Lets a rule's functions take the type of its resource. */
+export const rule = <T extends ApiObject = ApiObject>(typed: Rule<T>): Rule => typed as Rule;
+
+export const creates = ({ before }: Decision): boolean => before === undefined;
+export const deletes = ({ method }: Decision): boolean => method === 'DELETE';
+
+export function removesFinalizer(finalizer: string): (decision: Decision) => boolean {
+  const has = (object: ApiObject | undefined) => object?.metadata?.finalizers?.includes(finalizer) === true;
+  return ({ before, after }) => has(before) && !has(after);
+}
+
+/** The versions of an object's controller that the daemon could have seen. */
+export function ownersSeen<T extends ApiObject>(
+  { view, object }: Case<ApiObject>,
+  resource: Resource<T>,
+): readonly T[] {
+  const owners = [object, ...view.existing(kindOf(object), keyBeside(object, object.metadata?.name))];
+  const references = new Map(
+    owners.flatMap(({ metadata }) => controllerOf(metadata) ?? []).map((each) => [each.uid, each]),
+  );
+  return [...references.values()].flatMap(({ name, uid }) =>
+    view.existing(resource, keyBeside(object, name)).filter(({ metadata }) => metadata?.uid === uid),
+  );
+}
+
+export const unless = (hasReason: boolean, objection: string): string | undefined =>
+  hasReason ? undefined : objection;

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { RaftChecker } from './raft-checker.ts';
+
+const configuration = { voters: [1, 2, 3] };
+
+/** @param terms those of its entries, from index 1 */
+function member(id, term, terms, more = {}) {
+  const log = {
+    firstIndex: 1,
+    lastIndex: terms.length,
+    persisted: terms.length,
+    committed: 0,
+    termAt: (index) => terms[index - 1],
+  };
+  return { config: { id }, term, vote: 0, role: 'follower', configuration, log, ...more };
+}
+
+const vote = (to, term) => ({ kind: 'requestVoteReply', from: 1, to, term, granted: true });
+const ack = (from, term, match) => ({ kind: 'appendEntriesReply', from, to: 1, term, match });
+const heartbeat = (from, term) => ({ kind: 'heartbeat', from, to: 3, term });
+
+test.each([
+  [
+    { lastTerm: 1, lastIndex: 9 },
+    'member 1 grants a requestVote of term 4 to member 2, whose log is older than its own',
+  ],
+  [{ lastTerm: 3, lastIndex: 1 }, undefined],
+])('the last term of a log counts before its length: %o', (last, problem) => {
+  const checker = new RaftChecker();
+  const voter = member(1, 4, [1, 2]);
+  checker.arrives({ kind: 'requestVote', from: 2, to: 1, term: 4, ...last }, voter);
+  expect(checker.sends(vote(2, 4), voter)).toBe(problem);
+});
+
+test('a member restarts with its vote and with the entries that it has acknowledged', () => {
+  const checker = new RaftChecker();
+  checker.sends(vote(2, 4), member(1, 4, []));
+  checker.sends(ack(1, 4, 2), member(1, 4, [4, 4]));
+  expect(checker.started(member(1, 4, [4, 4], { vote: 2 }))).toBeUndefined();
+  expect(checker.started(member(1, 4, [4, 4]))).toBe('member 1 restarts without its vote of term 4');
+  expect(checker.started(member(1, 4, [4], { vote: 2 }))).toBe(
+    'member 1 restarts with entries up to 1, and has acknowledged 2',
+  );
+});
+
+test('a leader commits what a majority has, and its successor has that too', () => {
+  const checker = new RaftChecker();
+  const leader = member(1, 1, [1, 1], { role: 'leader' });
+  for (const id of [2, 3]) checker.sends(ack(id, 1, 1), member(id, 1, [1]));
+  leader.log.committed = 1;
+  expect(checker.sends(heartbeat(1, 1), leader)).toBeUndefined();
+  leader.log.committed = 2;
+  expect(checker.sends(heartbeat(1, 1), leader)).toBe(
+    'the leader of term 1 has committed an entry that no majority has on disk',
+  );
+  expect(checker.sends(heartbeat(2, 2), member(2, 2, [1, 2]))).toBe(
+    'member 2 leads term 2 without the committed entry 2',
+  );
+  expect(checker.sends(heartbeat(3, 2), member(3, 2, [1, 1]))).toBe('members 2 and 3 both lead term 2');
+});
