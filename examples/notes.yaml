@@ -25,7 +25,7 @@ spec:
     spec:
       containers:
         - name: notes
-          image: wherry/echo:1
+          image: nginx:1.27
           volumeMounts:
             - name: data
               mountPath: /data
