@@ -1,5 +1,5 @@
 // The table of suites. To add one, write tests/<name>/vitest.config.ts and a row here; suite.ts explains the columns.
-import { containerd2, podmanFolder, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
+import { containerd2, podmanFolders, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
 
 const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'busybox-static'];
@@ -148,7 +148,7 @@ const full: Queue = [
     name: 'podman',
     ...among('containers', ['podman']),
     inside: ownEngine('podman'),
-    fetch: podmanFolder,
+    fetch: podmanFolders,
     packages: nodes,
   },
   { name: 'hosts', packages: nodes, needsKubectl: true },

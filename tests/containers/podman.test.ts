@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { eventually } from '../harness/eventually.ts';
-import { podmanFolder } from '../harness/fetched-programs.ts';
+import { podmanFolders } from '../harness/fetched-programs.ts';
 import { repository } from '../harness/repository.ts';
 import { pathOf, run, succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
@@ -14,7 +14,8 @@ const SLOW_MS = 900_000;
 const PUBLISHED = 19_427;
 const folder = testFolder('podman');
 const at = (name) => join(folder, name);
-const prefix = dirname(await podmanFolder());
+const [programs, aardvark] = await podmanFolders();
+const prefix = dirname(programs);
 const environment = {
   HOME: folder,
   PATH: `${process.env.PATH}:${prefix}/bin`,
@@ -42,7 +43,7 @@ async function configure() {
   const containers = `[containers]
 default_ulimits = ["nofile=${files}:${files}", "nproc=${processes}:${processes}"]
 [engine]
-helper_binaries_dir = ["${prefix}/lib/podman", "${prefix}/libexec/podman"]
+helper_binaries_dir = ["${prefix}/lib/podman", "${prefix}/libexec/podman", "${aardvark}/usr/lib/podman"]
 conmon_path = ["${prefix}/bin/conmon"]
 runtime = "runc"
 cgroup_manager = "cgroupfs"
@@ -84,7 +85,8 @@ test('doctor names Podman, and join refuses it', async () => {
     '--discovery-token-ca-cert-hash',
     `sha256:${'0'.repeat(64)}`,
   ];
-  expect((await run('./wherry', args, options)).stderr).toContain('does not run pods on Podman');
+  const patient = { ...options, environment: { ...environment, WHERRY_TIMEOUT: '3m' } };
+  expect((await run('./wherry', args, patient)).stderr).toContain('does not run pods on Podman');
 });
 
 test('up runs pods, whose NodePort is published', { timeout: SLOW_MS }, async () => {

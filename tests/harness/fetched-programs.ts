@@ -11,4 +11,6 @@ export const registryProgram = async () =>
 
 export const tiltFolder = () => fetchFromConda(['tilt=0.36.3']);
 
-export const podmanFolder = () => fetchFromConda(['podman=5.8.2']);
+/** conda-forge's Podman lacks the name server of its networks, without which a container may fail to stop. */
+export const podmanFolders = () =>
+  Promise.all([fetchFromConda(['podman=5.8.2']), unpackedPackage('aardvark-dns', 'bookworm')]);
