@@ -163,7 +163,7 @@ const headings: Readonly<Record<keyof Exercised, string>> = {
   changes: 'Changes by users',
   faults: 'Faults',
   events: 'What the daemons went through',
-  checks: 'What the checks judged',
+  checks: 'Invariants, by the number of trials, and the cases that the models judged',
 };
 
 function exercisedLines(exercised: Exercised): readonly string[] {

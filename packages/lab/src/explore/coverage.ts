@@ -1,4 +1,4 @@
-import { controllerFaults, electionFaults, nodeFaults, serverFaults, storeFaults } from './faults.ts';
+import { cacheSkews, controllerFaults, electionFaults, nodeFaults, serverFaults, storeFaults } from './faults.ts';
 import { operations } from './generate.ts';
 import type { Trial } from './trial.ts';
 import { disruptions, workloads } from './workloads.ts';
@@ -27,7 +27,7 @@ export class Coverage {
     const changes = isAroundFile
       ? [disruptions.moves]
       : [...Object.values(workloads).map(({ moves }) => moves), operations];
-    const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, nodeFaults];
+    const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, cacheSkews, nodeFaults];
     this.exercised = {
       clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
       changes: zeros(changes.flatMap((moves) => Object.keys(moves))),
@@ -59,7 +59,7 @@ export class Coverage {
       count(this.exercised.events, name, logged.length);
     }
     for (const { id = '', verdict, judged } of result.invariants) {
-      if (judged === undefined) count(checks, `trials that checked ${id}`, Number(verdict !== 'not-checked'));
+      if (judged === undefined) count(checks, id, Number(verdict !== 'not-checked'));
       for (const [name, cases] of Object.entries(judged ?? {})) count(checks, name, cases);
     }
   }

@@ -241,6 +241,19 @@ export const controllerFaults: Moves<Target> = {
   "change a leader's clock": (target) => target.script.fault(clock(target.script, anyLeader(target)), 1_000, 15_000),
 };
 
+/** Caches of different resources are in no order with each other, but only a lag makes that show. */
+export const cacheSkews: Moves<Target> = {
+  'let each cache of a daemon lag by its own time'({ script, workloads }) {
+    const watches = [...new Set(workloads.flatMap(({ resources }) => resources))].map((resource) => ({
+      target: 'user/system:kube-controller-manager',
+      resource,
+    }));
+    watches.push(...['pods', 'nodes'].map((resource) => ({ target: 'user/system:kube-scheduler', resource })));
+    for (const watch of watches.filter(() => script.happens(0.5)))
+      script.fault({ fault: 'lag-watch', ...watch, delay: `${script.between(100, 1_500)}ms` }, 8_000, 10_000);
+  },
+};
+
 function nodeFault(target: Target, node: string): FaultFields {
   return target.script.pick<FaultFields>(
     { fault: 'disconnect-node', target: node },

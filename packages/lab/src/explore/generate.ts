@@ -3,7 +3,15 @@
 import { type Random, shuffled } from '@wherry/daemon';
 import type { RawExperiment } from '../experiments/read-experiment.ts';
 import { type Cluster, drawCluster } from './clusters.ts';
-import { controllerFaults, electionFaults, nodeFaults, serverFaults, storeFaults, type Target } from './faults.ts';
+import {
+  cacheSkews,
+  controllerFaults,
+  electionFaults,
+  nodeFaults,
+  serverFaults,
+  storeFaults,
+  type Target,
+} from './faults.ts';
 import { type Line, type Moves, Script } from './script.ts';
 import { type Workload, workloads } from './workloads.ts';
 
@@ -53,6 +61,7 @@ export const operations: Moves<Target> = {
   },
 };
 
+const WORKLOADS_PER_TRIAL = 4;
 /** One trial in this many is about the store alone. Such a trial is short, and has more elections. */
 const STORE_TRIAL_EVERY = 3;
 
@@ -61,7 +70,7 @@ export function generate(random: Random, number: number): Plan {
   const script = new Script(random);
   const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
   const cluster = drawCluster(script, focus);
-  const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, script.between(3, 4));
+  const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, WORKLOADS_PER_TRIAL);
   const rounds = new Rounds(script, cluster, chosen);
   for (const workload of chosen) script.addAlone({ apply: workload.objects(rounds) });
   const count = focus === 'store' ? script.between(2, 4) : script.between(2, 3);
@@ -128,6 +137,7 @@ export class Rounds implements Target {
   play(): void {
     const { script } = this;
     script.scene++;
+    if (this.nodes > 0 && script.happens(0.6)) new Deck(script, [cacheSkews]).play(this);
     this.#playUsers();
     for (let branches = script.between(1, 2); branches > 0; branches--)
       this.#branch(script.between(1, 2), () => script.pick(...this.#faults).play(this));

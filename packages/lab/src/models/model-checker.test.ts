@@ -142,6 +142,16 @@ test.each([
   expect(problems('writes-have-reasons')).toEqual(wanted);
 });
 
+test('the pod garbage collector gets no reason from failing a pod itself', async () => {
+  const { write, request, clock, problems } = cluster('controller-manager', 'pod-garbage-collector');
+  write(node());
+  const failed = { ...write(pod('a', { nodeName: 'node-1' })), status: { phase: 'Failed' } };
+  await clock.advance(5_000);
+  request('PATCH', 'pods/a/status', failed);
+  request('DELETE', 'pods/a', failed, true);
+  expect(problems('writes-have-reasons')).toEqual([expect.stringContaining('although its node may still run it')]);
+});
+
 test('a ReplicaSet must count the pods that it has created', () => {
   const { cache, write, request, problems } = cluster('controller-manager', 'replicaset-controller');
   const set = write(object(resources.replicasets, 'web', { spec: { replicas: 2, selector: {} } }));

@@ -142,7 +142,11 @@ const nodeRules = [
     author: 'pod-garbage-collector',
     resource: resources.pods,
     applies: deletes,
-    objection({ key, view }) {
+    objection({ key, view, earlier }) {
+      // It marks a pod as Failed before it removes it, which is no reason.
+      const hasEndedIt = earlier.some(
+        (each) => each.key === key && each.before !== undefined && !isPodTerminal(each.before),
+      );
       const isAbandoned = (pod: Pod) => {
         if (!pod.spec?.nodeName) return isBeingDeleted(pod);
         const isOutOfService = (node: Node) =>
@@ -152,7 +156,7 @@ const nodeRules = [
           .some((node) => !node || (isBeingDeleted(pod) && isOutOfService(node)));
       };
       return unless(
-        view.existing(resources.pods, key).some((pod) => isPodTerminal(pod) || isAbandoned(pod)),
+        view.existing(resources.pods, key).some((pod) => (isPodTerminal(pod) && !hasEndedIt) || isAbandoned(pod)),
         'its node may still run it',
       );
     },
