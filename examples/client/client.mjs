@@ -17,7 +17,9 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { rate: { type: 'string', default: '0' }, seconds: { type: 'string', default: '300' } },
 });
-const [url, rate, seconds] = [URL.parse(positionals[0] ?? ''), Number(values.rate), Number(values.seconds)];
+const url = URL.parse(positionals[0] ?? '');
+const rate = Number(values.rate);
+const seconds = Number(values.seconds);
 if (!/^https?:$/.test(url?.protocol) || !(rate >= 0 && rate <= 1000) || !(seconds > 0 && seconds <= 3600)) {
   console.error('usage: client.mjs http(s)://URL [--rate 0..1000] [--seconds 1..3600]');
   process.exit(2);

@@ -63,7 +63,9 @@ async function measure(): Promise<CostTable> {
   const costOf = async (count: number, call: (index: number) => Promise<unknown>): Promise<ByDaemon> => {
     const before = each((daemon) => cluster.cpuMs(daemon));
     const startedMs = performance.now();
-    await sideBySide([...Array(count).keys()], AT_ONCE, async (index) => void (await call(index)));
+    await sideBySide([...Array(count).keys()], AT_ONCE, async (index) => {
+      await call(index);
+    });
     const tookMs = performance.now() - startedMs;
     return each((daemon) => (cluster.cpuMs(daemon) - before[daemon] - idleShare[daemon] * tookMs) / count);
   };

@@ -41,7 +41,9 @@ export class Machine {
       return `its programs cannot be fetched: ${String(error).trim()}`;
     }
     if (!packages.includes('docker.io')) return undefined;
-    this.#engine ??= engine('start').then((text) => void process.stdout.write(text));
+    this.#engine ??= engine('start').then((text) => {
+      process.stdout.write(text);
+    });
     await this.#engine;
     return undefined;
   }

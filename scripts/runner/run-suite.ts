@@ -38,7 +38,9 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   const startMs = performance.now();
   const output = openSync(files.log, 'w');
   const reader = openSync(files.log, 'r');
-  const showOutput = (): void => void process.stdout.write(readFileSync(reader));
+  const showOutput = (): void => {
+    process.stdout.write(readFileSync(reader));
+  };
   const following = isAlone ? setInterval(showOutput, FOLLOW_MS) : undefined;
   const problem = await runToEnd(commandLine(suite, files.report), {
     output,
@@ -46,14 +48,17 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
     limitSeconds: 60 * (suite.minutesMax ?? DEFAULT_MINUTES_MAX),
     signal,
   });
-  const [seconds, endMs] = [(performance.now() - startMs) / 1000, Date.now()];
+  const seconds = (performance.now() - startMs) / 1000;
+  const endMs = Date.now();
   clearInterval(following);
   if (!isAlone) process.stdout.write(`\n=== ${name}: output\n`);
   showOutput();
   for (const descriptor of [output, reader]) closeSync(descriptor);
 
   const read = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
-  const [printed, report, logged] = [read(files.log), read(files.report), read(join(files.daemons, REPORT_FILE))];
+  const printed = read(files.log);
+  const report = read(files.report);
+  const logged = read(join(files.daemons, REPORT_FILE));
   const counts =
     suite.program === undefined
       ? countsOf(report === '' ? undefined : JSON.parse(report), problem, printed)

@@ -9,7 +9,8 @@ test("the browser's Buffer gives the results of Node's", () => {
   fc.assert(
     fc.property(text, bytes, bytes, index, index, (text, one, other, start, end) => {
       const results = (Buffer) => {
-        const [encoded, target] = [Buffer.from(text), Buffer.allocUnsafe(12).fill(1)];
+        const encoded = Buffer.from(text);
+        const target = Buffer.allocUnsafe(12).fill(1);
         return [
           [target.write(text, 3), ...target],
           [Buffer.byteLength(text), ...encoded],
@@ -24,7 +25,8 @@ test("the browser's Buffer gives the results of Node's", () => {
 });
 
 test.each([0, 5, 9_998])('long buffers that differ at byte %i are told apart', (at) => {
-  const [zeros, other] = [InBrowser.alloc(10_000).subarray(1), InBrowser.alloc(9_999)];
+  const zeros = InBrowser.alloc(10_000).subarray(1);
+  const other = InBrowser.alloc(9_999);
   expect(zeros.equals(other)).toBe(true);
   other[at] = 200;
   expect(InBrowser.compare(zeros, other)).toBe(-1);

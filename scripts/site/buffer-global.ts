@@ -9,17 +9,22 @@ export const Buffer = /* @__PURE__ */ withFastPaths(Polyfill as unknown as Buffe
 function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
   const { prototype, allocUnsafe, byteLength, from } = Buffer;
   const { toString: anyToString, write } = prototype;
-  const [encoder, decoder] = [new TextEncoder(), new TextDecoder('utf-8', { ignoreBOM: true })];
+  const encoder = new TextEncoder();
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
   const isUtf8 = (encoding: unknown): boolean => encoding === undefined || encoding === 'utf8';
   const view = (memory: ArrayBufferLike, offset: number, length: number): Buffer =>
     Reflect.construct(Uint8Array, [memory, offset, length], Buffer);
   const wordsOf = ({ buffer, byteOffset }: Uint8Array): DataView => new DataView(buffer, byteOffset);
-  let [pool, used] = [new ArrayBuffer(0), 0];
+  let pool = new ArrayBuffer(0);
+  let used = 0;
 
   Object.assign(Buffer, {
     allocUnsafe(size: number): Buffer {
       if (!(size > 0 && size < POOL_BYTES / 2)) return allocUnsafe(size);
-      if (used + size > pool.byteLength) [pool, used] = [new ArrayBuffer(POOL_BYTES), 0];
+      if (used + size > pool.byteLength) {
+        pool = new ArrayBuffer(POOL_BYTES);
+        used = 0;
+      }
       const buffer = view(pool, used, size);
       // Aligned, as in Node.js.
       used += (size + 7) & ~7;
@@ -40,7 +45,8 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
       let at = 0;
       // The simulated disk compares whole segments of the store's log with zeros.
       if (length >= POOL_BYTES) {
-        const [words, others] = [wordsOf(one), wordsOf(other)];
+        const words = wordsOf(one);
+        const others = wordsOf(other);
         while (at + 4 <= length && words.getInt32(at, true) === others.getInt32(at, true)) at += 4;
       }
       while (at < length && one[at] === other[at]) at++;

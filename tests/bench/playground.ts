@@ -67,13 +67,15 @@ async function virtualSeconds(page): Promise<number> {
 async function fluid(site): Promise<readonly Row[]> {
   const { page, pid } = await open(site);
   await page.getByLabel('Speed').selectOption('60');
-  const [before, cpuBefore] = [await virtualSeconds(page), cpuSeconds([pid])];
+  const before = await virtualSeconds(page);
+  const cpuBefore = cpuSeconds([pid]);
   const gaps = await page.evaluate(async (durationMs) => {
     const frames = [await new Promise(requestAnimationFrame)];
     while (frames.at(-1) - frames[0] < durationMs) frames.push(await new Promise(requestAnimationFrame));
     return frames.slice(1).map((atMs, index) => atMs - frames[index]);
   }, FLUID_MS);
-  const [seconds, cpu] = [(await virtualSeconds(page)) - before, cpuSeconds([pid]) - cpuBefore];
+  const seconds = (await virtualSeconds(page)) - before;
+  const cpu = cpuSeconds([pid]) - cpuBefore;
   await page.close();
   return [
     { what: 'at 60 times real time: speed reached', unit: '×', ours: [(1000 * seconds) / FLUID_MS], goal: '≥ 57' },

@@ -165,7 +165,8 @@ class ScaleRun {
   }
 
   async #close(): Promise<void> {
-    const [{ peak, crashed }, leases] = [this.#daemons, this.#leases];
+    const { peak, crashed } = this.#daemons;
+    const leases = this.#leases;
     const { user, system } = process.cpuUsage();
     this.add('peak RSS of all daemons', peak.rssMb, 'MiB', PEAK_GOAL);
     this.add('  of the control plane', peak.controlPlaneMb, 'MiB');

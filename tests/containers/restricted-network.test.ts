@@ -18,7 +18,8 @@ import { longTimers } from '../harness/long-timers.ts';
 import { succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
 
-const [HOST, MTU] = ['10.251.9.1', '1400'];
+const HOST = '10.251.9.1';
+const MTU = '1400';
 const [proxy, mirror, plain, secure] = [3128, 5000, 5001, 5443].map((port) => `${HOST}:${port}`);
 const folder = testFolder('restricted-network');
 const environment = { DOCKER_CONFIG: join(folder, 'docker') };
@@ -53,7 +54,8 @@ beforeAll(async () => {
   const proxies = { default: { httpProxy: `http://${proxy}`, httpsProxy: `http://${proxy}`, noProxy: HOST } };
   writeFileSync(join(environment.DOCKER_CONFIG, 'config.json'), JSON.stringify({ proxies }));
 
-  const [cert, key] = [`/etc/docker/certs.d/${secure}/ca.crt`, join(folder, 'key')];
+  const cert = `/etc/docker/certs.d/${secure}/ca.crt`;
+  const key = join(folder, 'key');
   const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=ca -addext subjectAltName=IP:${HOST}`;
   await shell(`openssl ${request} -out "$1" -keyout "$2"`, cert, key);
   await standIn(secure, createTlsServer({ cert: readFileSync(cert), key: readFileSync(key) }));

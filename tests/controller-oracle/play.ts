@@ -129,11 +129,15 @@ export class Play {
    */
   async compare(after: string | undefined, until: readonly string[] = []): Promise<Step> {
     const startMs = Date.now();
-    let [changes, changedMs] = [-1, startMs];
+    let changes = -1;
+    let changedMs = startMs;
     for (;;) {
       await sleep(150);
       const count = this.sides.reduce((sum, side) => sum + side.contents(this.name).changes, 0);
-      if (count !== changes) [changes, changedMs] = [count, Date.now()];
+      if (count !== changes) {
+        changes = count;
+        changedMs = Date.now();
+      }
       const quietMs = Date.now() - changedMs;
       const isLate = Date.now() - startMs > DEADLINE_MS;
       if (quietMs < this.#patience.agreedMs && !isLate) continue;

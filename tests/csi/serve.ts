@@ -22,7 +22,8 @@ export async function serve(socketPath: string, services: Readonly<Record<string
     for (const method of service.methodsArray) {
       const answer = answers[method.name];
       if (answer === undefined) continue;
-      const [request, response] = [method.resolvedRequestType as Type, method.resolvedResponseType as Type];
+      const request = method.resolvedRequestType as Type;
+      const response = method.resolvedResponseType as Type;
       const bytes = (type: Type) => (value: object) => Buffer.from(type.encode(type.fromObject(value)).finish());
       const value = (type: Type) => (given: Buffer) => type.toObject(type.decode(given), { defaults: true }) as never;
       definition[method.name] = {

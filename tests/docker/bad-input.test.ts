@@ -178,7 +178,8 @@ describe('bad input', () => {
 
 /** A self-signed certificate that claims to be an administrator. */
 async function selfSigned(): Promise<{ readonly cert: string; readonly key: string }> {
-  const [key, cert] = [join(cluster.home, 'forged.key'), join(cluster.home, 'forged.crt')];
+  const key = join(cluster.home, 'forged.key');
+  const cert = join(cluster.home, 'forged.crt');
   const subject = '/O=system:masters/CN=kubernetes-admin';
   const made = await run('openssl', [
     'req',

@@ -15,10 +15,8 @@ it.runIf(process.getuid?.() === 0).each([
 ])(
   'image store %s',
   async (store, storeFlags) => {
-    const [docker, containerd] = [
-      await unpackedPackage('docker.io', 'testing'),
-      await unpackedPackage('containerd', 'testing'),
-    ];
+    const docker = await unpackedPackage('docker.io', 'testing');
+    const containerd = await unpackedPackage('containerd', 'testing');
     // The namespace reaches no mirror.
     await unpackedPackage('docker-registry', 'bookworm');
     const folder = testFolder(`engine-${store}`);

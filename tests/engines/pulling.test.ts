@@ -126,7 +126,8 @@ it('removes an image with all its names', async () => {
   const image = await registry.push('named');
   await node.runtime.pullImage(image.name, { ...account, serveraddress: registry.host }, AbortSignal.timeout(60_000));
   const id = (await node.runtime.image(image.name))?.id ?? '';
-  const [repo, socket] = [`${registry.host}/alias`, process.env.WHERRY_TEST_CRI_SOCKET];
+  const repo = `${registry.host}/alias`;
+  const socket = process.env.WHERRY_TEST_CRI_SOCKET;
   if (onDocker) await new Docker().getImage(id).tag({ repo, tag: '2' });
   else await succeed('ctr', ['-a', socket, '-n', 'k8s.io', 'images', 'tag', image.name, `${repo}:2`]);
   await expect.poll(async () => (await node.runtime.image(id))?.names, patience).toContain(`${repo}:2`);
@@ -137,7 +138,8 @@ it('removes an image with all its names', async () => {
 // It removes every unused image, so it must not run on an engine that others share.
 it.runIf(!onDocker)('garbage collection keeps only the images of pods and sandboxes', async () => {
   const { runtime } = node;
-  const [kept, unused] = [await registry.push('kept'), await registry.push('unused')];
+  const kept = await registry.push('kept');
+  const unused = await registry.push('unused');
   start('keeper', kept.name, ['right']);
   await runs('keeper');
   await runtime.pullImage(unused.name, { ...account, serveraddress: registry.host }, AbortSignal.timeout(60_000));

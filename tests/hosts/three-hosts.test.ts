@@ -230,7 +230,8 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     });
 
     it('partitions one direction, and drops some packets in the other', async () => {
-      const [here, other] = [cluster.host(1), cluster.host(2)];
+      const here = cluster.host(1);
+      const other = cluster.host(2);
       await begin('cut', 'host', other.place.address, '--one-way');
       expect([await arriving(here, other), await arriving(other, here)]).toEqual([0, PINGS]);
       await begin('drop', other.place.address, 'host', '--one-way', '--percent', '50');
@@ -240,7 +241,8 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     });
 
     it('ends a partition on time even without its keeper process, which cleans up afterwards', async () => {
-      const [here, { ipv6 }] = [cluster.host(1), cluster.host(2).place];
+      const here = cluster.host(1);
+      const { ipv6 } = cluster.host(2).place;
       const ping = () => here.run('busybox', 'ping', '-c1', '-W1', ipv6);
       await begin('cut', 'host', '192.0.2.1');
       const keeper = await eventually('the fault keeper runs', () => here.keeperPid());

@@ -161,7 +161,8 @@ describe.skipIf(programs === undefined)('as Go', () => {
 
   test('a pair is accepted, or refused with the same words', () => {
     const make = () => {
-      const [own, other] = [oddChain(choose, nowMs), oddChain(choose, nowMs)];
+      const own = oddChain(choose, nowMs);
+      const other = oddChain(choose, nowMs);
       const object = createPrivateKey(choose.one([own, own, other]).key);
       const type = choose.one(['pkcs8', { rsa: 'pkcs1', ec: 'sec1' }[object.asymmetricKeyType] ?? 'pkcs8']);
       const [block] = decodePem(object.export({ type, format: 'pem' }));

@@ -95,7 +95,8 @@ describe.skipIf(program === undefined)('as the official programs', () => {
       'metadata.name!=own',
       'metadata.name=own,metadata.name=other',
     ];
-    const [secrets, watched] = [`${core}/secrets`, '/api/v1/watch/namespaces/default'];
+    const secrets = `${core}/secrets`;
+    const watched = '/api/v1/watch/namespaces/default';
     const cases = [
       ...selectors.flatMap((selector) => {
         const query = `timeoutSeconds=1&fieldSelector=${encodeURIComponent(selector)}`;

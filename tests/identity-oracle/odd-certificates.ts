@@ -185,7 +185,8 @@ export function requestOf(subject, signer, names = []) {
 
 /** A request, its key, and its subject in words. */
 export function oddRequest(choose) {
-  const [sets, { key, signer }] = [oddSubject(choose), anyKey(choose, 0)];
+  const sets = oddSubject(choose);
+  const { key, signer } = anyKey(choose, 0);
   const names = choose.chance(0.15) ? choose.some(2, () => choose.one(oddNames)) : [];
   return { about: JSON.stringify(sets), request: requestOf(nameOf(...sets), signer, names), key };
 }
@@ -289,7 +290,8 @@ export function oddChain(choose, nowMs, root = undefined) {
   const chain = root ? [root] : [];
   const length = one(root ? [2, 2, 3, 4] : [1, 2, 2, 3, 3, 4]);
   while (chain.length < length) {
-    const [level, isLeaf] = [chain.length, chain.length === length - 1];
+    const level = chain.length;
+    const isLeaf = chain.length === length - 1;
     const own = isLeaf
       ? { subjectAltName: sequence(dns('localhost'), loopback) }
       : { basicConstraints: sequence(critical) };
@@ -311,7 +313,8 @@ export function oddChain(choose, nowMs, root = undefined) {
       cert: certificateOf({ ...holder, extensions, version, serial, days }, chain.at(-1) ?? holder, nowMs),
     });
   }
-  const [anchor, spelling] = [chance(0.7) ? 0 : one([...chain.keys()]), chance(0.2) ? one([...spellings.keys()]) : 0];
+  const anchor = chance(0.7) ? 0 : one([...chain.keys()]);
+  const spelling = chance(0.2) ? one([...spellings.keys()]) : 0;
   const sent = chain.filter((_, level) => level === length - 1 || chance(level === 0 ? 0.3 : 0.9)).reverse();
   about.push(`trusted: ${anchor}, spelling ${spelling}, ${sent.length} sent`);
   const bundle = spellings[spelling](chain[anchor].cert);

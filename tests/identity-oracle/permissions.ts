@@ -124,7 +124,8 @@ async function nodeAnswers(side, node) {
 /** One line for each identity and object. `+verb` is allowed only by Wherry, `-verb` only by the official server. */
 export function listing(wherry, official) {
   const lines = [...new Set([...wherry.keys(), ...official.keys()])].sort().map((subject) => {
-    const [ours, theirs] = [wherry.get(subject) ?? new Set(), official.get(subject) ?? new Set()];
+    const ours = wherry.get(subject) ?? new Set();
+    const theirs = official.get(subject) ?? new Set();
     const marked = [...ours.union(theirs)]
       .sort()
       .map((verb) => `${ours.has(verb) ? (theirs.has(verb) ? '' : '+') : '-'}${verb}`);

@@ -49,7 +49,8 @@ test('--secrets-encryption keeps old Secrets readable, and a rotation encrypts a
 }, 600_000);
 
 test('without its key a Secret gives an error, and is back when the key is', async () => {
-  const [current, aside] = [join(pki, 'encryption-config.json'), join(pki, 'aside')];
+  const current = join(pki, 'encryption-config.json');
+  const aside = join(pki, 'aside');
   const retired = join(
     pki,
     readdirSync(pki).find((name) => name.startsWith('encryption-config.before-')),

@@ -18,7 +18,8 @@ const ownAddress = Object.values(networkInterfaces())
   .flat()
   .find((one) => one?.family === 'IPv4' && !one.internal)?.address;
 let plane: ControlPlane;
-let [http, https] = [0, 0];
+let http = 0;
+let https = 0;
 const backends: Server[] = [];
 
 beforeAll(async () => {
@@ -27,7 +28,8 @@ beforeAll(async () => {
     ...readAddon(resolve(import.meta.dirname, '../..'), 'ingress').filter(({ kind }) => kind !== 'IngressClass'),
   );
   const [first = 0, second = 0, health] = await freePorts(3);
-  [http, https] = [first, second];
+  http = first;
+  https = second;
   await plane.run('ingress', 'ingress', [
     '--bind-address=127.0.0.1',
     '--publish-status-address=192.0.2.80',

@@ -13,7 +13,11 @@ const STREAM = /^\/api\/v1\/namespaces\/([^/]+)\/pods\/([^/]+)\/(log|exec|attach
 const COLLECTION = /^(\/api\/v1|\/apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+)?(\/[^/]+)/;
 /** A path under which the same API is served. */
 const GATEWAY = /^\/gateway/;
-const [STDIN, STDOUT, STDERR, STATUS, CLOSE] = [0, 1, 2, 3, 255];
+const STDIN = 0;
+const STDOUT = 1;
+const STDERR = 2;
+const STATUS = 3;
+const CLOSE = 255;
 
 export class Front {
   /** The paths, without a namespace, of the collections that were written. */

@@ -52,7 +52,9 @@ export class Oracle {
 
   /** @returns the line's effects, and its standard error, which is not compared */
   async run(program: 'kubectl' | 'wherry', { line, given }: Case) {
-    const [client, front, folder] = [this.#client, this.#front, this.#folder];
+    const client = this.#client;
+    const front = this.#front;
+    const folder = this.#folder;
     rmSync(folder, { recursive: true, force: true });
     cpSync(files, folder, { recursive: true });
     const environment = await this.#environment(program);

@@ -33,7 +33,8 @@ const chosen = all.filter(
 );
 
 function differences(named: NamedCase): readonly string[] {
-  const [official, wherry] = [kept('official', named), kept('wherry', named)];
+  const official = kept('official', named);
+  const wherry = kept('wherry', named);
   if (official === undefined || wherry === undefined) return ['not observed on both nodes'];
   return problemsOf(named.name, official, wherry);
 }

@@ -97,7 +97,8 @@ test('up repairs every file that can be made anew', async () => {
 test('a damaged backup changes nothing, and one from before a rotation is restored by one command', async () => {
   await cluster.wherryOk(['secrets-encrypt', 'rotate-keys']);
   await cluster.createSecret('second');
-  const [later, damaged] = [`${backup}.later`, `${backup}.damaged`];
+  const later = `${backup}.later`;
+  const damaged = `${backup}.damaged`;
   await cluster.wherryOk(['store', 'snapshot', 'save', later]);
   writeFileSync(damaged, readFileSync(backup).fill(1, 5_000, 5_010));
   await fails(['store', 'snapshot', 'restore', damaged, '--restart'], 'It is damaged');
@@ -110,7 +111,8 @@ test('a damaged backup changes nothing, and one from before a rotation is restor
 
 test('up and doctor report Secrets that cannot be decrypted, and up adds a key that it has kept', async () => {
   copyFileSync(globSync(cluster.path('pki/encryption-config.before-*'))[0], keysFile);
-  const [kept, aside] = [cluster.path('pki/encryption-keys'), join(cluster.home, 'aside')];
+  const kept = cluster.path('pki/encryption-keys');
+  const aside = join(cluster.home, 'aside');
   renameSync(kept, aside);
   expect((await cluster.wherry(['up'])).stderr).toMatch(/Warning: a Secret cannot be decrypted: .*secrets\/default\//);
   expect(await secretsCheck()).toMatchObject({ verdict: 'fail' });
@@ -169,7 +171,8 @@ test.skipIf(!isRoot)('on a full disk the daemons go on, and down and down --dele
 test('a backup outlives its cluster, and gives its key to a new one', async () => {
   await cluster.wherryOk(['down', '--delete']);
   await cluster.wherryOk(['up', ...cluster.upFlags.filter((flag) => !/^--(stores|secrets)/.test(flag))]);
-  const [kept, aside] = [join(cluster.home, '.backup-keys'), join(cluster.home, 'aside')];
+  const kept = join(cluster.home, '.backup-keys');
+  const aside = join(cluster.home, 'aside');
   renameSync(kept, aside);
   const restore = ['store', 'snapshot', 'restore', backup, '--restart'];
   expect((await cluster.wherry(restore)).stderr).toContain('cannot be decrypted without the key key-');

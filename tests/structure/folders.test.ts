@@ -52,7 +52,8 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
     // The files of src/ itself are the entry points, above all folders.
     const rank = (folder) => (folder === '.' ? layers.length : layers.findIndex((layer) => layer.includes(folder)));
     const upwards = imports.filter(({ from, to }) => {
-      const [importer, imported] = [childOf(top, from), childOf(top, to)];
+      const importer = childOf(top, from);
+      const imported = childOf(top, to);
       return importer !== imported && rank(imported) >= rank(importer);
     });
     expect(upwards.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);

@@ -93,7 +93,8 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
     });
     const { daemons } = JSON.parse(await cluster.wherry('status', '-o', 'json'));
     expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
-    const [authority, config] = [cluster.read('pki/ca.crt'), JSON.parse(cluster.read('cluster.json'))];
+    const authority = cluster.read('pki/ca.crt');
+    const config = JSON.parse(cluster.read('cluster.json'));
     expect(config).not.toHaveProperty('formatVersion');
 
     await cluster.wherry(...up);

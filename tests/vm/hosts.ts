@@ -19,7 +19,8 @@ async function prepareHost(machine: Machine): Promise<void> {
 export async function installUnits(cluster: GuestCluster): Promise<void> {
   const { machine } = cluster;
   const { name, address } = machine;
-  const [out, server] = ['--out /etc/wherry', `--server https://${address}:6443`];
+  const out = '--out /etc/wherry';
+  const server = `--server https://${address}:6443`;
   await prepareHost(machine);
   await machine.ok(`wherry pki init ${out} --apiserver-address ${address} --apiserver-address ${name}`);
   for (const daemon of ['scheduler', 'controller-manager', 'dns'])
@@ -40,7 +41,8 @@ export async function systemd(cluster: GuestCluster, report: Report): Promise<vo
   const { machine } = cluster;
   const pods = await cluster.readyPods('echo', 2);
   await report.step('systemd starts a killed kubelet again, which keeps its containers', async () => {
-    const [containers, pid] = [await machine.ok('docker ps -q'), 'systemctl show --value -p MainPID wherry@kubelet'];
+    const containers = await machine.ok('docker ps -q');
+    const pid = 'systemctl show --value -p MainPID wherry@kubelet';
     const before = await machine.ok(pid);
     await machine.ok('systemctl kill -s KILL wherry@kubelet');
     await machine.eventually('the kubelet', () => machine.ok(fetchCommand('http://127.0.0.1:10248/healthz')));

@@ -10,7 +10,8 @@ const CHECKOUT = ['package.json', 'node_modules', 'packages', 'scripts', 'tests'
 
 /** @returns an ext4 image of the checkout; copying it by ssh would take the guest minutes */
 export async function checkoutImage(): Promise<string> {
-  const [tree, image] = [join(vmCache, 'checkout'), join(vmCache, 'checkout.img')];
+  const tree = join(vmCache, 'checkout');
+  const image = join(vmCache, 'checkout.img');
   for (const path of [tree, image]) rmSync(path, { recursive: true, force: true });
   mkdirSync(tree);
   const slow = { timeoutMs: 1_800_000, cwd: repository };

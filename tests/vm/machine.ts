@@ -45,7 +45,8 @@ export class Machine implements AsyncDisposable {
    */
   async start(disk: Disk, linkPort: number, extraImage?: string): Promise<void> {
     mkdirSync(this.folder, { recursive: true });
-    const [overlay, sshPort] = [join(this.folder, 'root.qcow2'), await freePort()];
+    const overlay = join(this.folder, 'root.qcow2');
+    const sshPort = await freePort();
     await succeed('qemu-img', ['create', '-q', '-f', 'qcow2', '-F', 'raw', '-b', disk.image, overlay]);
     this.#configureSsh(disk, sshPort);
     const flags = [

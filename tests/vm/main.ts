@@ -107,7 +107,9 @@ async function findProblem(): Promise<string | undefined> {
 
 async function play(scenario: Scenario, disk: Disk): Promise<void> {
   const { name, user, kubeconfig, hasCheckout, setUp, parts, tearDown } = scenario;
-  const [folder, linkPort, failedBefore] = [join(vmCache, 'runs', name), await freePort(), report.failed.length];
+  const folder = join(vmCache, 'runs', name);
+  const linkPort = await freePort();
+  const failedBefore = report.failed.length;
   const hasFailed = () => report.failed.length > failedBefore;
   rmSync(folder, { recursive: true, force: true });
   await using stack = new AsyncDisposableStack();

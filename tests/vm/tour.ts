@@ -128,7 +128,8 @@ export async function reboot(cluster: GuestCluster, report: Report): Promise<voi
     // The tour has left them, if it ran.
     for (const app of ['echo', 'visits'] as const)
       if ((await cluster.pods(`app=${app}`)).length === 0) await cluster.apply(app, 1);
-    const [pods, visits] = [await cluster.readyPods('echo', 1), await visit(cluster)];
+    const pods = await cluster.readyPods('echo', 1);
+    const visits = await visit(cluster);
     await cluster.machine.reboot();
     await cluster.sh('wherry up');
     await cluster.connect();

@@ -6,8 +6,17 @@ export const HEADER = '// Generated from the official OpenAPI document by `npm r
 
 /** int64 fields that validation or their meaning keeps below 2^53. All others may hold a bigint (`parseJson` of @wherry/formats). */
 const smallIntegers: ReadonlySet<string> = new Set([
-  ...['generation', 'observedGeneration', 'remainingItemCount', 'expirationSeconds', 'PodSpec.activeDeadlineSeconds'],
-  ...['uid', 'gid', 'runAsUser', 'runAsGroup', 'fsGroup', 'NodeSwapStatus.capacity'],
+  'generation',
+  'observedGeneration',
+  'remainingItemCount',
+  'expirationSeconds',
+  'PodSpec.activeDeadlineSeconds',
+  'uid',
+  'gid',
+  'runAsUser',
+  'runAsGroup',
+  'fsGroup',
+  'NodeSwapStatus.capacity',
 ]);
 
 /** File path below `src/generated/` → text. */

@@ -20,5 +20,7 @@ runDaemon({
       throw new Error('Cannot turn --allow-privileged off: refuse such pods with Pod Security admission');
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
-  start: async (values, host) => void (await startApiserver(values, host, nodePlatform(host))),
+  start: async (values, host) => {
+    await startApiserver(values, host, nodePlatform(host));
+  },
 });

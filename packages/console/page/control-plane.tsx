@@ -34,7 +34,8 @@ export function FaultTags({ target }: { target: string }) {
 export function ControlPlane() {
   const { daemons } = usePage().view;
   const ofKinds = (...kinds: readonly string[]) => daemons.filter(({ kind }) => kinds.includes(kind));
-  const [stores, servers] = [ofKinds('store'), ofKinds('apiserver', 'balancer')];
+  const stores = ofKinds('store');
+  const servers = ofKinds('apiserver', 'balancer');
   const clients = daemons.filter((each) => each.node === undefined && ![...stores, ...servers].includes(each));
   const commits = stores.flatMap(({ raft, rate }) => (raft?.role === 'leader' ? (rate ?? []) : []));
   const column = (title: string, members: readonly DaemonView[], name: string, note = '') => (

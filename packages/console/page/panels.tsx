@@ -109,10 +109,8 @@ function Experiments() {
       </Act>
     </details>
   );
-  const [fitting, others] = [
-    data.filter(({ lacks }) => lacks.length === 0),
-    data.filter(({ lacks }) => lacks.length > 0),
-  ];
+  const fitting = data.filter(({ lacks }) => lacks.length === 0);
+  const others = data.filter(({ lacks }) => lacks.length > 0);
   return (
     <>
       {run !== undefined && <Run run={run} />}

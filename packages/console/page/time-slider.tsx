@@ -12,13 +12,15 @@ export function TimeSlider({ wanted, children }: { wanted: Moment; children: Com
   const isLive = (wanted.revision ?? wanted.atMs) === undefined;
   const valueMs = isLive ? nowMs : (wanted.atMs ?? past?.atMs ?? oldestMs);
   const stepMs = nowMs - oldestMs > FINE_MS_MAX ? 1_000 : 100;
-  const [min, max] = [Math.floor(oldestMs / stepMs), Math.ceil(nowMs / stepMs)];
+  const min = Math.floor(oldestMs / stepMs);
+  const max = Math.ceil(nowMs / stepMs);
   const percent = (atMs: number) => (100 * (atMs / stepMs - min)) / Math.max(1, max - min);
   const highest = Math.max(1, ...density);
   const bars = density.map((changes, at) =>
     changes === 0 ? '' : `M${at + 0.5} 1V${0.85 * (1 - (changes / highest) ** 0.5)}`,
   );
-  const [shown, last] = [past?.revision ?? revision, past?.last?.revision];
+  const shown = past?.revision ?? revision;
+  const last = past?.last?.revision;
   const previous = Math.max(oldest, last !== undefined && last < shown ? last : shown - 1);
   const when = past === undefined ? nowMs : past.atMs;
   return (

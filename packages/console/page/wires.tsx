@@ -23,7 +23,9 @@ function wiresOf(view: View): readonly Wire[] {
   const join = (a: DaemonView, b: DaemonView, rate = 0) =>
     add(place(a), place(b), isDown(a) || isDown(b) ? 'down' : rate > 0 && !stale ? 'active' : 'idle');
   const ofKind = (kind: string) => daemons.filter((daemon) => daemon.kind === kind);
-  const [stores, servers, [balancer]] = [ofKind('store'), ofKind('apiserver'), ofKind('balancer')];
+  const stores = ofKind('store');
+  const servers = ofKind('apiserver');
+  const [balancer] = ofKind('balancer');
   const [leader] = stores
     .filter(({ raft }) => raft?.role === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
@@ -62,7 +64,10 @@ type Point = readonly [x: number, y: number];
 
 /** A cubic Bézier curve from one box to another, as its four points. */
 function curve(a: DOMRect, b: DOMRect): readonly Point[] {
-  const [ax, ay, bx, by] = [a.x + a.width / 2, a.y + a.height / 2, b.x + b.width / 2, b.y + b.height / 2];
+  const ax = a.x + a.width / 2;
+  const ay = a.y + a.height / 2;
+  const bx = b.x + b.width / 2;
+  const by = b.y + b.height / 2;
   const bulge = Math.min(44, Math.abs(ay - by) / 4.5);
   const points = (xs: readonly number[], ys: readonly number[]) => xs.map((x, i) => [x, ys[i] ?? 0] as const);
   if (Math.abs(a.x - b.x) < 1 && Math.abs(a.width - b.width) < 1)
@@ -74,8 +79,10 @@ function curve(a: DOMRect, b: DOMRect): readonly Point[] {
 /** The same between two rows of the map. It turns just before the lower box. */
 function drop(a: DOMRect, b: DOMRect): readonly Point[] {
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
-  const [x1, x2] = [upper.x + upper.width / 2, lower.x + lower.width / 2];
-  const [y1, y2] = [upper.bottom, lower.top];
+  const x1 = upper.x + upper.width / 2;
+  const x2 = lower.x + lower.width / 2;
+  const y1 = upper.bottom;
+  const y2 = lower.top;
   const turn = Math.max((y1 + y2) / 2, y2 - 44);
   return [
     [x1, y1],
@@ -91,9 +98,12 @@ function drop(a: DOMRect, b: DOMRect): readonly Point[] {
  */
 export function wireBetween(map: HTMLElement, from: string, to: string): readonly Point[] | undefined {
   const cardOf = (id: string) => map.querySelector(`[data-id="${CSS.escape(id)}"]`)?.closest('.card');
-  const [a, b] = [cardOf(from), cardOf(to)];
+  const a = cardOf(from);
+  const b = cardOf(to);
   if (!a || !b) return undefined;
-  const [origin, start, end] = [map.getBoundingClientRect(), a.getBoundingClientRect(), b.getBoundingClientRect()];
+  const origin = map.getBoundingClientRect();
+  const start = a.getBoundingClientRect();
+  const end = b.getBoundingClientRect();
   const isLevel = a.matches('.daemon') && b.matches('.daemon');
   const points = (isLevel ? curve : drop)(start, end).map(([x, y]): Point => [x - origin.x, y - origin.y]);
   return isLevel || start.y < end.y ? points : points.toReversed();

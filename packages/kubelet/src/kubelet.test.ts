@@ -65,7 +65,8 @@ describe('kubelet', () => {
   });
 
   it('measures the start of a pod once, its syncs, and the calls of the runtime', async () => {
-    const [metrics, runtime] = [createMetrics(), newRuntime()];
+    const metrics = createMetrics();
+    const runtime = newRuntime();
     vi.spyOn(runtime, 'createContainer').mockRejectedValueOnce(new Error('busy'));
     const { api } = await start({ runtime: meteredRuntime(runtime, metrics, hollowClock), adapters: { metrics } });
     putPod(api, { name: 'web' });

@@ -45,7 +45,9 @@ async function start(get: () => Promise<object>) {
     await scope.close();
     await rm(folder, { recursive: true });
   });
-  const [claims, volumes, classes] = [informerOf(), informerOf(), informerOf()];
+  const claims = informerOf();
+  const volumes = informerOf();
+  const classes = informerOf();
   const { promise: written, resolve } = Promise.withResolvers();
   const client = {
     get,

@@ -19,7 +19,8 @@ const spec = {
 
 test('another library reads a certificate as its spec says, and encodes the same extensions', async () => {
   const { cert } = issue(spec, loadIssuer(authority), nowMs);
-  const [leaf, ca] = [new x509.X509Certificate(cert), new x509.X509Certificate(authority.cert)];
+  const leaf = new x509.X509Certificate(cert);
+  const ca = new x509.X509Certificate(authority.cert);
   expect([leaf.subject, leaf.issuer]).toEqual(['O=a+O=b, CN=system:node:jürgen_1', 'CN=kubernetes']);
   expect([leaf.notBefore, leaf.notAfter, ca.notAfter].map((date) => date.toISOString())).toEqual([
     '2045-03-04T05:01:07.000Z',

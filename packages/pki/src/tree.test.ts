@@ -103,7 +103,8 @@ test('an unusable CA is an error and is not replaced', async () => {
 
 test('a CA with only its key gets its certificate again, and what it has signed stays valid', async () => {
   await ensureTree(folder, specs, nowMs);
-  const [before, pub] = [await certificate('ca'), await readFile(join(folder, 'sa.pub'), 'utf8')];
+  const before = await certificate('ca');
+  const pub = await readFile(join(folder, 'sa.pub'), 'utf8');
   await rm(join(folder, 'ca.crt'));
   await writeFile(join(folder, 'sa.pub'), '');
   expect((await ensureTree(folder, specs, nowMs)).map(({ name }) => name).sort()).toEqual(['ca', 'sa']);

@@ -91,7 +91,8 @@ async function readAuthority(
 }
 
 async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): Promise<void> {
-  const [keyPath, pubPath] = [join(folder, 'sa.key'), join(folder, 'sa.pub')];
+  const keyPath = join(folder, 'sa.key');
+  const pubPath = join(folder, 'sa.pub');
   const [key, pub] = await Promise.all([readIfExists(keyPath), readIfExists(pubPath)]);
   if (key === undefined && pub === undefined) {
     const keys = await newSigningKeys();

@@ -19,13 +19,17 @@ const panes = ['Map', 'Panel', 'Terminal'] as const;
 
 const session = new Session();
 void session.followLink();
-addEventListener('hashchange', () => void session.followLink());
+addEventListener('hashchange', () => {
+  void session.followLink();
+});
 
 /** A component whose code is loaded when it is first wanted. */
 function lazy<Props extends object>(load: () => Promise<{ default: ComponentType<Props> }>) {
   return function Lazy({ isWanted, ...props }: Props & { isWanted: boolean }) {
     const [loaded, setLoaded] = useState<{ default: ComponentType<Props> }>();
-    useEffect(() => void (isWanted && load().then(setLoaded, session.complain)), [isWanted]);
+    useEffect(() => {
+      if (isWanted) void load().then(setLoaded, session.complain);
+    }, [isWanted]);
     return loaded === undefined ? <p class="soft">Loading…</p> : <loaded.default {...(props as unknown as Props)} />;
   };
 }
@@ -53,7 +57,9 @@ function TimeNotice() {
 function Deselect({ on }: { on: unknown }) {
   const { select } = usePage();
   const first = useRef(on);
-  useEffect(() => void (on !== first.current && select('')), [on]);
+  useEffect(() => {
+    if (on !== first.current) select('');
+  }, [on]);
   return null;
 }
 
@@ -92,7 +98,9 @@ function App() {
     return () => clearTimeout(timer);
   }, [toast]);
 
-  useEffect(() => void (generation > 1 && setTab(({ name }) => ({ name }))), [generation]);
+  useEffect(() => {
+    if (generation > 1) setTab(({ name }) => ({ name }));
+  }, [generation]);
 
   const showTab = (name: string) => setTab({ name });
   useEditing(status?.editing !== undefined && status.phase === 'ready', tab.name, showTab, setPane);
@@ -115,12 +123,18 @@ function App() {
     () => ({ session, showTab, file, edit, addFiles, enter: (line) => type(`${line}\r`), message, openMessage }),
     [file, message],
   );
-  const openReport = () => void session.call('report').then(setReport, complain);
+  const openReport = () => {
+    void session.call('report').then(setReport, complain);
+  };
   const controls = useMemo<Omit<Playground, 'status'>>(
     () => ({
       open: (scene) => session.open(scene),
-      act: async (action) => void (await session.act(action).catch(complain)),
-      setSpeed: (speed) => void session.call('setSpeed', speed).catch(complain),
+      act: async (action) => {
+        await session.act(action).catch(complain);
+      },
+      setSpeed: (speed) => {
+        void session.call('setSpeed', speed).catch(complain);
+      },
       type,
       showPane: setPane,
       openReport,

@@ -195,7 +195,9 @@ export class Session {
     const started = next.call('start', recording, speed).then(
       () => {
         this.#current?.close();
-        [this.#current, this.#starting, this.replayUntilUs] = [next, undefined, recording.untilUs];
+        this.#current = next;
+        this.#starting = undefined;
+        this.replayUntilUs = recording.untilUs;
         this.generation++;
         this.#hasFailed = false;
         this.#mark = Math.random();

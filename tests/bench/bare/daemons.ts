@@ -188,7 +188,9 @@ function scheduler(): Promise<Put> {
 }
 
 async function allNodes(): Promise<void> {
-  let [running, renewals, renewalMsMax] = [0, 0, 0];
+  let running = 0;
+  let renewals = 0;
+  let renewalMsMax = 0;
   const put = await connect(async (pod, put) => {
     if (pod.status?.phase === 'Running') {
       if (++running === pods) report({ renewalMsMax });

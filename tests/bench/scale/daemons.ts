@@ -36,7 +36,8 @@ export class Daemons {
   }
 
   sample(): Sample {
-    let [rssMb, controlPlaneMb] = [0, 0];
+    let rssMb = 0;
+    let controlPlaneMb = 0;
     for (const record of this.#running) {
       const { name } = record.spec;
       const usage = usageOf(record.process.pid);

@@ -92,7 +92,8 @@ async function ownPair(members: Members): Promise<Pair> {
 async function grpcPair(members: Members): Promise<Pair> {
   const url = `https://127.0.0.1:${(await members.leader()).client}`;
   const tls = await tlsOf(members);
-  const [writer, reader] = [new GrpcChannel(url, { tls }), new GrpcChannel(url, { tls })];
+  const writer = new GrpcChannel(url, { tls });
+  const reader = new GrpcChannel(url, { tls });
   const startRevision = 1 + (await members.revision());
   return {
     put: () => writer.unary('KV/Put', putRequest, { key: KEY, value: VALUE }, nothing),

@@ -11,7 +11,8 @@ export function checkBudgets({ truth, steadyMs }: Scene): Check {
   return ({ kind, now, before }) => {
     if (kind !== 'Pod' || before === undefined || before.metadata?.labels?.['app'] !== GUARDED) return;
     const isEnding = (pod: Pod | undefined) => pod?.metadata?.deletionTimestamp !== undefined;
-    const [is, was] = [now as Pod | undefined, before as Pod];
+    const is = now as Pod | undefined;
+    const was = before as Pod;
     if (isEnding(was) || !isPodReady(was) || (is !== undefined && isPodReady(is) && !isEnding(is))) return;
     const why = getCondition(is?.status?.conditions, 'DisruptionTarget')?.reason;
     if (why !== 'EvictionByEvictionAPI') disturbedMs = steadyMs();

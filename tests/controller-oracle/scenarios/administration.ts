@@ -171,7 +171,8 @@ export const administration: Record<string, Scenario> = {
   'node-silent': {
     alone: true,
     async play(p) {
-      const [silent, other] = [`${p.name}.silent`, `${p.name}.other`];
+      const silent = `${p.name}.silent`;
+      const other = `${p.name}.other`;
       await p.create(node(silent), node(other));
       await p.settle();
       await p.create(pod('stranded', 'a', { nodeName: silent }));

@@ -190,7 +190,8 @@ export const policies: Record<string, Scenario> = {
   'node-taints': {
     alone: true,
     async play(p) {
-      const [nodeName, other] = [`${p.name}.a`, `${p.name}.b`];
+      const nodeName = `${p.name}.a`;
+      const other = `${p.name}.b`;
       const tolerating = (name: string, more: object) =>
         pod(
           name,

@@ -111,7 +111,8 @@ export const scheduling: Record<string, Scenario> = {
   'scheduler-preemption': {
     alone: true,
     async play(p) {
-      const [a, b] = [`${p.name}.a`, `${p.name}.b`];
+      const a = `${p.name}.a`;
+      const b = `${p.name}.b`;
       const ranked = (name: string, rank: string, cpu: string, spec = {}) =>
         pod(name, name, { priorityClassName: `${p.name}.${rank}`, ...requesting({ cpu }), ...spec }, slowStop);
       const priority = (name: string, value: number, more = {}) =>
@@ -170,7 +171,8 @@ export const scheduling: Record<string, Scenario> = {
   'scheduler-empty-budget': {
     alone: true,
     async play(p) {
-      const [a, b] = [`${p.name}.a`, `${p.name}.b`];
+      const a = `${p.name}.a`;
+      const b = `${p.name}.b`;
       const ranks = [1, 2, 3].map((value) => object('PriorityClass', `${p.name}.${value}`, { value }));
       const ranked = (name: string, rank: number, spec = {}, metadata = {}) =>
         pod(name, name, { priorityClassName: `${p.name}.${rank}`, ...requesting({ cpu: '4' }), ...spec }, metadata);

@@ -101,7 +101,8 @@ export const volumes: Record<string, Scenario> = {
   'volume-attachment': {
     alone: true,
     async play(p) {
-      const [a, b] = [`${p.name}.a`, `${p.name}.b`];
+      const a = `${p.name}.a`;
+      const b = `${p.name}.b`;
       const annotations = { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' };
       for (const name of [a, b]) {
         await p.create(node(name));

@@ -173,6 +173,7 @@ function containerProblems(pods: readonly Pod[], containers: readonly Docker.Con
 }
 
 function sameMembers(one: readonly string[], other: readonly string[]): boolean {
-  const [first, second] = [[...one].sort(), [...other].sort()];
+  const first = [...one].sort();
+  const second = [...other].sort();
   return first.length === second.length && first.every((member, index) => member === second[index]);
 }

@@ -4,7 +4,9 @@
 import { execFile } from 'node:child_process';
 import { request } from 'node:http';
 
-const [url, everyMs, anchorPid] = [process.argv[2], Number(process.argv[3]), process.argv[4]];
+const url = process.argv[2];
+const everyMs = Number(process.argv[3]);
+const anchorPid = process.argv[4];
 /** Longer than two SYN retransmissions (after 1 s and 3 s). */
 const ANSWER_MS_MAX = 5_000;
 const SLOW_MS = 900;

@@ -131,7 +131,8 @@ export class Faults {
   }
 
   #cut(bothWays: boolean): void {
-    const [one, other] = [this.#pick(), this.#pick()];
+    const one = this.#pick();
+    const other = this.#pick();
     if (one === other) return;
     this.#parts.network.cut(one.id, other.id);
     if (bothWays) this.#parts.network.cut(other.id, one.id);

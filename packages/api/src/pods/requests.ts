@@ -106,7 +106,8 @@ function podTotal<A>(
 
 function merge<A>(total: Amounts<A>, more: Readonly<Amounts<A>>, combine: (left: A, right: A) => A): void {
   for (const name in more) {
-    const [known, amount] = [ownValue(total, name), more[name]];
+    const known = ownValue(total, name);
+    const amount = more[name];
     if (amount !== undefined) setOwn(total, name, known === undefined ? amount : combine(known, amount));
   }
 }

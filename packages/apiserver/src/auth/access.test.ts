@@ -44,7 +44,8 @@ describe('authentication', () => {
 
 describe('a permission for one Secret', () => {
   const user = { name: 'bob', groups: [] };
-  const [secrets, watched] = ['/api/v1/namespaces/default/secrets', '/api/v1/watch/namespaces/default'];
+  const secrets = '/api/v1/namespaces/default/secrets';
+  const watched = '/api/v1/watch/namespaces/default';
   beforeAll(async () => {
     const rules = [
       { verbs: ['*'], apiGroups: [''], resources: ['secrets'], resourceNames: ['own'] },

@@ -46,7 +46,9 @@ export class SecretTokens {
       const value = claims[`${CLAIM}${name}`];
       return typeof value === 'string' ? value : '';
     };
-    const [namespace, name, uid] = [claim('namespace'), claim('service-account.name'), claim('service-account.uid')];
+    const namespace = claim('namespace');
+    const name = claim('service-account.name');
+    const uid = claim('service-account.uid');
     const required = {
       sub: claims.sub,
       namespace,

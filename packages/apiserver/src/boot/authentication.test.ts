@@ -32,7 +32,8 @@ function provider(kid) {
     },
   };
 }
-const [first, second] = [provider('first'), provider('second')];
+const first = provider('first');
+const second = provider('second');
 beforeEach(() => {
   serve = first.serve;
 });
@@ -113,7 +114,8 @@ describe('--oidc-*', () => {
     serve = (_request, response) => response.writeHead(503).end();
     await using api = await site.apiserver([...oidc, '--oidc-username-claim=email']);
     const claims = { email: 'jane@a.example' };
-    const [old, rotated] = [await first.issue(claims), await second.issue(claims)];
+    const old = await first.issue(claims);
+    const rotated = await second.issue(claims);
     expect((await review(api, old)).error).toContain('oidc: authenticator not initialized');
     serve = first.serve;
     expect((await review(api, old)).user.username).toBe('jane@a.example');

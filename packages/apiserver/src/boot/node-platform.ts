@@ -13,7 +13,9 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
   return {
     name: platformName(),
     nodeVersion: process.version,
-    defer: (fn) => void setImmediate(fn),
+    defer: (fn) => {
+      setImmediate(fn);
+    },
     checkSignature,
     loaded: (module) => module,
     compression: zstd,

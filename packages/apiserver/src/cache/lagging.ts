@@ -29,7 +29,10 @@ async function* readAhead<T>(source: AsyncIterable<T>, clock: Clock): AsyncItera
   let failure: { readonly error: unknown } | undefined;
   /** Wakes the side that waits: the reader when nothing is held, the source when too much is. */
   let wake = (): void => undefined;
-  const woken = () => new Promise<void>((resolve) => (wake = resolve));
+  const woken = () =>
+    new Promise<void>((resolve) => {
+      wake = resolve;
+    });
   const read = async (): Promise<void> => {
     try {
       for await (const item of source) {

@@ -33,7 +33,8 @@ export function decode<const S extends Shape>(value: unknown, shape: S, unknownF
     if (!isObject(given)) throw wrong('an object');
     const fields = new Map<string, Shape>(Object.entries(expected));
     const entries = Object.entries(given).flatMap(([name, item]) => {
-      const [field, at] = [fields.get(name) ?? fields.get('*'), path === '' ? name : `${path}.${name}`];
+      const field = fields.get(name) ?? fields.get('*');
+      const at = path === '' ? name : `${path}.${name}`;
       if (field === undefined && unknownFields === 'refuse')
         throw new Error(`strict decoding error: unknown field ${quote(at)}`);
       return field === undefined || item === null ? [] : [[name, walk(item, field, at)]];

@@ -13,7 +13,8 @@ test('the API servers’ EndpointSlice has the IP family of their addresses, als
     const { addressType, endpoints } = (await api.request('GET', target)).json as unknown as EndpointSlice;
     return [addressType, ...endpoints.flatMap(({ addresses }) => addresses)];
   };
-  const [first, second] = [own('192.0.2.1'), own('2001:db8::1')];
+  const first = own('192.0.2.1');
+  const second = own('2001:db8::1');
   await first.publish();
   expect(await told()).toEqual(['IPv4', '192.0.2.1']);
   await second.publish();

@@ -98,7 +98,9 @@ function nameProblem(name: string): string | undefined {
 
 function readProvider(all: Decoded<typeof providerShape>, path: string, errors: FieldError[]): Provider | undefined {
   const [name, another] = Object.keys(all) as (keyof typeof providerShape)[];
-  const refuse = (problem: string): undefined => void errors.push(invalidValue(path, Object.keys(all), problem));
+  const refuse = (problem: string): undefined => {
+    errors.push(invalidValue(path, Object.keys(all), problem));
+  };
   if (name === undefined)
     return refuse('provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity');
   if (another !== undefined)

@@ -61,7 +61,8 @@ it('commits a write whose response it loses, and does not count one that fails',
 });
 
 it('cuts a client off after its nth write, also when it writes concurrently', async () => {
-  const [own, other] = [await watchFromNow(operator), await watchFromNow({})];
+  const own = await watchFromNow(operator);
+  const other = await watchFromNow({});
   const id = add({ effect: 'cut-off', writes: 1 });
   expect(await statuses(create(operator, 'Invalid'))).toEqual([422]);
   expect(await statuses(create(operator, 'last'), create(operator), create(operator))).toEqual([201, 503, 503]);
@@ -73,7 +74,8 @@ it('cuts a client off after its nth write, also when it writes concurrently', as
 });
 
 it('stalls an open watch of one resource, and delivers its events when the fault ends', async () => {
-  const [stalled, spared] = [await watchFromNow(operator), await watchFromNow(operator, secrets)];
+  const stalled = await watchFromNow(operator);
+  const spared = await watchFromNow(operator, secrets);
   const id = add({ effect: 'stall-watch', resource: 'configmaps' });
   await create({}, 'held');
   await create({}, 'later', secrets);
@@ -85,7 +87,8 @@ it('stalls an open watch of one resource, and delivers its events when the fault
 
 it('ends a stalled watch with 410 in the place of its events, if asked', async () => {
   const id = add({ effect: 'stall-watch', expire: true });
-  const [stalled, other] = [await watchFromNow(operator), await watchFromNow({})];
+  const stalled = await watchFromNow(operator);
+  const other = await watchFromNow({});
   await create({});
   await other.next();
   registry.clear(id);

@@ -39,8 +39,18 @@ export class MaxInFlight implements RequestLimiter {
   readonly #limits: InflightLimits;
   readonly #inFlight = { readOnly: 0, mutating: 0 };
   readonly #permits = {
-    readOnly: { ...unlimited, leave: () => void this.#inFlight.readOnly-- },
-    mutating: { ...unlimited, leave: () => void this.#inFlight.mutating-- },
+    readOnly: {
+      ...unlimited,
+      leave: () => {
+        this.#inFlight.readOnly -= 1;
+      },
+    },
+    mutating: {
+      ...unlimited,
+      leave: () => {
+        this.#inFlight.mutating -= 1;
+      },
+    },
   };
 
   constructor(limits: InflightLimits) {

@@ -92,7 +92,8 @@ export class AuditWebhook implements AuditSink {
   async #throttle(): Promise<void> {
     const { throttle, clock } = this.#options;
     if (throttle === undefined || this.#closing.signal.aborted) return;
-    const [nowMs, intervalMs] = [clock.monotonicMs(), 1000 / throttle.perSecond];
+    const nowMs = clock.monotonicMs();
+    const intervalMs = 1000 / throttle.perSecond;
     this.#restedAtMs = Math.max(this.#restedAtMs, nowMs) + intervalMs;
     const waitMs = this.#restedAtMs - throttle.burst * intervalMs - nowMs;
     if (waitMs > 0) await clock.sleep(waitMs);
@@ -109,7 +110,8 @@ export class AuditWebhook implements AuditSink {
     for (const text of batch) this.#characters -= text.length;
     if (this.#buffer.length === 0) {
       this.#timer?.cancel();
-      [this.#timer, this.#isDue] = [undefined, false];
+      this.#timer = undefined;
+      this.#isDue = false;
     }
     return batch;
   }

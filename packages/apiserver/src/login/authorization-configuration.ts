@@ -94,7 +94,8 @@ export function readAuthorizationConfiguration(document: unknown): readonly Auth
 function readWebhook(webhook: Decoded<typeof webhookShape>, path: string, errors: FieldError[]): WebhookSettings {
   const { subjectAccessReviewVersion: version = '', connectionInfo = {}, matchConditions = [] } = webhook;
   const duration = (field: 'timeout' | 'authorizedTTL' | 'unauthorizedTTL', defaultMs: number): number => {
-    const [text = '0', at] = [webhook[field], `${path}.${field}`];
+    const text = webhook[field] ?? '0';
+    const at = `${path}.${field}`;
     const ms = parseDuration(text);
     if (ms === undefined) errors.push(invalidValue(at, text, 'must be a duration such as 10s'));
     else if (ms === 0 && defaultMs === 0) errors.push(required(at));
@@ -103,7 +104,8 @@ function readWebhook(webhook: Decoded<typeof webhookShape>, path: string, errors
     return ms || defaultMs;
   };
   const timeoutMs = duration('timeout', 0);
-  const [authorizedMs, unauthorizedMs] = [duration('authorizedTTL', 300_000), duration('unauthorizedTTL', 30_000)];
+  const authorizedMs = duration('authorizedTTL', 300_000);
+  const unauthorizedMs = duration('unauthorizedTTL', 30_000);
   checkChoice(version, ['v1', 'v1beta1'], `${path}.subjectAccessReviewVersion`, errors);
   const matchVersion = webhook.matchConditionSubjectAccessReviewVersion;
   const matchPath = `${path}.matchConditionSubjectAccessReviewVersion`;
@@ -112,7 +114,8 @@ function readWebhook(webhook: Decoded<typeof webhookShape>, path: string, errors
   checkChoice(webhook.failurePolicy, ['NoOpinion', 'Deny'], `${path}.failurePolicy`, errors);
   // As upstream's kube-apiserver, which does not accept InClusterConfig either.
   checkChoice(connectionInfo.type, ['KubeConfigFile'], `${path}.connectionInfo.type`, errors);
-  const [kubeconfig = '', filePath] = [connectionInfo.kubeConfigFile, `${path}.connectionInfo.kubeConfigFile`];
+  const kubeconfig = connectionInfo.kubeConfigFile ?? '';
+  const filePath = `${path}.connectionInfo.kubeConfigFile`;
   if (kubeconfig === '') errors.push(required(filePath));
   else if (!isAbsolute(kubeconfig)) errors.push(invalidValue(filePath, kubeconfig, 'must be an absolute path'));
   const sources = matchConditions.map(({ expression }) => expression);

@@ -57,7 +57,8 @@ function textOf(mapping: Mapping | undefined, claims: Claims, what: 'username' |
 function groupsOf(mapping: Mapping | undefined, claims: Claims): readonly string[] {
   if (mapping === undefined) return [];
   if (!('claim' in mapping)) return listOf(mapping, claims, 'group');
-  const [value, distributed] = [ownValue(claims, mapping.claim), claims['_claim_names']];
+  const value = ownValue(claims, mapping.claim);
+  const distributed = claims['_claim_names'];
   if (value === undefined && isObject(distributed) && Object.hasOwn(distributed, mapping.claim))
     throw new Error('oidc: could not expand distributed claims: Wherry does not fetch them');
   const names = [value ?? []].flat();

@@ -97,7 +97,8 @@ describe('sets', () => {
   it('behave as sets of paths', () => {
     fc.assert(
       fc.property(set, set, (left, right) => {
-        const [mine, theirs] = [paths(left), paths(right)];
+        const mine = paths(left);
+        const theirs = paths(right);
         expect(paths(union(left, right))).toEqual([...new Set([...mine, ...theirs])].sort());
         expect(paths(intersection(left, right))).toEqual(mine.filter((path) => theirs.includes(path)));
         expect(paths(difference(left, right))).toEqual(mine.filter((path) => !theirs.includes(path)));

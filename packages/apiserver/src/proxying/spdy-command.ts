@@ -92,7 +92,8 @@ async function forwardInput(messages: Duplex, kubelet: Duplex, names: readonly S
     await write(messages, Buffer.of(channels[names.includes('stdout') ? 'stdout' : 'error']));
     for await (const data of messages as AsyncIterable<Buffer | string>) {
       const message = typeof data === 'string' ? Buffer.from(data) : data;
-      const [channel, payload] = [message[0], message.subarray(1)];
+      const channel = message[0];
+      const payload = message.subarray(1);
       if (channel === channels.stdin) await send('stdin', payload);
       else if (channel === channels.resize) await send('resize', Buffer.concat([payload, Buffer.from('\n')]));
       else if (channel === CLOSE_CHANNEL && payload[0] === channels.stdin) await send('stdin', Buffer.alloc(0), true);

@@ -62,7 +62,8 @@ const spdyOnly =
  * streams.
  */
 async function cat(socket: Duplex): Promise<void> {
-  const [frames, headers] = [new FrameReader(), new HeaderReader()];
+  const frames = new FrameReader();
+  const headers = new HeaderReader();
   const ids = new Map<string, number>();
   const send = (name: string, bytes: Buffer) =>
     socket.write(Buffer.concat([dataHead(ids.get(name) ?? 0, bytes.length, false), bytes]));

@@ -149,7 +149,7 @@ function secureServer(options: ServerOptions): Http2SecureServer {
     maxSendHeaderBlockLength: 2 * HEADER_BYTES_MAX,
     streamResetBurst: RESETS_AT_ONCE_MAX,
     streamResetRate: RESETS_PER_SECOND_MAX,
-    // A proxied response may repeat any header.
+    // A proxied response may repeat any header. The types of Node.js lack this option, hence the spread.
     ...{ strictSingleValueFields: false },
   });
 }

@@ -10,7 +10,8 @@ import { gracefulShutdown } from './shutdown.ts';
 
 async function start(clock = stallFreeClock) {
   const logger = { ...silentLogger, warn: vi.fn() };
-  const [received, answer] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const received = Promise.withResolvers<void>();
+  const answer = Promise.withResolvers<void>();
   const { server, tls } = await startTlsServer({
     async handle() {
       received.resolve();

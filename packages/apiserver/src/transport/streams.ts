@@ -86,7 +86,15 @@ export class ResponseSender {
     output.on('close', () => this.#streams.delete(output));
     const write = this.#budget.writerOf(output);
     response.run(
-      { write, end: () => void output.end(), onDrain: (listener) => void output.on('drain', listener) },
+      {
+        write,
+        end: () => {
+          output.end();
+        },
+        onDrain: (listener) => {
+          output.on('drain', listener);
+        },
+      },
       closed,
     );
   }

@@ -11,8 +11,18 @@ export interface Clause {
 const CLAUSES: Readonly<Record<string, { readonly accepts: readonly string[]; readonly message: string }>> = {
   s: {
     accepts: [
-      ...['string', 'bool', 'bytes', 'int', 'uint', 'double', 'map', 'list', 'type', 'null_type'],
-      ...['google.protobuf.Duration', 'google.protobuf.Timestamp'],
+      'string',
+      'bool',
+      'bytes',
+      'int',
+      'uint',
+      'double',
+      'map',
+      'list',
+      'type',
+      'null_type',
+      'google.protobuf.Duration',
+      'google.protobuf.Timestamp',
     ],
     message:
       'string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps',

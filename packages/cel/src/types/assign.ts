@@ -12,7 +12,9 @@ export function assign(bindings: Map<string, Type>, to: readonly Type[], from: r
   const added = new Map<string, Type>();
   const attempt: Attempt = {
     get: (name) => added.get(name) ?? bindings.get(name),
-    set: (name, type) => void added.set(name, type),
+    set: (name, type) => {
+      added.set(name, type);
+    },
   };
   if (!to.every((type, at) => isAssignable(attempt, type, from[at] as Type))) return false;
   for (const [name, type] of added) bindings.set(name, type);

@@ -57,14 +57,16 @@ it('leaves existing objects alone, except for cluster-info', async () => {
 });
 
 it('creates the same objects in a new cluster, and can be repeated there', async () => {
-  const [known, fresh] = [fakeApi(), fakeApi()];
+  const known = fakeApi();
+  const fresh = fakeApi();
   await ensureAddons(context, known.client, info);
   for (const _ of [1, 2]) await ensureAddons({ ...context, isNewCluster: true }, fresh.client, info);
   expect(fresh.writes.sort()).toEqual(known.writes.sort());
 });
 
 it('removes a disabled add-on once, and no object that the user has applied or creates later', async () => {
-  const [changed, fresh] = [fakeApi(), fakeApi()];
+  const changed = fakeApi();
+  const fresh = fakeApi();
   await ensureAddons(context, changed.client, info);
   const own = { metadata: { name: 'standard', managedFields: [{ operation: 'Apply' }] } };
   for (const { client, objects } of [changed, fresh]) {

@@ -26,8 +26,9 @@ import { envtestCommand, superviseCommand, withClusterCommand } from './with-clu
 /** Puts the commands that follow under this heading in `wherry --help`. */
 const heading =
   (text: string): CommandDefinition =>
-  (parent) =>
-    void parent.commandsGroup(text);
+  (parent) => {
+    parent.commandsGroup(text);
+  };
 
 /** All commands, in the order of `wherry --help`. A new command is registered only here. */
 export const commands: readonly CommandDefinition[] = [

@@ -59,7 +59,9 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
     podTraffic: podTraffic(client, context.clock),
     async daemonLog(daemon) {
       const chunks: Buffer[] = [];
-      const write = async (bytes: string | Uint8Array) => void chunks.push(Buffer.from(bytes));
+      const write = async (bytes: string | Uint8Array) => {
+        chunks.push(Buffer.from(bytes));
+      };
       const captured = { ...context, terminal: { ...context.terminal, write } };
       await showLog(captured, name, requireDaemon(daemon).record.spec.name, { follow: false, tail: LOG_LINES });
       return Buffer.concat(chunks).toString();

@@ -34,7 +34,8 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
   const probe = async (daemon: ObservedDaemon): Promise<Probed> => {
     const { state, record } = daemon;
     const { name, kind, node } = record.spec;
-    const [last, atMs] = [probed.get(name), clock.monotonicMs()];
+    const last = probed.get(name);
+    const atMs = clock.monotonicMs();
     if (kind !== 'store' && state !== 'gone' && last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS)
       return last;
     const [[status], { raft, requests, metrics }] = await Promise.all([

@@ -138,7 +138,9 @@ export class ClusterContainer {
     const output: Buffer[] = [];
     let errorLine = '';
     const code = await execIn(this.#context, this.handle, ['sh', '-ec', script, 'sh', ...args], {
-      onOutput: (bytes) => void output.push(bytes),
+      onOutput: (bytes) => {
+        output.push(bytes);
+      },
       onError: (text) => {
         errorLine = text;
       },
@@ -196,6 +198,7 @@ export class ClusterContainer {
           UsernsMode: 'host',
           // Podman's default of 2,048 threads would be shared by the whole cluster.
           PidsLimit: -1,
+          // The types of dockerode lack this option, hence the spread.
           ...{ CgroupnsMode: 'private' },
           NetworkMode: prefix,
           PortBindings: byPort((port) => [{ HostIp: LOOPBACK, HostPort: String(port) }]),

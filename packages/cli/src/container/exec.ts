@@ -33,7 +33,9 @@ export async function execIn(
 ): Promise<number> {
   signal?.throwIfAborted();
   const { exec, socket } = await startExec(container, command, environment);
-  const endInput = (): void => void socket.end();
+  const endInput = (): void => {
+    socket.end();
+  };
   if (signal?.aborted) endInput();
   signal?.addEventListener('abort', endInput, { once: true });
   const receive = async (): Promise<void> => {

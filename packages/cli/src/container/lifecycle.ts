@@ -85,7 +85,9 @@ export async function upInContainer(
       publish: [...wanted.published.map(({ port, target }) => `${port}:${target}`), ...(flags.publish ?? [])],
     };
     const output: Buffer[] = [];
-    const code = await container.wherry(['container', 'up', JSON.stringify(inner)], (bytes) => void output.push(bytes));
+    const code = await container.wherry(['container', 'up', JSON.stringify(inner)], (bytes) => {
+      output.push(bytes);
+    });
     if (code !== 0) throw new Exit(code);
     await connectHost(context, container, before);
     return JSON.parse(Buffer.concat(output).toString());
@@ -155,7 +157,8 @@ async function newRecord(
 ): Promise<ContainerRecord> {
   const engine = { host, ...withoutUndefined({ context, tls }) };
   const docker = connectEngine(engine);
-  const [plain, prefix] = [`wherry-${layout.name}`, resourcePrefix(layout)];
+  const plain = `wherry-${layout.name}`;
+  const prefix = resourcePrefix(layout);
   const [sameName, own] = await Promise.all(
     [plain, prefix].map((name) => unlessMissing(docker.getContainer(name).inspect())),
   );

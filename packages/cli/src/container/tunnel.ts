@@ -45,7 +45,9 @@ export async function openTunnel(
     }
   };
   const servers = ports.map((port) => {
-    const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => void relay(client, port));
+    const server = createServer({ allowHalfOpen: true, noDelay: true }, (client) => {
+      void relay(client, port);
+    });
     server.maxConnections = CONNECTIONS_MAX;
     return server.listen(port, LOOPBACK);
   });

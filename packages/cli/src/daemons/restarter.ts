@@ -40,8 +40,15 @@ const memoryScript = [
 ].join('; ');
 
 const shellCommand = (context: Context, layout: ClusterLayout, daemon: string, text: string): readonly string[] => [
-  ...['sh', '-c', text, NAME],
-  ...[context.node, commandLineFile(context.root), context.home, layout.name, daemon],
+  'sh',
+  '-c',
+  text,
+  NAME,
+  context.node,
+  commandLineFile(context.root),
+  context.home,
+  layout.name,
+  daemon,
 ];
 
 /** The command that runs a daemon's command below its restarter. */

@@ -97,7 +97,9 @@ export function joinStreams(input: AsyncIterator<Buffer>, output: NodeJS.Writabl
         (error: Error) => this.destroy(error),
       );
     },
-    write: (bytes, _, done) => void output.write(bytes, () => done()),
+    write: (bytes, _, done) => {
+      output.write(bytes, () => done());
+    },
     final(done) {
       output.end();
       done();

@@ -66,7 +66,8 @@ export function containerProxies({ environment }: Pick<Context, 'environment'>, 
   const proxies = readJson<{ proxies?: Proxies }>(join(dockerFolder(environment), 'config.json'))?.proxies;
   const configured = proxies?.[host] ?? proxies?.['default'];
   const variables = ['http', 'https', 'no'].flatMap((kind) => {
-    const [lower, upper] = [`${kind}_proxy`, `${kind.toUpperCase()}_PROXY`];
+    const lower = `${kind}_proxy`;
+    const upper = `${kind.toUpperCase()}_PROXY`;
     const value = [environment[upper], environment[lower], configured?.[`${kind}Proxy`]].find(
       (each) => each && (kind === 'no' || !isOnLoopback(each)),
     );

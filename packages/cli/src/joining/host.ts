@@ -16,7 +16,8 @@ export interface Endpoint {
 /** @throws Failure when the text is neither `host:port` nor `[address]:port` */
 export function parseEndpoint(text: string): Endpoint {
   const [, bracketed, plain, portText = ''] = /^(?:\[([^\]]+)\]|([^:/]+)):(\d{1,5})$/.exec(text) ?? [];
-  const [host, port] = [bracketed ?? plain, Number(portText)];
+  const host = bracketed ?? plain;
+  const port = Number(portText);
   if (host === undefined || port < 1 || port > 65_535)
     throw new Failure(`Cannot join "${text}": give the API server as HOST:PORT, for example 192.0.2.11:6443`);
   return { host, port };

@@ -161,7 +161,8 @@ test('a partition is injected into both ends at the same time, and removed from 
     });
     return call;
   };
-  const [inject, withdraw] = [rendezvous(), rendezvous()];
+  const inject = rendezvous();
+  const withdraw = rendezvous();
   const plan = async ({ targets }) => targets.map((member) => ({ act: 'inject', member, fault: { kind: 'link' } }));
   site = { ...site, parts: { ...site.parts, inject, withdraw }, plan };
   await endFault(context, site, (await begin('a', 'b')).id);

@@ -37,7 +37,9 @@ function clusterHandle(
     kubeconfig,
     stop,
     wherry,
-    advance: async (duration) => void (await advance(duration)),
+    advance: async (duration) => {
+      await advance(duration);
+    },
     now: async () => (isVirtual ? new Date(Number(await advance(0))) : new Date()),
     async apply(manifests) {
       await supervisor.ask({ kind: 'apply', manifests: manifestSources(manifests, process.cwd()) });

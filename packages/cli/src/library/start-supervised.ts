@@ -38,7 +38,9 @@ export async function startSupervised(
     return stopping;
   };
   // The start then fails, and also reports any error of the removal.
-  const cancel = (): void => void Promise.allSettled([stop()]);
+  const cancel = (): void => {
+    void Promise.allSettled([stop()]);
+  };
   signal?.addEventListener('abort', cancel);
   try {
     const kubeconfig = await supervisor.ask(request);

@@ -43,7 +43,8 @@ export function removeSharedKubeconfig(context: Context, layout: ClusterLayout):
 }
 
 function callingUser({ userId, environment }: Context): CallingUser | undefined {
-  const [uid, gid] = [Number(environment['SUDO_UID']), Number(environment['SUDO_GID'])];
+  const uid = Number(environment['SUDO_UID']);
+  const gid = Number(environment['SUDO_GID']);
   return userId === 0 && uid > 0 && gid >= 0 ? { uid, gid } : undefined;
 }
 

@@ -198,7 +198,9 @@ class Startup {
 
   /** @param isFirst whether the folder has no cluster yet */
   async #record(config: ClusterConfig, recorded: ClusterConfig | undefined, isFirst: boolean): Promise<void> {
-    const [context, layout, progress] = [this.#context, this.#layout, this.#progress];
+    const context = this.#context;
+    const layout = this.#layout;
+    const progress = this.#progress;
     const existing = namesIn(layout.folder);
     // An external etcd keeps what was written to it, and that needs its key.
     const isRemovable = isFirst && !(config.etcd !== undefined && config.secretsEncryption);
@@ -226,7 +228,9 @@ class Startup {
    * is ready and they have their permissions, because an earlier start would only send them into back-off.
    */
   async #start(config: ClusterConfig, isNewCluster: boolean): Promise<readonly DaemonAction[]> {
-    const [context, layout, undo] = [this.#context, this.#layout, this.#undo];
+    const context = this.#context;
+    const layout = this.#layout;
+    const undo = this.#undo;
     const host = await this.#engineHost(config);
     const specs = daemonSpecs(config, layout, readHostInfo(context));
     const stopped = await stopObsoleteDaemons(context, layout, specs);
@@ -271,7 +275,8 @@ class Startup {
     pids: AnchorPids,
   ): Promise<readonly DaemonAction[]> {
     if (config.runtime !== 'containerd') return [];
-    const [context, layout] = [this.#context, this.#layout];
+    const context = this.#context;
+    const layout = this.#layout;
     await writeContainerdFiles(layout, config);
     const own = specs.filter(({ kind }) => kind === 'containerd');
     const actions = await startDaemons(context, layout, own, pids, this.#undo);

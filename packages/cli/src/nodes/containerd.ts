@@ -126,8 +126,11 @@ export async function endContainers(
     await Promise.all(first.map((child) => waitForExit(context, child, graceMs)));
   }
   // In a pod with hostPID, the children of a killed process become the shim's.
-  for (let left = children(), round = 0; left.length > 0 && round < 10; left = children(), round++)
+  for (let round = 0; round < 10; round++) {
+    const left = children();
+    if (left.length === 0) break;
     await Promise.all(left.map((child) => killProcess(context, child)));
+  }
   await Promise.all(identities.map((shim) => killProcess(context, shim)));
   return first.length;
 }

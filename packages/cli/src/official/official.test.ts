@@ -24,7 +24,8 @@ function find(flags, PATH, { recorded, answer, cache = join(root, 'empty') } = {
 }
 
 test('a named folder comes before the recorded program, and that before PATH', async () => {
-  const [onPath, named] = [etcd('3.5.1'), etcd('3.10.0')];
+  const onPath = etcd('3.5.1');
+  const named = etcd('3.10.0');
   const recorded = await find({ official: 'etcd', officialDir: named }, onPath);
   expect(recorded).toEqual({ etcd: { path: join(named, 'etcd'), version: '3.10.0' } });
   expect(await find({}, onPath, { recorded })).toEqual(recorded);

@@ -97,7 +97,9 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
 /** Runs the checks inside the container, and substitutes the host's results for the engine and the ports. */
 async function runChecksInContainer(container: ClusterContainer, engine: string): Promise<readonly Check[]> {
   const output: Buffer[] = [];
-  const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => void output.push(bytes));
+  const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => {
+    output.push(bytes);
+  });
   if (code !== 0 && code !== FAILED) throw new Exit(code);
   const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
   const ports = await checkPorts(hostPorts(container.record), true);

@@ -24,7 +24,8 @@ export function changePublished<T extends PublishedPort>(
   const ports = new Map<number, T | PublishedPort>(recorded.map((entry) => [entry.port, entry]));
   for (const change of changes) {
     const [, first, second = first, removed] = /^(\d{1,5})(?::(\d{1,5})|(-))?$/.exec(change) ?? [];
-    const [port, target] = [Number(first), Number(second)];
+    const port = Number(first);
+    const target = Number(second);
     if (![port, target].every((entry) => entry >= 1 && entry <= 65_535)) {
       throw new Failure(
         `Cannot use --publish ${JSON.stringify(change)}: write a TCP port as 30080 or 8080:30080, or 8080- to remove one`,

@@ -39,7 +39,8 @@ export async function finishDataSwitch(layout: ClusterLayout): Promise<boolean> 
       `Cannot finish an interrupted restore or recovery, as ${file} is damaged: delete it and run that command again. The previous data is in ${layout.data}`,
     );
   for (const rename of change.renames) {
-    const [from, to] = [join(layout.data, rename.from), join(layout.data, rename.to)];
+    const from = join(layout.data, rename.from);
+    const to = join(layout.data, rename.to);
     if (existsSync(from) && !existsSync(to)) await renameDurably(from, to);
   }
   await writeConfig(layout, change.config);

@@ -81,7 +81,8 @@ export function encryptionConfigState({
   encryptionConfig: path,
 }: ClusterLayout): 'missing' | 'damaged' | 'edited' | 'whole' {
   if (!existsSync(path)) return 'missing';
-  const [text, keys] = [readText(path), keysInFile(path)];
+  const text = readText(path);
+  const keys = keysInFile(path);
   if (keys.length > 0 && text === encryptionConfigText(keys)) return 'whole';
   const isJson = text.trimStart().startsWith('{');
   if (!text.includes('EncryptionConfiguration') || (isJson && readJsonFile(path, {}) === 'damaged')) return 'damaged';

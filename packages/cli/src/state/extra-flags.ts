@@ -24,10 +24,8 @@ export function configOverrides(own: readonly string[]): readonly string[] {
 /** Turns `--proxy-mode ipvs` into `--kube-proxy-arg proxy-mode=ipvs`, and likewise the other `Shorthands`. */
 export function expandShorthands({ podNetwork, proxyMode, ipvsScheduler, ...flags }: UpFlags): UpFlags {
   const change = (name: string, value?: string) => (value === undefined ? [] : [`${name}=${value}`]);
-  const [kubelet, proxy] = [
-    change('pod-network', podNetwork),
-    [...change('proxy-mode', proxyMode), ...change('ipvs-scheduler', ipvsScheduler)],
-  ];
+  const kubelet = change('pod-network', podNetwork);
+  const proxy = [...change('proxy-mode', proxyMode), ...change('ipvs-scheduler', ipvsScheduler)];
   return {
     ...flags,
     ...(kubelet.length > 0 && { kubeletArg: [...(flags.kubeletArg ?? []), ...kubelet] }),

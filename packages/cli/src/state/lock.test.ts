@@ -51,7 +51,8 @@ test('without room for the lock, only a command that frees space runs', async ()
 });
 
 test('withLockInTurn runs after the holder has ended', async () => {
-  const [clock, order] = [new VirtualClock(), []];
+  const clock = new VirtualClock();
+  const order = [];
   const terminal = { err: () => order.push('waits') };
   const context = { clock, terminal, environment: {}, pid: process.pid, signal: new AbortController().signal };
   const { second } = await locked(async () => {

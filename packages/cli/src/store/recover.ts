@@ -122,7 +122,8 @@ async function forceNewCluster(
   bumpRevisions: number,
   replace: (draft: string, suffix: string) => Promise<void>,
 ): Promise<void> {
-  const [draft, suffix] = [draftOf(dataDir), `.before-recover-${context.clock.now()}`];
+  const draft = draftOf(dataDir);
+  const suffix = `.before-recover-${context.clock.now()}`;
   const request = { kind: 'recover', dataDir, bumpRevisions, draft };
   const { revision, keys } = await operate<{ revision: number; keys: number }>(context, request);
   await replace(draft, suffix);

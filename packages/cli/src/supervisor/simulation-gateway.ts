@@ -51,7 +51,9 @@ async function forward(
   const caller =
     certificate.kind === 'trusted' ? { name: certificate.commonName, groups: certificate.organizations } : 'anonymous';
   const transport = cluster.transport(undefined, caller);
-  out.on('close', () => void transport.close());
+  out.on('close', () => {
+    void transport.close();
+  });
   const path = incoming.url ?? '/';
   const request = {
     method: incoming.method,

@@ -91,7 +91,8 @@ export class SupervisedCluster {
       // The aborted signal fails the run, whose load would otherwise keep this process alive.
       await Promise.allSettled([this.#run?.end()]);
       if (this.#command !== undefined) killWithDescendants(this.#command);
-      const [context, folder] = [{ ...this.#context, signal: new AbortController().signal }, this.#logsFolder];
+      const context = { ...this.#context, signal: new AbortController().signal };
+      const folder = this.#logsFolder;
       if (folder === undefined) return;
       await keepLogs(context, this.#layout, folder).catch((cause: unknown) => {
         throw new Failure(`Cannot keep the logs in ${folder}`, { cause });

@@ -27,7 +27,9 @@ export async function withCluster(
   upArgs: readonly string[],
 ): Promise<number | undefined> {
   const { terminal } = context;
-  const report = (error: unknown): undefined => void terminal.err(failureText(error));
+  const report = (error: unknown): undefined => {
+    terminal.err(failureText(error));
+  };
   // While nothing needs to be removed, a signal ends this process at once.
   let onSignal = (signal: NodeJS.Signals): void => process.exit(exitCodeOf(signal));
   context.takeSignals(passedSignals, (signal) => onSignal(signal));

@@ -1,7 +1,12 @@
 import type { ApiList } from '@wherry/api';
 import { parseObject } from './watch-stream.ts';
 
-const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [0x22, 0x5c, 0x5b, 0x5d, 0x7b, 0x7d];
+const QUOTE = 0x22;
+const BACKSLASH = 0x5c;
+const OPEN_LIST = 0x5b;
+const CLOSE_LIST = 0x5d;
+const OPEN_OBJECT = 0x7b;
+const CLOSE_OBJECT = 0x7d;
 /** The depth inside `items`, which is the only list at the top level. */
 const ITEMS_DEPTH = 2;
 /** Limit for one item, and for what surrounds the items. A stored object has at most 1.5 MiB. */

@@ -13,7 +13,8 @@ test.each([
   ['the same text in an annotation', { annotations: { a: ',"managedFields":[1]', managedFields: '[]' } }, [entry]],
   ['as many fields as an object can hold', {}, Array(20_000).fill(entry)],
 ])('a watch skips managedFields, and nothing else: %s', async (_, more, managedFields) => {
-  const [metadata, spec] = [{ name: 'a', ...more }, { list: [1] }];
+  const metadata = { name: 'a', ...more };
+  const spec = { list: [1] };
   const object = { metadata: { ...metadata, managedFields }, spec };
   expect(await received(object, true)).toEqual({ metadata, spec });
   expect((await received(object, false)).metadata.managedFields).toHaveLength(managedFields.length);

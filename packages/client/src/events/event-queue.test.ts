@@ -21,7 +21,8 @@ it.each([
 
 it('a burst waits while the client is busy, is then written in parallel, and is cut at the limit', async () => {
   const clock = new VirtualClock();
-  let [isBusy, started] = [true, 0];
+  let isBusy = true;
+  let started = 0;
   const limits = { pendingMax: 400, writersMax: 32, isBusy: () => isBusy };
   const queue = new EventQueue(new Scope('test', silentLogger), silentLogger, limits);
   const send = () => {

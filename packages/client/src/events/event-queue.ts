@@ -77,7 +77,10 @@ export class EventQueue {
   }
 
   #take(): Send | undefined {
-    if (this.#next.length === 0) [this.#next, this.#added] = [this.#added.reverse(), this.#next];
+    if (this.#next.length === 0) {
+      this.#next = this.#added.reverse();
+      this.#added = [];
+    }
     return this.#next.pop();
   }
 }

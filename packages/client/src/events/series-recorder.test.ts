@@ -65,7 +65,8 @@ it('turns repetitions into a series, and writes its count when it finishes', asy
 it('writes every event of a burst, several at once, and a series only after its event', async () => {
   const stored = new Set();
   const early = [];
-  let [running, runningMax] = [0, 0];
+  let running = 0;
+  let runningMax = 0;
   transport = new ScriptedTransport(async ({ method, path, body }) => {
     if (method === 'PATCH' && !stored.has(path.split('/').at(-1))) early.push(path);
     runningMax = Math.max(runningMax, ++running);

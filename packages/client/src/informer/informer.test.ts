@@ -99,7 +99,8 @@ describe('Informer', () => {
   });
 
   it('resumes a broken watch where it stopped, without a new list', async () => {
-    const [first, second] = [new FedStream(), new FedStream()];
+    const first = new FedStream();
+    const second = new FedStream();
     lists = [() => podList('10')];
     watches = [first, undefined, second];
     start();

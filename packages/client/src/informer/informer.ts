@@ -87,12 +87,16 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     for (const [key, object] of [...this.#objects.keys()].map((key) => [key, this.#objects.get(key)] as const)) {
       if (object !== undefined) handler({ kind: 'added', key, object, previous: undefined });
     }
-    return () => void this.#changeHandlers.delete(handler);
+    return () => {
+      this.#changeHandlers.delete(handler);
+    };
   }
 
   onProgress(handler: () => void): () => void {
     this.#progressHandlers.add(handler);
-    return () => void this.#progressHandlers.delete(handler);
+    return () => {
+      this.#progressHandlers.delete(handler);
+    };
   }
 
   async synced(signal?: AbortSignal): Promise<void> {

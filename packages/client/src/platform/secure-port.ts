@@ -46,7 +46,8 @@ export async function serveSecurePort(
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
   const text = (path: string | undefined) => (path === undefined ? undefined : String(platform.readFile(path)));
-  const [cert, key] = [text(flags['tls-cert-file']), text(flags['tls-private-key-file'])];
+  const cert = text(flags['tls-cert-file']);
+  const key = text(flags['tls-private-key-file']);
   const clientCa = cert === undefined ? undefined : text(flags['client-ca-file']);
   const tls = cert === undefined || key === undefined ? undefined : { cert, key, alsoPlain: true };
   const options = {

@@ -5,7 +5,9 @@ import { runWorkers } from './run-workers.ts';
 import { WorkQueue } from './work-queue.ts';
 
 it('shows the backlog of a busy worker, and how long each key waited', async () => {
-  const [clock, metrics, scope] = [new VirtualClock(), createMetrics(), new Scope('test', silentLogger)];
+  const clock = new VirtualClock();
+  const metrics = createMetrics();
+  const scope = new Scope('test', silentLogger);
   const queue = new WorkQueue(clock);
   const measured = { queues: new QueueMetrics(metrics), clock };
   const reconcile = () => clock.sleep(2_000);

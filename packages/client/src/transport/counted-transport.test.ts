@@ -15,7 +15,8 @@ it('counts responses by status code, and requests without one', async () => {
 });
 
 it('measures the latency of requests other than watches', async () => {
-  const [metrics, clock] = [createMetrics(), new VirtualClock()];
+  const metrics = createMetrics();
+  const clock = new VirtualClock();
   const slow = new ScriptedTransport(() => clock.sleep(250).then(() => json({})));
   const transport = countedTransport(slow, 'https://api', metrics, clock);
   const sent = ['/api', '/api/v1/pods?watch=true'].map((path) => transport.request({ method: 'GET', path }));

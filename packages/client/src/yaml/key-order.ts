@@ -8,14 +8,16 @@ export function byYamlOrder(left: string, right: string): number {
   if (at === length) return left.length - right.length;
   // They may differ in the second half of a surrogate pair.
   if ((left.codePointAt(at - 1) ?? 0) > 0xffff) at--;
-  const [a = 0, b = 0] = [left.codePointAt(at), right.codePointAt(at)];
+  const a = left.codePointAt(at) ?? 0;
+  const b = right.codePointAt(at) ?? 0;
   if (isLetter(a) && isLetter(b)) return a - b;
   if (isLetter(a) || isLetter(b)) return isLetter(b) ? -1 : 1;
   // A zero is not a leading zero if another digit precedes it.
   let back = at - 1;
   while (left[back] === '0') back--;
   const lead = /\d/.test(left[back] ?? '') ? '1' : '0';
-  const [first, second] = [digitsAt(left, at), digitsAt(right, at)];
+  const first = digitsAt(left, at);
+  const second = digitsAt(right, at);
   return Number(lead + first) - Number(lead + second) || first.length - second.length || a - b;
 }
 

@@ -1,6 +1,7 @@
 /** How many items of a sorted list pass a test that only its first items pass. */
 export function countWhile<T>(list: readonly T[], test: (item: T) => boolean): number {
-  let [low, high] = [0, list.length];
+  let low = 0;
+  let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (test(list[middle] as T)) low = middle + 1;

@@ -34,7 +34,9 @@ export class ExperimentRunner {
     if (here && found.lacks.length > 0)
       throw new Refused(409, `This experiment needs a cluster with ${found.lacks.join(' ')}.`);
     const lines: string[] = [];
-    const onLine = (line: string) => void lines.splice(0, lines.push(line) - LINES_MAX);
+    const onLine = (line: string) => {
+      lines.splice(0, lines.push(line) - LINES_MAX);
+    };
     this.#last = { experiment, lines };
     this.#stop = new AbortController();
     this.#ended = this.#cluster

@@ -191,7 +191,8 @@ export class Monitor {
   /** What the slider shows. */
   #timeline(): Pick<View, 'nowMs' | 'oldestMs' | 'density' | 'bands'> {
     const { journal, times, outages } = this.objects;
-    const [nowMs, oldestMs] = [this.clock.now(), this.#oldestMs];
+    const nowMs = this.clock.now();
+    const oldestMs = this.#oldestMs;
     const changesUntil = (part: number) => {
       const revision = times.revisionAt(oldestMs + ((nowMs - oldestMs) * part) / DENSITY_PARTS);
       return countWhile(journal.changes, (change) => change.revision <= revision);

@@ -218,7 +218,8 @@ export class ObjectWatcher {
 
   /** The API does not tell how far the store is compacted, so this is a binary search that tries `low` first. */
   async #findOldest(low: number, high: number, signal: AbortSignal): Promise<number> {
-    let [from, to] = [low, high];
+    let from = low;
+    let to = high;
     for (let middle = from; from < to; middle = Math.floor((from + to) / 2)) {
       try {
         await this.#revision(signal, middle);

@@ -97,7 +97,8 @@ function statusOf(type: string, object: ApiObject): Status {
     case 'replicasets.apps':
     case 'statefulsets.apps': {
       const { spec, status } = object as Deployment;
-      const [ready, wanted] = [status?.readyReplicas ?? 0, spec?.replicas ?? 0];
+      const ready = status?.readyReplicas ?? 0;
+      const wanted = spec?.replicas ?? 0;
       return { status: `${ready}/${wanted} ready`, tone: ready === wanted ? 'good' : 'busy' };
     }
     default:

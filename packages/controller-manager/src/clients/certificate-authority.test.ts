@@ -63,7 +63,8 @@ it('signs the names that were checked, with their quotes', () => {
 });
 
 it('refuses a request that its key has not signed, and signs nothing once it has expired', () => {
-  const [{ authority }, request] = [newAuthority(), requestFor('me', 'team')];
+  const { authority } = newAuthority();
+  const request = requestFor('me', 'team');
   const stolen = { ...request, publicKey: requestFor('me', 'team').publicKey };
   expect(() => authority.sign(stolen, [], NOW_MS, DAY_MS)).toThrow('x509: ECDSA verification failure');
   expect(() => authority.sign(request, [], NOW_MS + 11 * DAY_MS, DAY_MS)).toThrow('the signer has expired');

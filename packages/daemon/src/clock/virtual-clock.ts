@@ -31,7 +31,11 @@ export class VirtualClock implements Clock {
   setTimer(ms: number, fn: () => void): Timer {
     const pending: Pending = { atMs: this.#nowMs + Math.max(0, ms), fn };
     this.#timers.add(pending);
-    return { cancel: () => void this.#timers.delete(pending) };
+    return {
+      cancel: () => {
+        this.#timers.delete(pending);
+      },
+    };
   }
 
   sleep(ms: number, signal?: AbortSignal): Promise<void> {

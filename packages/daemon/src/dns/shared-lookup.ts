@@ -28,7 +28,8 @@ export function sharedLookup(lookup: LookupFunction, clock: Clock): LookupFuncti
   const running = new Map<string, Query>();
 
   const start = (key: string, hostname: string, options: LookupOptions): Query => {
-    const [answer, overdue] = [Promise.withResolvers<Answer>(), Promise.withResolvers<void>()];
+    const answer = Promise.withResolvers<Answer>();
+    const overdue = Promise.withResolvers<void>();
     const query = { answer: answer.promise, overdue: overdue.promise };
     lookup(hostname, options, (...fresh) => answer.resolve(fresh));
     const timer = clock.setTimer(FRESH_WAIT_MS, overdue.resolve);

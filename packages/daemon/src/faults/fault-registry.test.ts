@@ -49,7 +49,8 @@ test('a clock with an injected rate and offset returns to the correct time', asy
 test('a cut direction buffers data in order until it is healed, while the other direction continues', async () => {
   const { clock, registry } = world();
   const lane = (direction: 'in' | 'out') => new DelayQueue(registry, 'a:1', direction, clock, seededRandom(2));
-  const [incoming, outgoing] = [lane('in'), lane('out')];
+  const incoming = lane('in');
+  const outgoing = lane('out');
   const seen: string[] = [];
   const id = registry.add(cut, 'a test', 10_000);
   outgoing.pass(1, () => seen.push('first out'));

@@ -102,7 +102,9 @@ export class FaultRegistry {
    */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return () => {
+      this.#listeners.delete(listener);
+    };
   }
 
   #expiry(id: string, forMs: number): Pick<Entry, 'endsAtMs' | 'timer'> {

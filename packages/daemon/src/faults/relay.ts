@@ -50,7 +50,9 @@ export function relay(
 
 /** Forwards one direction. End and close are queued too, so a partition also hides a peer's death. */
 function forward(from: Socket, to: Socket, queue: DelayQueue, close: () => void): void {
-  const resumeIfDrained = () => void (queue.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain && from.resume());
+  const resumeIfDrained = () => {
+    if (queue.sizeBytes < WAITING_BYTES_MAX && !to.writableNeedDrain) from.resume();
+  };
   from.on('data', (chunk: Buffer) => {
     queue.pass(chunk.length, () => {
       to.write(chunk);

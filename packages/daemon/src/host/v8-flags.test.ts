@@ -31,6 +31,7 @@ async function fullCollections(mode: string): Promise<number> {
 }
 
 it('new Buffers cause fewer full collections of a large heap than V8 would make', async () => {
-  const [limited, plain] = [await fullCollections('limited'), await fullCollections('plain')];
+  const limited = await fullCollections('limited');
+  const plain = await fullCollections('plain');
   expect(limited).toBeLessThan(plain / 2);
 });

@@ -31,7 +31,8 @@ const UNTRUSTED_MS = 1_000;
 export function clientCertificate(socket: Socket, authority: string | undefined): ClientCertificate {
   if (!authority || !(socket instanceof TLSSocket)) return { kind: 'none' };
   const ofSocket = getOrInsert(results, socket, () => new Map());
-  const [known, nowMs] = [ofSocket.get(authority), systemClock.now()];
+  const known = ofSocket.get(authority);
+  const nowMs = systemClock.now();
   if (known !== undefined && nowMs <= known.untilMs) return known.certificate;
   const certificate = verified(socket, authority, nowMs);
   ofSocket.set(authority, {

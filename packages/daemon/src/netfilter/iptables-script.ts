@@ -45,7 +45,8 @@ export function isComplete(saved: IptablesRules, wanted: IptablesRules): boolean
 export function restoreScript(before: IptablesRules, after: IptablesRules): string {
   return [...new Set([...after.keys(), ...before.keys()])]
     .flatMap((name) => {
-      const [old, next] = [before.get(name) ?? EMPTY, after.get(name) ?? EMPTY];
+      const old = before.get(name) ?? EMPTY;
+      const next = after.get(name) ?? EMPTY;
       const changed = [...next.chains].filter(([chain, rules]) => !sameRules(old.chains.get(chain), rules));
       const removed = [...old.chains.keys()].filter((chain) => !next.chains.has(chain));
       const lines = [

@@ -6,7 +6,8 @@ it.each([
   ['counter', Counter],
   ['gauge', Gauge],
 ])("is written as prom-client's %s", async (type, Metric) => {
-  const [ours, theirs] = [new Registry(), new Registry()];
+  const ours = new Registry();
+  const theirs = new Registry();
   const quick = new QuickCounter(ours, 'things', 'Things.', type);
   for (const metric of [
     quick,

@@ -30,7 +30,9 @@ export function shuffled<T>(random: Random, items: readonly T[]): T[] {
   const result = [...items];
   for (let last = result.length - 1; last > 0; last--) {
     const other = random.integer(last + 1);
-    [result[last], result[other]] = [result[other] as T, result[last] as T];
+    const drawn = result[other] as T;
+    result[other] = result[last] as T;
+    result[last] = drawn;
   }
   return result;
 }

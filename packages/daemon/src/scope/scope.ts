@@ -60,7 +60,9 @@ export class Scope {
     const child = new Scope(`${this.#name}/${name}`, this.#logger, onFailure ?? this.#onFailure);
     if (this.signal.aborted) void child.close();
     this.#children.add(child);
-    child.onClose(() => void this.#children.delete(child));
+    child.onClose(() => {
+      this.#children.delete(child);
+    });
     return child;
   }
 

@@ -66,7 +66,8 @@ export function verifyPeer(
     return { own, intermediates, isComplete: false };
   });
   if (connection.own === undefined) return undefined;
-  const [leaf, key] = [parseCertificate(connection.own), connection.own.toString('latin1')];
+  const leaf = parseCertificate(connection.own);
+  const key = connection.own.toString('latin1');
   const purpose = host === undefined ? ({ usage: 'client auth' } as const) : ({ usage: 'server auth', host } as const);
   const role = host === undefined ? 'client' : 'server';
   const verify = (): readonly Certificate[] => {

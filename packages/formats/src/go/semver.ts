@@ -39,7 +39,8 @@ export function parseSemver(text: string): Semver | string {
 export function compareSemver(left: Semver, right: Semver): number {
   const byNumbers = compareIdentifiers(left.numbers, right.numbers);
   if (byNumbers !== 0) return byNumbers;
-  const [count, otherCount] = [left.preRelease.length, right.preRelease.length];
+  const count = left.preRelease.length;
+  const otherCount = right.preRelease.length;
   // A release is newer than its pre-releases.
   if (count === 0 || otherCount === 0) return Math.sign(otherCount - count);
   return compareIdentifiers(left.preRelease, right.preRelease);
@@ -47,7 +48,8 @@ export function compareSemver(left: Semver, right: Semver): number {
 
 function compareIdentifiers(left: readonly string[], right: readonly string[]): number {
   const at = left.findIndex((part, index) => part !== right[index]);
-  const [one, other] = [left[at], right[at]];
+  const one = left[at];
+  const other = right[at];
   if (one === undefined || other === undefined) return Math.sign(left.length - right.length);
   if (isNumeric(one) !== isNumeric(other)) return isNumeric(one) ? -1 : 1;
   // Numbers have no leading zeros, so the longer one is the larger.

@@ -88,7 +88,8 @@ function restoreDigits(root: object, quotedRoot: object): void {
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
     const [container, quoted] = next;
     for (const key of Array.isArray(container) ? container.keys() : Object.keys(container)) {
-      const [value, digits] = [container[key], quoted[key]];
+      const value = container[key];
+      const digits = quoted[key];
       if (typeof value === 'number' && typeof digits === 'string') container[key] = jsonInteger(digits);
       else if (typeof value === 'object' && value !== null) waiting.push([value as Container, digits as Container]);
     }

@@ -23,7 +23,8 @@ export function textOfHeader(value: string): string {
 export function headersByName(raw: readonly string[]): Map<string, string[]> {
   const headers = new Map<string, string[]>();
   for (let index = 0; index + 1 < raw.length; index += 2) {
-    const [name, value] = [(raw[index] ?? '').toLowerCase(), raw[index + 1] ?? ''];
+    const name = (raw[index] ?? '').toLowerCase();
+    const value = raw[index + 1] ?? '';
     const values = headers.get(name);
     if (values === undefined) headers.set(name, [value]);
     else values.push(value);

@@ -83,7 +83,8 @@ export function cidrContains(cidr: Cidr, address: IpBytes): boolean {
 
 /** `cidrContains` for texts. False when either does not parse. */
 export function isInCidr(address: string, cidr: string): boolean {
-  const [bytes, parsed] = [parseIp(address), parseCidr(cidr)];
+  const bytes = parseIp(address);
+  const parsed = parseCidr(cidr);
   return bytes !== undefined && parsed !== undefined && cidrContains(parsed, bytes);
 }
 

@@ -34,7 +34,8 @@ export function parseAlternativeNames(der: Uint8Array | undefined): AlternativeN
   });
   const uris = texts(NameTag.uri, 'uniformResourceIdentifier');
   for (const uri of uris) {
-    const [quoted, problem] = [JSON.stringify(uri), urlProblem(uri)];
+    const quoted = JSON.stringify(uri);
+    const problem = urlProblem(uri);
     if (problem !== undefined) throw x509Error(`cannot parse URI ${quoted}: parse ${quoted}: ${problem}`);
     if (!isDomain(hostOfUri(uri))) throw x509Error(`cannot parse URI ${quoted}: invalid domain`);
   }
@@ -110,7 +111,8 @@ function isNameFor(pattern: string, host: string): boolean {
 }
 
 function matchesLabels(pattern: string, host: string): boolean {
-  const [wanted, name] = [lowerCase(pattern), lowerCase(host.replace(/\.$/, ''))];
+  const wanted = lowerCase(pattern);
+  const name = lowerCase(host.replace(/\.$/, ''));
   return name !== '' && (wanted === name || wanted === name.replace(/^[^.]*/, '*'));
 }
 

@@ -73,7 +73,8 @@ export function parseCertificate(raw: Uint8Array): Certificate {
   const rawIssuer = fields.read(Tag.sequence, 'malformed issuer').raw;
   parseSubject(rawIssuer, 'certificate');
   const validity = fields.enter(Tag.sequence, 'malformed validity');
-  const [notBeforeMs, notAfterMs] = [validity.time(), validity.time()];
+  const notBeforeMs = validity.time();
+  const notAfterMs = validity.time();
   const rawSubject = fields.read(Tag.sequence, 'malformed issuer').raw;
   const subject = parseSubject(rawSubject, 'certificate');
   const publicKey = parsePublicKey(fields.read(Tag.sequence, 'malformed spki').raw);
@@ -86,13 +87,18 @@ export function parseCertificate(raw: Uint8Array): Certificate {
   const signature = outer.bitString('malformed signature');
   if (!input.isEmpty) throw x509Error('trailing data');
   return {
-    ...{
-      raw,
-      signedBytes: signed.raw,
-      algorithm,
-      signature: signature.unused === 0 ? signature.bytes : new Uint8Array(),
-    },
-    ...{ version, serialNumber, rawIssuer, rawSubject, subject, notBeforeMs, notAfterMs, publicKey },
+    raw,
+    signedBytes: signed.raw,
+    algorithm,
+    signature: signature.unused === 0 ? signature.bytes : new Uint8Array(),
+    version,
+    serialNumber,
+    rawIssuer,
+    rawSubject,
+    subject,
+    notBeforeMs,
+    notAfterMs,
+    publicKey,
     isSelfIssued: latin1(rawIssuer) === latin1(rawSubject),
     ...extensions,
   };

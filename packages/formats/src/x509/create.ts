@@ -90,6 +90,7 @@ function withSignature(fields: Uint8Array, signer: Signer): Uint8Array {
 function keyUsage(usages: readonly string[]): Uint8Array | undefined {
   const bits = usages.flatMap((usage) => keyUsageBits[usage] ?? []);
   if (bits.length === 0) return undefined;
-  const [last, flags] = [Math.max(...bits), bits.reduce((all, bit) => all | (0x8000 >> bit), 0)];
+  const last = Math.max(...bits);
+  const flags = bits.reduce((all, bit) => all | (0x8000 >> bit), 0);
   return encode(Tag.bitString, [7 - (last & 7), flags >> 8], last < 8 ? [] : [flags & 0xff]);
 }

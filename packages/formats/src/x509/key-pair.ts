@@ -26,7 +26,8 @@ const UNREADABLE = 'failed to parse private key';
  * @throws Error with Go's message
  */
 export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
-  const [certBlocks, keyBlocks] = [decodePem(certPem), decodePem(keyPem)];
+  const certBlocks = decodePem(certPem);
+  const keyBlocks = decodePem(keyPem);
   const chain = certBlocks.filter(({ type }) => type === 'CERTIFICATE');
   const keyBlock = keyBlocks.find(({ type }) => /(?:^| )PRIVATE KEY$/.test(type));
   if (chain[0] === undefined) throw new Error(`tls: ${missingCertificate(certBlocks.map(({ type }) => type))}`);

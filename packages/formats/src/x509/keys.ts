@@ -100,10 +100,8 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
   if (type === 'RSA') {
     if (hex(parameters) !== NULL) throw x509Error('RSA key missing NULL parameters');
     const numbers = new DerReader(bytes, 'invalid RSA public key').enter();
-    const [modulus, exponent] = [
-      numbers.integer('invalid RSA modulus'),
-      numbers.integer('invalid RSA public exponent'),
-    ];
+    const modulus = numbers.integer('invalid RSA modulus');
+    const exponent = numbers.integer('invalid RSA public exponent');
     if (BigInt.asIntN(64, exponent) !== exponent) throw x509Error('invalid RSA public exponent');
     if (modulus <= 0n) throw x509Error('RSA modulus is not a positive number');
     if (exponent <= 0n) throw x509Error('RSA public exponent is not a positive number');

@@ -28,7 +28,8 @@ export function parseNameConstraints(der: Uint8Array): NameConstraints {
   const fields = outer.enter();
   const subtrees = (tag: number) =>
     fields.has(tag) ? fields.enter(tag).all((list) => constraintOf(list.enter().next())) : [];
-  const [permitted, excluded] = [subtrees(Tag.explicit), subtrees(Tag.explicit + 1)];
+  const permitted = subtrees(Tag.explicit);
+  const excluded = subtrees(Tag.explicit + 1);
   if (!outer.isEmpty || !fields.isEmpty) throw x509Error(INVALID);
   if (permitted.length + excluded.length === 0) throw x509Error('empty name constraints extension');
   return { permitted, excluded };
@@ -74,7 +75,9 @@ export function constraintProblem(
   for (const { tag, type, name } of names) {
     const valuesOf = (list: readonly Constraint[]) =>
       list.flatMap((each) => (each.tag === tag ? (each.value ?? []) : []));
-    const [allowed, forbidden, quoted] = [valuesOf(permitted), valuesOf(excluded), JSON.stringify(name)];
+    const allowed = valuesOf(permitted);
+    const forbidden = valuesOf(excluded);
+    const quoted = JSON.stringify(name);
     const host =
       tag === NameTag.uri ? hostOfUri(name).replace(/:\d*$/, '') : tag === NameTag.email ? domainOfMailbox(name) : name;
     if (host === undefined) return `cannot parse rfc822Name ${quoted}`;
@@ -103,7 +106,8 @@ export function constraintProblem(
 function isBelow(domain: string, constraint: string, isExcluded: boolean): boolean {
   if (constraint === '') return true;
   const labelsOf = (name: string): readonly string[] => name.toLowerCase().replace(/^\./, '').split('.').reverse();
-  const [labels, wanted] = [labelsOf(domain), labelsOf(constraint)];
+  const labels = labelsOf(domain);
+  const wanted = labelsOf(constraint);
   if (labels.length < wanted.length + (constraint.startsWith('.') ? 1 : 0)) return false;
   const compared = isExcluded && domain.startsWith('*') && labels.length > 1 ? wanted.slice(0, -1) : wanted;
   return compared.every((label, index) => label === labels[index]);

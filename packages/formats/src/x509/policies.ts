@@ -49,7 +49,9 @@ export function parsePolicies(
 export function arePoliciesValid(
   chain: readonly { readonly policies: Policies; readonly isSelfIssued: boolean }[],
 ): boolean {
-  let [explicit, mapping, any] = [Infinity, Infinity, Infinity];
+  let explicit = Infinity;
+  let mapping = Infinity;
+  let any = Infinity;
   // The policies that the next certificate may name: the last level of the RFC's tree.
   let expected: ReadonlySet<string> = new Set([ANY]);
   for (const [depth, { policies, isSelfIssued }] of [...chain.slice(0, -1).entries()].reverse()) {

@@ -29,7 +29,8 @@ export function parseRequest(pem: string): CertificateRequest {
   const signed = outer.read(Tag.sequence);
   const fields = new DerReader(signed.contents, MALFORMED);
   fields.integer();
-  const [rawSubject, rawKey] = [fields.next().raw, fields.read(Tag.sequence).raw];
+  const rawSubject = fields.next().raw;
+  const rawKey = fields.read(Tag.sequence).raw;
   const attributes = fields.enter(Tag.explicit).all((list) => list.next());
   const algorithm = readAlgorithm(outer.enter());
   const signature = outer.bitString();

@@ -5,7 +5,8 @@ import { encodeSubject, parseSubject } from './subject.ts';
 
 const set = (id) => (value) =>
   encode(Tag.set, sequence(objectIdentifier(id), typeof value === 'string' ? text(Tag.utf8String, value) : value));
-const [CN, O] = [set('2.5.4.3'), set('2.5.4.10')];
+const CN = set('2.5.4.3');
+const O = set('2.5.4.10');
 
 it('takes the last common name, and writes only that', () => {
   const subject = parseSubject(

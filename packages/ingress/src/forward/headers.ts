@@ -47,7 +47,8 @@ export function requestHeaders(raw: readonly string[], client: ClientFacts): str
   const dropped = connectionHeaders(raw);
   const headers: string[] = [];
   for (let index = 0; index + 1 < raw.length; index += 2) {
-    const [name = '', value = ''] = [raw[index], raw[index + 1]];
+    const name = raw[index] ?? '';
+    const value = raw[index + 1] ?? '';
     const lower = name.toLowerCase();
     if (!HOP_BY_HOP.has(lower) && !FORWARDED.has(lower) && !dropped.has(lower)) headers.push(name, value);
   }
@@ -63,7 +64,8 @@ export function changedHeaders(headers: string[], changes: HeaderChanges | undef
   const gone = new Set([...changes.remove, ...changes.set.map(([name]) => name)]);
   const kept: string[] = [];
   for (let index = 0; index + 1 < headers.length; index += 2) {
-    const [name = '', value = ''] = [headers[index], headers[index + 1]];
+    const name = headers[index] ?? '';
+    const value = headers[index + 1] ?? '';
     if (!gone.has(name.toLowerCase())) kept.push(name, value);
   }
   return [...kept, ...changes.set.flat(), ...changes.add.flat()];

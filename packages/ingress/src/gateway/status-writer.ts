@@ -25,7 +25,8 @@ export function runStatusWriter<T extends ApiObject & { readonly status?: object
   const queue = new WorkQueue(clock, { baseMs: 100, maxMs: 60_000 });
   let statuses: ReadonlyMap<string, DesiredStatus<T>> = new Map();
   const reconcile = async (key: string, signal: AbortSignal): Promise<void> => {
-    const [object, desired] = [cache.get(key), statuses.get(key)];
+    const object = cache.get(key);
+    const desired = statuses.get(key);
     // An object that has changed since the plan is handled after the next plan.
     if (object === undefined || desired === undefined || object.metadata.generation !== desired.generation) return;
     const status = desired.status(object, rfc3339(clock.now()));

@@ -132,7 +132,8 @@ function targetOf({ service }: IngressBackend, ingress: Ingress): Target | undef
  * with a method, then with more headers, then with more query parameters.
  */
 function moreSpecificFirst(left: PathRoute, right: PathRoute): number {
-  const [a, b] = [left.conditions, right.conditions];
+  const a = left.conditions;
+  const b = right.conditions;
   return (
     Number(right.isExact) - Number(left.isExact) ||
     (b?.pattern?.source.length ?? 0) - (a?.pattern?.source.length ?? 0) ||

@@ -108,7 +108,9 @@ export class Listeners {
       socket.once('close', () => this.#connections.delete(socket));
       if (this.#connections.size > connectionsMax) socket.destroy();
     });
-    server.on('request', (request, response) => void router.handle(request, response));
+    server.on('request', (request, response) => {
+      void router.handle(request, response);
+    });
     server.on('upgrade', (request, socket: Socket, head) => {
       // An upgraded connection may be idle indefinitely.
       socket.setTimeout(0);

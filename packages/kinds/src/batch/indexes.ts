@@ -14,7 +14,8 @@ export function countIndexes(text: string, completions: number): number | string
     if (!/^\d+$/.test(low) || !/^\d+$/.test(high)) {
       return `cannot convert string to integer for index: "${/^\d+$/.test(low) ? high : low}"`;
     }
-    const [first, end] = [Number(low), Number(high)];
+    const first = Number(low);
+    const end = Number(high);
     if (first >= completions) return `too large index: "${low}"`;
     if (first <= last) return `non-increasing order, previous: ${last}, current: ${first}`;
     if (end >= completions) return `too large index: "${high}"`;

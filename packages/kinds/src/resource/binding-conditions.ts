@@ -14,7 +14,8 @@ interface BindingConditions {
 /** A device has both `bindingConditions` and `bindingFailureConditions` or neither, and they do not overlap. */
 export function validateBindingConditions(errors: ErrorList, device: BindingConditions, path: string): void {
   const { bindingConditions: conditions = [], bindingFailureConditions: failures = [] } = device;
-  const [conditionsPath, failuresPath] = [`${path}.bindingConditions`, `${path}.bindingFailureConditions`];
+  const conditionsPath = `${path}.bindingConditions`;
+  const failuresPath = `${path}.bindingFailureConditions`;
   validateList(errors, conditions, CONDITIONS_MAX, conditionsPath, validateQualifiedName);
   validateList(errors, failures, CONDITIONS_MAX, failuresPath, validateQualifiedName);
   validateDuplicates(errors, conditions, conditionsPath);

@@ -69,7 +69,8 @@ export function withoutDeallocatedDevices(next: ResourceClaim, old: ResourceClai
   const { devices, ...status } = next.status ?? {};
   if (devices === undefined) return next;
   const idsOf = (claim: ResourceClaim) => new Set(claim.status?.allocation?.devices?.results?.map(deviceId));
-  const [before, after] = [idsOf(old), idsOf(next)];
+  const before = idsOf(old);
+  const after = idsOf(next);
   const kept = devices.filter((device) => after.has(deviceId(device)) || !before.has(deviceId(device)));
   return { ...next, status: kept.length === 0 ? status : { ...status, devices: kept } };
 }

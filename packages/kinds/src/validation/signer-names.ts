@@ -17,7 +17,8 @@ export function validateDomainPath(errors: ErrorList, value: string, path: strin
     errors.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
     return;
   }
-  const [host, rest] = [value.slice(0, separator), value.slice(separator + 1)];
+  const host = value.slice(0, separator);
+  const rest = value.slice(separator + 1);
   for (const message of dns1123Subdomain(host)) errors.push(invalid(path, host, message));
   if (!wholePath.test(rest)) {
     errors.push(invalid(path, rest, `Invalid path (regex used for validation is '${PATH_PATTERN}')`));

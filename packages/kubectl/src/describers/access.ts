@@ -6,7 +6,9 @@ export const describeRole: Describer<Role | ClusterRole> = (role, outline) => {
   outline.field('Name', role.metadata?.name);
   describeLabels(outline, role);
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  outline.block('PolicyRule', (inner) => void inner.rows(heading, ruleRows(role.rules ?? [])));
+  outline.block('PolicyRule', (inner) => {
+    inner.rows(heading, ruleRows(role.rules ?? []));
+  });
 };
 /** One row per resource, in kubectl's columns: resources, non-resource URLs, resource names, verbs. */
 export function ruleRows(rules: readonly PolicyRule[]): readonly (readonly string[])[] {
@@ -68,7 +70,11 @@ export const describeBinding: Describer<RoleBinding | ClusterRoleBinding> = (bin
   const { roleRef, subjects = [] } = binding;
   outline.field('Name', binding.metadata?.name);
   describeLabels(outline, binding);
-  outline.block('Role', (inner) => void inner.field('Kind', roleRef.kind).field('Name', roleRef.name));
+  outline.block('Role', (inner) => {
+    inner.field('Kind', roleRef.kind).field('Name', roleRef.name);
+  });
   const rows = subjects.map(({ kind, name, namespace = '' }) => [kind, name, namespace]);
-  outline.block('Subjects', (inner) => void inner.rows(['Kind', 'Name', 'Namespace'], rows));
+  outline.block('Subjects', (inner) => {
+    inner.rows(['Kind', 'Name', 'Namespace'], rows);
+  });
 };

@@ -60,7 +60,9 @@ export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) 
     for (const { addresses, conditions, hostname, targetRef, nodeName, zone } of endpoints) {
       inner.field('- Addresses', addresses.join(',') || '<none>');
       const lines = inner.inner();
-      lines.block('Conditions', (block) => void block.field('Ready', conditions?.ready ?? '<unset>'));
+      lines.block('Conditions', (block) => {
+        block.field('Ready', conditions?.ready ?? '<unset>');
+      });
       lines
         .field('Hostname', hostname ?? '<unset>')
         .field('TargetRef', targetRef === undefined ? undefined : `${targetRef.kind}/${targetRef.name}`)

@@ -71,7 +71,9 @@ export class Outline {
   /** Writes a table below its label, or `<none>` if there are no rows. */
   table(label: string, heading: readonly string[], rows: readonly (readonly (string | number)[])[]): this {
     if (rows.length === 0) return this.field(label, '<none>');
-    return this.block(label, (inner) => void inner.rows(heading, rows));
+    return this.block(label, (inner) => {
+      inner.rows(heading, rows);
+    });
   }
 
   /** Writes a table without a label. */

@@ -46,7 +46,9 @@ export function patchBetween(live: ApiObject, desired: ApiObject, last: object =
 
 /** What the server would make of the patch, without defaults and validation. */
 export function patchLocally<T extends ApiObject>(object: T, { type, body }: Patch): T {
-  const [original, patch, schema] = [object as ApiObject as JsonObject, body as Json, schemaOf(object)];
+  const original = object as ApiObject as JsonObject;
+  const patch = body as Json;
+  const schema = schemaOf(object);
   try {
     if (type === 'json') return applyJsonPatch(original, patch) as T;
     if (type === 'merge') return applyMergePatch(original, patch) as T;

@@ -64,7 +64,8 @@ describe('threeWayPatch', () => {
 
   it('drops the source that someone else gave to a volume', () => {
     const volume = (source) => deployment({ template: { spec: { volumes: [{ name: 'v', ...source }] } } });
-    const [manifest, live] = [volume({ emptyDir: {} }), volume({ hostPath: { path: '/' } })];
+    const manifest = volume({ emptyDir: {} });
+    const live = volume({ hostPath: { path: '/' } });
     expect(applyStrategicMerge(live, threeWayPatch(manifest, manifest, live, schema), schema)).toEqual(manifest);
   });
 

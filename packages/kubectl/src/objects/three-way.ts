@@ -21,7 +21,8 @@ export function threeWayPatch(
   for (const key of Object.keys(last)) if (!Object.hasOwn(desired, key)) setOwn(patch, key, null);
   for (const [key, value = null] of Object.entries(desired)) {
     const field = meta?.field(key);
-    const [before, current] = [ownValue(last, key), ownValue(live, key)];
+    const before = ownValue(last, key);
+    const current = ownValue(live, key);
     if (isObject(value) && isObject(current)) {
       const changes =
         field?.replace === true
@@ -55,12 +56,14 @@ function diffList(
   };
   const reference = (item: Json): Json => (mergeKey === undefined ? item : { [mergeKey]: idOf(item) });
   // Items that share a key, such as one port for TCP and for UDP, are paired in their order.
-  const [lastItems, liveItems] = [Map.groupBy(last, idOf), Map.groupBy(live, idOf)];
+  const lastItems = Map.groupBy(last, idOf);
+  const liveItems = Map.groupBy(live, idOf);
   // A deletion removes all items with its key, so those that stay are sent again.
   for (const [id, items] of Map.groupBy(desired, idOf))
     if ((lastItems.get(id)?.length ?? 0) > items.length) liveItems.delete(id);
   const changes = desired.flatMap((item): readonly Json[] => {
-    const [before, current] = [lastItems.get(idOf(item))?.shift(), liveItems.get(idOf(item))?.shift()];
+    const before = lastItems.get(idOf(item))?.shift();
+    const current = liveItems.get(idOf(item))?.shift();
     if (current === undefined) return [item];
     if (!isObject(item) || !isObject(current)) return [];
     const patch = threeWayPatch(isObject(before) ? before : {}, item, current, meta, retainKeys);

@@ -93,7 +93,8 @@ export class CertificateManager {
     this.#current = pair;
     this.#options.metrics.use(pair);
     this.#renewAtMs = Math.max(renewAt, clock.now() + BETWEEN_RENEWALS_MS);
-    const [until, next] = [rfc3339(pair.info.notAfterMs), rfc3339(this.#renewAtMs)];
+    const until = rfc3339(pair.info.notAfterMs);
+    const next = rfc3339(this.#renewAtMs);
     logger.info({ certificate: name, until, renewAt: next }, 'got a certificate');
     onChange(pair);
   }

@@ -64,7 +64,8 @@ export async function servingCredentials(options: ServingCredentialsOptions): Pr
 /** Stored under upstream's file names, so clients that pinned the certificate still accept it after a restart. */
 async function selfSigned(options: ServingCredentialsOptions, template: CertificateTemplate): Promise<Pair> {
   const { certificateDirectory, clock, random } = options;
-  const [certPath, keyPath] = [join(certificateDirectory, 'kubelet.crt'), join(certificateDirectory, 'kubelet.key')];
+  const certPath = join(certificateDirectory, 'kubelet.crt');
+  const keyPath = join(certificateDirectory, 'kubelet.key');
   const found = await readIfUsable(certPath, keyPath);
   const fits =
     found !== undefined &&

@@ -131,7 +131,8 @@ it('a pod starts once its claim is reserved, and reports its end only after the 
 });
 
 it('the slices of all drivers are deleted at the start, and those of a driver that stays away for 30 s', async () => {
-  const [clock, scope] = [new VirtualClock(), new Scope('test', silentLogger)];
+  const clock = new VirtualClock();
+  const scope = new Scope('test', silentLogger);
   onTestFinished(() => scope.close());
   const wiped = [];
   const client = { deleteCollection: async (_, { fieldSelector }) => wiped.push(fieldSelector) };

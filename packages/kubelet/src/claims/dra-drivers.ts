@@ -66,8 +66,10 @@ export class DraDrivers {
     let seenMs = clock.monotonicMs();
     let isWiped = false;
     do {
-      if (this.find(name)?.isConnected()) [seenMs, isWiped] = [clock.monotonicMs(), false];
-      else if (!isWiped && clock.monotonicMs() - seenMs > WIPE_AFTER_MS) isWiped = await this.#wipe(signal, name);
+      if (this.find(name)?.isConnected()) {
+        seenMs = clock.monotonicMs();
+        isWiped = false;
+      } else if (!isWiped && clock.monotonicMs() - seenMs > WIPE_AFTER_MS) isWiped = await this.#wipe(signal, name);
     } while (!(isWiped && plugins.size === 0) && (await pause(clock, CHECK_MS, signal)));
     this.#plugins.delete(name);
     for (const plugin of plugins) plugin[Symbol.dispose]();

@@ -39,7 +39,9 @@ export class PodsByNode {
         for (const object of this.#pods.byIndex(BY_NODE, nodeName)) {
           handler({ kind: 'added', key: objectKey(object), object, previous: undefined });
         }
-        return () => void handlers.delete(handler);
+        return () => {
+          handlers.delete(handler);
+        };
       },
     };
   }

@@ -56,7 +56,9 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
       size += chunk.length;
       if (size <= OUTPUT_BYTES_MAX) output.push(chunk);
     });
-    child.stderr.on('data', (chunk: Buffer) => void (errors.length < 64 && errors.push(chunk)));
+    child.stderr.on('data', (chunk: Buffer) => {
+      if (errors.length < 64) errors.push(chunk);
+    });
     child.on('error', (cause) => reject(new CommandError(`Cannot run ${command}: ${cause.message}`, { cause })));
     child.on('close', (code, signal) => {
       overdue.removeEventListener('abort', abandon);

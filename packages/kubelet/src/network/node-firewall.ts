@@ -99,7 +99,8 @@ export class NodeFirewall {
 
   /** Verifies the kernel's rules. If they were flushed, the next `set` writes them again. */
   async check(): Promise<void> {
-    const [backend, rules] = [this.#backend, this.#applied];
+    const backend = this.#backend;
+    const rules = this.#applied;
     if (backend === undefined || rules === undefined) return;
     this.#applied = undefined;
     for (const familyRules of rules) {
@@ -133,7 +134,8 @@ export class NodeFirewall {
   }
 
   async #probe(): Promise<Backend> {
-    const [run, logger] = [this.#run, this.#logger];
+    const run = this.#run;
+    const logger = this.#logger;
     const nft = await nftRefusal(run, [sampleNodeRuleset({ hasHostPort: true })]);
     if (nft === undefined) {
       logger.info({}, 'using nftables for masquerading and host ports');

@@ -308,7 +308,8 @@ export class PodNetwork {
 
   async #applyNow(): Promise<readonly unknown[]> {
     await this.#prepare();
-    const [ranges, nodes] = [this.#ranges, this.#nodes];
+    const ranges = this.#ranges;
+    const nodes = this.#nodes;
     if (ranges.length === 0 || nodes === undefined) return [];
     const { networkPlugin, nodeName } = this.#options;
     const failures: unknown[] = [];

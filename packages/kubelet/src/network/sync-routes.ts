@@ -46,7 +46,8 @@ export function syncRoutes(options: SyncRoutesOptions): void {
     }
   };
   const announce = async (signal: AbortSignal): Promise<void> => {
-    const [own, isAsked] = [nodes.get(nodeName), options.asksForOverlay === true];
+    const own = nodes.get(nodeName);
+    const isAsked = options.asksForOverlay === true;
     if (own === undefined || asksForOverlay(own) === isAsked) return;
     const annotations = { [POD_NETWORK_ANNOTATION]: isAsked ? 'vxlan' : null };
     await options.client.patch(resources.nodes, nodeName, { metadata: { annotations } }, { signal });

@@ -8,7 +8,9 @@ it.each([
   [undefined, [1_130, 11_160, 21_190]],
   [250, [1_000, 11_000, 21_000]],
 ])('with alignMs %s, and responses that take 30 ms, renews at %j', async (alignMs, expected) => {
-  const [api, clock, stop] = [new FakeApi(), new VirtualClock(), new AbortController()];
+  const api = new FakeApi();
+  const clock = new VirtualClock();
+  const stop = new AbortController();
   const renewedAtMs: number[] = [];
   const client = new ApiClient({
     close: () => api.close(),
@@ -30,7 +32,9 @@ it.each([
   [40, [10_000, 21_000]],
   [4, [1_000, 6_000]],
 ])('with a lease of %i s, gives up a renewal that gets no answer and sends the next: %j', async (durationSeconds, expected) => {
-  const [api, clock, stop] = [new FakeApi(), new VirtualClock(), new AbortController()];
+  const api = new FakeApi();
+  const clock = new VirtualClock();
+  const stop = new AbortController();
   const sentAtMs: number[] = [];
   const client = new ApiClient({
     close: () => api.close(),

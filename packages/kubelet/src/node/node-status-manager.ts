@@ -217,9 +217,9 @@ export class NodeStatusManager {
     const { clock, runtime, logger } = this.#options;
     if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= IMAGES_READ_MS)
       return this.#images.list;
-    const asked = runtime
-      .images()
-      .catch((error: unknown) => void logger.warn({ err: error }, 'cannot list the images of this node'));
+    const asked = runtime.images().catch((error: unknown) => {
+      logger.warn({ err: error }, 'cannot list the images of this node');
+    });
     const list = (await waitAtMost(clock, IMAGES_WAIT_MS_MAX, asked)) ?? this.#images?.list ?? [];
     this.#images = { list, atMs: clock.monotonicMs() };
     return list;

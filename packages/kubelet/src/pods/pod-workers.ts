@@ -305,7 +305,8 @@ export class PodWorkers {
   #beginSync(state: PodState): () => void {
     const { clock, status } = this.#environment;
     const { timings } = this.#options;
-    const [worker, startMs] = [timings.worker[state.operation], clock.monotonicMs()];
+    const worker = timings.worker[state.operation];
+    const startMs = clock.monotonicMs();
     state.operation = 'sync';
     return () => {
       const nowMs = clock.monotonicMs();

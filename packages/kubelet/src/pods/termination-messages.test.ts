@@ -23,7 +23,8 @@ async function messageOf(written: string, containerCount: number, logs: () => un
   return (await withTerminationMessages(state, pod, { logs } as never, diskPodFiles(root, ''))).containers[0]?.message;
 }
 
-const [a, b] = ['a'.repeat(2048), 'b'.repeat(2048)];
+const a = 'a'.repeat(2048);
+const b = 'b'.repeat(2048);
 const logs = async () => Readable.from([Buffer.from(a), Buffer.from(b)]);
 
 it.each([

@@ -27,7 +27,8 @@ const operations: Partial<Record<string | symbol, string>> = {
 
 /** The same runtime, with its calls in the `kubelet_runtime_operations_*` metrics. */
 export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, clock: Clock): T {
-  const [name, labels] = ['kubelet_runtime_operations', ['operation_type']];
+  const name = 'kubelet_runtime_operations';
+  const labels = ['operation_type'];
   const total = metrics.counter(`${name}_total`, 'Cumulative number of runtime operations by operation type.', labels);
   const errors = metrics.counter(
     `${name}_errors_total`,

@@ -459,11 +459,9 @@ describe('KubeletServer', () => {
     const client = await upgradeToSpdy(path, 'v4.channel.k8s.io');
     expect(await client.received(await client.open({ streamtype: 'stderr' }))).toEqual({ text: '', reset: true });
     await client.open({ streamtype: 'error' });
-    const [stdin, stdout, resize] = [
-      await client.open({ streamtype: 'stdin' }),
-      await client.open({ streamtype: 'stdout' }),
-      await client.open({ streamtype: 'resize' }),
-    ];
+    const stdin = await client.open({ streamtype: 'stdin' });
+    const stdout = await client.open({ streamtype: 'stdout' });
+    const resize = await client.open({ streamtype: 'resize' });
     client.send(resize, '{"Width":80,"Height":24}\n{"Width":90,"Height":25}\n');
     client.send(stdin, 'x', true);
     await client.received(stdout);
@@ -487,7 +485,8 @@ describe('KubeletServer', () => {
       client.send(error, '', true);
       return { error, data: await client.open({ streamtype: 'data', port: echoPort, requestid }) };
     };
-    const [one, other] = [await pair('0'), await pair('1')];
+    const one = await pair('0');
+    const other = await pair('1');
     client.send(one.data, 'to one', true);
     client.send(other.data, 'to other', true);
     expect((await client.received(other.data)).text).toBe('to other');

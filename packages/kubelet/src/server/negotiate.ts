@@ -43,7 +43,8 @@ export function negotiate(
   const known = protocolsOf(kind, upgrade);
   const protocol = known.find((name) => (name === '' ? offered.length === 0 : offered.includes(name)));
   if (protocol === undefined) {
-    const [client, server] = [offered.join(' '), known.filter((name) => name !== '').join(' ')];
+    const client = offered.join(' ');
+    const server = known.filter((name) => name !== '').join(' ');
     throw new HttpError(
       upgrade === 'websocket' ? 400 : 403,
       `unable to negotiate protocol: client supports [${client}], server accepts [${server}]`,

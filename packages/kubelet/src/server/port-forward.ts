@@ -70,7 +70,9 @@ function dialInside(pid: number, port: number): Duplex {
   child.stdout.pipe(inner, { end: false });
   inner.pipe(child.stdin);
   const stderr: Buffer[] = [];
-  child.stderr.on('data', (chunk: Buffer) => void stderr.push(chunk));
+  child.stderr.on('data', (chunk: Buffer) => {
+    stderr.push(chunk);
+  });
   child.stdin.on('error', () => undefined);
   child.on('error', (error) => outer.destroy(error));
   child.on('close', (code) => {

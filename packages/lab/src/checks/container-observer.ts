@@ -77,7 +77,9 @@ export class ContainerObserver {
   async #follow(): Promise<void> {
     const label = [this.#label, CONTAINER_LABEL];
     const stream = (await this.docker.getEvents({ filters: { type: ['container'], label } })) as Readable;
-    const onAbort = (): void => void stream.destroy();
+    const onAbort = (): void => {
+      stream.destroy();
+    };
     this.#stop.signal.addEventListener('abort', onAbort);
     try {
       this.#stop.signal.throwIfAborted();

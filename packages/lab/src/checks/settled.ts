@@ -59,7 +59,9 @@ export function unmetSpecs(objects: Objects, wanted: Iterable<string> = []): rea
   }
   const of = <T extends ApiObject>(kind: string, check: (object: T, say: Say) => void): void => {
     for (const object of objects.list<T>(kind)) {
-      const say = (what: string) => void found.push(`${kind} ${objectKey(object)} ${what}`);
+      const say = (what: string) => {
+        found.push(`${kind} ${objectKey(object)} ${what}`);
+      };
       if (object.metadata?.deletionTimestamp !== undefined) say('is still being deleted');
       else check(object, say);
       checkOwner(objects, object, say);

@@ -32,7 +32,9 @@ export function dueEvents(changes: readonly StoredChange[], selects: (object: Ap
     return object !== undefined && selects(object) ? object : undefined;
   };
   return changes.flatMap((change): readonly Due[] => {
-    const [object, before, revision] = [selected(change.value), selected(change.before), BigInt(change.revision)];
+    const object = selected(change.value);
+    const before = selected(change.before);
+    const revision = BigInt(change.revision);
     if (object !== undefined) return [{ type: before === undefined ? 'ADDED' : 'MODIFIED', revision, object }];
     return before === undefined ? [] : [{ type: 'DELETED', revision, object: before }];
   });
@@ -50,9 +52,11 @@ export function watchGaps(
     periods.some(({ after, until }) => revision > after && revision <= until);
   const byName = (all: readonly Due[]) =>
     new Map(all.filter(isCovered).map((each) => [`${each.type} ${objectKey(each.object)} at ${each.revision}`, each]));
-  const [wanted, received] = [byName(due), byName(events.filter(({ isListed }) => !isListed))];
+  const wanted = byName(due);
+  const received = byName(events.filter(({ isListed }) => !isListed));
   const isAltered = (event: string): boolean => {
-    const [left, right] = [wanted.get(event), received.get(event)];
+    const left = wanted.get(event);
+    const right = received.get(event);
     return (
       left !== undefined && right !== undefined && left.type !== 'DELETED' && !jsonEqual(content(left), content(right))
     );

@@ -225,7 +225,8 @@ export function differences<T extends ApiObject>(left: WatchHistory<T>, right: W
     history.events
       .filter(({ revision }) => revision > from && revision <= to)
       .map(({ type, revision, key }) => `${type} ${key} at ${revision}`);
-  const [first, second] = [describe(left), describe(right)];
+  const first = describe(left);
+  const second = describe(right);
   const at = first.findIndex((line, index) => line !== second[index]);
   if (at === -1 && first.length === second.length) return [];
   const position = at === -1 ? first.length : at;

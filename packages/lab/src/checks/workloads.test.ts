@@ -55,7 +55,9 @@ test('a binding is wrong only if no recent state of the node allows it', () => {
 
 test('a pod is surplus unless another has gone before', () => {
   const sets = [seen('ADDED', 1, { metadata: { uid: 'u' }, spec: { replicas: 1 } })];
-  const [first, gone, second] = [seen('ADDED', 2, pod('a')), seen('DELETED', 3, pod('a')), seen('ADDED', 4, pod('b'))];
+  const first = seen('ADDED', 2, pod('a'));
+  const gone = seen('DELETED', 3, pod('a'));
+  const second = seen('ADDED', 4, pod('b'));
   expect(surplusPods([first, gone, second], sets, () => true)).toEqual({ problems: [], judged: 2 });
   expect(surplusPods([first, second], sets, () => true).problems).toEqual([
     'ReplicaSet set asked for at most 1 pods, and had 2 at 4',

@@ -21,6 +21,21 @@ export const oldNames: Readonly<Record<string, Readonly<Record<string, string>>>
 
 /** The first release ignored these on a step that has no use for them. They still are in its files, which all have `learn`. */
 export const keysOfAnyOldStep: readonly string[] = [
-  ...['target', 'for', 'within', 'delay', 'jitter', 'percent', 'skew', 'rate', 'oneWay', 'field'],
-  ...['times', 'padding', 'fails', 'says', 'remember', 'request', 'slowly'],
+  'target',
+  'for',
+  'within',
+  'delay',
+  'jitter',
+  'percent',
+  'skew',
+  'rate',
+  'oneWay',
+  'field',
+  'times',
+  'padding',
+  'fails',
+  'says',
+  'remember',
+  'request',
+  'slowly',
 ];

@@ -55,7 +55,8 @@ export function parseExpectation(raw: RawExpectation, path: Path, errorAt: Error
     if (value === undefined) return undefined;
     return typeof value === 'object' ? { upstream: one(value.upstream), fast: one(value.fast) } : one(value);
   };
-  const [least, most] = [bound('atLeast'), bound('atMost')];
+  const least = bound('atLeast');
+  const most = bound('atMost');
   if (
     (['upstream', 'fast'] as const).some((each) => timeFor(least ?? -Infinity, each) > timeFor(most ?? Infinity, each))
   )

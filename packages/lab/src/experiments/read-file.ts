@@ -67,7 +67,8 @@ function check(schema: Schema, value: unknown, path: Path, reading: Reading): un
     return checkMapping(schema, value, path, reading);
   }
   if (items !== undefined) {
-    const [least, most] = [Number(schema['minItems']), Number(schema['maxItems'])];
+    const least = Number(schema['minItems']);
+    const most = Number(schema['maxItems']);
     if (!Array.isArray(value)) throw mustBe('a list, with "- " before each item');
     if (value.length < least || value.length > most)
       throw mustBe(`a list of ${least === most ? least : `${least} to ${most}`} items`);

@@ -71,7 +71,8 @@ function betweenContainers(request: FaultRequest, members: readonly Member[], fa
   const first = running(members, from);
   const second = select(members, to).filter((member) => member.state !== 'gone' && !first.includes(member));
   if (second.length === 0) throw new Error(`"${to}" has no running daemon other than "${from}"`);
-  const [senders, receivers] = [withBalancer(members, first, second), withBalancer(members, second, first)];
+  const senders = withBalancer(members, first, second);
+  const receivers = withBalancer(members, second, first);
   const dropIncoming = (ends: readonly Member[], others: readonly Member[]) =>
     ends.map(({ name }) => lossStep(request, name, { fault, from: others.flatMap(({ addresses }) => addresses) }));
   return [...dropIncoming(receivers, senders), ...(request.oneWay === true ? [] : dropIncoming(senders, receivers))];

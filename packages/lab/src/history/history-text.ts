@@ -82,7 +82,8 @@ function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
 
 /** Puts status changes between the other events. Those keep their order, since a plan may be logged after its effects. */
 function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
-  const [statuses, steps] = [events.filter(isStatusChange), events.filter((event) => !isStatusChange(event))];
+  const statuses = events.filter(isStatusChange);
+  const steps = events.filter((event) => !isStatusChange(event));
   const ordered: TimelineEvent[] = [];
   let next = 0;
   for (const step of steps) {

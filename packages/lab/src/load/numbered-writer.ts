@@ -117,7 +117,8 @@ export class NumberedWriter {
     const first = times.findLastIndex((time) => time <= fromMs);
     let longest = 0;
     for (let i = Math.max(0, first); i < times.length; i++) {
-      const [at = 0, next = this.#options.clock.now()] = [times[i], times[i + 1]];
+      const at = times[i] ?? 0;
+      const next = times[i + 1] ?? this.#options.clock.now();
       if (at >= toMs) break;
       longest = Math.max(longest, next - at);
     }

@@ -49,7 +49,9 @@ export class PodWriter {
   }
 
   #requests(): readonly ((signal: AbortSignal) => Promise<unknown>)[] {
-    const [client, namespace, name] = [this.#client, this.#namespace, 'changing'];
+    const client = this.#client;
+    const namespace = this.#namespace;
+    const name = 'changing';
     const bind = (node: string) => (signal: AbortSignal) =>
       client.create(
         resources.bindings,

@@ -10,7 +10,8 @@ const line = (msg: string, second: number) =>
 
 test('followLogs yields new lines of all logs in time order, and waits for partial lines', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-follow-'));
-  const [one, other] = [join(folder, 'one'), join(folder, 'other')];
+  const one = join(folder, 'one');
+  const other = join(folder, 'other');
   await writeFile(one, line('before', 0));
   await writeFile(other, '');
   const following = Promise.withResolvers<void>();

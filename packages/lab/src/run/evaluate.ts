@@ -80,7 +80,8 @@ function checkExpectation(
     most === undefined ? [] : `at most ${formatMeasured(measure, most)}`,
   ].flat();
   const description = { what, measure, wanted: wanted.join(', '), upstream, source };
-  const [fromMs, toMs] = [moments.get(from), moments.get(to)];
+  const fromMs = moments.get(from);
+  const toMs = moments.get(to);
   if (fromMs === undefined || toMs === undefined) return { ...description, held: false };
   try {
     if (toMs < fromMs) throw new Error(`"${to}" came before "${from}"`);

@@ -191,10 +191,8 @@ export class InvariantChecker {
     const nodes = seenBy(watchers.nodes);
     const replicaSets = seenBy(watchers.replicaSets);
     const members = await this.#cluster.members();
-    const [managerKnows, schedulerKnows] = [
-      knowsOwnWrites('controller-manager', outages, events, startedMs),
-      knowsOwnWrites('scheduler', outages, events, startedMs),
-    ];
+    const managerKnows = knowsOwnWrites('controller-manager', outages, events, startedMs);
+    const schedulerKnows = knowsOwnWrites('scheduler', outages, events, startedMs);
     const bindings = events.filter(({ kind, details }) => kind === 'plan' && details?.[0]?.startsWith('bind '));
     const scheduled = new Set(bindings.flatMap(({ objects = [] }) => objects));
     const surplus = surplusPods(pods, replicaSets, ({ atMs }) => members.length > 0 && managerKnows(atMs));

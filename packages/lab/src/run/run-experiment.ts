@@ -227,7 +227,8 @@ class Run {
   #allowedLoss(): LostWriteWindow | undefined {
     const { allowDataLoss } = this.#experiment;
     if (allowDataLoss === undefined) return undefined;
-    const [fromMs, toMs] = [this.#runner.moments.get(allowDataLoss.from), this.#runner.moments.get(allowDataLoss.to)];
+    const fromMs = this.#runner.moments.get(allowDataLoss.from);
+    const toMs = this.#runner.moments.get(allowDataLoss.to);
     if (fromMs === undefined || toMs === undefined) return undefined;
     return { fromMs, toMs, revisionGoesBack: allowDataLoss.revisionGoesBack };
   }

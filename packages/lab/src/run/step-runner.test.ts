@@ -6,7 +6,9 @@ import { StepRunner } from './step-runner.ts';
 /** `run: await X` ends only after `run: signal X`, and every command prints its words. */
 async function run(steps) {
   const signals = { a: Promise.withResolvers(), b: Promise.withResolvers() };
-  const [done, ended, applied] = [[], [], []];
+  const done = [];
+  const ended = [];
+  const applied = [];
   const command = async ([verb, name]) => {
     if (verb === 'signal') signals[name].resolve();
     if (verb === 'await') await signals[name].promise;

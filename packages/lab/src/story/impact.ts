@@ -57,7 +57,8 @@ export function readStatements({ failedReads, endedMs }: StoryRecord, period: Pe
   if (failedReads === undefined) return [];
   const lane = 'reads';
   const gaps = failedReads.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
-  const [first, last] = [gaps[0], gaps.at(-1)];
+  const first = gaps[0];
+  const last = gaps.at(-1);
   if (first === undefined || last === undefined)
     return [{ phase: 'impact', atMs: period.fromMs, lane, text: 'No read from the API failed.' }];
   const gapsMs = gaps.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, endedMs) - fromMs, 0);
@@ -71,8 +72,10 @@ export function readStatements({ failedReads, endedMs }: StoryRecord, period: Pe
 export function trafficStatements({ traffic }: StoryRecord, period: Period): readonly Statement[] {
   const within = (times: readonly number[] = []) =>
     times.filter((atMs) => isWithin(period, atMs)).sort((a, b) => a - b);
-  const [answered, failed] = [within(traffic?.acknowledgedMs), within(traffic?.failedMs)];
-  const [firstMs, lastMs] = [failed[0], failed.at(-1)];
+  const answered = within(traffic?.acknowledgedMs);
+  const failed = within(traffic?.failedMs);
+  const firstMs = failed[0];
+  const lastMs = failed.at(-1);
   const impact = { phase: 'impact', lane: 'traffic' } as const;
   if (firstMs === undefined || lastMs === undefined) {
     const text = `The application answered all of ${counted(answered.length, 'request')}.`;

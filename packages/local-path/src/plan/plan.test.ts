@@ -83,7 +83,8 @@ describe('the directory of a volume', () => {
     },
     status: { phase },
   });
-  const [retain, free] = [{ persistentVolumeReclaimPolicy: 'Retain' }, { claimRef: undefined }];
+  const retain = { persistentVolumeReclaimPolicy: 'Retain' };
+  const free = { claimRef: undefined };
   const going = { deletionTimestamp: '2026-01-01T00:00:00Z' };
   it.each<readonly [string, PersistentVolume, string]>([
     ['goes once no claim has it', volume('Released'), 'delete'],

@@ -27,7 +27,9 @@ export class MetricsServer {
     this.#authorities = options.authorities;
     this.#server = createServer(
       { ...serverOptions(options.tls), requestCert: true, maxHeaderSize: HEADER_BYTES_MAX },
-      (request, response) => void this.#answer(request, response),
+      (request, response) => {
+        void this.#answer(request, response);
+      },
     );
     this.close = closerOf(this.#server);
   }

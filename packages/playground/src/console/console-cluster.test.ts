@@ -54,7 +54,8 @@ it('answers every GET while time is paused, and runs the same whether or not it 
 
 describe('on three store members', () => {
   const shared = {};
-  let [slow, held] = [/^$/, Promise.resolve()];
+  let slow = /^$/;
+  let held = Promise.resolve();
   const late = async function* (chunks, { path, signal }) {
     const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
     for await (const chunk of chunks) {
@@ -76,7 +77,8 @@ describe('on three store members', () => {
     },
   });
   const hold = (what, ms) => {
-    [slow, held] = [what, shared.cluster.world.clock.sleep(ms)];
+    slow = what;
+    held = shared.cluster.world.clock.sleep(ms);
   };
   beforeAll(async () => Object.assign(shared, await start({ stores: 3 }, withDelays)));
 
@@ -148,7 +150,8 @@ describe('on three store members', () => {
     expect(toMs - fromMs).toBe(50_000);
     expect(bands.filter(({ isInjected }) => isInjected).at(-1)).toMatchObject({ fromMs, toMs });
     expect(bands.at(-1)).toMatchObject({ kind: 'outage', toMs: expect.closeTo(toMs, -4) });
-    const [before, within] = [await get(`view?atMs=${fromMs - 1}`), await get(`view?atMs=${fromMs + 30_000}`)];
+    const before = await get(`view?atMs=${fromMs - 1}`);
+    const within = await get(`view?atMs=${fromMs + 30_000}`);
     expect(before).toMatchObject({ faults: [], problems: [] });
     expect(within).toMatchObject({ past: { atMs: fromMs + 30_000 }, faults: [{ targets: ['store-1', 'store-2'] }] });
     expect(within.problems.join(' ')).toMatch(/no quorum.*Not running: store-1, store-2.*has not served a read/);

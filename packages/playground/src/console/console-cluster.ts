@@ -106,7 +106,8 @@ function countRequests({ nodes, world }: SimulatedCluster, last: ReadonlyMap<str
   return new Map(
     sandboxes.map(({ spec: { pod }, requests }) => {
       const key = keyOf('pods', pod.namespace, pod.name);
-      const [count, nowMs] = [last.get(key), world.clock.now()];
+      const count = last.get(key);
+      const nowMs = world.clock.now();
       return [key, count && nowMs - count.atMs < POD_RATES_EVERY_MS ? count : nextCount(count, requests, nowMs)];
     }),
   );

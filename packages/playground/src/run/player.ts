@@ -102,7 +102,10 @@ export class Player implements Calls {
     await this.setSpeed(0);
     await this.#inTurn(async (run) => {
       const sent = Promise.withResolvers<void>();
-      run.inFlight.onSend = ({ open }) => void (skipsRoutine && open().isRoutine ? undefined : sent.resolve());
+      run.inFlight.onSend = ({ open }) => {
+        const isSkipped = skipsRoutine && open().isRoutine;
+        if (!isSkipped) sent.resolve();
+      };
       await run.advanceUntil(sent.promise, run.nowUs + STEP_US_MAX);
       run.inFlight.onSend = () => undefined;
       await run.advanceTo(run.nowUs + STEP_GROUP_US);
@@ -111,7 +114,8 @@ export class Player implements Calls {
 
   async skip(): Promise<string> {
     const { monitor, nowUs, shell } = this.#run;
-    const [skip, { count }] = [{}, monitor.news];
+    const skip = {};
+    const { count } = monitor.news;
     const { isRunning, ended } = shell;
     this.#skip = skip;
     try {
@@ -161,7 +165,8 @@ export class Player implements Calls {
       await this.#enqueue(() => run.advanceTo(Math.min(replayUntilUs, run.nowUs + PORTION_US)));
     } while (run.nowUs < replayUntilUs);
     this.#isReplaying = false;
-    let [owedUs, lastMs] = [0, this.#clock.monotonicMs()];
+    let owedUs = 0;
+    let lastMs = this.#clock.monotonicMs();
     for (;;) {
       const atMs = this.#clock.monotonicMs();
       const usPerMs = Math.min(this.#speed, Number.MAX_SAFE_INTEGER) * 1000;

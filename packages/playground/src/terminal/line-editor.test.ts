@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { afterEnter, completed, emptyLine, keysOf, press, printable } from './line-editor.ts';
 
-const [LEFT, UP, DOWN] = ['\x1b[D', '\x1b[A', '\x1b[B'];
+const LEFT = '\x1b[D';
+const UP = '\x1b[A';
+const DOWN = '\x1b[B';
 const typed = (data, history = []) => keysOf(data).reduce(press, emptyLine(history));
 const shown = ({ text, cursor }) => `${text.slice(0, cursor)}|${text.slice(cursor)}`;
 

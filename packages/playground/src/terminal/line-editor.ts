@@ -30,7 +30,8 @@ export const printable = (text: string): string => text.replaceAll('\r\n', '\n')
 /** Keys that it does not know change nothing. */
 export function press(line: Line, key: string): Line {
   const { text, cursor } = line;
-  const [before, after] = [text.slice(0, cursor), text.slice(cursor)];
+  const before = text.slice(0, cursor);
+  const after = text.slice(cursor);
   const previous = cursor - (/.$/su.exec(before)?.[0].length ?? 0);
   const next = cursor + (/^./su.exec(after)?.[0].length ?? 0);
   const wordStart = before.search(/\S*\s*$/);

@@ -53,7 +53,9 @@ function sendStatus(): void {
   const text = JSON.stringify(status);
   if (status === undefined || (text === lastSent && output.length === 0)) return;
   scope.postMessage({ kind: 'status', status, output });
-  [output, characters, lastSent] = [[], 0, text];
+  output = [];
+  characters = 0;
+  lastSent = text;
 }
 
 async function answer({ id, name, args }: Call): Promise<void> {
@@ -66,5 +68,7 @@ async function answer({ id, name, args }: Call): Promise<void> {
   }
 }
 
-scope.onmessage = ({ data }) => void answer(data);
+scope.onmessage = ({ data }) => {
+  void answer(data);
+};
 setInterval(sendStatus, STATUS_EVERY_MS);

@@ -15,7 +15,8 @@ function ruleOf(family: IpFamily): ServiceRule {
 
 describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
   const world = new NetnsWorld(`${process.pid}f${mode[0]}`);
-  const [first, second] = [ruleOf('IPv4'), ruleOf('IPv6')];
+  const first = ruleOf('IPv4');
+  const second = ruleOf('IPv6');
   const tables = () =>
     execFileSync('ip', ['netns', 'exec', world.namespace('node'), 'nft', 'list', 'tables'])
       .toString()

@@ -65,7 +65,9 @@ export class FlowSweeper {
       this.#tcpTimer = undefined;
       this.#sweepTcpSoon();
     };
-    this.#tcpTimer ??= this.#options.clock.setTimer(TCP_DELAY_MS, () => void sweep());
+    this.#tcpTimer ??= this.#options.clock.setTimer(TCP_DELAY_MS, () => {
+      void sweep();
+    });
   }
 
   async #sweep(protocol: keyof typeof selectors, family: IpFamily, removed: readonly ServiceRule[]): Promise<void> {

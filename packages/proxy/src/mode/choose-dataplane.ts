@@ -42,7 +42,8 @@ interface Choice {
 
 async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Choice> {
   const { run, ranges, localAddresses } = options;
-  const [podFamilies, nodeFamilies] = [familiesOf(ranges.clusterCidrs), familiesOf(localAddresses())];
+  const podFamilies = familiesOf(ranges.clusterCidrs);
+  const nodeFamilies = familiesOf(localAddresses());
   const common = IP_FAMILIES.filter((family) => podFamilies.has(family) && nodeFamilies.has(family));
   const families = common.length > 0 ? common : (['IPv4'] as const);
   const passedOver: string[] = [];

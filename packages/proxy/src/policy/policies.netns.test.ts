@@ -196,7 +196,8 @@ it('a new policy cuts the connections that it forbids, and keeps those that it a
     return { client, heard };
   };
   await tables.apply(planPolicies(view()));
-  const [forbidden, allowed] = [talk(ADDRESSES.IPv6.pod2), talk(ADDRESSES.IPv4.pod3)];
+  const forbidden = talk(ADDRESSES.IPv6.pod2);
+  const allowed = talk(ADDRESSES.IPv4.pod3);
   await Promise.all([forbidden.heard(), allowed.heard()]);
   await tables.apply(planPolicies(view({ podSelector: { matchLabels: { pod: 'pod2' } } })));
   const answer = allowed.heard();

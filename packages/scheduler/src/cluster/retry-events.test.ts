@@ -80,7 +80,8 @@ const placed = (options = {}, nodeName = 'a') => [
   pod('other', { ...options, spec: { ...options.spec, nodeName } }),
 ];
 const named = (resource, name, fields) => [resource, { metadata: { ...STORED, name, uid: name }, ...fields }];
-const [a, b] = [nodeOf('a'), nodeOf('b')];
+const a = nodeOf('a');
+const b = nodeOf('b');
 const app = (app) => ({ labels: { app } });
 const cpu = (cpu) => ({ requests: { cpu } });
 const tainted = { spec: { taints: [{ key: 'k', effect: 'NoSchedule' }] } };
@@ -91,7 +92,8 @@ const term = (type) => {
   const terms = [{ topologyKey: ZONE, labelSelector: { matchLabels: { app: 'x' } } }];
   return { affinity: { [type]: { requiredDuringSchedulingIgnoredDuringExecution: terms } } };
 };
-const [near, apart] = [term('podAffinity'), term('podAntiAffinity')];
+const near = term('podAffinity');
+const apart = term('podAntiAffinity');
 
 const spreading = (nodeTaintsPolicy = 'Ignore', spec = {}, label = 'x') => {
   const constraint = { maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'DoNotSchedule', nodeTaintsPolicy };

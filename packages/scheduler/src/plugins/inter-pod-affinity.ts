@@ -144,7 +144,9 @@ class Weights {
       if (!termMatches(term, pod, (namespace) => this.#view.namespaceLabels(namespace))) continue;
       const sums = this.#sumsOf(term);
       const weight = weightOf(term);
-      podsByRow.forEach((pods, row) => void sums.add(row, pods * weight));
+      podsByRow.forEach((pods, row) => {
+        sums.add(row, pods * weight);
+      });
     }
   }
 

@@ -124,7 +124,8 @@ describe('scores', () => {
       const podAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight, podAffinityTerm }] };
       return pod(name, { spec: { affinity: { podAffinity } } });
     };
-    const [a, b] = [liking('a', 10), liking('b', 10)];
+    const a = liking('a', 10);
+    const b = liking('b', 10);
     const view = viewOf([node('n'), node('m'), node('o')], { n: [a, b], m: [liking('c', 40)] });
     const now = () => scores(interPodAffinityScore(), pod('w', { labels: web }), view);
     expect(now()).toEqual([50, 100, 0]);

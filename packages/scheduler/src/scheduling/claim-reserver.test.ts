@@ -13,7 +13,8 @@ const DEVICE = 'd/p/g';
 
 /** One device and the claims `a` and `b`. The cache sees writes only at `catchUp`. */
 async function setUp(afterWrite = (_claim) => undefined, beforeWrite = (_claim) => undefined) {
-  const [clock, scope] = [new VirtualClock(), new Scope('test', silentLogger)];
+  const clock = new VirtualClock();
+  const scope = new Scope('test', silentLogger);
   onTestFinished(() => scope.close());
   const caches = {};
   const informer = ({ resource }, { indexers = {} } = {}) => {

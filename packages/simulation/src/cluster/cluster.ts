@@ -172,8 +172,9 @@ export class SimulatedCluster {
     for (const spec of this.#specs()) {
       const process = this.processes.get(spec.name) ?? new SimulatedProcess(this.world, spec);
       process.spec = spec;
-      process.onRestart = () =>
+      process.onRestart = () => {
         void this.faults.resume(spec.name).catch((error: unknown) => this.world.timeline.fail(error));
+      };
       this.processes.set(spec.name, process);
     }
   }

@@ -50,10 +50,9 @@ export class SimulatedFaults implements Faults {
     this.#cluster.world.idle?.wake();
     trace.line(`fault ${id}: ${JSON.stringify(request)}`);
     const steps: DoneStep[] = [];
-    const expiry = clock.setTimer(
-      request.forMs,
-      () => void this.end(id).catch((error: unknown) => timeline.fail(error)),
-    );
+    const expiry = clock.setTimer(request.forMs, () => {
+      void this.end(id).catch((error: unknown) => timeline.fail(error));
+    });
     this.active.set(id, { request, endsAtMs: clock.now() + request.forMs, steps, expiry });
     this.onChange(id, request);
     try {
@@ -164,6 +163,8 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
       host.logger.warn({ event: { kind: 'fault', id, fault } }, 'fault begins');
       return id;
     },
-    withdraw: async (member, id) => void cluster.process(member).host?.linkFaults.clear(id),
+    withdraw: async (member, id) => {
+      cluster.process(member).host?.linkFaults.clear(id);
+    },
   };
 }

@@ -60,7 +60,8 @@ export class InFlight {
 
   #carry(receiver: Life, open: Carried['open'], deliver: () => void): void {
     const { timeline } = this.#cluster.world;
-    const [id, message] = [++this.#sent, { sentMs: timeline.nowMs, open }];
+    const id = ++this.#sent;
+    const message = { sentMs: timeline.nowMs, open };
     this.messages.set(id, message);
     timeline.after(FLIGHT_MS, () => this.messages.delete(id) && receiver.happen(deliver));
     this.onSend(message);
@@ -91,13 +92,16 @@ export class InFlight {
   }
 
   async #pass(from: AsyncIterable<Uint8Array>, to: ChunkQueue, host: NetworkHost, isWatch: boolean): Promise<void> {
-    const end = (error?: unknown): void =>
-      void this.#cluster.world.timeline.after(FLIGHT_MS, () => host.life.happen(() => to.end(error)));
+    const end = (error?: unknown): void => {
+      this.#cluster.world.timeline.after(FLIGHT_MS, () => host.life.happen(() => to.end(error)));
+    };
     try {
       if (!isWatch) for await (const chunk of from) to.write(chunk);
       else
         for await (const line of lines(from)) {
-          const deliver = (): void => void to.write(Buffer.concat([line, NEWLINE]));
+          const deliver = (): void => {
+            to.write(Buffer.concat([line, NEWLINE]));
+          };
           this.#carry(host.life, () => this.#openEvent(line, host), deliver);
         }
       end();
@@ -109,7 +113,8 @@ export class InFlight {
   #openRaft(message: Message): InFlightMessage {
     const nameOf = (id: Message['from']): string =>
       this.#cluster.store.slots.find(({ machine }) => machine.id === id)?.name ?? `member ${id}`;
-    const [from, to] = [nameOf(message.from), nameOf(message.to)];
+    const from = nameOf(message.from);
+    const to = nameOf(message.to);
     const isRoutine = message.kind.startsWith('heartbeat') || message.kind.startsWith('readIndex');
     const fields = { ...messageFields(message), from, to };
     return { kind: 'raft', from, to, summary: summarizeMessage(message), isRoutine, fields };

@@ -46,7 +46,9 @@ export function simulatedInteraction(cluster: SimulatedCluster, user: User, wait
       const streams: Streams = {
         stdin: request.stdin ? user.stdin : undefined,
         keyboard: request.stdin && user.stdin === undefined ? user.keyboard : undefined,
-        stdout: (text) => void terminal.write(text),
+        stdout: (text) => {
+          terminal.write(text);
+        },
         stderr: (text) => (request.tty ? void terminal.write(text) : terminal.err(text.replace(/\n$/, ''))),
         signal,
       };

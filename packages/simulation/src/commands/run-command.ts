@@ -70,7 +70,9 @@ export async function streamCommand(
   // In an event of its own, it does not matter how many microtasks an engine takes for an `import()`.
   await new Promise<void>((resolve) => timeline.after(0, resolve));
   if (signal.aborted) return INTERRUPTED;
-  const write: Write = (text, stream) => void (signal.aborted || options.write(text, stream));
+  const write: Write = (text, stream) => {
+    if (!signal.aborted) options.write(text, stream);
+  };
   const waits = new Waits(timeline);
   const connect = (address?: string): Transport => {
     const transport = waits.transport(cluster.transport(address));

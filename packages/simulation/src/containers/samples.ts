@@ -74,7 +74,8 @@ const DRAIN_MS_MAX = 15_000;
 
 function echo({ clock, environment, hostname, ip, log, listen, exit }: ProgramHost): () => void {
   const port = Number(environment.get('PORT') ?? 8080);
-  const [version, node] = [environment.get('VERSION'), environment.get('NODE_NAME')];
+  const version = environment.get('VERSION');
+  const node = environment.get('NODE_NAME');
   const greeting = `Hello from ${hostname} (${ip})${node ? ` on ${node}` : ''}, version ${version}\n`;
   const delayed = new Set<Promise<void>>();
   let isLeaving = false;
@@ -111,7 +112,8 @@ function client({ clock, args, log, listen, get, exit }: ProgramHost): () => voi
   const words = args.flatMap((arg) => /^(--\w+)=(.*)/s.exec(arg)?.slice(1) ?? arg);
   const option = (name: string, fallback: number): number =>
     words.includes(name) ? Number(words.splice(words.indexOf(name), 2)[1]) : fallback;
-  const [rate, seconds] = [option('--rate', 0), option('--seconds', 300)];
+  const rate = option('--rate', 0);
+  const seconds = option('--seconds', 300);
   const unknown = words.find((word) => word.startsWith('-'));
   if (unknown !== undefined) throw new Error(`Unknown option '${unknown}'`);
   const url = URL.parse(words[0] ?? '')?.href ?? '';

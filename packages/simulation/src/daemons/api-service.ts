@@ -64,7 +64,10 @@ function pushed(response: StreamResponse, closed: AbortSignal, open: Set<ChunkQu
     queue.onDrain(() => onDrain());
     return false;
   };
-  response.run({ write, end, onDrain: (listener) => (onDrain = listener) }, over.signal);
+  const setOnDrain = (listener: () => void): void => {
+    onDrain = listener;
+  };
+  response.run({ write, end, onDrain: setOnDrain }, over.signal);
   if (closed.aborted) end();
   else closed.addEventListener('abort', end, { once: true });
   return queue;

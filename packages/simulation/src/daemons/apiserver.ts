@@ -71,7 +71,9 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
   return {
     name: 'linux/amd64',
     nodeVersion: 'simulated',
-    defer: (fn) => void host.life.setTimer(0, fn),
+    defer: (fn) => {
+      host.life.setTimer(0, fn);
+    },
     checkSignature,
     meter: meterOf(host.budget),
     loaded: (module) => loaded(host, module),
@@ -91,7 +93,12 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
         },
       };
     },
-    openAuditLog: () => ({ write: (event) => void host.print(JSON.stringify(event)), close: () => undefined }),
+    openAuditLog: () => ({
+      write: (event) => {
+        host.print(JSON.stringify(event));
+      },
+      close: () => undefined,
+    }),
     tokenKeys,
     load: {
       encryption: refused('encryption at rest'),

@@ -32,7 +32,11 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
       const chosen = backend;
       assigned.set(client, chosen);
       const ended = new AbortController();
-      const stream = { backendDied: (end: boolean) => void (end && ended.abort(new Error('the backend is down'))) };
+      const stream = {
+        backendDied: (end: boolean) => {
+          if (end) ended.abort(new Error('the backend is down'));
+        },
+      };
       const leave = (): void => pool.leave(chosen, stream);
       pool.join(chosen, stream);
       request.signal?.addEventListener('abort', () => ended.abort(request.signal?.reason), { once: true });

@@ -27,7 +27,8 @@ export const checkSignature: CheckSignature = ({ signedBytes, signature, algorit
   }
   // RFC 8017, sections 8.2.2 and 9.2.
   const numbers = new DerReader(key, 'invalid RSA public key').enter();
-  const [modulus, exponent] = [numbers.integer(), numbers.integer()];
+  const modulus = numbers.integer();
+  const exponent = numbers.integer();
   const identifier = der.sequence(der.objectIdentifier(hashes[hash].id), der.encode(der.Tag.null));
   const digestInfo = hex(der.sequence(identifier, der.encode(der.Tag.octetString, digest)));
   const expected = `1${`00${digestInfo}`.padStart(2 * signature.length - 4, 'f')}`;

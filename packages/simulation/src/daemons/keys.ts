@@ -76,11 +76,13 @@ export function signerOf(pem: string): Signer {
 
 export function tokenKeys(pem: string): TokenKeys {
   const { secret, point, publicKey } = readKey(pem);
-  const [x, y] = [base64url(point.subarray(1, -KEY_BYTES)), base64url(point.subarray(-KEY_BYTES))];
+  const x = base64url(point.subarray(1, -KEY_BYTES));
+  const y = base64url(point.subarray(-KEY_BYTES));
   const header = { alg: 'ES256', kid: base64url(sha256OfBytes(publicKey)) };
   const verify = async (token: string): Promise<void> => {
     const dot = token.lastIndexOf('.');
-    const [signed, signature] = [Buffer.from(token.slice(0, dot)), Buffer.from(token.slice(dot + 1), 'base64')];
+    const signed = Buffer.from(token.slice(0, dot));
+    const signature = Buffer.from(token.slice(dot + 1), 'base64');
     if (signature.length !== 2 * KEY_BYTES || !p256.verify(signature, signed, point, { lowS: false }))
       throw new Error('signature verification failed');
   };

@@ -83,7 +83,9 @@ export class Network {
     const listener = { host, server };
     if (!host.life.isDead) this.#listeners.set(address, listener);
     this.#machines.set(address, host.machine);
-    return () => void (this.#listeners.get(address) === listener && this.#listeners.delete(address));
+    return () => {
+      if (this.#listeners.get(address) === listener) this.#listeners.delete(address);
+    };
   }
 
   listens(address: string): boolean {

@@ -66,8 +66,12 @@ export function machineAdapters(
       (runtime.hasProgram(target.containerId) ? prober : hollow.prober)(probe, target, signal),
     networkPlugin: {
       ...hollowNetworkPlugin,
-      setRoutes: async (_routes, { cidr }) => void Object.assign(node, { podCidr: cidr }),
-      setRules: async ([rules]) => void Object.assign(node, { hostPorts: rules?.hostPorts ?? [] }),
+      setRoutes: async (_routes, { cidr }) => {
+        Object.assign(node, { podCidr: cidr });
+      },
+      setRules: async ([rules]) => {
+        Object.assign(node, { hostPorts: rules?.hostPorts ?? [] });
+      },
     },
     async startServices(parts) {
       const { sources, ...services } = processServices(
@@ -107,14 +111,18 @@ export function machineAdapters(
           hostResolver: async () => ({ nameservers: [], searches: [], options: [] }),
           hostHosts: async () => '127.0.0.1\tlocalhost\n',
           prepare: async () => undefined,
-          write: async (podUid, file, text) => void files.set(`${podUid}/${file}`, text),
+          write: async (podUid, file, text) => {
+            files.set(`${podUid}/${file}`, text);
+          },
           terminationMessage: async ({ id }, bytesMax) =>
             Buffer.from(node.runtime.terminationMessage(id) ?? '').subarray(-bytesMax),
         },
         lastAddress: {
           path: LAST_ADDRESS,
           read: async () => files.get(LAST_ADDRESS),
-          write: async (text) => void files.set(LAST_ADDRESS, text),
+          write: async (text) => {
+            files.set(LAST_ADDRESS, text);
+          },
         },
       };
     },
@@ -161,15 +169,18 @@ function seenBy<T extends object>({ life, linkFaults, world }: SimulatedHost, ru
           args.map((arg) => (typeof arg === 'function' ? delivered(arg as () => void) : arg)),
         );
         if (!(result instanceof Promise)) return result;
-        return new Promise((resolve, reject) => void result.then(delivered(resolve), delivered(reject)));
+        return new Promise((resolve, reject) => {
+          void result.then(delivered(resolve), delivered(reject));
+        });
       };
     },
   });
 }
 
 function socketsOf(origin: Origin, routes: Routes): ProbeSockets {
-  const dial = async (name: string, port: number, signal: AbortSignal) =>
-    void (await routes.open(origin, name, port, signal));
+  const dial = async (name: string, port: number, signal: AbortSignal) => {
+    await routes.open(origin, name, port, signal);
+  };
   return {
     dial,
     async httpGet(request, signal) {

@@ -82,6 +82,8 @@ export function exchange(
     };
     const timer = client.life.setTimer(timeoutMs, end);
     connection.onClientReset = () => end();
-    connection.toServer((service) => void service(query).then((response) => connection.toClient(() => end(response))));
+    connection.toServer((service) => {
+      void service(query).then((response) => connection.toClient(() => end(response)));
+    });
   });
 }

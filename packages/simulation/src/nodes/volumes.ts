@@ -104,7 +104,9 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
     if (volumes.some((volume) => !isTokenVolume(volume) && hasPayload(volume)))
       timers.set(
         uid,
-        clock.setTimer(REFRESH_MS, () => void refresh(pod)),
+        clock.setTimer(REFRESH_MS, () => {
+          void refresh(pod);
+        }),
       );
     const failures: ReturnType<typeof setUpFailure>[] = [];
     for (const volume of volumes)

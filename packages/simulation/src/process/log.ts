@@ -18,7 +18,9 @@ export class Log {
     this.#newer.push(line);
     this.#newerCharacters += line.length;
     if (this.#newerCharacters < CHARACTERS_KEPT) return;
-    [this.#older, this.#newer, this.#newerCharacters] = [this.#newer, [], 0];
+    this.#older = this.#newer;
+    this.#newer = [];
+    this.#newerCharacters = 0;
   }
 
   /** @param from an earlier `count` */

@@ -61,8 +61,22 @@ export function formatTime(format: string, atMs: number): string {
     /(\d+)-(\d+)-(\d+)T(\d+):(\d+):(\d+)/.exec(time.toISOString()) ?? [];
   const [a = '', , b = ''] = time.toUTCString().split(/,? /);
   const fields = {
-    ...{ Y, m, d, H, M, S, a, b, y: Y.slice(2), e: d.replace(/^0/, ' '), s: String(Math.floor(atMs / 1000)) },
-    ...{ F: `${Y}-${m}-${d}`, T: `${H}:${M}:${S}`, Z: 'UTC', z: '+0000', '%': '%' },
+    Y,
+    m,
+    d,
+    H,
+    M,
+    S,
+    a,
+    b,
+    y: Y.slice(2),
+    e: d.replace(/^0/, ' '),
+    s: String(Math.floor(atMs / 1000)),
+    F: `${Y}-${m}-${d}`,
+    T: `${H}:${M}:${S}`,
+    Z: 'UTC',
+    z: '+0000',
+    '%': '%',
   };
   return format.replace(/%(.)/g, (all, letter: string) => {
     const text = ownValue<string>(fields, letter);

@@ -49,15 +49,18 @@ function candidates(words: readonly string[], current: string, known: KnownNames
   if (FILE_PROGRAMS.includes(words[0] ?? '') || /^>>?$/.test(words.at(-1) ?? '')) return known.files;
   if (words[0] === 'curl') return known.names(words.at(-1) === '--from' ? 'pods' : 'services', 'default');
   const args: string[] = [];
-  let [path, namespace] = ['', 'default'];
+  let path = '';
+  let namespace = 'default';
   /** The flag whose value comes next. */
   let flag: string | undefined;
   for (const word of (words[0] === 'help' ? words.slice(1) : words).flatMap(
     (one) => /^(-[\w-]+)=(.*)/.exec(one)?.slice(1) ?? one,
   )) {
     const { commands = [], valueFlags = [] } = infos.get(path) ?? {};
-    if (flag !== undefined) [namespace, flag] = [isNamespaceFlag(flag) ? word : namespace, undefined];
-    else if (valueFlags.includes(word) || isNamespaceFlag(word)) flag = word;
+    if (flag !== undefined) {
+      namespace = isNamespaceFlag(flag) ? word : namespace;
+      flag = undefined;
+    } else if (valueFlags.includes(word) || isNamespaceFlag(word)) flag = word;
     else if (args.length === 0 && commands.includes(word)) path = `${path} ${word}`.trim();
     else if (!word.startsWith('-')) args.push(word);
   }

@@ -7,10 +7,26 @@ import { programNames } from './programs.ts';
 
 const reading: readonly string[] = [
   ...'get describe explain diff logs wait events why top api-resources api-versions cluster-info version'.split(' '),
-  ...['status', 'auth can-i', 'auth whoami', 'rollout status', 'rollout history', 'apply view-last-applied'],
-  ...['daemon list', 'daemon logs', 'fault list', 'fault kinds'],
-  ...['store status', 'store hashkv', 'store member list', 'store alarm list', 'store snapshot status'],
-  ...['--help', '-h', 'export', 'unset', ...programNames],
+  'status',
+  'auth can-i',
+  'auth whoami',
+  'rollout status',
+  'rollout history',
+  'apply view-last-applied',
+  'daemon list',
+  'daemon logs',
+  'fault list',
+  'fault kinds',
+  'store status',
+  'store hashkv',
+  'store member list',
+  'store alarm list',
+  'store snapshot status',
+  '--help',
+  '-h',
+  'export',
+  'unset',
+  ...programNames,
 ];
 
 export function onlyReads(line: string): boolean {

@@ -220,7 +220,13 @@ function callerCommand(name: string, { summary, run }: CallerCommand, args: read
       .helpOption(false)
       .allowUnknownOption()
       .action(async () => {
-        const code = await run(args.slice(args.indexOf(name) + 1), (text) => void terminal.write(text), signal);
+        const code = await run(
+          args.slice(args.indexOf(name) + 1),
+          (text) => {
+            terminal.write(text);
+          },
+          signal,
+        );
         if (code !== 0) throw new Exit(code);
       });
 }

@@ -43,7 +43,9 @@ export class SimulatedOperator implements OperatorMachine {
 
   createFile: OperatorMachine['createFile'] = async (path, fill) => {
     const parts: Buffer[] = [];
-    await fill(async (bytes) => void parts.push(bytes));
+    await fill(async (bytes) => {
+      parts.push(bytes);
+    });
     this.files.set(path, Buffer.concat(parts));
   };
 

@@ -44,7 +44,8 @@ export class SimulatedStore {
     this.messages = new RaftMessages(world);
     this.operator = new SimulatedOperator(world, async (name) => this.#slot(name).machine.disk);
     this.slots = Array.from({ length: members }, (_, index) => {
-      const [name, machine] = [`store-${index + 1}`, new SimulatedMember(world, this.messages)];
+      const name = `store-${index + 1}`;
+      const machine = new SimulatedMember(world, this.messages);
       machine.onStart = (running) => {
         for (const follower of this.#followers) follower.attach(name, running);
         const problem = this.#raft?.checker.started(running.replica.raft.inspect);

@@ -18,7 +18,8 @@ export function openStream(network: Network, host: NetworkHost, address: string)
   const connection = network.connect<StreamServer>(host, address);
   const client = new SimulatedStream(connection.toServer, () => connection.close('client'));
   const server = new SimulatedStream(connection.toClient, () => connection.close('server'));
-  [client.other, server.other] = [server, client];
+  client.other = server;
+  server.other = client;
   connection.onServerReset = () => server.otherClosed();
   connection.onClientReset = (code) =>
     code === 'ECONNREFUSED'

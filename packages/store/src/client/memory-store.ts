@@ -176,7 +176,9 @@ class MemoryStore implements StoreClient {
 
   #renew(id: LeaseId, ttlSeconds: number): void {
     this.#expiries.get(id)?.timer.cancel();
-    const timer = this.#clock.setTimer(ttlSeconds * 1000, () => void this.#revoke(id));
+    const timer = this.#clock.setTimer(ttlSeconds * 1000, () => {
+      this.#revoke(id);
+    });
     this.#expiries.set(id, { timer, ttlSeconds, deadlineMs: this.#clock.monotonicMs() + ttlSeconds * 1000 });
   }
 

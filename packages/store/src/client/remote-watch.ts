@@ -77,7 +77,9 @@ export class RemoteWatch implements StoreWatch {
       const id = connection.watch(request, {
         created: (revision) => this.#created(revision),
         batch: (batch) => this.#batch(batch),
-        ended: (error) => void this.#ended(error),
+        ended: (error) => {
+          this.#ended(error);
+        },
       });
       this.#attached = { connection, id };
       this.#openedMs = this.#clock.monotonicMs();

@@ -97,10 +97,8 @@ export async function clusterRevision(client: Channel, signal?: AbortSignal): Pr
 export async function mostCurrentMember(clients: readonly Channel[]): Promise<Channel> {
   const { members } = await statusOfAll(clients);
   const answered = members.flatMap((member) => ('error' in member ? [] : [member]));
-  const [best] = [
-    ...answered.filter(({ leader }) => leader).sort((a, b) => b.raftTerm - a.raftTerm),
-    ...answered.sort((a, b) => b.revision - a.revision),
-  ];
+  const leaders = answered.filter(({ leader }) => leader).toSorted((a, b) => b.raftTerm - a.raftTerm);
+  const best = leaders[0] ?? answered.toSorted((a, b) => b.revision - a.revision)[0];
   const client = clients.find(({ url }) => url === best?.endpoint);
   if (client !== undefined) return client;
   const errors = members.flatMap((member) => ('error' in member ? [member.error] : []));

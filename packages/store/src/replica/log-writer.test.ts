@@ -6,7 +6,8 @@ import { LogWriter } from './log-writer.ts';
 it('blocks only as the sole member on a fast disk, and still commits in groups', async () => {
   const clock = new VirtualClock();
   const writes = [];
-  let [isSole, diskMs] = [true, 1];
+  let isSole = true;
+  let diskMs = 1;
   const append = async ({ entries }, mayBlock) => {
     writes.push([entries.length, mayBlock]);
     await clock.sleep(diskMs);
@@ -21,7 +22,8 @@ it('blocks only as the sole member on a fast disk, and still commits in groups',
   expect(await write(3)).toEqual([3, true]);
   isSole = false;
   expect(await write(1)).toEqual([1, false]);
-  [isSole, diskMs] = [true, 5];
+  isSole = true;
+  diskMs = 5;
   expect(await write(1)).toEqual([1, true]);
   expect(await write(1)).toEqual([1, false]);
 });

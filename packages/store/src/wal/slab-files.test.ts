@@ -18,7 +18,8 @@ beforeEach(async () => {
   path = join(folder, 'slabs');
   await mkdir(path);
   await writeFile(join(path, '1'), 'left by a killed process');
-  [fatal, warn] = [vi.fn(), vi.fn()];
+  fatal = vi.fn();
+  warn = vi.fn();
   files = new RealSlabFiles(path, { ...silentLogger, warn }, fatal);
 });
 afterEach(async () => {
@@ -29,7 +30,8 @@ afterEach(async () => {
 const write = (content) => new Promise((resolve) => files.write(content, resolve));
 
 it('reads any part of a file, and leaves nothing behind', async () => {
-  const [one, other] = [await write(bytes), await write(Buffer.alloc(5000))];
+  const one = await write(bytes);
+  const other = await write(Buffer.alloc(5000));
   for (const offset of [0, 1, 4095, 4096, 10_000]) {
     for (const length of [1, 4096, 10_000]) {
       expect(one.read(offset, length).equals(bytes.subarray(offset, offset + length))).toBe(true);

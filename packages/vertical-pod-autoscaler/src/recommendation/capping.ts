@@ -42,7 +42,9 @@ export function capRecommendations(
     const amounts = withinPodRange(parts, ranges);
     return each.map((entry, index) => ({ amounts: amounts[index] ?? {}, notes: entry?.notes ?? [] }));
   };
-  const [targets, lower, upper] = [amountsOf('target'), amountsOf('lowerBound'), amountsOf('upperBound')];
+  const targets = amountsOf('target');
+  const lower = amountsOf('lowerBound');
+  const upper = amountsOf('upperBound');
   const capped = new Map<string, CappedRecommendation>();
   for (const [index, { container, recommendation, isLimitKept, resources }] of containers.entries()) {
     if (recommendation === undefined) continue;

@@ -46,11 +46,9 @@ export interface Resources {
 export function proportionalLimits({ requests = {}, limits = {} }: Resources, wanted: Quantities, range: Range) {
   const found: Record<string, string | number> = {};
   for (const resource of resources) {
-    const [limit = 0, request = 0, next = 0] = [
-      limits[resource] ?? range.default[resource],
-      requests[resource],
-      wanted[resource],
-    ];
+    const limit = limits[resource] ?? range.default[resource] ?? 0;
+    const request = requests[resource] ?? 0;
+    const next = wanted[resource] ?? 0;
     if (isZero(limit) || isZero(next)) continue;
     // A missing request defaults to the limit, so the ratio is 1.
     found[resource] = isZero(request) ? next : scaled(resource, limit, next, request);
@@ -63,8 +61,10 @@ export function requestBounds({ requests = {}, limits = {} }: Resources, range: 
   const minimums: Record<string, string | number> = {};
   const maximums: Record<string, string | number> = {};
   for (const resource of resources) {
-    const [limit = 0, request = 0] = [limits[resource] ?? range.default[resource], requests[resource]];
-    const [min = 0, max = 0] = [range.min[resource], range.max[resource]];
+    const limit = limits[resource] ?? range.default[resource] ?? 0;
+    const request = requests[resource] ?? 0;
+    const min = range.min[resource] ?? 0;
+    const max = range.max[resource] ?? 0;
     const boundary = (of: string | number) => (isZero(request) ? of : scaled(resource, request, of, limit));
     // The request itself must not be below the minimum either.
     minimums[resource] = isZero(limit) || compareQuantities(boundary(min), min) < 0 ? min : boundary(min);

@@ -37,7 +37,8 @@ function factorOf(resource: string, parts: readonly Part[], { container, pod }: 
     requests[which] += amountIn(wanted?.[resource] === undefined ? resources.requests : wanted);
     limits[which] += amountIn(isFree ? proportionalLimits(resources, wanted, container) : resources.limits);
   }
-  const [podMin, podMax] = [amountIn(pod.min), amountIn(pod.max)];
+  const podMin = amountIn(pod.min);
+  const podMax = amountIn(pod.max);
   if (podMax > limits.fixed && limits.free > podMax - limits.fixed) return (podMax - limits.fixed) / limits.free;
   if (requests.free > 0 && requests.free + requests.fixed < podMin) return (podMin - requests.fixed) / requests.free;
   return 1;

@@ -29,7 +29,8 @@ export function bound(amounts: Quantities, minimums: Quantities = {}, maximums: 
   const raised: string[] = [];
   const lowered: string[] = [];
   for (const [resource, original] of Object.entries(amounts)) {
-    const [minimum = 0, maximum = 0] = [minimums[resource], maximums[resource]];
+    const minimum = minimums[resource] ?? 0;
+    const maximum = maximums[resource] ?? 0;
     const isRaised = compareQuantities(original, minimum) < 0;
     const amount = isRaised ? minimum : original;
     const isLowered = compareQuantities(maximum, 0) !== 0 && compareQuantities(amount, maximum) > 0;

@@ -74,7 +74,8 @@ function isOutside({ requests, capped: { target, lowerBound, upperBound } }: Con
   return Object.keys(target).some((resource) => {
     const request = requests[resource];
     if (request === undefined) return true;
-    const [lower, upper] = [lowerBound[resource], upperBound[resource]];
+    const lower = lowerBound[resource];
+    const upper = upperBound[resource];
     return (
       (lower !== undefined && milliValue(request) < milliValue(lower)) ||
       (upper !== undefined && milliValue(request) > milliValue(upper))

@@ -136,7 +136,8 @@ const waiting = (name: string) => {
 
 /** A node that can attach two volumes, with one of a pod and one that no pod uses. */
 const attached = (name: string) => {
-  const [a, driver] = [`${name}.a`, `${name}.driver`];
+  const a = `${name}.a`;
+  const driver = `${name}.driver`;
   const csi = (volumeHandle: string, spec = {}) =>
     volume({ name }, volumeHandle, '1Gi', { csi: { driver, volumeHandle }, ...spec });
   const boundTo = (own: string) => claim(own, '1Gi', { storageClassName: name, volumeName: `${name}.${own}` });

@@ -35,7 +35,8 @@ export class Conditions {
 
   /** Drops all messages from `from` to `to`, and holds back all other bytes. The connections eventually time out. */
   cut(from: NodeId, to: NodeId): void {
-    const [sender, receiver] = [this.members.get(from), this.members.get(to)];
+    const sender = this.members.get(from);
+    const receiver = this.members.get(to);
     if (sender === undefined || receiver === undefined) return;
     if (!this.#isCut(from, to)) this.#cuts.push([from, to]);
     this.apply(sender);

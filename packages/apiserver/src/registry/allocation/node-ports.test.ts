@@ -27,7 +27,9 @@ it('a repair restores a port at once, and frees one only if the repair before fo
   const storage = new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
   onTestFinished(() => storage.close());
   const ports = new NodePorts(storage, seededRandom(1), parsePortRange('30000-32767'));
-  const [beingCreated, leaked, missing] = [30_001, 30_002, 30_003];
+  const beingCreated = 30_001;
+  const leaked = 30_002;
+  const missing = 30_003;
   await ports.take(beingCreated);
   await ports.take(leaked);
 

@@ -56,7 +56,8 @@ function signingToken(secret: Secret, decode: Decode): { readonly id: string; re
   const { name = '', deletionTimestamp } = secret.metadata ?? {};
   if (secret.type !== TOKEN_TYPE || deletionTimestamp !== undefined) return undefined;
   const field = (key: string): string => decode(secret.data?.[key] ?? '');
-  const [id, text] = [field('token-id'), field('token-secret')];
+  const id = field('token-id');
+  const text = field('token-secret');
   if (!/^[a-z0-9]{6}$/.test(id) || text === '' || name !== `${SECRET_PREFIX}${id}`) return undefined;
   return field('usage-bootstrap-signing') === 'true' ? { id, secret: text } : undefined;
 }

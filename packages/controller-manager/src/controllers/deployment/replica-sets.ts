@@ -16,7 +16,8 @@ export function byAge(left: ReplicaSet, right: ReplicaSet): number {
 }
 
 export function byRevision(left: ReplicaSet, right: ReplicaSet): number {
-  const [leftRevision, rightRevision] = [revisionOf(left), revisionOf(right)];
+  const leftRevision = revisionOf(left);
+  const rightRevision = revisionOf(right);
   if (leftRevision !== rightRevision) return leftRevision < rightRevision ? -1 : 1;
   return byAge(left, right);
 }

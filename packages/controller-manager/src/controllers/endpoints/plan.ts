@@ -159,7 +159,8 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
   const ready = share(subsets.map(({ addresses = [] }) => addresses));
   const notReady = share(subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses));
   return subsets.flatMap((subset, index) => {
-    const [addresses = [], notReadyAddresses = []] = [ready[index], notReady[index]];
+    const addresses = ready[index] ?? [];
+    const notReadyAddresses = notReady[index] ?? [];
     if (addresses.length + notReadyAddresses.length === 0) return [];
     return [
       {

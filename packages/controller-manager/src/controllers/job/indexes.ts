@@ -32,7 +32,8 @@ export function formatIndexes(indexes: ReadonlySet<number>): string {
   for (let at = 0; at < sorted.length; ) {
     let end = at;
     while (sorted[end + 1] === (sorted[end] ?? 0) + 1) end++;
-    const [first, last] = [sorted[at], sorted[end]];
+    const first = sorted[at];
+    const last = sorted[end];
     if (end === at) parts.push(String(first));
     else parts.push(end === at + 1 ? `${first},${last}` : `${first}-${last}`);
     at = end + 1;

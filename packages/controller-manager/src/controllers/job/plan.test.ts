@@ -246,8 +246,10 @@ describe('planJob, indexed', () => {
 
 describe('planJob, permanently failed indexes', () => {
   const spec: Partial<JobSpec> = { completionMode: 'Indexed', completions: 3, parallelism: 3, backoffLimitPerIndex: 0 };
-  const [bad, worse] = [podOf('bad', 'Failed', { index: 0 }), podOf('worse', 'Failed', { index: 1 })];
-  const [good, running] = [podOf('good', 'Succeeded', { index: 2 }), podOf('running', 'Running', { index: 2 })];
+  const bad = podOf('bad', 'Failed', { index: 0 });
+  const worse = podOf('worse', 'Failed', { index: 1 });
+  const good = podOf('good', 'Succeeded', { index: 2 });
+  const running = podOf('running', 'Running', { index: 2 });
   it.each<[string, Partial<JobSpec>, readonly Stored<Pod>[], readonly string[], string, readonly string[]]>([
     ['goes on with the others', {}, [bad, worse, running], [], '0,1', []],
     ['fails once all have ended', {}, [bad, worse, good], ['FailureTarget:FailedIndexes'], '0,1', []],

@@ -29,7 +29,8 @@ export function planClaimOwners(
 ): { readonly changes: readonly ClaimOwnership[]; readonly conflicts: readonly string[] } {
   const { set, owner, byOrdinal } = input;
   const policy = set.spec?.persistentVolumeClaimRetentionPolicy;
-  const [withSet, withPod] = [policy?.whenDeleted === 'Delete', policy?.whenScaled === 'Delete'];
+  const withSet = policy?.whenDeleted === 'Delete';
+  const withPod = policy?.whenScaled === 'Delete';
   const changes: ClaimOwnership[] = [];
   const conflicts: string[] = [];
   for (const [ordinal, pod] of byOrdinal) {

@@ -261,7 +261,8 @@ function computeStatus(view: View, deleted: readonly Stored<Pod>[]): StatefulSet
   const pods = [...view.byOrdinal.values()];
   const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined && !deleted.includes(pod));
   const running = pods.filter((pod) => pod.status?.phase === 'Running' && isPodReady(pod));
-  const [currentName = '', updateName = ''] = [current.metadata?.name, update.metadata?.name];
+  const currentName = current.metadata?.name ?? '';
+  const updateName = update.metadata?.name ?? '';
   const ofRevision = (name: string) => alive.filter((pod) => revisionOf(pod) === name).length;
   const updated = ofRevision(updateName);
   const rolling = (set.spec?.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate';

@@ -158,6 +158,7 @@ function certificateOf(gateway: Gateway, { tls }: Listener, { grants, hasCertifi
 
 function overlap(listener: Listener, other: Listener): boolean {
   if (other === listener || other.protocol !== 'HTTPS' || other.port !== listener.port) return false;
-  const [left, right] = [listener.hostname ?? '', other.hostname ?? ''];
+  const left = listener.hostname ?? '';
+  const right = other.hostname ?? '';
   return coversHost(left, right) || coversHost(right, left);
 }

@@ -54,8 +54,10 @@ function isSimple(spec: PodSpec): boolean {
 
 function overlapKind(port: ContainerPort, other: ContainerPort): string | undefined {
   if (port.containerPort !== other.containerPort || port.protocol !== other.protocol) return undefined;
-  const [hostPort, otherHostPort] = [port.hostPort ?? 0, other.hostPort ?? 0];
-  const [hostIp, otherHostIp] = [port.hostIP ?? '', other.hostIP ?? ''];
+  const hostPort = port.hostPort ?? 0;
+  const otherHostPort = other.hostPort ?? 0;
+  const hostIp = port.hostIP ?? '';
+  const otherHostIp = other.hostIP ?? '';
   if (hostPort === otherHostPort && hostIp === otherHostIp) return 'duplicate';
   if (hostPort === 0 || otherHostPort === 0) return 'overlapping';
   // An empty `hostIP` means every address of the host, including the other port's.

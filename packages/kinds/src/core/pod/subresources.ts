@@ -84,7 +84,8 @@ function nodeSupportsResize(pod: Pod): boolean {
 /** Returns false if the containers cannot be compared by index. */
 function validateSameContainers(errors: ErrorList, next: Pod, old: Pod): boolean {
   const found = (['containers', 'initContainers'] as const).flatMap((field) => {
-    const [after, before] = [next.spec?.[field] ?? [], old.spec?.[field] ?? []];
+    const after = next.spec?.[field] ?? [];
+    const before = old.spec?.[field] ?? [];
     if (after.length !== before.length)
       return [forbidden(`spec.${field}`, `${field} may not be added or removed on resize`)];
     const detail = `${field} may not be renamed or reordered on resize`;

@@ -7,7 +7,9 @@ import { resolveIpFamilies } from './families.ts';
 const only4: readonly IpFamily[] = ['IPv4'];
 const dual: readonly IpFamily[] = ['IPv4', 'IPv6'];
 const dual6: readonly IpFamily[] = ['IPv6', 'IPv4'];
-const [prefer, require, single] = ['PreferDualStack', 'RequireDualStack', 'SingleStack'];
+const prefer = 'PreferDualStack';
+const require = 'RequireDualStack';
+const single = 'SingleStack';
 const at = (...clusterIPs: string[]): ServiceSpec => ({ clusterIP: clusterIPs[0] ?? '', clusterIPs });
 const headless = at('None');
 

@@ -8,7 +8,8 @@ import { createGenerated } from '../../objects/write.ts';
 import type { AutoscaleFlags } from './command.ts';
 
 export function autoscale(context: Context, args: readonly string[], flags: AutoscaleFlags): Promise<void> {
-  const [min, max] = [parseInteger('--min', flags.min ?? '-1'), parseInteger('--max', flags.max)];
+  const min = parseInteger('--min', flags.min ?? '-1');
+  const max = parseInteger('--max', flags.max);
   if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
   if (max < min)
     throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);

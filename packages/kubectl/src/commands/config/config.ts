@@ -133,7 +133,8 @@ export async function renameContext(
 
 export async function deleteEntry(context: Context, section: Section, name: string, flags: ConfigFlags): Promise<void> {
   const { pathOf, file } = mergeKubeconfigs(context, flags, true);
-  const [path, kind] = [pathOf(section, name), section.slice(0, -1)];
+  const path = pathOf(section, name);
+  const kind = section.slice(0, -1);
   if (!file[section]?.some((entry) => entry.name === name))
     throw new CommandError(`cannot delete ${kind} ${name}, not in ${path}`);
   if (section === 'contexts' && file['current-context'] === name) {
@@ -160,7 +161,8 @@ export async function changeEntry(
   change: (fields: Fields, folder: string) => Fields | undefined,
 ): Promise<boolean> {
   const { pathOf, file } = mergeKubeconfigs(context, flags, true);
-  const [path, key] = [pathOf(section, name), section.slice(0, -1)];
+  const path = pathOf(section, name);
+  const key = section.slice(0, -1);
   const entry = file[section]?.find((one) => one.name === name) as Fields | undefined;
   const fields = change((entry?.[key] ?? {}) as Fields, dirname(path));
   await update(path, (one) => ({

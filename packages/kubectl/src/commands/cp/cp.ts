@@ -21,7 +21,8 @@ interface FileSpec {
 }
 
 export function copy(context: Context, src: string, dest: string, flags: CopyFlags): Promise<void> {
-  const [source, target] = [parseFileSpec(src), parseFileSpec(dest)];
+  const source = parseFileSpec(src);
+  const target = parseFileSpec(dest);
   if (source.pod !== undefined && target.pod !== undefined)
     throw new CommandError('one of src or dest must be a local file specification');
   if (source.path === '' || target.path === '') throw new CommandError('filepath can not be empty');

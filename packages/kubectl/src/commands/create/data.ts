@@ -39,7 +39,8 @@ export function secret(name: string, flags: DataFlags): ApiObject {
 
 export function tlsSecret(name: string, flags: DataFlags & { readonly cert: string; readonly key: string }): ApiObject {
   const { machine } = flags.commandContext;
-  const [cert, key] = [machine.readFile(flags.cert), machine.readFile(flags.key)];
+  const cert = machine.readFile(flags.cert);
+  const key = machine.readFile(flags.key);
   try {
     parseKeyPair(cert.toString('utf8'), key.toString('utf8'));
   } catch (cause) {

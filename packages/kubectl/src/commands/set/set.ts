@@ -38,7 +38,8 @@ export function setResources(context: Context, args: readonly string[], flags: S
   if (!flags.limits && !flags.requests)
     throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
   const amounts = (text = '') => parseLabelPairs(text.split(','));
-  const [limits, requests] = [amounts(flags.limits), amounts(flags.requests)];
+  const limits = amounts(flags.limits);
+  const requests = amounts(flags.requests);
   return changePodSpecs(context, args, flags, 'resource requirements updated', (spec) => {
     if (selectContainers(spec, flags.containers).length === 0)
       throw new CommandError(`unable to find container named ${flags.containers}`);

@@ -33,7 +33,8 @@ export function topNodes(context: Context, name: string | undefined, flags: TopF
       const node = nodes.items.find((candidate) => candidate.metadata?.name === metadata?.name);
       const { cpu: cpuMax, memory: memoryMax } =
         node?.status?.[flags.showCapacity === true ? 'capacity' : 'allocatable'] ?? {};
-      const [cpu, memory] = [amount(usage.cpu), amount(usage.memory)];
+      const cpu = amount(usage.cpu);
+      const memory = amount(usage.memory);
       const cells = [milliText(cpu), percent(cpu, cpuMax), mebiText(memory), percent(memory, memoryMax)];
       return { cells: [metadata?.name ?? '', ...cells], cpu, memory };
     });

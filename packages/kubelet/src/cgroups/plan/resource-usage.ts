@@ -86,7 +86,9 @@ export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: strin
     );
     return group === undefined || mount === undefined ? undefined : below(mount, group.path);
   };
-  const [cpu, memory, unified] = [folder('cpuacct'), folder('memory'), folder('')];
+  const cpu = folder('cpuacct');
+  const memory = folder('memory');
+  const unified = folder('');
   if (cpu !== undefined && memory !== undefined)
     return { version: 1, cpu, memory, quota: folder('cpu'), blkio: folder('blkio') };
   return unified === undefined ? undefined : { version: 2, path: unified };
@@ -181,7 +183,8 @@ export function parseThrottling(quota: string, stat: string): Throttling | undef
   if (!/^\d/.test(quota)) return undefined;
   const numbers = parseFlatKeyed(stat);
   const nanos = numbers.get('throttled_time') ?? (numbers.get('throttled_usec') ?? 0) * 1000;
-  const [periods = 0, throttledPeriods = 0] = [numbers.get('nr_periods'), numbers.get('nr_throttled')];
+  const periods = numbers.get('nr_periods') ?? 0;
+  const throttledPeriods = numbers.get('nr_throttled') ?? 0;
   return { periods, throttledPeriods, throttledSeconds: nanos / 1e9 };
 }
 

@@ -93,7 +93,8 @@ describe('security', () => {
 });
 
 it("a container shares what its pod as a whole requests, and weighs as the pod's CPU limit", () => {
-  const [bare, own] = [container(), container({ cpu: '10m', memory: '1Gi' })];
+  const bare = container();
+  const own = container({ cpu: '10m', memory: '1Gi' });
   const whole: Pod = {
     spec: { containers: [bare, own], resources: { requests: { memory: '3Gi' }, limits: { cpu: '200m' } } },
   };

@@ -87,7 +87,8 @@ const BURST = 2 ** 32 - 1;
  */
 export function capabilityValues(pod: BoundPod, ranges: readonly PodRange[]): Readonly<Record<string, unknown>> {
   const portMappings = requestedHostPorts(pod).map(({ hostIp, ...port }) => ({ ...port, hostIP: hostIp }));
-  const [ingressRate, egressRate] = [rateOf(pod, 'ingress'), rateOf(pod, 'egress')];
+  const ingressRate = rateOf(pod, 'ingress');
+  const egressRate = rateOf(pod, 'egress');
   const bandwidth = {
     ...(ingressRate && { ingressRate, ingressBurst: BURST }),
     ...(egressRate && { egressRate, egressBurst: BURST }),

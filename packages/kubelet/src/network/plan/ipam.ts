@@ -23,7 +23,8 @@ const NOT_FOR_PODS = 3;
 
 /** Undefined if the CIDR is invalid or too small for a gateway and a pod. */
 export function podRange(cidr: string): PodRange | undefined {
-  const [block, family] = [parseIpBlock(cidr), kernelFamilyOf(cidr)];
+  const block = parseIpBlock(cidr);
+  const family = kernelFamilyOf(cidr);
   if (block === undefined || block.size <= NOT_FOR_PODS) return undefined;
   const network = block.first;
   return {
@@ -46,7 +47,8 @@ export function nextAddresses(
   lastAllocated: string | undefined,
 ): readonly string[] | undefined {
   const size = Math.min(...ranges.map((range) => range.size));
-  const [primary, address] = [ranges[0], parseIpNumber(lastAllocated ?? '')];
+  const primary = ranges[0];
+  const address = parseIpNumber(lastAllocated ?? '');
   const last = primary && address?.family === primary.family.name ? Number(address.value - primary.network) : 0;
   const start = last < FIRST_POD || last >= FIRST_POD + size ? 0 : last - FIRST_POD + 1;
   for (let step = 0; step < size; step++) {

@@ -88,7 +88,8 @@ export function isOnAllAddresses({ hostIp }: HostPort): boolean {
 export function changedUdpPorts(before: readonly NodeRules[], after: readonly NodeRules[]): readonly HostPort[] {
   const byRule = (rules: readonly NodeRules[]) =>
     new Map(rules.flatMap(({ hostPorts }) => hostPorts).map((port) => [hostPortRule(port), port]));
-  const [old, next] = [byRule(before), byRule(after)];
+  const old = byRule(before);
+  const next = byRule(after);
   return [...old, ...next].flatMap(([rule, port]) =>
     port.protocol === 'udp' && old.has(rule) !== next.has(rule) ? [port] : [],
   );

@@ -43,7 +43,8 @@ export function overlayLinkChanges(links: readonly Link[], own: PodRange, linkMt
   const present = links.find(({ name }) => name === device);
   const removal = present === undefined ? [] : [`link del ${device}`];
   if (linkMtu === undefined) return removal.join();
-  const [address, mtu] = [tunnelAddress(own.cidr), linkMtu - overlayBytes];
+  const address = tunnelAddress(own.cidr);
+  const mtu = linkMtu - overlayBytes;
   const mac = hardwareAddress(address);
   if (present?.isUp && present.hardwareAddress === mac && present.addresses.includes(address))
     return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
@@ -92,7 +93,8 @@ export function overlayPeerChanges(
 }
 
 function entryChanges(table: string, present: readonly string[], wanted: readonly string[]): string {
-  const [old, next] = [new Set(present), new Set(wanted)];
+  const old = new Set(present);
+  const next = new Set(wanted);
   return [
     ...present.filter((entry) => !next.has(entry)).map((entry) => `${table} del ${entry}`),
     ...wanted.filter((entry) => !old.has(entry)).map((entry) => `${table} replace ${entry}`),

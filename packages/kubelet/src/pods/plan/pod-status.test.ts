@@ -69,7 +69,8 @@ const failures = (name: string, failure: StartFailure) => new Map([[name, failur
 describe('podStatus of a terminated pod', () => {
   const done = (name: string) => ran(name, 'exited', { exitCode: 0 });
   const two = { initContainers: [container('i'), container('j')] };
-  const [unknown, waits] = ['ContainerStatusUnknown', 'PodInitializing'];
+  const unknown = 'ContainerStatusUnknown';
+  const waits = 'PodInitializing';
 
   it.each([
     ['before anything ran', {}, [], [unknown]],

@@ -40,7 +40,9 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
       else if (next === 'end') return;
       else if (next === 'reopen') {
         await file.close();
-        [file, position, next] = [await open(path), 0, 'wait'];
+        file = await open(path);
+        position = 0;
+        next = 'wait';
       } else {
         const runs = isRunning();
         const current = await stat(path).catch(unlessMissing);

@@ -46,7 +46,8 @@ export async function openSession(
       socket.write(synStream(2 * index + 1, await headers.write(new Map([['streamtype', name]]))));
     headers.close();
     const reader = new FrameReader();
-    let [replies, status] = [0, ''];
+    let replies = 0;
+    let status = '';
     const open = new Set<string | undefined>(names.filter((name) => name !== 'stdin' && name !== 'resize'));
     for await (const chunk of socket as AsyncIterable<Buffer>) {
       for (const frame of reader.push(chunk)) {
@@ -74,8 +75,12 @@ export async function openSession(
   return {
     ...outputs,
     stdin: new Writable({
-      write: (chunk: Buffer, _encoding, done) => void send('stdin', chunk).then(() => done(), done),
-      final: (done) => void send('stdin', Buffer.alloc(0), true).then(() => done(), done),
+      write: (chunk: Buffer, _encoding, done) => {
+        void send('stdin', chunk).then(() => done(), done);
+      },
+      final: (done) => {
+        void send('stdin', Buffer.alloc(0), true).then(() => done(), done);
+      },
     }),
     resize: (Width, Height) => send('resize', Buffer.from(`${JSON.stringify({ Width, Height })}\n`)),
     exitCode: async () => exitCodeOf(await ended),

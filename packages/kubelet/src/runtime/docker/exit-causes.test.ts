@@ -12,7 +12,8 @@ it.each<readonly [string, readonly string[], boolean, number]>([
 ])('a container was killed by %s', async (_, actions, isOutOfMemory, waitMs) => {
   const clock = new VirtualClock();
   const causes = new ExitCauses(clock, new OomKills());
-  const [state, end] = [{ Running: false, OOMKilled: false, ExitCode: 137 }, actions.indexOf('die')];
+  const state = { Running: false, OOMKilled: false, ExitCode: 137 };
+  const end = actions.indexOf('die');
   for (const action of actions.slice(0, end)) causes.note('a', action);
   const FinishedAt = new Date(clock.now()).toISOString();
   const settled = causes.settled({ Id: 'a', State: { ...state, FinishedAt } } as ContainerInspectInfo);

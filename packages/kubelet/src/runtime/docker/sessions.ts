@@ -80,9 +80,13 @@ function framesOf(connection: Duplex, tty: boolean): AsyncIterable<Frame> {
 
 function stdinOf(connection: Duplex): Writable {
   return new Writable({
-    write: (chunk: Buffer, _encoding, done) => void connection.write(chunk, done),
+    write: (chunk: Buffer, _encoding, done) => {
+      connection.write(chunk, done);
+    },
     // Half-closes: the process sees end of file, its output still comes.
-    final: (done) => void connection.end(done),
+    final: (done) => {
+      connection.end(done);
+    },
   });
 }
 

@@ -86,7 +86,10 @@ export class SpdyConnection {
         for (const frame of this.#reader.push(chunk)) {
           if (frame.kind === 'goAway') return;
           await this.#handle(frame);
-          if (this.#full.size > 0) await new Promise<void>((resolve) => (this.#onDrained = resolve));
+          if (this.#full.size === 0) continue;
+          await new Promise<void>((resolve) => {
+            this.#onDrained = resolve;
+          });
         }
       }
     } finally {

@@ -112,7 +112,8 @@ describe('a connection', () => {
 
   it('carries streams both ways, side by side', async () => {
     const { client, ended } = connect((stream) => void stream.pipe(stream));
-    const [one, other] = [await client.open({ name: 'one' }), await client.open({ name: 'other' })];
+    const one = await client.open({ name: 'one' });
+    const other = await client.open({ name: 'other' });
     client.send(one, 'a');
     client.send(other, 'b', true);
     client.send(one, 'c', true);

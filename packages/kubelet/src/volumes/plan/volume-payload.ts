@@ -130,6 +130,7 @@ function asBytes(content: string | Uint8Array): Uint8Array {
 }
 
 function sameContent(left: string | Uint8Array, right: string | Uint8Array): boolean {
-  const [leftBytes, rightBytes] = [asBytes(left), asBytes(right)];
+  const leftBytes = asBytes(left);
+  const rightBytes = asBytes(right);
   return leftBytes.length === rightBytes.length && leftBytes.every((byte, index) => byte === rightBytes[index]);
 }

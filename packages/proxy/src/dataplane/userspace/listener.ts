@@ -46,7 +46,9 @@ export class ActiveClients {
    */
   add(end: () => void): () => void {
     this.#open.add(end);
-    return () => void this.#open.delete(end);
+    return () => {
+      this.#open.delete(end);
+    };
   }
 
   endAll(): void {

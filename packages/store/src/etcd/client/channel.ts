@@ -130,14 +130,22 @@ export class GrpcChannel {
     });
     stream.on('close', end);
     return {
-      send: (codec, value) => void stream.write(encodeRequest(codec, value)),
-      finish: () => void stream.end(),
+      send: (codec, value) => {
+        stream.write(encodeRequest(codec, value));
+      },
+      finish: () => {
+        stream.end();
+      },
       cancel: () => {
         isEnded = true;
         stream.close(constants.NGHTTP2_CANCEL);
       },
-      pause: () => void stream.pause(),
-      resume: () => void stream.resume(),
+      pause: () => {
+        stream.pause();
+      },
+      resume: () => {
+        stream.resume();
+      },
     };
   }
 
