@@ -39,7 +39,9 @@ export interface HollowRuntimeOptions {
   readonly random: Random;
   /** @default 20 ms to start, 10 ms to stop, none to pull */
   readonly defaults?: Partial<HollowDefaults>;
-  /** Why an image cannot be pulled. By default every one can. */
+  /** Images that no registry has. */
+  readonly missingImages?: Pick<ReadonlySet<string>, 'has'>;
+  /** Why another image cannot be pulled. By default every one can. */
   readonly pullFailure?: (reference: string) => string | undefined;
 }
 
@@ -70,7 +72,10 @@ export class HollowRuntime implements Runtime {
   constructor(options: HollowRuntimeOptions) {
     this.#options = options;
     this.#defaults = { ...builtInDefaults, ...options.defaults };
-    this.#images = new HollowImages(options.clock, options.pullFailure);
+    this.#images = new HollowImages(options.clock, (reference) => {
+      if (options.missingImages?.has(reference)) return `manifest for ${reference} not found: manifest unknown`;
+      return options.pullFailure?.(reference);
+    });
   }
 
   follow(pods: PodSource): void {
