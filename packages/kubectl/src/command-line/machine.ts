@@ -7,7 +7,7 @@ import type { ConnectionFlags, ManifestSource } from './flags.ts';
  * The only way in which a command that can be simulated reaches its platform. Node.js has one implementation
  * (`machine/`), and a simulation has another.
  */
-export interface Machine extends Files, Interaction {
+export interface Machine extends Files, Partial<Interaction> {
   /** Where a command puts its exit code when it fails without an error. */
   readonly outcome: { exitCode?: number | string | null | undefined };
   /** Finds the cluster that the flags and the kubeconfig name. */

@@ -1,9 +1,9 @@
 import { resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
-import type { Machine } from '../command-line/machine.ts';
+import type { Interaction } from '../command-line/machine.ts';
 import { runRemote } from '../pods/remote-command.ts';
 
-export const streamContainer: Machine['streamContainer'] = (session, request) => {
+export const streamContainer: Interaction['streamContainer'] = (session, request) => {
   const { name = '', namespace } = request.pod.metadata ?? {};
   const isTerminal = request.tty && process.stdin.isTTY === true;
   if (request.tty && request.stdin && !isTerminal && !request.quiet) {

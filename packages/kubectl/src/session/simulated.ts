@@ -23,7 +23,11 @@ const statusTexts: Readonly<Record<number, string>> = {
 };
 
 /** A machine without a kubeconfig, whose only server is that of a simulation. It serves one command. */
-export function simulatedMachine(platform: Files & Interaction, server: string, open: () => Transport): Machine {
+export function simulatedMachine(
+  platform: Files & Partial<Interaction>,
+  server: string,
+  open: () => Transport,
+): Machine {
   return {
     ...platform,
     outcome: {},

@@ -39,13 +39,13 @@ function observe(
     onReflect: (host, cache) => observer.onCache(processOf(host), cache),
     onRequest: (host, request) => observer.onRequest(processOf(host), request),
   };
-  world.observers.add(daemons);
+  world.observers = [...(world.observers ?? []), daemons];
   for (const host of [...processes.values()].flatMap((process) => process.host ?? []))
     for (const cache of host.caches) daemons.onReflect(host, cache);
   return () => {
     stopWrites();
     stopRaft();
-    world.observers.delete(daemons);
+    world.observers = (world.observers ?? []).filter((other) => other !== daemons);
   };
 }
 

@@ -54,7 +54,7 @@ export function simulatedTransport(
 /** The observers are told beside the daemon and not before it, so that they do not change the order of its work. */
 function observed(host: SimulatedHost, request: ApiRequest, transport: Transport): Promise<ApiResponse> {
   const response = transport.request(request);
-  for (const observer of host.world.observers) {
+  for (const observer of host.world.observers ?? []) {
     const onResponse = observer.onRequest(host, request);
     response.then(onResponse, () => onResponse()).catch((error: unknown) => host.world.timeline.fail(error));
   }

@@ -267,7 +267,7 @@ export class SimulatedProcess {
       onReflect(cache) {
         caches.add(cache);
         cache.signal.addEventListener('abort', () => caches.delete(cache), { once: true });
-        for (const observer of world.observers) observer.onReflect(host, cache);
+        for (const observer of world.observers ?? []) observer.onReflect(host, cache);
       },
       crash,
       exit: (code, reason) => {

@@ -30,8 +30,9 @@ export interface World {
   /** The files that flags name, by path. */
   readonly files: Map<string, string>;
   /** Undefined unless idle time is to be cheap. */
-  readonly idle: IdleTime | undefined;
-  readonly observers: Set<DaemonObserver>;
+  readonly idle?: IdleTime | undefined;
+  /** Set while the lab's invariants are checked. */
+  observers?: readonly DaemonObserver[];
   /** Called when a daemon ends with an error, as a real one would with exit code 1. */
   onCrash: (daemon: string, error: unknown) => void;
   /** Applied to each API client that a daemon makes, so that a test can observe or lose single requests. */
@@ -58,7 +59,6 @@ export function createWorld({ seed, nextTurn, print, skipsIdleTime }: WorldOptio
     network: new Network(timeline, random),
     files: new Map(),
     idle: skipsIdleTime === true ? new IdleTime(timeline) : undefined,
-    observers: new Set(),
     onCrash: () => undefined,
     wrapTransport: (transport) => transport,
   };

@@ -39,6 +39,7 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
       withoutUndefined({ namespace: target.namespace, subresource: flags.subresource }),
     ),
   );
+  if (session.machine.openEditedFile === undefined) throw new CommandError('there is no editor here');
   const file = await session.machine.openEditedFile(session, `${target.name}.${flags.output}`);
   const firstText = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
   let text = firstText;

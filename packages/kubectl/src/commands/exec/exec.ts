@@ -83,6 +83,8 @@ async function streamSession(
   command: readonly string[],
 ): Promise<void> {
   const { container = '', stdin = false, tty = false, quiet = false } = flags;
+  if (session.machine.streamContainer === undefined)
+    throw new CommandError(`${kind} cannot reach a container from here`);
   const code = await session.machine.streamContainer(session, { kind, pod, container, command, stdin, tty, quiet });
   if (code !== 0) {
     if (flags.quiet !== true) session.terminal.err(`command terminated with exit code ${code}`);
