@@ -1,5 +1,5 @@
 // What the users of a generated cluster run and do. No move needs an earlier one, so shrinking may remove any.
-import type { ApiObject } from '@wherry/api';
+import type { ApiObject, OwnerReference } from '@wherry/api';
 import type { Outcome } from '../models/history/objects.ts';
 import {
   apartFrom,
@@ -268,26 +268,34 @@ const fullNodes: Workload = {
   },
 };
 
-/** Creates an owner, and at once two dependents. */
-function createOwner(user: User, apiVersion: string, kind: string): string {
+/** @returns a reference to it, whose uid is a variable of the script */
+function createOwner(user: User): OwnerReference {
   const { script } = user;
+  const { apiVersion, kind } = script.pick(
+    { apiVersion: 'v1', kind: 'ConfigMap' },
+    { apiVersion: 'example.com/v1', kind: 'Widget' },
+  );
   const name = `owner-${script.lines.length}`;
   const saveAs = script.variable();
   apply(user, apiObject(apiVersion, kind, { name }));
   script.attempt({ run: `get ${kind} ${name} -o jsonpath={.metadata.uid}`, saveAs });
-  const ownerReferences = [{ apiVersion, kind, name, uid: `{{${saveAs}}}`, blockOwnerDeletion: script.happens(0.5) }];
-  apply(
-    user,
-    apiObject('v1', 'Secret', { name: `of-${name}`, ownerReferences }),
-    pod(`of-${name}`, 'owned', 'ready', { containers: [server()] }, { ownerReferences }),
-  );
-  return `${kind} ${name}`;
+  return { apiVersion, kind, name, uid: `{{${saveAs}}}`, blockOwnerDeletion: script.happens(0.5) };
 }
 
-function createAnyOwner(user: User): string {
-  return user.script.happens(0.5)
-    ? createOwner(user, 'v1', 'ConfigMap')
-    : createOwner(user, 'example.com/v1', 'Widget');
+/**
+ * Creates one or two owners, and at once two dependents of them.
+ * @returns the kind and name of the first owner
+ */
+function createDependents(user: User): string {
+  const first = createOwner(user);
+  const ownerReferences = user.script.happens(0.3) ? [first, createOwner(user)] : [first];
+  const name = `of-${first.name}`;
+  apply(
+    user,
+    apiObject('v1', 'Secret', { name, ownerReferences }),
+    pod(name, 'owned', 'ready', { containers: [server()] }, { ownerReferences }),
+  );
+  return `${first.kind} ${first.name}`;
 }
 
 const owners: Workload = {
@@ -295,9 +303,9 @@ const owners: Workload = {
   controllers: ['generic-garbage-collector'],
   objects: () => [widgetDefinition],
   moves: {
-    'create an owner with dependents': createAnyOwner,
+    'create an owner with dependents': createDependents,
     'delete an owner with dependents'(user) {
-      const owner = createAnyOwner(user);
+      const owner = createDependents(user);
       user.script.wait(0, 5_000);
       remove(user, owner);
     },
