@@ -6,7 +6,7 @@ export default defineConfig({
     ...commonConfig,
     include: [
       'packages/*/{src,generate}/**/*.test.ts',
-      'tests/{structure,linearizability,conformance}/**/*.test.ts',
+      'tests/{structure,harness/linearizability,containers/conformance}/**/*.test.ts',
       'scripts/**/*.test.ts',
     ],
     // These need root, a kernel or an engine: the suites kubelet and netns run them. The long ones are test:long's.

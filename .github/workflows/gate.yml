@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/linux
       # The official kubelet of that suite is set up for cgroup v1, and runners have v2.
-      - run: sudo env "PATH=$PATH" .ci/run --without kubelet-oracle
+      - run: sudo env "PATH=$PATH" .ci/run --without oracles/kubelet
       - uses: ./.github/actions/keep-logs
         if: failure()
 

@@ -19,7 +19,7 @@ jobs:
           fetch-depth: 0
       - uses: ./.github/actions/linux
       # The official kubelet of these two suites is set up for cgroup v1, and runners have v2.
-      - run: sudo env "PATH=$PATH" CI=true npm run test:full -- --without kubelet-changes,cloud-provider
+      - run: sudo env "PATH=$PATH" CI=true npm run test:full -- --without oracles/kubelet/changes,oracles/kubelet/cloud-provider
       - uses: ./.github/actions/keep-logs
         if: failure()
 

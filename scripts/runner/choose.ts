@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { commandOf, type Group, isGate, type Queue, type Sets, suitesOf } from './suite.ts';
+import { commandOf, type Group, isGate, isNamed, type Queue, type Sets, type Suite, suitesOf } from './suite.ts';
 
 export interface Run {
   readonly kind: 'run';
@@ -32,18 +32,22 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   const [group = 'test', ...others] = (['system', 'full', 'long'] as const).filter((flag) => values[flag]);
   if (others.length > 0) return refused('Give only one of --system, --full and --long.');
   const excluded = [values.without ?? []].flat().flatMap((list) => String(list).split(','));
-  const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => suite.name === name));
+  const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => isNamed(suite, name)));
   if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
 
-  const isNamed = positionals.length > 0;
-  const named = suitesOf(sets).filter(({ name }) => positionals.includes(name));
+  const hasNames = positionals.length > 0;
+  const isAmong = (suite: Suite, names: readonly string[]): boolean => names.some((name) => isNamed(suite, name));
+  const named = suitesOf(sets).filter((suite) => isAmong(suite, positionals));
   const isOwn = named.every((suite) => sets[group].flat().includes(suite));
-  const own = sets[group].map((queue) => queue.filter((suite) => !isNamed || named.includes(suite)));
+  const own = sets[group].map((queue) => queue.filter((suite) => !hasNames || named.includes(suite)));
   // Suites from outside the gate may fail beside others.
   const queues = !isOwn ? [named] : values.serial || !isGate(group) ? [own.flat()] : own;
-  const without = excluded.filter((name) => queues.flat().some((suite) => suite.name === name));
+  const without = queues
+    .flat()
+    .filter((suite) => isAmong(suite, excluded))
+    .map(({ name }) => name);
   const kept = queues.map((queue) => queue.filter(({ name }) => !without.includes(name)));
-  return { kind: 'run', group, queues: kept.filter((queue) => queue.length > 0), isNamed, without };
+  return { kind: 'run', group, queues: kept.filter((queue) => queue.length > 0), isNamed: hasNames, without };
 }
 
 function usage(sets: Sets): string {
@@ -53,6 +57,7 @@ function usage(sets: Sets): string {
   });
   return `${lines.join('')}
 Without a name, all suites of the command run. Every command takes the name of any suite.
+A suite's name is its place below tests/, and tests/SUITES.md says what each one tests.
 The first two run suites side by side, unless --serial is given, and with a fixed seed.
 The others run one at a time, with a new seed. WHERRY_TEST_SEED=<number> sets the seed.
 `;

@@ -7,7 +7,7 @@ import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { SEED_VARIABLE } from '../../tests/harness/seed.ts';
 import { countsOf, countsOfProgram, duration, type Outcome } from './outcome.ts';
-import { configOf, filesOfOthers, type Suite, suitesOf } from './suite.ts';
+import { configOf, filesOf, filesOfOthers, type Suite, suitesOf } from './suite.ts';
 import { sets } from './suites.ts';
 
 /** Each suite's latest output and report, and each command's summary. */
@@ -29,7 +29,7 @@ export interface RunSettings {
 
 export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSettings): Promise<Outcome> {
   const { name } = suite;
-  const file = (extension: string): string => join(resultsFolder, `${name}.${extension}`);
+  const file = (extension: string): string => join(resultsFolder, `${name.replaceAll('/', '-')}.${extension}`);
   const files = { log: file('log'), report: file('json'), leftOut: file('left-out'), daemons: file('daemons') };
   mkdirSync(resultsFolder, { recursive: true });
   for (const path of Object.values(files)) rmSync(path, { recursive: true, force: true });
@@ -84,7 +84,7 @@ function commandLine(suite: Suite, report: string): readonly string[] {
     '--reporter=json',
     `--outputFile.json=${report}`,
     ...filesOfOthers(suite, suitesOf(sets)).map((path) => `--exclude=${path}`),
-    ...(suite.files ?? []),
+    ...filesOf(suite),
   ];
 }
 

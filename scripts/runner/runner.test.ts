@@ -28,13 +28,14 @@ describe('choose', () => {
     [['--serial', 'unit', 'lint'], [['unit', 'lint']]],
     [
       ['--system', 'console', 'nodes'],
-      [['nodes'], ['console']],
+      [['containers/nodes'], ['lab/console']],
     ],
-    [['--system', 'hosts', 'nodes'], [['nodes', 'hosts']]],
-    [['--full', 'hosts', 'unit'], [['unit', 'hosts']]],
-    [['--full', 'console', 'nodes'], [['nodes', 'console']]],
+    [['--system', 'hosts', 'nodes'], [['containers/nodes', 'containers/hosts']]],
+    [['--full', 'hosts', 'unit'], [['unit', 'containers/hosts']]],
+    [['--full', 'console', 'nodes'], [['containers/nodes', 'lab/console']]],
     [['--long'], [['long']]],
-    [['--system', 'console', 'nodes', '--without', 'nodes,hosts'], [['console']]],
+    [['--system', 'console', 'nodes', '--without', 'nodes,hosts'], [['lab/console']]],
+    [['--full', 'lab/facts', 'lab-faults'], [['lab/facts', 'lab/faults', 'lab/limits']]],
   ])('makes of %j the queues %j', (args, names) => {
     expect(choose(args, sets).queues.map((queue) => queue.map(({ name }) => name))).toEqual(names);
   });

@@ -1,3 +1,7 @@
+import { existsSync, globSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { repository } from '../../tests/harness/repository.ts';
+
 /** Which command runs a suite. The gate is `test` and `system`. */
 export type Group = 'test' | 'system' | 'full' | 'long';
 
@@ -11,14 +15,17 @@ export const commandOf: Readonly<Record<Group, string>> = {
 export const isGate = (group: Group): boolean => group === 'test' || group === 'system';
 
 export interface Suite {
-  readonly name: string;
   /**
-   * Its vitest configuration.
-   * @default tests/<name>/vitest.config.ts
+   * Its place below `tests`: a folder, or a file without `.test.ts`. A folder's suite has the files of the folder's
+   * vitest.config.ts that belong to no other suite.
    */
+  readonly name: string;
+  /** Its name in 0.2, which commands still take. */
+  readonly formerName?: string;
+  /** What it tests, for tests/SUITES.md. */
+  readonly what: string;
+  /** The vitest configuration of a suite that has no single place. */
   readonly config?: string;
-  /** Only these files of the configuration. A suite without the list runs the files that no other suite lists. */
-  readonly files?: readonly string[];
   /** In place of vitest: a program and its arguments, which count as one test. */
   readonly program?: readonly string[];
   /** A script and its first arguments. It runs vitest, given as the others, in namespaces that it makes and removes. */
@@ -44,11 +51,30 @@ export type Sets = Readonly<Record<Group, readonly Queue[]>>;
 /** Each suite once: `test:full` repeats some of the gate's. */
 export const suitesOf = (sets: Sets): readonly Suite[] => [...new Set(Object.values(sets).flat(2))];
 
-export const configOf = ({ name, config }: Suite): string => config ?? `tests/${name}/vitest.config.ts`;
+export const isNamed = (suite: Suite, name: string): boolean => name === suite.name || name === suite.formerName;
+
+const exists = (path: string): boolean => existsSync(join(repository, path));
+
+/** Its own configuration, or else the nearest one above its place. */
+export function configOf({ name, config }: Suite): string {
+  if (config !== undefined) return config;
+  for (let folder = `tests/${name}`; folder !== 'tests'; folder = dirname(folder)) {
+    if (exists(`${folder}/vitest.config.ts`)) return `${folder}/vitest.config.ts`;
+  }
+  throw new Error(`The suite ${name} has no vitest.config.ts`);
+}
+
+/** The files of a suite that is a part of a configuration. It is empty for a suite with its own configuration. */
+export function filesOf({ name }: Suite): readonly string[] {
+  const place = `tests/${name}`;
+  if (exists(`${place}.test.ts`)) return [`${place}.test.ts`];
+  if (exists(`${place}/vitest.config.ts`)) return [];
+  return globSync(`${place}/*.test.ts`, { cwd: repository });
+}
 
 /** Files of a suite's configuration that other suites run. */
 export function filesOfOthers(suite: Suite, all: readonly Suite[]): readonly string[] {
   return all
-    .filter((other) => other !== suite && configOf(other) === configOf(suite))
-    .flatMap(({ files = [] }) => files);
+    .filter((other) => other !== suite && other.program === undefined && configOf(other) === configOf(suite))
+    .flatMap(filesOf);
 }

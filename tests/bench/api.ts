@@ -1,13 +1,10 @@
 import { parseArgs } from 'node:util';
-import { fanOut } from './api/fan-out.ts';
-import { idle } from './api/idle.ts';
 import { lists, memory } from './api/lists.ts';
 import { apply, creates, gets, patch } from './api/requests.ts';
-import { starts } from './api/starts.ts';
 import { Comparison, comparisonFlags } from './plane/comparison.ts';
-import type { Make } from './plane/control-plane.ts';
+import type { Make } from './plane/measured-daemons.ts';
 
-const parts = { creates, apply, patch, gets, lists, memory, idle, 'fan-out': fanOut, starts };
+const parts = { creates, apply, patch, gets, lists, memory };
 /** `lists` includes the rows of `memory`. */
 const USUAL = 'creates,apply,patch,gets,lists';
 
@@ -33,7 +30,6 @@ export async function run(args: readonly string[]): Promise<void> {
   if (unknown !== undefined) throw new Error(`There is no part "${unknown}": ${Object.keys(parts).join(', ')}`);
   const subjects: Make[] = ['wherry'];
   if (values['on-etcd']) subjects.push('on-etcd');
-  if (names.includes('creates')) subjects.push('bare');
   await using comparison = await Comparison.of(subjects, 'official', values);
   const pace = { seconds: Number(values.seconds), clients: values.clients?.split(',').map(Number) };
   for (const name of names) await parts[name](comparison, pace);

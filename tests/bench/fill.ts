@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { type Pod, resources } from '@wherry/api';
+import { createNode } from './api/nodes.ts';
 import { createPods } from './api/pods.ts';
 import { DAEMONS, type Daemon } from './plane/commands.ts';
 import { Comparison, comparisonFlags } from './plane/comparison.ts';
-import type { ControlPlane } from './plane/control-plane.ts';
 import { each } from './plane/each.ts';
 import { countEvents, eventsWritten } from './plane/events.ts';
-import { createNode } from './scheduler/nodes.ts';
+import type { MeasuredDaemons } from './plane/measured-daemons.ts';
 
 const NODES = 1_000;
 const POD_COUNT = 3_000;
@@ -46,7 +46,7 @@ export async function run(args: readonly string[]): Promise<void> {
   });
 }
 
-async function fill(plane: ControlPlane) {
+async function fill(plane: MeasuredDaemons) {
   const earlier = await countEvents(plane);
   const before = new Map(DAEMONS.map((daemon) => [daemon, plane.cpuMs(daemon)]));
   const ownBefore = process.cpuUsage();
@@ -66,7 +66,7 @@ async function fill(plane: ControlPlane) {
 }
 
 /** Waits until every node has its pod CIDR and the controller-manager is idle. */
-async function untilIdle(plane: ControlPlane): Promise<void> {
+async function untilIdle(plane: MeasuredDaemons): Promise<void> {
   for (let seconds = 0; seconds < IDLE_SECONDS_MAX; seconds++) {
     const beforeMs = plane.cpuMs('controller-manager');
     await sleep(1_000);
@@ -76,7 +76,7 @@ async function untilIdle(plane: ControlPlane): Promise<void> {
   throw new Error(`The controller-manager of ${plane.make} is not done after ${IDLE_SECONDS_MAX} s`);
 }
 
-async function createAndSchedule(plane: ControlPlane): Promise<void> {
+async function createAndSchedule(plane: MeasuredDaemons): Promise<void> {
   const client = await plane.connect();
   const bound = async (): Promise<void> => {
     const options = { resourceVersion: '0', fieldSelector: 'spec.nodeName!=', signal: AbortSignal.timeout(300_000) };

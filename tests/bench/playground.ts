@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
-import { startSite } from '../playground/site.ts';
-import { cpuSeconds, memoryOf } from './cluster/processes.ts';
+import { startSite } from '../lab/playground/site.ts';
 import { printRows, type Row } from './figures.ts';
+import { cpuSeconds, memoryOf } from './processes.ts';
 
 const REPEATS = 5;
 const FLUID_MS = 30_000;

@@ -1,12 +1,12 @@
 import { parseArgs } from 'node:util';
 import type { ApiClient } from '@wherry/client';
-import { benchCluster, withCluster } from './cluster/session.ts';
 import { printRows, type Row } from './figures.ts';
 import { Daemons, type Sample, total } from './scale/daemons.ts';
 import { Leases } from './scale/leases.ts';
 import { monitor, usageTable } from './scale/monitor.ts';
 import { callsOf, serviceLevels } from './scale/service-levels.ts';
 import { Workload } from './scale/workload.ts';
+import { benchCluster, withCluster } from './session.ts';
 
 const PORT = 36_551;
 /** 100 pods, the fewest that have a 99th percentile. */

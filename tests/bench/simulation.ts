@@ -6,8 +6,8 @@ import { startCluster } from '../../packages/cli/src/library/index.ts';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
-import { cpuSeconds, memoryOf } from './cluster/processes.ts';
 import { printRows, type Row } from './figures.ts';
+import { cpuSeconds, memoryOf } from './processes.ts';
 
 const REPEATS = 3;
 /** Runs that are not counted: they build the bundles and save their compiled code. */

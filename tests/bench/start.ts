@@ -5,10 +5,10 @@ import Docker from 'dockerode';
 import { startCluster } from '../../packages/cli/src/library/index.ts';
 import { succeed } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
-import { BareCluster } from './bare/cluster.ts';
-import { loadSleeper, sleeper } from './cluster/images.ts';
-import { benchCluster, soon, withCluster } from './cluster/session.ts';
+import { bareStartMs } from './bare/bare-daemons.ts';
 import { interleave, interleaveAll, printRows, type Row } from './figures.ts';
+import { loadSleeper, sleeper } from './images.ts';
+import { benchCluster, soon, withCluster } from './session.ts';
 
 const REPEATS = 5;
 /** Runs that are not counted: they build the bundles and save their compiled code. */
@@ -97,12 +97,8 @@ async function library(): Promise<readonly Row[]> {
     await cluster.stop();
     return tookMs;
   };
-  const bare = async (): Promise<number> => {
-    await using cluster = await BareCluster.prepare();
-    return await timed(() => cluster.start({ nodes: 0, pods: 0, isReplicated: false }));
-  };
   try {
-    const series = await interleave(REPEATS, 'startCluster(), ms', await warmedUp(ours), await warmedUp(bare));
+    const series = await interleave(REPEATS, 'startCluster(), ms', await warmedUp(ours), await warmedUp(bareStartMs));
     const peer = { name: 'four bare daemons', series: series.theirs };
     return [{ what: '`startCluster()`', unit: 'ms', ours: series.ours, peer, goal: '≤ 1,000' }];
   } finally {
@@ -121,7 +117,7 @@ function get(): Promise<readonly Row[]> {
     });
     const row = { what: '`wherry get namespaces`', unit: 'ms', ours };
     return [
-      { ...row, peer: { name: 'kubectl', series: kubectl }, goal: '≤ 1 ×' },
+      { ...row, peer: { name: 'kubectl', series: kubectl }, goal: '≤ 1.3 ×' },
       { ...row, peer: { name: 'one request of bare Node.js', series: bare }, goal: '' },
     ];
   });

@@ -1,9 +1,7 @@
 import { printRows, type Row } from './figures.ts';
-import { coldStart } from './store/cold-start.ts';
 import { failover, handOver } from './store/failover.ts';
 import { elections, loopDelay } from './store/loop-delay.ts';
 import { putsOfOne, putsOfThree, readsOfThree } from './store/requests.ts';
-import { putToEvent } from './store/watch.ts';
 
 interface Part {
   readonly measure: () => Promise<readonly Row[]>;
@@ -15,17 +13,15 @@ const parts: Readonly<Record<string, Part>> = {
   puts: { measure: putsOfOne },
   'puts-3': { measure: putsOfThree },
   'reads-3': { measure: readsOfThree },
-  watch: { measure: putToEvent },
   delay: { measure: loopDelay },
   failover: { measure: failover },
   'hand-over': { measure: handOver },
-  start: { measure: coldStart },
   elections: { measure: elections, onlyByName: true },
 };
 
 /**
  * The store compared with etcd in the same run: `npm run bench -- store`, or for some
- * parts, `npm run bench -- store puts watch`. Each part takes a minute or two.
+ * parts, `npm run bench -- store puts failover`. Each part takes a minute or two.
  */
 export async function run(wanted: readonly string[]): Promise<void> {
   const unknown = wanted.filter((name) => !Object.hasOwn(parts, name));

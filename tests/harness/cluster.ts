@@ -22,6 +22,13 @@ export interface ClusterOptions {
   readonly nodes: number;
   readonly port: number;
   readonly flags?: readonly string[];
+  /**
+   * WHERRY_HOME, in which the cluster's folder is.
+   * @default a temporary folder with the cluster's name
+   */
+  readonly home?: string;
+  /** Further variables of each `wherry` command. */
+  readonly environment?: RunOptions['environment'];
   /** Messages of errors that the tests make daemons log on purpose. */
   readonly expectedErrors?: readonly string[];
   /** Ends `up`. */
@@ -41,11 +48,26 @@ export class Cluster extends KubectlUser {
     super();
     this.#options = options;
     this.name = options.name;
-    this.home = testFolder(options.name);
+    this.home = options.home ?? testFolder(options.name);
   }
 
   override get kubeconfig(): string {
-    return join(this.home, this.name, 'kubeconfig');
+    return this.path('kubeconfig');
+  }
+
+  /** The path of a file in the cluster's folder. */
+  path(...parts: readonly string[]): string {
+    return join(this.home, this.name, ...parts);
+  }
+
+  read(file: string): string {
+    return readFileSync(this.path(file), 'utf8');
+  }
+
+  /** The flags of `up`, for a test that runs that command itself. */
+  get upFlags(): readonly string[] {
+    const { nodes, port, flags = [] } = this.#options;
+    return [`--nodes=${nodes}`, `--port=${port}`, ...flags];
   }
 
   async up(): Promise<string> {
@@ -73,8 +95,7 @@ export class Cluster extends KubectlUser {
 
   /** Reports the daemons' warnings and errors to the runner, once for each `up`. `down` calls it. */
   reportLogs(): void {
-    const folder = join(this.home, this.name, 'logs');
-    if (this.#started) reportDaemonLogs(this.name, logsIn(folder), this.#options.expectedErrors);
+    if (this.#started) reportDaemonLogs(this.name, logsIn(this.path('logs')), this.#options.expectedErrors);
     this.#started = false;
   }
 
@@ -88,12 +109,21 @@ export class Cluster extends KubectlUser {
     return [...others, ...etcdFlags(this.#etcd)];
   }
 
-  wherry(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
-    const [verb = '', ...rest] = args;
+  /** @throws Error if the command prints a stack trace, which no input may cause */
+  async wherry(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+    const [verb = ''] = args;
     if (verb === 'up') this.#started = true;
-    const named = ['up', 'down', 'status', 'daemon', 'node'].includes(verb) ? withName(verb, rest, this.name) : args;
-    const environment = { WHERRY_HOME: this.home, KUBECONFIG: this.kubeconfig, ...options.environment };
-    return run('sh', [join(repository, 'wherry'), ...named], { ...options, environment });
+    const nameFlag = ['up', 'down', 'status', 'daemon', 'node'].includes(verb) ? ['--name', this.name] : [];
+    const environment = {
+      WHERRY_HOME: this.home,
+      KUBECONFIG: this.kubeconfig,
+      ...this.#options.environment,
+      ...options.environment,
+    };
+    const finished = await run('sh', [join(repository, 'wherry'), ...args, ...nameFlag], { ...options, environment });
+    if (/^ {4}at /m.test(finished.stderr))
+      throw new Error(`wherry ${args.join(' ')} printed a stack trace:\n${finished.stderr}`);
+    return finished;
   }
 
   async wherryOk(args: readonly string[], options: RunOptions = {}): Promise<string> {
@@ -126,8 +156,4 @@ export class Cluster extends KubectlUser {
       key: pem('client-key'),
     };
   }
-}
-
-function withName(verb: string, rest: readonly string[], name: string): readonly string[] {
-  return [verb, ...rest, '--name', name];
 }

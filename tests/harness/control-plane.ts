@@ -1,16 +1,23 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import type { ChildProcess } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderKubeconfig } from '@wherry/pki';
 import type { ProgramKind } from '../../packages/cli/src/state/daemon-spec.ts';
+import { killChild, spawnChild } from './child-process.ts';
 import { onEtcd } from './cluster.ts';
 import { daemonFile } from './daemon-file.ts';
 import { reportDaemonLogs } from './daemon-logs.ts';
 import { eventually } from './eventually.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
-import { freePorts, StoreProcesses, UNDER_PARENT } from './store-processes.ts';
+import { freePorts, StoreProcesses } from './store-processes.ts';
+
+const officialFlags = [
+  '--bind-address=127.0.0.1',
+  '--service-account-issuer=https://kubernetes.default.svc',
+  '--service-cluster-ip-range=10.96.0.0/16',
+  '--authorization-mode=RBAC',
+];
 
 /** A store and an API server, and clients of it, run with flags that `wherry up` does not give. */
 export class ControlPlane extends KubectlUser {
@@ -21,23 +28,36 @@ export class ControlPlane extends KubectlUser {
   readonly #running: ChildProcess[] = [];
   readonly #logs: Record<string, string> = {};
 
+  #ownsStore = true;
+
   /** @param flags of the API server */
   static async start(flags: readonly string[]): Promise<ControlPlane> {
     const store = await (onEtcd ? realEtcd(1) : StoreProcesses.make(1));
     if (!onEtcd) store.startAll();
     const [port = 0] = await freePorts(1);
-    const plane = new ControlPlane(store, port);
-    await plane.#spawn('apiserver', [...plane.#serverFlags(port), ...flags]);
+    const plane = new ControlPlane(store, `https://[::1]:${port}`);
+    const program = [process.execPath, await daemonFile('apiserver')];
+    plane.#spawn('apiserver', [...program, '--bind-address=::', ...plane.#serverFlags(port), ...flags]);
     await plane.#ready();
     return plane;
   }
 
-  private constructor(store: StoreProcesses, port: number) {
+  /** Starts the official kube-apiserver on a store that the caller closes. */
+  static async startOfficial(program: string, store: StoreProcesses, flags: readonly string[]): Promise<ControlPlane> {
+    const [port = 0] = await freePorts(1);
+    const plane = new ControlPlane(store, `https://127.0.0.1:${port}`);
+    plane.#ownsStore = false;
+    plane.#spawn('kube-apiserver', [program, ...officialFlags, ...plane.#serverFlags(port), ...flags]);
+    await plane.#ready();
+    return plane;
+  }
+
+  private constructor(store: StoreProcesses, server: string) {
     super();
     this.store = store;
     this.home = store.folder;
-    this.server = `https://[::1]:${port}`;
-    this.kubeconfig = join(store.folder, 'kubeconfig');
+    this.server = server;
+    this.kubeconfig = join(store.folder, `kubeconfig-${new URL(server).port}`);
     writeFileSync(this.kubeconfig, this.#kubeconfigOf('admin'));
   }
 
@@ -48,7 +68,7 @@ export class ControlPlane extends KubectlUser {
   async run(daemon: ProgramKind, user: string, flags: readonly string[]): Promise<void> {
     const kubeconfig = join(this.home, `${daemon}.conf`);
     writeFileSync(kubeconfig, this.#kubeconfigOf(user));
-    await this.#spawn(daemon, [`--kubeconfig=${kubeconfig}`, ...flags]);
+    this.#spawn(daemon, [process.execPath, await daemonFile(daemon), `--kubeconfig=${kubeconfig}`, ...flags]);
   }
 
   /** The administrator's credentials. */
@@ -57,19 +77,15 @@ export class ControlPlane extends KubectlUser {
   }
 
   async close(): Promise<void> {
-    reportDaemonLogs('control-plane', this.#logs);
-    for (const child of this.#running.reverse()) {
-      if (child.exitCode !== null || child.signalCode !== null) continue;
-      const ended = once(child, 'exit');
-      child.kill('SIGKILL');
-      await ended;
-    }
-    await this.store.close();
+    // The log of the official server is no fault of Wherry's.
+    const { 'kube-apiserver': _, ...ours } = this.#logs;
+    reportDaemonLogs('control-plane', ours);
+    for (const child of this.#running.reverse()) await killChild(child);
+    if (this.#ownsStore) await this.store.close();
   }
 
-  async #spawn(daemon: ProgramKind, flags: readonly string[]): Promise<void> {
-    const [program = '', ...before] = [...UNDER_PARENT, process.execPath];
-    const child = spawn(program, [...before, await daemonFile(daemon), ...flags]);
+  #spawn(daemon: string, command: readonly string[]): void {
+    const child = spawnChild(command);
     const hear = (chunk: Buffer) => {
       this.#logs[daemon] = (this.#logs[daemon] ?? '') + chunk.toString();
     };
@@ -82,7 +98,8 @@ export class ControlPlane extends KubectlUser {
     await eventually(
       'the API server is ready',
       async () => {
-        if (this.#running[0]?.exitCode !== null) throw new Error(`it ended:\n${this.#logs['apiserver']?.slice(-8000)}`);
+        if (this.#running[0]?.exitCode !== null)
+          throw new Error(`it ended:\n${Object.values(this.#logs).join('').slice(-8000)}`);
         await this.expectServed('/readyz');
       },
       { timeoutMs: 240_000 },
@@ -93,7 +110,6 @@ export class ControlPlane extends KubectlUser {
     const file = (name: string) => join(this.store.folder, 'pki', name);
     return [
       ...etcdFlags(this.store),
-      '--bind-address=::',
       `--secure-port=${port}`,
       `--client-ca-file=${file('ca.crt')}`,
       `--tls-cert-file=${file('apiserver.crt')}`,

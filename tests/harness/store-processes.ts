@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { controlPlaneCertificates, ensureTree } from '@wherry/pki';
 import { createStoreClient, networkConnector, type StoreClient } from '@wherry/store/client';
+import { spawnChild } from './child-process.ts';
 import { daemonFile } from './daemon-file.ts';
 import { reportDaemonLogs } from './daemon-logs.ts';
 
@@ -26,9 +27,6 @@ const PROVOKED_ERRORS = [
   'peer refused us',
   'disconnected from a peer that lost its data',
 ];
-
-/** A command prefix that kills the program when its parent dies, so that a killed run leaves no process. */
-export const UNDER_PARENT = process.platform === 'linux' ? ['setpriv', '--pdeathsig', 'KILL', '--'] : [];
 
 /** Store members as separate processes, with certificates and data directories in a temporary folder. */
 export class StoreProcesses {
@@ -100,10 +98,7 @@ export class StoreProcesses {
       `--peer-trusted-ca-file=${pki('ca.crt')}`,
     ];
     const args = [...usual.filter((flag) => !given.has(flag.split('=')[0])), ...more];
-    const [program = '', ...before] = [...UNDER_PARENT, ...this.#program];
-    const child = spawn(program, [...before, ...args], {
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
+    const child = spawnChild([...this.#program, ...args], { stdio: ['ignore', 'pipe', 'pipe'] });
     const hear = (chunk: Buffer) => {
       this.output += chunk.toString();
     };

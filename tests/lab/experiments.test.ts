@@ -100,7 +100,7 @@ test.each(violations)('%s with %s violates %s', async (name, bugs, ids) => {
   const isOfStore = ['leader-cut-off', 'voter-restarts'].includes(name);
   expect(violated, stderr).toEqual(isOfStore ? expect.arrayContaining([...ids]) : ids);
   expect(verdict).toBe('failed');
-  // No --bug violates these two; the planted bugs of tests/explore do.
+  // No --bug violates these two; the planted bugs of tests/lab/explore do.
   const covered = [...violations.flatMap(([, , all]) => all), 'pods-fit-nodes', 'no-crash'];
   expect(new Set(covered)).toEqual(new Set(invariants.map(({ id }) => id)));
 });

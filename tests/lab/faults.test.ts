@@ -81,7 +81,7 @@ test.each([
 });
 
 test('one-way cut: the store accepts a write, and its response is delayed', async () => {
-  const log = join(cluster.home, cluster.name, 'data');
+  const log = cluster.path('data');
   const id = await begin('cut', 'store', 'apiserver', '--one-way');
   const answered = vi.fn();
   const written = client
@@ -257,7 +257,7 @@ test('corrupt-disk: a store keeps working, and detects the damage at its next st
   // Damage at the very end would pass for a torn write.
   await write();
   await expect(end(await begin('kill', 'store'))).rejects.toThrow(/store-1 ended: .* is corrupt at byte/);
-  const log = join(cluster.home, cluster.name, 'logs/store-1.jsonl');
+  const log = cluster.path('logs/store-1.jsonl');
   await eventually('it says so', () => expect(readFileSync(log, 'utf8')).toContain('is corrupt at byte'));
   await eventually('it has ended', async () => expect(await stateOf('store-1')).toBe('gone'));
 });

@@ -1,7 +1,7 @@
 import { suiteConfig } from '../harness/suite-config.ts';
 
 export default suiteConfig({
-  include: ['tests/lab/**/*.test.ts'],
+  include: ['tests/lab/*.test.ts'],
   // More would overload two cores.
   maxConcurrency: 3,
 });

@@ -2,7 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { bugs } from '@wherry/presets';
 import { expect, it } from 'vitest';
-import { exercises, patched } from '../exercises/copy.ts';
+import { exercises, patched } from '../lab/exercises/copy.ts';
 import { root } from './sources.ts';
 
 const DESIGN_WORDS_MAX = 1_000;

@@ -1,10 +1,11 @@
-// The table of suites, and those rules of the gate that can be read from the tests' text. CONTRIBUTING.md has them all.
+// The table of suites, and those rules of the gate that can be read from the tests' text. tests/README.md has them all.
 import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { configOf, filesOfOthers, suitesOf } from '../../scripts/runner/suite.ts';
+import { configOf, filesOf, filesOfOthers, suitesOf } from '../../scripts/runner/suite.ts';
 import { sets } from '../../scripts/runner/suites.ts';
+import { renderSuitesPage, suitesPagePath } from '../../scripts/runner/suites-page.ts';
 import { testSeed } from '../harness/seed.ts';
 import { codeOnly, root, withoutComments } from './sources.ts';
 
@@ -17,13 +18,14 @@ const suites = await Promise.all(
     .map(async (suite) => {
       const config = (await import(join(root, configOf(suite)))).default.test;
       const excluded = [...(config.exclude ?? []), ...filesOfOthers(suite, suitesOf(sets))];
-      return { suite, config, files: suite.files ?? find(config.include, excluded) };
+      const own = filesOf(suite);
+      return { suite, config, files: own.length > 0 ? own : find(config.include, excluded) };
     }),
 );
 
 it('runs each test file in exactly one suite', () => {
   // `npm run test:vm` has a command of its own.
-  const all = find(['{packages,scripts,tests}/**/*.test.ts'], ['tests/vm']);
+  const all = find(['{packages,scripts,tests}/**/*.test.ts'], ['tests/containers/vm']);
   expect(suites.flatMap(({ files }) => files).sort()).toEqual(all.sort());
 });
 
@@ -31,9 +33,12 @@ it('installs no package for npm test', () => {
   expect(sets.test.flat().filter(({ packages }) => packages !== undefined)).toEqual([]);
 });
 
-it('names each suite in CONTRIBUTING.md', () => {
-  const words = new Set(readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8').match(/[\w-]+/g));
-  expect(suitesOf(sets).flatMap(({ name }) => (words.has(name) ? [] : [name]))).toEqual([]);
+it('has a current tests/SUITES.md: "npm run reference" rewrites it', () => {
+  expect(readFileSync(join(root, suitesPagePath), 'utf8')).toBe(renderSuitesPage(sets));
+});
+
+it('has a file in each suite', () => {
+  expect(suites.filter(({ files }) => files.length === 0).map(({ suite }) => suite.name)).toEqual([]);
 });
 
 describe('the gate', () => {
@@ -69,8 +74,8 @@ describe('the gate', () => {
   });
 
   it('starts its clusters with long timers', () => {
-    const starting = (text) => /\bnew (Compose|Released)?Cluster\(/.test(codeOnly(text)) && /\/harness\//.test(text);
-    expect(filesWith(starting)).toContain('tests/nodes/nodes.test.ts');
+    const starting = (text) => /\bnew (Compose)?Cluster\(/.test(codeOnly(text)) && /\/harness\//.test(text);
+    expect(filesWith(starting)).toContain('tests/containers/nodes/nodes.test.ts');
     expect(filesWith((text) => starting(text) && !/\blongTimers/.test(text))).toEqual([]);
   });
 });

@@ -1,38 +1,32 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { daemonStatuses } from '../../packages/cli/src/daemons/health.ts';
-import { observeDaemons } from '../../packages/cli/src/daemons/records.ts';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
-import { clusterLayout } from '../../packages/cli/src/state/layout.ts';
-import { clientOf } from '../harness/acknowledged-writer.ts';
 import { eventually } from '../harness/eventually.ts';
-import { longTimers } from '../harness/long-timers.ts';
-import { ReleasedCluster } from './released-cluster.ts';
+import { backup, cluster, remove, startAsReleased, unpack, up } from './release.ts';
 import { getJson, storedObjects } from './stored-objects.ts';
 
 const commit = '2d6f076';
-const cluster = new ReleasedCluster();
-/** Loopback only: the keys of this cluster are in the repository. */
-const up = ['up', '--bind-address', '127.0.0.1', ...longTimers];
 let released = {};
+let records = new Map();
 
-afterAll(() => cluster.remove());
+afterAll(remove);
 
-async function withClient(work) {
-  const client = clientOf(cluster.kubeconfig);
-  try {
-    return await work(client);
-  } finally {
-    await client.close();
-  }
+const wherry = (...args) => cluster.wherryOk(args);
+
+async function open(fixture) {
+  const unpacked = await unpack(fixture);
+  released = unpacked.objects;
+  records = unpacked.records;
 }
 
 /** The store and the API server alone: no controller changes an object before it is compared. */
 async function startServers() {
-  const started = [await cluster.startAsReleased('store-1'), await cluster.startAsReleased('apiserver-1')];
-  await withClient((client) => eventually('the API server', () => client.raw({ method: 'GET', path: '/readyz' })));
+  const started = [await startAsReleased(records.get('store-1')), await startAsReleased(records.get('apiserver-1'))];
+  await cluster.withClient((client) =>
+    eventually('the API server', () => client.raw({ method: 'GET', path: '/readyz' })),
+  );
   return started;
 }
 
@@ -45,7 +39,7 @@ const withoutPort = ({ metadata, spec }) => [metadata.uid, { ...spec, service: {
 
 /** Checks that each object that the release stored exists, and that `view` of it is unchanged. */
 async function expectReleasedObjects(view = (object, _key) => object, expected = Object.entries(released)) {
-  const found = await withClient(storedObjects);
+  const found = await cluster.withClient(storedObjects);
   expect(expected.length).toBeGreaterThan(400);
   expect(expected.map(([key]) => key).filter((key) => !(key in found))).toEqual([]);
   for (const [key, object] of expected) {
@@ -74,7 +68,7 @@ function expectReleasedObjectsAfterUp() {
 describe(`the folder of a cluster that ${commit} runs`, () => {
   let processes = [];
   beforeAll(async () => {
-    released = await cluster.unpack(commit);
+    await open(commit);
     processes = await startServers();
   });
 
@@ -84,22 +78,22 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
   });
 
   it('is taken over by "up", which restarts every daemon and keeps objects, flags and authorities', async () => {
-    for (const name of cluster.daemons.filter((name) => !/^(store|apiserver)-/.test(name)))
-      processes.push(await cluster.startAsReleased(name));
+    for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
+      processes.push(await startAsReleased(records.get(name)));
     // Every daemon works with the release's flags.
     await eventually('the daemons', async () => {
-      const daemons = await daemonStatuses(observeDaemons(clusterLayout(cluster.home, 'default')));
+      const daemons = await cluster.daemons();
       expect(daemons.filter(({ healthy }) => !healthy)).toEqual([]);
     });
-    const { daemons } = JSON.parse(await cluster.wherry('status', '-o', 'json'));
+    const { daemons } = JSON.parse(await wherry('status', '-o', 'json'));
     expect(daemons.map(({ pid }) => pid).sort()).toEqual(processes.map(({ pid }) => pid).sort());
     const authority = cluster.read('pki/ca.crt');
     const config = JSON.parse(cluster.read('cluster.json'));
     expect(config).not.toHaveProperty('formatVersion');
 
-    await cluster.wherry(...up);
+    await wherry(...up);
 
-    expect(processes.map(stateOf)).toEqual(cluster.daemons.map(() => 'gone'));
+    expect(processes.map(stateOf)).toEqual([...records.keys()].map(() => 'gone'));
     expect(cluster.read('pki/ca.crt')).toBe(authority);
     const { ingress: _, ...ports } = config.ports;
     expect(JSON.parse(cluster.read('cluster.json'))).toMatchObject({ ...config, ports, formatVersion: FORMAT_VERSION });
@@ -108,7 +102,7 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
 
   it("accepts the release's service account token, with its rights", async () => {
     const token = Buffer.from(released['secrets/shop/reader-token'].data.token, 'base64').toString();
-    const get = (name) => cluster.wherry('get', '-n', 'shop', name, '-o', 'name', '--token', token);
+    const get = (name) => wherry('get', '-n', 'shop', name, '-o', 'name', '--token', token);
     expect(await get('configmap/settings')).toBe('configmap/settings\n');
     await expect(get('secret/password')).rejects.toThrow('"system:serviceaccount:shop:reader" cannot get');
   });
@@ -126,15 +120,17 @@ describe(`the folder of a cluster that ${commit} runs`, () => {
   ])('still refuses in %s/%s what the stored objects forbid (%#)', async (version, resource, object, name, refusal) => {
     const body = JSON.stringify({ apiVersion: version.replace(/^\/apis?\//, ''), metadata: { name }, ...object });
     const request = { method: 'POST', path: `${version}/namespaces/shop/${resource}`, body };
-    await withClient((client) =>
+    await cluster.withClient((client) =>
       expect(client.raw({ ...request, headers: { 'content-type': 'application/json' } })).rejects.toThrow(refusal),
     );
   });
 
   it("goes on with the release's ReplicaSet", async () => {
-    await cluster.wherry('scale', '-n', 'shop', 'deployment/web', '--replicas', '4');
-    await cluster.wherry('rollout', 'status', '-n', 'shop', 'deployment/web');
-    const { items } = await withClient((client) => getJson(client, '/apis/apps/v1/namespaces/shop/replicasets'));
+    await wherry('scale', '-n', 'shop', 'deployment/web', '--replicas', '4');
+    await wherry('rollout', 'status', '-n', 'shop', 'deployment/web');
+    const { items } = await cluster.withClient((client) =>
+      getJson(client, '/apis/apps/v1/namespaces/shop/replicasets'),
+    );
     const before = Object.keys(released).filter((key) => key.startsWith('replicasets.apps/shop/'));
     expect(items.map(({ metadata }) => `replicasets.apps/shop/${metadata.name}`)).toEqual(before);
     expect(items.map(({ status }) => status.readyReplicas ?? 0).sort()).toEqual([0, 4]);
@@ -150,24 +146,24 @@ describe.each([
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
-    released = await cluster.unpack(fixture);
+    await open(fixture);
   });
 
   it('has the format that it stands for', () => {
     expect(storedVersion()).toBe(formatVersion);
-    expect(readFileSync(cluster.backup).includes('k8s:enc:secretbox:v1:')).toBe(isEncrypted);
+    expect(readFileSync(backup).includes('k8s:enc:secretbox:v1:')).toBe(isEncrypted);
   });
 
   it('is resumed by "up"', async () => {
-    await cluster.wherry(...up);
+    await wherry(...up);
     await expectReleasedObjectsAfterUp();
     expect(storedVersion()).toBe(formatVersion ?? FORMAT_VERSION);
   });
 
   it('is restored from its backup, with every object as it was', async () => {
-    await cluster.wherry('delete', '-n', 'shop', 'secret/password', 'widget/odd');
-    await cluster.wherry('down');
-    await cluster.wherry('store', 'snapshot', 'restore', cluster.backup);
+    await wherry('delete', '-n', 'shop', 'secret/password', 'widget/odd');
+    await wherry('down');
+    await wherry('store', 'snapshot', 'restore', backup);
     await startServers();
     await expectReleasedObjects();
   });
@@ -175,7 +171,7 @@ describe.each([
 
 it('a playground link of a9a5644c is played with its commands and files', async () => {
   const fragment = readFileSync(join(import.meta.dirname, 'release', 'a9a5644c.link'), 'utf8').trim();
-  const terminal = await cluster.wherry('playground', '--replay', `#${fragment}`);
+  const terminal = await wherry('playground', '--replay', `#${fragment}`);
   expect(terminal).toContain('$ wherry daemon kill store-1\nstore-1 killed\n');
   expect(terminal).toContain('$ kubectl get configmap greeting -o yaml\napiVersion: v1\ndata:\n  text: grüß dich\n');
 });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Comparison } from '../plane/comparison.ts';
-import type { ControlPlane } from '../plane/control-plane.ts';
+import type { MeasuredDaemons } from '../plane/measured-daemons.ts';
 import { createPods } from './pods.ts';
 
 const POD_COUNT = 10_000;
@@ -46,7 +46,7 @@ export function lists(comparison: Comparison): Promise<void> {
   });
 }
 
-async function filled(plane: ControlPlane) {
+async function filled(plane: MeasuredDaemons) {
   await plane.serveAnew();
   const emptyMb = plane.rssMb('store');
   const client = await plane.connect();
@@ -56,7 +56,7 @@ async function filled(plane: ControlPlane) {
   return { emptyMb, storeMb: plane.rssMb('store'), apiserverMb: plane.rssMb('apiserver') };
 }
 
-async function listed(plane: ControlPlane, atOnce: number) {
+async function listed(plane: MeasuredDaemons, atOnce: number) {
   const clients = await Promise.all(Array.from({ length: atOnce }, () => plane.connect()));
   await Promise.all(clients.map((client) => client.request('GET', '/version')));
   const seenMb = [plane.rssMb('apiserver')];

@@ -1,8 +1,8 @@
 import { text } from 'node:stream/consumers';
 import type { Http2Client } from '../../harness/http2-client.ts';
 import type { Comparison } from '../plane/comparison.ts';
-import type { ControlPlane } from '../plane/control-plane.ts';
 import { each } from '../plane/each.ts';
+import type { MeasuredDaemons } from '../plane/measured-daemons.ts';
 
 const CONNECTIONS = 4;
 
@@ -27,9 +27,10 @@ export interface Pace {
 }
 
 /** Measures requests per second on new servers, and the CPU time that each takes. */
-export async function load(comparison: Comparison, what: Load, pace: Pace, planes = comparison.planes): Promise<void> {
-  const serials = new Map<ControlPlane, number>();
-  const requestTo = (plane: ControlPlane) => (client: Http2Client) => {
+export async function load(comparison: Comparison, what: Load, pace: Pace): Promise<void> {
+  const { planes } = comparison;
+  const serials = new Map<MeasuredDaemons, number>();
+  const requestTo = (plane: MeasuredDaemons) => (client: Http2Client) => {
     const serial = serials.get(plane) ?? 0;
     serials.set(plane, serial + 1);
     return what.request(client, serial);
@@ -48,19 +49,24 @@ export async function load(comparison: Comparison, what: Load, pace: Pace, plane
       store: { what: '  store', unit: 'µs', goal: '' },
       generator: { what: '  load generator', unit: 'µs', goal: '' },
     };
-    const take = async (plane: ControlPlane) => {
+    const take = async (plane: MeasuredDaemons) => {
       const revision = await revisionOf(plane);
       const taken = await comparison.observed(plane, () => round(plane, requestTo(plane), atOnce, pace.seconds));
       const gained = (await revisionOf(plane)) - revision;
       if (what.writes && gained < taken.count) throw new Error(`${taken.count} writes left ${gained} revisions`);
       return taken;
     };
-    await comparison.measure(figures, take, planes);
+    await comparison.measure(figures, take);
   }
   for (const plane of planes) await plane.empty();
 }
 
-async function round(plane: ControlPlane, request: (client: Http2Client) => unknown, atOnce: number, seconds: number) {
+async function round(
+  plane: MeasuredDaemons,
+  request: (client: Http2Client) => unknown,
+  atOnce: number,
+  seconds: number,
+) {
   const clients = await Promise.all(Array.from({ length: Math.min(atOnce, CONNECTIONS) }, () => plane.connect()));
   const before = { apiserver: plane.cpuMs('apiserver'), store: plane.cpuMs('store'), own: process.cpuUsage() };
   const startMs = performance.now();
@@ -78,7 +84,7 @@ async function round(plane: ControlPlane, request: (client: Http2Client) => unkn
   return taken;
 }
 
-async function revisionOf(plane: ControlPlane): Promise<number> {
+async function revisionOf(plane: MeasuredDaemons): Promise<number> {
   const client = await plane.connect();
   const list = await text(client.stream('GET', '/api/v1/namespaces')).finally(() => client.close());
   return Number(JSON.parse(list).metadata.resourceVersion);

@@ -17,7 +17,7 @@ export const creation: Load = {
 };
 
 export function creates(comparison: Comparison, pace: Pace): Promise<void> {
-  return load(comparison, creation, pace, comparison.planesWithBare);
+  return load(comparison, creation, pace);
 }
 
 const change = {

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Cluster } from '../../harness/cluster.ts';
 import { run } from '../../harness/run.ts';
 import { etcdProgram, kubernetesProgram } from '../peers.ts';
@@ -32,8 +31,7 @@ const officialOnly: Readonly<Record<Daemon, readonly string[]>> = {
 
 /** The command line with which `wherry up` started a running daemon. */
 export function commandOf(cluster: Cluster, daemon: Daemon): Command {
-  const file = join(cluster.home, cluster.name, 'run', `${daemon}-1.json`);
-  const { spec, command, process: running }: DaemonRecord = JSON.parse(readFileSync(file, 'utf8'));
+  const { spec, command, process: running }: DaemonRecord = JSON.parse(cluster.read(`run/${daemon}-1.json`));
   const variables = readFileSync(`/proc/${running.pid}/environ`, 'utf8').split('\0').filter(Boolean);
   return {
     program: command.slice(0, -spec.flags.length),
@@ -44,12 +42,6 @@ export function commandOf(cluster: Cluster, daemon: Daemon): Command {
 
 export function withoutAudit(ours: Command): Command {
   return { ...ours, flags: ours.flags.filter((flag) => !flag.startsWith('--audit-')) };
-}
-
-/** The bare program in the place of a daemon, with the same options of Node.js. */
-export function bareOf(daemon: Daemon, ours: Command): Command {
-  const options = ours.program.filter((word) => word.startsWith('--'));
-  return { ...ours, program: [process.execPath, ...options, join(import.meta.dirname, '../bare/creates.ts'), daemon] };
 }
 
 /** The command of the official daemon, with those of Wherry's flags that it supports. By default it has no audit log. */

@@ -1,7 +1,7 @@
 import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
 import { printRows, type Row } from '../figures.ts';
 import type { Daemon } from './commands.ts';
-import { ControlPlane, type Make } from './control-plane.ts';
+import { type Make, MeasuredDaemons } from './measured-daemons.ts';
 import { profiled } from './profile.ts';
 
 /** Flags of all benchmarks that compare control planes, for `parseArgs`. */
@@ -26,8 +26,7 @@ export type Figures<K extends string> = Readonly<Record<K, Omit<Row, 'ours' | 'p
  * Measures control planes in interleaved runs, so that background load affects all alike. Prints the table at the end.
  */
 export class Comparison implements AsyncDisposable {
-  /** The bare programs can only create. */
-  readonly planesWithBare: ControlPlane[] = [];
+  readonly planes: MeasuredDaemons[] = [];
   readonly #peer: Make;
   readonly #chosen: Chosen;
   readonly #rows: Row[] = [];
@@ -40,7 +39,7 @@ export class Comparison implements AsyncDisposable {
         process.stderr.write(
           'No official programs here, so no peer: install micromamba, or set WHERRY_KUBE_APISERVER\n',
         );
-      } else comparison.planesWithBare.push(await ControlPlane.prepare(make));
+      } else comparison.planes.push(await MeasuredDaemons.prepare(make));
     }
     return comparison;
   }
@@ -50,15 +49,11 @@ export class Comparison implements AsyncDisposable {
     this.#chosen = chosen;
   }
 
-  get planes(): readonly ControlPlane[] {
-    return this.planesWithBare.filter(({ make }) => make !== 'bare');
-  }
-
   async measure<K extends string>(
     figures: Figures<K>,
-    take: (plane: ControlPlane) => Promise<Readonly<Record<NoInfer<K>, number>>>,
-    planes = this.planes,
+    take: (plane: MeasuredDaemons) => Promise<Readonly<Record<NoInfer<K>, number>>>,
   ): Promise<void> {
+    const { planes } = this;
     const names = Object.keys(figures) as K[];
     const taken = new Map(planes.map(({ make }) => [make, [] as Readonly<Record<K, number>>[]]));
     for (let repeat = 0; repeat < Number(this.#chosen.repeats); repeat++) {
@@ -80,13 +75,13 @@ export class Comparison implements AsyncDisposable {
   }
 
   /** Marks the part of a measurement that `--profile` covers. */
-  observed<T>(plane: ControlPlane, work: () => Promise<T>): Promise<T> {
+  observed<T>(plane: MeasuredDaemons, work: () => Promise<T>): Promise<T> {
     const { profile } = this.#chosen;
     return profile === undefined ? work() : profiled(plane.pid(profile as Daemon), work);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     printRows(this.#rows);
-    for (const plane of this.planesWithBare) await plane[Symbol.asyncDispose]();
+    for (const plane of this.planes) await plane[Symbol.asyncDispose]();
   }
 }

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { resources } from '@wherry/api';
-import type { ControlPlane } from './control-plane.ts';
+import type { MeasuredDaemons } from './measured-daemons.ts';
 
 /** A scheduler that writes no Event for so long has dropped the others. */
 const QUIET_MS = 3_000;
 
-export async function countEvents({ client }: ControlPlane): Promise<number> {
+export async function countEvents({ client }: MeasuredDaemons): Promise<number> {
   const { items, metadata } = await client.list(resources.events, { limit: 1 });
   return items.length + (metadata.remainingItemCount ?? 0);
 }
@@ -14,7 +14,10 @@ export async function countEvents({ client }: ControlPlane): Promise<number> {
  * Waits until there are `expected` Events or no more come.
  * @returns their number, and when the last was seen
  */
-export async function eventsWritten(plane: ControlPlane, expected: number): Promise<{ count: number; atMs: number }> {
+export async function eventsWritten(
+  plane: MeasuredDaemons,
+  expected: number,
+): Promise<{ count: number; atMs: number }> {
   let last = { count: await countEvents(plane), atMs: performance.now() };
   while (last.count < expected && performance.now() - last.atMs < QUIET_MS) {
     await sleep(100);

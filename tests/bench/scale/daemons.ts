@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import type { DaemonRecord } from '../../../packages/cli/src/daemons/records.ts';
 import type { Cluster } from '../../harness/cluster.ts';
 import { Http2Client } from '../../harness/http2-client.ts';
-import { memoryOf, type Usage, usageOf } from '../cluster/processes.ts';
+import { memoryOf, type Usage, usageOf } from '../processes.ts';
 
 const CONTROL_PLANE = /^(store|apiserver|scheduler|controller-manager)-/;
 const METRICS_MS_MAX = 30_000;
@@ -29,7 +29,7 @@ export class Daemons {
   readonly #usage = new Map<string, Usage>();
 
   constructor(cluster: Cluster) {
-    const folder = join(cluster.home, cluster.name, 'run');
+    const folder = cluster.path('run');
     const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
     this.#running = new Set(files.map((file) => JSON.parse(readFileSync(join(folder, file), 'utf8'))));
     this.#cluster = cluster;

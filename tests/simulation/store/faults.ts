@@ -3,8 +3,8 @@ import type { Timeline, Trace } from '@wherry/simulation';
 import { isRefusal } from '../../../packages/store/src/mvcc/refusal.ts';
 import type { NodeId } from '../../../packages/store/src/raft/types.ts';
 import type { Clients } from './clients.ts';
-import type { Cluster } from './world/cluster.ts';
 import type { Member } from './world/member.ts';
+import type { Members } from './world/members.ts';
 import type { Conditions } from './world/network.ts';
 
 /** A dead member is restarted within this time. */
@@ -18,7 +18,7 @@ export interface FaultParts {
   readonly random: Random;
   readonly trace: Trace;
   readonly network: Conditions;
-  readonly cluster: Cluster;
+  readonly cluster: Members;
   readonly clients: Clients;
   readonly weights: Readonly<Record<FaultKind, number>>;
 }

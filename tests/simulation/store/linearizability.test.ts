@@ -1,7 +1,7 @@
 import type { Limits } from '@wherry/lab';
 import { describe, expect, it } from 'vitest';
+import { checkStore } from '../../harness/linearizability/check-store.ts';
 import { testSeed } from '../../harness/seed.ts';
-import { checkStore } from '../../linearizability/check-store.ts';
 import { clientHistory } from './checkers/client-history.ts';
 import { requestWeights } from './profile.ts';
 import { StoreSimulation } from './simulation.ts';

@@ -15,8 +15,8 @@ import { WatchStream } from './checkers/watch-stream.ts';
 import { Clients } from './clients.ts';
 import { Faults } from './faults.ts';
 import { drawProfile, type Profile } from './profile.ts';
-import { Cluster } from './world/cluster.ts';
 import type { Member, Running } from './world/member.ts';
+import { Members } from './world/members.ts';
 import { Conditions } from './world/network.ts';
 
 /** Interval at which the checkers inspect the members. */
@@ -40,7 +40,7 @@ export class StoreSimulation {
   readonly network: Conditions;
   readonly history = new History();
   readonly clients: Clients;
-  readonly cluster: Cluster;
+  readonly cluster: Members;
   readonly faults: Faults;
   readonly raft: RaftChecker;
   /** False: the message does not arrive. */
@@ -79,7 +79,7 @@ export class StoreSimulation {
       diskMs: () => this.#diskMs(),
       clockRate: () => Math.min(CLOCK_RATE_MAX, 1 + (2 * random.next() - 1) * clockDrift),
     };
-    this.cluster = new Cluster(profile.founders, memberParts, (member) => this.#oversee(member));
+    this.cluster = new Members(profile.founders, memberParts, (member) => this.#oversee(member));
     const { network, clients, cluster } = this;
     this.faults = new Faults({ ...parts, network, cluster, clients, weights: profile.faults });
   }

@@ -1,4 +1,4 @@
-// Steps of several writes, stopped at each. tests/recovery does the same to whole commands.
+// Steps of several writes, stopped at each. tests/processes/recovery does the same to whole commands.
 import { promises as fs, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { prepareNodeCgroups } from './node-cgroups.ts';
 
 const virtualNode = { cluster: 'lab', node: 'node-1' };
-/** What upstream's kubepods has; tests/kubelet-oracle compares it with the official kubelet's. */
+/** What upstream's kubepods has; tests/oracles/kubelet compares it with the official kubelet's. */
 const machineShares = String(1024 * cpus().length);
 
 /** Plain files stand in for those of cgroup v1. */

@@ -1,4 +1,4 @@
-// Plain files stand in for those of cgroup v2; tests/vm covers the kernel's.
+// Plain files stand in for those of cgroup v2; tests/containers/vm covers the kernel's.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-// Changes to a pod that runs, and to the objects that it refers to. tests/kubelet-oracle compares the same with upstream.
+// Changes to a pod that runs, and to the objects that it refers to. tests/oracles/kubelet compares the same with upstream.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { seededRandom } from '@wherry/daemon';

@@ -6,7 +6,7 @@ import type {
   RequestOp,
   ResponseOp,
 } from '../../../../packages/store/src/schema/messages.ts';
-import type { Action, Result, StoreInput, StoreOutput } from '../../../linearizability/store-model.ts';
+import type { Action, Result, StoreInput, StoreOutput } from '../../../harness/linearizability/store-model.ts';
 import type { Operation } from './operations.ts';
 
 /** Only the clients' requests and responses, for the black-box linearizability checker. */

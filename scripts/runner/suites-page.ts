@@ -1,0 +1,22 @@
+import { commandOf, type Group, type Sets, type Suite } from './suite.ts';
+
+export const suitesPagePath = 'tests/SUITES.md';
+
+const HEAD = `# Suites
+
+A suite's name is its place below \`tests\`, and every command takes the name of any suite. [Tests](README.md) says how to run and add
+them. \`npm run reference\` writes this page from \`scripts/runner/suites.ts\`.
+`;
+
+/** One table for each command. */
+export function renderSuitesPage(sets: Sets): string {
+  const tables = (Object.keys(commandOf) as Group[]).map((group) => {
+    const rows = sets[group].flat().map(rowOf);
+    return `## ${commandOf[group]}\n\n| Suite | What it tests | Also called |\n|---|---|---|\n${rows.join('')}`;
+  });
+  return [HEAD, ...tables].join('\n');
+}
+
+function rowOf({ name, what, formerName = '' }: Suite): string {
+  return `| \`${name}\` | ${what} | ${formerName} |\n`;
+}

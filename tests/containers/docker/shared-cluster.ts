@@ -1,0 +1,18 @@
+import { Cluster } from '../../harness/cluster.ts';
+import { testRuntime } from '../../harness/test-runtime.ts';
+
+/** Real containers on three virtual nodes with IPv4 and IPv6; node death is noticed in seconds (upstream's own times are in the docs). */
+export const cluster = new Cluster({
+  name: 'docker-suite',
+  nodes: 3,
+  port: 17_543,
+  flags: [
+    '--profile',
+    'fast',
+    '--runtime',
+    testRuntime,
+    '--ip-family',
+    'dual',
+    '--kube-controller-manager-arg=namespace-deletion-delay=250ms',
+  ],
+});

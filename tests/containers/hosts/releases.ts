@@ -1,0 +1,30 @@
+import { mkdirSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import { cachedFolder } from '../../harness/cached-folder.ts';
+import { repository } from '../../harness/repository.ts';
+import { succeed } from '../../harness/run.ts';
+
+/**
+ * `npm pack`.
+ * @returns the tarball
+ */
+export async function pack(checkout: string, destination: string): Promise<string> {
+  const printed = await succeed('npm', ['pack', '--pack-destination', destination], {
+    cwd: checkout,
+    timeoutMs: 900_000,
+  });
+  return join(destination, printed.trim().split('\n').at(-1) ?? '');
+}
+
+/** The tarball of a commit of this repository. It is packed once, with that commit's dependencies from the registry. */
+export async function tarballOf(commit: string): Promise<string> {
+  const folder = await cachedFolder(`wherry-${commit}`, async (tree, scratch) => {
+    await succeed('git', ['archive', '--prefix=source/', '-o', join(scratch, 'source.tar'), commit], {
+      cwd: repository,
+    });
+    await succeed('tar', ['-xf', 'source.tar'], { cwd: scratch });
+    mkdirSync(tree);
+    renameSync(await pack(join(scratch, 'source'), scratch), join(tree, 'wherry.tgz'));
+  });
+  return join(folder, 'wherry.tgz');
+}

@@ -1,0 +1,148 @@
+// `npm run test:vm [-- part...]`: Wherry, installed from its tarball, in Debian 13 under qemu. See README.md.
+import { once } from 'node:events';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { run } from '../../harness/run.ts';
+import { cgroups } from './cgroups.ts';
+import { vmCache } from './debian-tree.ts';
+import { type Disk, makeDisk } from './disk.ts';
+import { GuestCluster } from './guest-cluster.ts';
+import * as hosts from './hosts.ts';
+import { ipvsCluster } from './ipvs-cluster.ts';
+import { checkoutImage, runInGuest } from './kernel-tests.ts';
+import { freePort, Machine, type User } from './machine.ts';
+import {
+  behindFirewalld,
+  behindUfw,
+  onRootlessDocker,
+  packagesOfParts,
+  startRootlessDocker,
+} from './other-machines.ts';
+import { Report } from './report.ts';
+import { down, reboot, tour, up } from './tour.ts';
+
+/** Parts that share one machine and its cluster. Each of them also runs alone. */
+interface Scenario {
+  readonly name: string;
+  readonly user: User;
+  readonly kubeconfig?: string;
+  /** Whether the machine gets the checkout as a second disk. */
+  readonly hasCheckout?: true;
+  readonly setUp?: (cluster: GuestCluster) => Promise<void>;
+  readonly parts: Record<
+    string,
+    (cluster: GuestCluster, report: Report, second: () => Promise<Machine>) => Promise<void>
+  >;
+  readonly tearDown?: (cluster: GuestCluster) => Promise<void>;
+}
+
+const scenarios: readonly Scenario[] = [
+  { name: 'root', user: 'root', setUp: up, parts: { cgroups, root: tour, reboot }, tearDown: down },
+  { name: 'member', user: 'member', setUp: up, parts: { member: tour }, tearDown: down },
+  {
+    name: 'units',
+    user: 'root',
+    kubeconfig: '/etc/wherry/kubeconfig',
+    setUp: hosts.installUnits,
+    parts: {
+      systemd: hosts.systemd,
+      join: async (cluster, report, second) => hosts.join(cluster, await second(), report),
+    },
+  },
+  {
+    name: 'ipvs',
+    user: 'root',
+    hasCheckout: true,
+    parts: {
+      ipvs: async ({ machine }, report) => {
+        await report.step('the cases of all data planes pass, and those of IPVS', () =>
+          runInGuest(machine, 'tests/containers/vm/ipvs/vitest.config.ts'),
+        );
+      },
+      'ipvs-cluster': ipvsCluster,
+    },
+  },
+  { name: 'ufw', user: 'root', parts: { ufw: behindUfw }, tearDown: down },
+  { name: 'firewalld', user: 'root', parts: { firewalld: behindFirewalld }, tearDown: down },
+  {
+    name: 'rootless',
+    user: 'member',
+    setUp: startRootlessDocker,
+    parts: { rootless: onRootlessDocker },
+    tearDown: down,
+  },
+];
+
+const options = { tarball: { type: 'string' }, keep: { type: 'boolean' } } as const;
+const { values, positionals } = parseArgs({ options, allowPositionals: true });
+const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
+const wanted = positionals.length === 0 ? known.filter((part) => !(part in packagesOfParts)) : positionals;
+const problem = await findProblem();
+if (problem !== undefined) {
+  console.error(problem);
+  process.exit(1);
+}
+
+const report = new Report();
+console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
+const morePackages = wanted.flatMap((part) => packagesOfParts[part] ?? []);
+const disk = await makeDisk(values.tarball === undefined ? undefined : resolve(values.tarball), morePackages);
+for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario, disk);
+console.log(`\n${report.passed} steps passed, ${report.failed.length} failed`);
+for (const name of report.failed) console.log(`  ✗ ${name}`);
+process.exitCode = report.failed.length === 0 ? 0 : 1;
+
+async function findProblem(): Promise<string | undefined> {
+  const unknown = wanted.find((part) => !known.includes(part));
+  if (unknown !== undefined) return `There is no part "${unknown}": choose from ${known.join(', ')}`;
+  if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0)
+    return 'This suite needs root on Debian (amd64), to build the disk';
+  for (const program of ['qemu-system-x86_64', 'qemu-img', 'debootstrap', 'mkfs.ext4', 'ssh']) {
+    if ((await run('sh', ['-c', `command -v ${program}`])).code !== 0)
+      return `${program} is missing: apt-get install qemu-system-x86 qemu-utils debootstrap e2fsprogs openssh-client`;
+  }
+  return undefined;
+}
+
+async function play(scenario: Scenario, disk: Disk): Promise<void> {
+  const { name, user, kubeconfig, hasCheckout, setUp, parts, tearDown } = scenario;
+  const folder = join(vmCache, 'runs', name);
+  const linkPort = await freePort();
+  const failedBefore = report.failed.length;
+  const hasFailed = () => report.failed.length > failedBefore;
+  rmSync(folder, { recursive: true, force: true });
+  await using stack = new AsyncDisposableStack();
+  const started: Machine[] = [];
+  const start = async (machine: Machine) => {
+    await machine.start(disk, linkPort, hasCheckout && (await checkoutImage()));
+    started.push(machine);
+    return machine;
+  };
+  const cluster = stack.use(new GuestCluster(stack.use(new Machine(folder, 1)), user, kubeconfig));
+  console.log(`\nA machine for "${name}"`);
+  const isUp =
+    (await report.step('it boots', () => start(cluster.machine))) &&
+    (setUp === undefined || (await report.step('the cluster starts', () => setUp(cluster))));
+  for (const [part, work] of Object.entries(isUp ? parts : {})) {
+    if (!wanted.includes(part)) continue;
+    console.log(part);
+    await work(cluster, report, () => start(stack.use(new Machine(folder, 2))));
+  }
+  // After a failure the cluster stays, for its logs.
+  if (!hasFailed() && tearDown !== undefined)
+    await report.step('"down --delete" leaves nothing behind', () => tearDown(cluster));
+  if (!hasFailed()) return;
+  for (const machine of started) await saveLogs(machine);
+  if (!values.keep) return;
+  for (const machine of started) console.log(`ssh -F ${join(machine.folder, 'ssh.conf')} ${user}@${machine.name}`);
+  console.log('The machines stay until you press Ctrl-C');
+  await once(process, 'SIGINT');
+}
+
+async function saveLogs(machine: Machine): Promise<void> {
+  const logs = '/root/.wherry/*/logs/* /home/member/.wherry/*/logs/* /var/lib/docker/volumes/*/_data/*/logs/*';
+  const { stdout } = await machine.run(`journalctl --no-pager -n 3000; tail -n 300 ${logs}`);
+  writeFileSync(join(machine.folder, 'guest.log'), stdout);
+  console.log(`Logs of ${machine.name}: ${machine.folder}`);
+}

@@ -1,7 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-export default suiteConfig({
-  include: ['tests/control-plane/**/*.test.ts'],
-  // The code of all daemons is loaded and compiled once.
-  isolate: false,
-});

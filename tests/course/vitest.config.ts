@@ -1,5 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-export default suiteConfig({
-  include: ['tests/course/**/*.test.ts'],
-});

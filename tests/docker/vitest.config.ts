@@ -1,9 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-import { testRuntime } from '../harness/test-runtime.ts';
-
-export default suiteConfig({
-  include: ['tests/docker/**/*.test.ts'],
-  // These test the engine's images and leftovers, and not the shared cluster.
-  exclude: testRuntime === 'docker' ? [] : ['**/{sample-image,leftovers}.test.ts'],
-  globalSetup: 'tests/docker/global-setup.ts',
-});

@@ -1,7 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-/** What newer-docker.long.test.ts runs beside each engine. */
-export default suiteConfig({
-  include: ['packages/kubelet/src/**/*.docker.test.ts', 'tests/engines/*.test.ts', 'tests/engines/tour.ts'],
-  expect: { poll: { timeout: 30_000 } },
-});

@@ -1,3 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-export default suiteConfig({ include: ['tests/identity-oracle/**/*.test.ts'] });

@@ -1,0 +1,146 @@
+// The whole course in the playground's page, as a student does it.
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { challengeCatalog } from '../../../packages/playground/src/course/catalog.ts';
+import { lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { startSite } from '../playground/site.ts';
+
+let site: Awaited<ReturnType<typeof startSite>>;
+beforeAll(async () => {
+  site = await startSite();
+});
+afterAll(() => site?.close());
+afterEach(() => expect(site.mishaps.splice(0)).toEqual([]));
+
+async function visit(fragment = '', options = {}) {
+  const user = await site.open(site.url + fragment, { reducedMotion: 'reduce', ...options });
+  const { page, press, shows } = user;
+  onTestFinished(() => page.context().close());
+  return {
+    ...user,
+    says: (text) => shows('.course [role=status]', text),
+    focused: () => page.evaluate(() => document.activeElement.textContent),
+    async predict(index) {
+      await page.locator('.course').getByRole('radio').nth(index).check();
+      await press('Run the experiment');
+    },
+  };
+}
+
+/** What the story or the steps of each run show, and only the right answer predicts. */
+const evidence = {
+  'pod-deleted': /a pod with a new name.*Nothing has replaced lab-single/,
+  'container-crashes': /reaction · 3\d\.\d s · labThe third restart/,
+  'rollout-stuck': /detection · 3\d\.\d s · labThe Deployment reports ProgressDeadlineExceeded.*answered all/,
+  'herd-after-restart': /each watch gets 410/,
+  'retry-storm': /most informers still have no list/,
+  'retry-storm-with-fairness': /Every informer has had its turn/,
+  'leader-kill': /Raft leader of term 2.*The API acknowledged no write for 7/,
+  'leader-cut-off': /Steps down as the Raft leader.*Wins the election/,
+  'follower-returns': /writes failed.*Follows the leader of term 1\./,
+  'apiserver-kill': /No write failed.*having lasted ([5-9]|1\d|2[0-5])(\.\d)?s/,
+  'manager-kill': /detection · (1\d|2[0-4])\.\d s · controller-manager-\dFinds the Lease/,
+  'leader-frozen': /Refuses a Binding for pod default\/lab-contested-\d+ with 409/,
+  'node-dies': /recovery · 3[3-8]\d\.\d s · pod lab-web\S*The new pod is ready on node-1/,
+  'node-cut-off': /Evicts 1 pod.*evicted, and not replaced/,
+  'namespace-deleted': /The pod is Terminating, and the Services stay/,
+  'quorum-lost': /The API acknowledged no write.*The application answered all/,
+};
+
+test.each(lessons)('lesson $title', async ({ title, experiment, right }) => {
+  const { page, predict, says, press, shows } = await visit(`#experiment=${experiment}`);
+  await predict(right);
+  await says(/predicted right|did not go/);
+  const text = await page.locator('.course').textContent();
+  expect(text).toContain('You predicted right');
+  expect(text).toMatch(evidence[experiment]);
+  await expect.poll(() => page.getByLabel('Speed').inputValue()).toBe('1');
+  await press('All lessons and challenges');
+  await shows('.course .entry', new RegExp(`${title}.*predicted right`));
+});
+
+test.each(challengeCatalog.filter(({ whyNot }) => !whyNot))('challenge $name', async ({ name, title }) => {
+  const { page, press, says, shows } = await visit(`#challenge=${name}`);
+  await shows('.course h2', title);
+  await press('Check');
+  await says('Not repaired');
+  await page.getByText('Solution', { exact: true }).click();
+  await page.getByLabel('Speed').selectOption('10');
+  const commands = page.locator('.course details .command.block');
+  for (const command of await commands.all()) {
+    await command.click();
+    await expect.poll(() => page.evaluate(() => document.activeElement.closest('.xterm') !== null)).toBe(true);
+    await page.keyboard.press('Enter');
+    // The terminal keeps the line until the command has ended.
+    await shows('.xterm-rows', /\$\s*$/);
+  }
+  await press('Check');
+  await says(/^Repaired/);
+  await press('All lessons and challenges');
+  await shows('.course .entry', new RegExp(`${title}.*solved`));
+});
+
+test('a lesson by keyboard, with a wrong prediction; the progress outlasts the page until it is reset', async () => {
+  const { page, says, shows, press, focused } = await visit();
+  await page.locator('.course .entry').nth(3).press('Enter');
+  await says('Choose an answer');
+  expect(await focused()).toBe(lessons[3].title);
+  for (const key of ['Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
+  await says('Not this time. The answer is B: A follower');
+  expect(await focused()).toBe('Run the experiment');
+  const source = page.getByRole('link', { name: 'The election' });
+  expect(await source.getAttribute('href')).toBe('docs/source/packages/store/src/raft/election.ts.html');
+  await press('Open the report');
+  await page.frameLocator('dialog iframe').getByText("The store's leader dies").first().waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Next lesson' }).press('Enter');
+  await says('Choose an answer');
+  expect(await focused()).toBe(lessons[4].title);
+
+  await page.goto('about:blank');
+  await page.goto(site.url);
+  await shows('.course .entry', /Raft and its leader.*try again/);
+  await shows('.course h2', 'Lessons 0 of 16');
+  page.once('dialog', (dialog) => dialog.accept());
+  await press('Reset progress');
+  await shows('.course .entry', /Raft and its leader\s*$/);
+});
+
+test('a pause is not overruled, and the prediction outlasts other tabs', async () => {
+  const { page, predict, says, press, shows } = await visit('#experiment=manager-kill');
+  await predict(1);
+  await shows('.course .activity', 'kill controller-manager-leader');
+  await press('Pause');
+  await says('The experiment is paused');
+  await press('Editor');
+  await press('Course');
+  await page.getByLabel('Speed').selectOption('10');
+  await says('The experiment is paused');
+  await press('Play');
+  await says('You predicted right');
+  expect(await page.getByLabel('Speed').inputValue()).toBe('10');
+});
+
+test("a Service is not green while an experiment's requests fail", async () => {
+  const { predict, shows } = await visit('#experiment=node-dies');
+  await predict(2);
+  await shows('.service.bad', /lab-web4\/4 ready.*[1-9]\d* of the last 40 failed/);
+});
+
+const phone = { viewport: { width: 375, height: 700 } };
+
+test('a phone without storage shows the map during the run, and then the answer', async () => {
+  const { page, predict, says, press, shows } = await visit('#experiment=leader-cut-off', phone);
+  await page.addInitScript(() => {
+    Storage.prototype.getItem = Storage.prototype.setItem = () => {
+      throw new DOMException('denied', 'SecurityError');
+    };
+  });
+  await page.reload();
+  await predict(2);
+  await shows('.stores .leader', 'term 2');
+  await says('You predicted right');
+  expect(await page.locator('aside').evaluate((aside) => aside.scrollWidth)).toBe(375);
+  await press('All lessons and challenges');
+  await shows('.course h2', 'Lessons 1 of 16');
+  await shows('.course', 'does not store your progress');
+});

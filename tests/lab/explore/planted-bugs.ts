@@ -1,0 +1,123 @@
+/** Mistakes that are edited into the source as it loads. This is a regression suite; `npm run mutations` measures a rate. */
+export const plantedBugs = [
+  {
+    name: "a vote ignores the candidate's log",
+    file: 'store/src/raft/election.ts',
+    from: 'state.log.isUpToDate(message.lastIndex, message.lastTerm)',
+    to: 'true',
+  },
+  {
+    name: 'a follower does not compare the term of the previous entry',
+    file: 'store/src/raft/replication.ts',
+    from: '!log.matches(message.prevIndex, message.prevTerm)',
+    to: 'message.prevIndex > log.lastIndex',
+  },
+  {
+    name: 'the watch cache drops changes of Pending pods',
+    file: 'apiserver/src/cache/resource-cache.ts',
+    from: 'if (!wasUnreadable && !isUnreadable)',
+    to: `if (!(change.previous && change.current?.bytes.includes('"phase":"Pending"')))`,
+  },
+  {
+    name: 'an object that leaves a selection is not reported',
+    file: 'apiserver/src/cache/watcher.ts',
+    from: "return matchedBefore ? 'DELETED'",
+    to: "return matchedBefore && current === undefined ? 'DELETED'",
+  },
+  {
+    name: "the scheduler ignores the CPU of a node's other pods",
+    file: 'scheduler/src/plugins/node-resources-fit.ts',
+    from: 'cpu <= at(allocatable.cpu, row) - at(requested.cpu, row)',
+    to: 'cpu <= at(allocatable.cpu, row)',
+  },
+  {
+    name: 'the scheduler retries no pod when room becomes free',
+    file: 'scheduler/src/cluster/cluster.ts',
+    from: 'queue.onEvent(event, clock.monotonicMs()) > 0',
+    to: 'false',
+  },
+  {
+    name: 'a ReplicaSet counts its terminating pods',
+    file: 'controller-manager/src/controllers/replica-set/plan.ts',
+    from: 'const active = claimed.owned.filter(isPodActive)',
+    to: 'const active = claimed.owned',
+  },
+  {
+    name: 'an endpoint is ready although its pod is not',
+    file: 'controller-manager/src/controllers/endpoint-slice/desired.ts',
+    from: '(serving && !terminating)',
+    to: '!terminating',
+  },
+  {
+    name: 'the kubelet gives no grace period',
+    file: 'kubelet/src/pods/pod-termination.ts',
+    from: 'graceAfterHookMs(kill.graceMs, signalledAtMs - startedAtMs)',
+    to: '0',
+  },
+  {
+    name: 'the kubelet restarts containers whose policy is Never',
+    file: 'kubelet/src/pods/plan/restart.ts',
+    from: "if (policy === 'Never') return false",
+    to: "if (policy === 'Never') return true",
+  },
+  {
+    name: 'a vote compares the length of the log, and not its last term',
+    file: 'store/src/raft/log.ts',
+    from: 'lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex)',
+    to: 'lastIndex >= this.lastIndex',
+  },
+  {
+    name: 'the WAL is not synced',
+    file: 'store/src/wal/wal.ts',
+    from: 'this.#file.writeDurably(bytes, this.#position, mayBlock)',
+    to: 'this.#file.write(bytes, this.#position)',
+  },
+  {
+    name: 'a resumed watch skips one revision',
+    file: 'apiserver/src/registry/verbs/watch.ts',
+    from: 'watchRevision(resourceVersion, revision)',
+    to: 'watchRevision(resourceVersion, revision) + 1',
+  },
+  {
+    name: 'a later list forgets deletions',
+    file: 'client/src/informer/informer.ts',
+    from: 'if (!listed.has(key)) this.remove(key)',
+    to: ';',
+  },
+  {
+    name: 'pods of equal priority are preempted',
+    file: 'scheduler/src/framework/preemption.ts',
+    from: '({ priority }) => priority < pod.priority',
+    to: '({ priority }) => priority <= pod.priority',
+  },
+  {
+    name: 'an assumed pod is forgotten after its binding',
+    file: 'scheduler/src/scheduling/binder.ts',
+    from: 'queue.placed(queued);',
+    to: 'queue.placed(queued); cluster.forget(info);',
+  },
+  {
+    name: 'tolerations last a thousand times too long',
+    file: 'controller-manager/src/controllers/taint-eviction/plan.ts',
+    from: 'shortest.seconds * 1000',
+    to: 'shortest.seconds * 1000 * 1000',
+  },
+  {
+    name: 'pods on unreachable nodes are deleted by force',
+    file: 'controller-manager/src/controllers/pod-gc/plan.ts',
+    from: 'taint.key === OUT_OF_SERVICE_TAINT',
+    to: 'true',
+  },
+  {
+    name: 'an owner that the cache lacks counts as absent',
+    file: 'controller-manager/src/controllers/garbage-collector/controller.ts',
+    from: 'const state = await this.#fetchOwnerState(identity, signal);',
+    to: "const state = 'absent';",
+  },
+  {
+    name: 'a pod is removed before its containers have stopped',
+    file: 'kubelet/src/pods/status-manager.ts',
+    from: '!entry.finished || this.#current(uid)',
+    to: 'this.#current(uid)',
+  },
+];

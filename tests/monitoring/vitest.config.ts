@@ -1,6 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-/** Debian's Prometheus in a pod of a real cluster. */
-export default suiteConfig({
-  include: ['tests/monitoring/*.test.ts'],
-});

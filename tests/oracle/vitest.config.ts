@@ -1,7 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-export default suiteConfig({
-  include: ['tests/oracle/**/*.test.ts'],
-  // The first run fetches the official server.
-  hookTimeout: 600_000,
-});

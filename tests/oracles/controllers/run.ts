@@ -1,0 +1,100 @@
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { leaveOut } from '../../harness/left-out.ts';
+import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { repository } from '../../harness/repository.ts';
+import { classesOf, reportText } from '../apiserver/report.ts';
+import { startKubelet } from './kubelet.ts';
+import { startMetricsServer } from './metrics-server.ts';
+import { type Patience, Play, type Scenario } from './play.ts';
+import { node } from './scenarios/manifests.ts';
+import { Side } from './side.ts';
+import { outdatedIn } from './verdict.ts';
+
+const AT_ONCE = 12;
+/** For steps that do not name the state to reach. */
+export const PATIENCE: Patience = { agreedMs: 1_500, differingMs: 6_000, events: true };
+const folder = join(repository, '.cache/controller-oracle');
+
+/** The folder of the official programs: they come with the official API server. */
+export async function officialPrograms(): Promise<string | undefined> {
+  const server = await officialApiServerProgram();
+  if (server === undefined) return undefined;
+  const missing = ['kube-controller-manager', 'kube-scheduler'].find(
+    (name) => !existsSync(join(dirname(server), name)),
+  );
+  return missing === undefined ? dirname(server) : leaveOut(`there is no ${missing} beside ${server}`);
+}
+
+export interface Run {
+  readonly programs: string;
+  readonly scenarios: readonly (readonly [name: string, Scenario])[];
+  readonly seed: number;
+  readonly patience: Patience;
+  /** Further flags of both controller-managers. */
+  readonly managerFlags?: readonly string[];
+  /** Called with the report of each scenario that has ended: empty when the sides agreed. */
+  readonly onReport: (name: string, report: string) => void;
+}
+
+/** Starts both clusters, plays the scenarios and stops the clusters. Logs and snapshots stay in `.cache`. */
+export async function runScenarios(run: Run): Promise<void> {
+  mkdirSync(folder, { recursive: true });
+  const { managerFlags: flags = [] } = run;
+  const starts = [
+    Side.start(join(folder, 'official'), flags, run.programs),
+    Side.start(join(folder, 'wherry'), flags),
+  ] as const;
+  const started = (await Promise.allSettled(starts)).flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
+  const stops = started.map(startKubelet);
+  try {
+    const sides = await Promise.all(starts);
+    if (run.scenarios.some(([, { metrics }]) => metrics))
+      stops.push(...(await Promise.all(sides.map(startMetricsServer))));
+    for (const entry of run.scenarios.filter(([, { alone }]) => alone)) {
+      const play = await playOne(run, sides, entry);
+      await report(run, play);
+      await play.clear();
+    }
+    const shared = new Play('shared', sides, run.patience, run.seed);
+    await shared.create(node('shared', { cpu: '1000', memory: '1Ti', pods: '5000' }));
+    await shared.settle('Node shared:kind=Node', 'Node shared:spec.taints=undefined');
+    const waiting = run.scenarios.filter(([, { alone }]) => !alone).values();
+    const played: Play[] = [];
+    const worker = async (): Promise<void> => {
+      for (const entry of waiting) played.push(await playOne(run, sides, entry));
+    };
+    await Promise.all(Array.from({ length: AT_ONCE }, worker));
+    await Promise.all(played.map((play) => report(run, play)));
+  } finally {
+    for (const stop of stops) stop();
+    await Promise.all(started.map((side) => side.close()));
+  }
+}
+
+async function playOne(run: Run, sides: readonly [Side, Side], [name, scenario]: Run['scenarios'][number]) {
+  const play = new Play(name, sides, run.patience, run.seed);
+  try {
+    await play.create({ kind: 'Namespace', metadata: { name } });
+    await play.settle('ServiceAccount default:kind=ServiceAccount', 'ConfigMap kube-root-ca.crt:kind=ConfigMap');
+    await scenario.play(play);
+  } catch (error) {
+    play.steps.push({ differences: [`failed: ${(error as Error).message}`], allowed: [], official: {}, wherry: {} });
+  }
+  return play;
+}
+
+async function report(run: Run, play: Play): Promise<void> {
+  if (run.scenarios.find(([name]) => name === play.name)?.[1].events !== false) await play.settleEvents();
+  const { name, steps } = play;
+  writeFileSync(join(folder, `${name}.json`), JSON.stringify(steps, undefined, 1));
+  const findings = steps.map(({ differences }, step) => ({ case: name, step, differences }));
+  // What is accepted may be an event, which cannot occur where events are left out.
+  const outdated = run.patience.events
+    ? outdatedIn(
+        name,
+        steps.flatMap(({ allowed }) => allowed),
+      )
+    : [];
+  run.onReport(name, reportText(classesOf([...findings, { case: name, step: 0, differences: outdated }])));
+}

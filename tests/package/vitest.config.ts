@@ -1,7 +1,0 @@
-import { suiteConfig } from '../harness/suite-config.ts';
-
-// One file at a time: after each test, no process of the one installed package may be left.
-export default suiteConfig({
-  include: ['tests/package/**/*.test.ts'],
-  globalSetup: ['tests/package/global-setup.ts'],
-});

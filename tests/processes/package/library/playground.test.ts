@@ -1,0 +1,57 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { expect, inject, test } from 'vitest';
+import { writeRelease } from '../../../../packages/cli/src/bundles/release.ts';
+import { toFragment } from '../../../../packages/playground/src/link/link.ts';
+import { run } from '../../../harness/run.ts';
+import { newUser } from '../user.ts';
+
+const { root, command } = inject('installed');
+
+async function serve({ cwd, environment }) {
+  const env = { ...process.env, ...environment };
+  const child = spawn(command, ['playground'], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
+  const [link] = await once(createInterface(child.stdout), 'line');
+  return { child, link };
+}
+
+test('the installed package serves the playground and the manual until it is interrupted', async () => {
+  const user = newUser();
+  const { child, link } = await serve(user);
+  const [script] = /assets\/\w+\/main\.js/.exec(await (await fetch(link)).text());
+  for (const path of [script, script.replace('main', 'worker'), 'docs/', 'docs/pagefind/pagefind.js', 'LICENSE.txt'])
+    expect((await fetch(link + path)).status, path).toBe(200);
+
+  const taken = await run(command, ['playground', '--port', new URL(link).port], user);
+  expect(taken).toMatchObject({ code: 1, stderr: expect.stringContaining('choose another with --port') });
+  const second = await serve(user);
+  expect(second.link).not.toBe(link);
+  for (const each of [child, second.child]) {
+    each.kill('SIGINT');
+    expect(await once(each, 'exit')).toEqual([0, null]);
+  }
+  expect(user.leftovers()).toEqual([]);
+});
+
+test('the release of an image says where the playground is', async () => {
+  const user = newUser();
+  await writeRelease(root, join(user.cwd, 'release'));
+  const program = join(user.cwd, 'release/lib/programs/cli/main.mjs');
+  const { code, stderr } = await run(process.execPath, [program, 'playground'], user);
+  expect([code, stderr]).toEqual([1, expect.stringContaining('from the npm package')]);
+});
+
+test("a link's replay shows its terminal as text, and reads no file of this machine", async () => {
+  const user = newUser();
+  const path = user.write('own.yaml', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: own}');
+  const lines = ['get deployment echo -o name', `apply -f "${path}"`, 'get \x1b[2J'];
+  const actions = lines.map((line, index) => [(10 + index) * 1e6, { kind: 'command', line }]);
+  const link = await toFragment({ version: 'other', seed: 1, scene: { kind: 'application' }, actions, untilUs: 13e6 });
+  const { code, stdout, stderr } = await run(command, ['playground', '--replay', link], user);
+  expect(stdout).toMatch(/deployment.apps\/echo\n.*Trace: \w+-\d+\n$/s);
+  expect(stdout).not.toContain('configmap/own');
+  expect(stdout).not.toContain('\x1b');
+  expect([code, stderr]).toEqual([0, expect.stringContaining('This link is from Wherry other')]);
+});

@@ -1,0 +1,5 @@
+import { suiteConfig } from '../../harness/suite-config.ts';
+
+export default suiteConfig({
+  include: ['tests/processes/robustness/**/*.test.ts'],
+});

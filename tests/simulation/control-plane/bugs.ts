@@ -1,0 +1,129 @@
+import { registerHooks } from 'node:module';
+import { ApiClient, LeaderElector, OwnWrites, WorkQueue } from '@wherry/client';
+import { PodControl } from '../../../packages/controller-manager/src/clients/pod-control.ts';
+import { Cluster } from '../../../packages/scheduler/src/cluster/cluster.ts';
+import { VolumeReserver } from '../../../packages/scheduler/src/scheduling/volume-reserver.ts';
+import type { Profile } from './profile.ts';
+
+/** A plausible bug. `plant` injects it into this thread, before the simulation is imported. */
+interface Bug {
+  readonly name: string;
+  readonly plant: () => void;
+  /** Restricts the runs to those that can trigger it. */
+  readonly profile?: Partial<Profile>;
+}
+
+/** Replaces a method of a class with one derived from the original. */
+function wrong<T extends object, K extends keyof T>(
+  prototype: T,
+  name: K,
+  make: (right: T[K]) => T[K] & ThisType<T>,
+): () => void {
+  return () => {
+    prototype[name] = make(prototype[name]);
+  };
+}
+
+/** Changes the text of the node lifecycle controller as it is loaded, because its methods are private. */
+function reverted(edits: Readonly<Record<string, string>>): () => void {
+  const load = (url, context, nextLoad) => {
+    const loaded = nextLoad(url, context);
+    if (!url.endsWith('/node-lifecycle/controller.ts')) return loaded;
+    let source = String(loaded.source);
+    for (const [fixed, before] of Object.entries(edits)) {
+      if (!source.includes(fixed)) throw new Error(`Cannot plant the bug: ${url} no longer has "${fixed}"`);
+      source = source.replace(fixed, before);
+    }
+    return { ...loaded, source };
+  };
+  return () => void registerHooks({ load });
+}
+
+export const bugs: readonly Bug[] = [
+  {
+    name: 'plans are made before the caches show what was written',
+    plant: wrong(OwnWrites.prototype, 'settled', () => () => true),
+  },
+  {
+    name: 'a placed pod takes no room before the API server confirms it',
+    plant: wrong(Cluster.prototype, 'assume', () => () => undefined),
+    profile: { load: ['turns'] },
+  },
+  {
+    name: 'every candidate acquires the lease',
+    plant: wrong(LeaderElector.prototype, 'run', () => (_scope, lead) => lead()),
+  },
+  {
+    name: 'a leader that has lost its lease goes on',
+    plant: wrong(
+      LeaderElector.prototype,
+      'run',
+      (right) =>
+        function (this: LeaderElector, scope, lead) {
+          right.call(this, scope, lead, () => undefined);
+        },
+    ),
+    profile: { faults: { cutOff: 1 }, faultEveryMs: 5_000 },
+  },
+  {
+    name: 'pods are bound before they have their volumes',
+    plant: wrong(VolumeReserver.prototype, 'reserve', () => () => undefined),
+    profile: { load: ['db'] },
+  },
+  {
+    name: 'a status overwrites whatever was written since it was made',
+    plant: wrong(
+      ApiClient.prototype,
+      'update',
+      (right) =>
+        function (this: ApiClient, resource, object, options = {}) {
+          const { resourceVersion: _, ...metadata } = object.metadata ?? {};
+          const meant = options.subresource === 'status' ? { ...object, metadata } : object;
+          return right.call(this, resource, meant, options) as never;
+        },
+    ),
+  },
+  {
+    name: 'a key that changes while it is worked on is not looked at again',
+    plant: wrong(
+      WorkQueue.prototype,
+      'done',
+      (right) =>
+        function (this: WorkQueue, key) {
+          const { add } = this;
+          this.add = () => undefined;
+          right.call(this, key);
+          this.add = add;
+        },
+    ),
+  },
+  {
+    name: 'a pod of a Job is counted, and still held',
+    plant: wrong(
+      PodControl.prototype,
+      'patch',
+      (right) =>
+        async function (this: PodControl, sync, pod, verb, patch, subresource) {
+          if (verb !== 'release-finalizer') await right.call(this, sync, pod, verb, patch, subresource);
+        },
+    ),
+    profile: { load: ['job'] },
+  },
+  {
+    name: "an outage of the API counts against the nodes' grace period",
+    plant: reverted({
+      'await this.#discountOutage(signal);': '',
+      'monotonicMs: this.#monitoredMs,': 'monotonicMs,',
+    }),
+    profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45 },
+  },
+  {
+    name: 'a silent node is tainted under the zone states of the pass before',
+    plant: reverted({
+      "({ metadata }) => !unready.has(metadata?.name ?? '')":
+        "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
+      'if (!this.#unready.has(node.metadata.name)) return taints;': '',
+    }),
+    profile: { faults: { cutOffAllNodes: 1, touch: 3 } },
+  },
+];

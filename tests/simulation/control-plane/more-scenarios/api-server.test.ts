@@ -1,0 +1,217 @@
+import { resources } from '@wherry/api';
+import { readBody } from '@wherry/client';
+import { mitigationNames } from '@wherry/daemon';
+import { describe, expect, it } from 'vitest';
+import { inDefault, scenario } from '../scenarios/scenario.ts';
+
+const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
+const STORES = ['store-1', 'store-2', 'store-3'];
+
+/** A cluster that has every mitigation but `missing`, and ways to ask its API server that never try again. */
+async function without(missing, settings = {}) {
+  const mitigations = mitigationNames.filter((name) => name !== missing);
+  const started = await scenario({ nodes: 0, failures: 'upstream', mitigations, ...settings });
+  const { cluster, client } = started;
+  const send = (path, identity) => cluster.transport(undefined, identity).request({ method: 'GET', path });
+  return {
+    ...started,
+    send,
+    create: (name) => client.create(resources.configmaps, { metadata: { name, ...inDefault } }),
+    async get(path) {
+      const response = await cluster.run(send(path));
+      return { ...response, text: String(await cluster.run(readBody(response))) };
+    },
+    /** The text that a watch has received so far, and whether it has ended. */
+    async watch(query) {
+      const { body } = await cluster.run(send(`${CONFIG_MAPS}?watch=true&${query}`));
+      const seen = { text: '', hasEnded: false };
+      const read = async () => {
+        for await (const chunk of body) seen.text += chunk;
+      };
+      void Promise.allSettled([read()]).then(() => Object.assign(seen, { hasEnded: true }));
+      return seen;
+    },
+  };
+}
+
+it.each([
+  ['history-at-start', '"code":410'],
+  ['nothing', '"name":"missed"'],
+])('without %s, a watch from before a restart gets %s', async (missing, expected) => {
+  const { cluster, kill, advance, create, watch } = await without(missing);
+  const { metadata } = await create('seen');
+  await create('missed');
+  kill('apiserver');
+  await cluster.run(cluster.up());
+  const resumed = await watch(`resourceVersion=${metadata.resourceVersion}`);
+  await advance(1);
+  expect(resumed.text).toContain(expected);
+});
+
+describe('the watch cache', () => {
+  const loseQuorum = ({ cluster, kill }) => {
+    for (const name of STORES.filter((store) => !cluster.store.leads(store))) kill(name);
+  };
+
+  it('ends its watches and refuses lists after 33 s without a leader, until there is one again', async () => {
+    const started = await without('cache-without-quorum', { stores: 3 });
+    const { advance, get, watch, until, start } = started;
+    const open = await watch('resourceVersion=0');
+    loseQuorum(started);
+    const seconds = await until(() => open.hasEnded, 40);
+    expect(seconds).toBeGreaterThan(33);
+    expect(open.text).not.toContain('ERROR');
+    await advance(20);
+    for (const query of ['', 'resourceVersion=0', 'watch=true', 'limit=5&labelSelector=a']) {
+      const { status, headers, text } = await get(`${CONFIG_MAPS}?${query}`);
+      expect([status, headers['retry-after'], JSON.parse(text).message]).toEqual([
+        429,
+        '3',
+        'storage is (re)initializing',
+      ]);
+    }
+    // These go to the store.
+    expect((await get(`${CONFIG_MAPS}?limit=5&resourceVersion=0`)).status).toBe(503);
+    expect((await get(`${CONFIG_MAPS}/kube-root-ca.crt?resourceVersion=0`)).status).toBe(503);
+    expect((await get('/readyz')).text).toMatch(/\[-]etcd failed.*\[\+]informer-sync ok/s);
+    for (const name of STORES) start(name);
+    await advance(15);
+    expect((await get(`${CONFIG_MAPS}?resourceVersion=0`)).status).toBe(200);
+  });
+
+  it.each([
+    ['a lost quorum, with the mitigation', 'nothing', loseQuorum],
+    ['a store that cannot be reached at all', 'cache-without-quorum', ({ kill }) => STORES.map(kill)],
+  ])('outlasts %s', async (_, missing, fail) => {
+    const started = await without(missing, { stores: 3 });
+    const open = await started.watch('resourceVersion=0');
+    fail(started);
+    await started.advance(60);
+    expect(open.hasEnded).toBe(false);
+    expect((await started.get(`${CONFIG_MAPS}?resourceVersion=0`)).status).toBe(200);
+  });
+});
+
+describe('a starting API server', () => {
+  it('does not listen without a store, and exits after 20 s', async () => {
+    const { cluster, kill, start, advance, get, until } = await without('wait-for-store');
+    kill('store');
+    kill('apiserver');
+    start('apiserver');
+    await advance(19);
+    await expect(get('/readyz')).rejects.toThrow(/refused/i);
+    expect(await until(() => cluster.process('apiserver').state === 'gone', 2)).toBeGreaterThan(0.5);
+  });
+
+  it('listens without a quorum, and exits after a minute', async () => {
+    const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
+    for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
+    start('apiserver');
+    await advance(45);
+    expect((await get(CONFIG_MAPS)).status).toBe(429);
+    expect((await get('/readyz')).text).toContain('[-]poststarthook/rbac/bootstrap-roles failed');
+    expect(await until(() => cluster.process('apiserver').state === 'gone', 10)).toBeGreaterThan(2);
+  });
+
+  it('waits for its store with the mitigation', async () => {
+    const { kill, start, advance, get } = await without('nothing');
+    kill('store');
+    kill('apiserver');
+    start('apiserver');
+    await advance(60);
+    start('store');
+    await advance(5);
+    expect((await get('/readyz')).status).toBe(200);
+  });
+
+  it.each([
+    ['startup-gate', [403, 200]],
+    ['nothing', [200, 200]],
+  ])('without %s, answers the scheduler and an administrator with %j before it has loaded', async (missing, expected) => {
+    const { cluster, kill, start, pause, resume, advance, send } = await without(missing);
+    kill('apiserver');
+    pause('store');
+    start('apiserver');
+    await advance(1);
+    const scheduler = { name: 'system:kube-scheduler', groups: [] };
+    const responses = Promise.all([send('/api/v1/pods', scheduler), send('/api/v1/pods')]);
+    await advance(1);
+    resume('store');
+    expect((await cluster.run(responses)).map(({ status }) => status)).toEqual(expected);
+  });
+});
+
+it('reads from the store while the watch cache lags', async () => {
+  const { cluster, client, create, get } = await without('nothing');
+  const { clock } = cluster.world;
+  cluster.process('apiserver').host.faults.registry.add({ kind: 'cache', lagMs: 30_000 }, 'test', 60_000);
+  await create('new');
+  const startMs = clock.now();
+  expect((await get(`${CONFIG_MAPS}/new`)).status).toBe(200);
+  expect(clock.now() - startMs).toBeLessThan(500);
+  expect((await get(`${CONFIG_MAPS}?resourceVersion=0`)).text).not.toContain('"new"');
+  expect((await get(CONFIG_MAPS)).text).toContain('"new"');
+  expect(clock.now() - startMs).toBeGreaterThan(3_000);
+  expect((await get(`${CONFIG_MAPS}?watch=true`)).text).toMatch(/^{"type":"ERROR".*Too large resource version/);
+  await client.create(resources.namespaces, { metadata: { name: 'young' } });
+  await client.create(resources.configmaps, { metadata: { name: 'first', namespace: 'young' } });
+});
+
+it.each([
+  ['patient-watchers', true],
+  ['nothing', false],
+])('without %s, a watcher that stops reading is closed: %s', async (missing, isClosed) => {
+  const { cluster, client, send, watch, advance } = await without(missing);
+  const stalled = await cluster.run(send(`${CONFIG_MAPS}?watch=true&resourceVersion=0`));
+  const reading = await watch('resourceVersion=0');
+  const data = { text: 'x'.repeat(100_000) };
+  for (let count = 1; count <= 70; count += 1) {
+    await client.create(resources.configmaps, { metadata: { name: `large-${count}`, ...inDefault }, data });
+  }
+  await advance(1);
+  let text = '';
+  const read = async () => {
+    for await (const chunk of stalled.body) {
+      text += chunk;
+      if (text.includes('large-70')) return false;
+    }
+    return true;
+  };
+  expect(await cluster.run(read())).toBe(isClosed);
+  expect(text.includes('ERROR')).toBe(false);
+  expect([reading.hasEnded, reading.text.includes('large-70')]).toEqual([false, true]);
+});
+
+it.each([
+  ['own-writes-skip-admission', 'gone'],
+  ['nothing', 'running'],
+])('without %s, a server that a dead webhook keeps from restoring a default role is %s', async (missing, state) => {
+  const { cluster, client, kill, start, advance } = await without('nothing');
+  await client.delete(resources.clusterroles, 'system:heapster');
+  const webhook = {
+    name: 'dead.example.com',
+    clientConfig: { url: 'https://10.9.9.9/review' },
+    rules: [{ apiGroups: ['*'], apiVersions: ['*'], operations: ['CREATE'], resources: ['clusterroles'] }],
+    sideEffects: 'None',
+    admissionReviewVersions: ['v1'],
+  };
+  await client.create(resources.validatingwebhookconfigurations, { metadata: { name: 'dead' }, webhooks: [webhook] });
+  const server = cluster.process('apiserver');
+  const dropped = [`--mitigation=${missing}`, '--mitigation=wait-for-store'];
+  server.spec = { ...server.spec, args: server.spec.args.filter((arg) => !dropped.includes(arg)) };
+  kill('apiserver');
+  start('apiserver');
+  await advance(32);
+  expect(server.state).toBe(state);
+});
+
+it.each([
+  // Its supervisor kills it then.
+  ['quick-shutdown', 12],
+  ['nothing', 0],
+])('without %s, an open watch holds a shutdown for %i s', async (missing, seconds) => {
+  const { cluster, watch, until } = await without(missing);
+  const open = await watch('resourceVersion=0');
+  void cluster.process('apiserver').stop();
+  expect(Math.round(await until(() => open.hasEnded, 70))).toBe(seconds);
+});

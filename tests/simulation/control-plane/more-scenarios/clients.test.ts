@@ -1,0 +1,97 @@
+// Each mitigation of the clients, the leaders and the controllers, switched off and on.
+import { resources } from '@wherry/api';
+import { describe, expect, it } from 'vitest';
+import { deployment, template } from '../load/objects.ts';
+import { scenario } from '../scenarios/scenario.ts';
+
+const holder = (truth, kind) => truth.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
+const logOf = (cluster, name) => cluster.process(name).log.lines().join('\n');
+
+function addFlags({ cluster, kill, start }, name, ...flags) {
+  const process = cluster.process(name);
+  process.spec = { ...process.spec, args: [...process.spec.args, ...flags] };
+  kill(name);
+  start(name);
+}
+
+describe.each([false, true])('mitigated: %s', (isMitigated) => {
+  const withOr = (name, settings) =>
+    scenario({ failures: 'upstream', mitigations: isMitigated ? [name] : [], hollowNodes: 1, ...settings });
+
+  it('no-request-limit: a ReplicaSet gets 20 pods a second after the first 30', async () => {
+    const { client, until, pods } = await withOr('no-request-limit', { hollowNodes: 0, nodes: 0 });
+    await client.create(resources.deployments, deployment('default', 'web', 130, template('web', 1), {}));
+    const seconds = await until(() => pods('web').length === 130);
+    expect(seconds >= 5).toBe(!isMitigated);
+    expect(seconds).toBeLessThan(7);
+  });
+
+  it('restart-in-place: a leader that has lost its Lease exits', async () => {
+    const { cluster, advance, pause } = await withOr('restart-in-place');
+    pause('apiserver-1');
+    await advance(13);
+    const states = ['scheduler-1', 'controller-manager-1'].map((name) => cluster.process(name).state);
+    expect(states).toEqual(isMitigated ? ['running', 'running'] : ['gone', 'gone']);
+  });
+
+  it('release-lease: only the scheduler releases its Lease when it stops', async () => {
+    const { cluster, truth } = await withOr('release-lease');
+    await cluster.run(Promise.all(['scheduler-1', 'controller-manager-1'].map((name) => cluster.process(name).stop())));
+    expect(holder(truth, 'scheduler')).toBeUndefined();
+    expect(holder(truth, 'controller-manager')).toBe(isMitigated ? undefined : 'controller-manager-1');
+  });
+
+  it('step-down-at-once: a leader that was paused leads on for its renew deadline', async () => {
+    const { cluster, truth, until, pause, resume } = await withOr('step-down-at-once', { schedulers: 2 });
+    const first = holder(truth, 'scheduler');
+    pause(first);
+    await until(() => holder(truth, 'scheduler') !== first);
+    resume(first);
+    const seconds = await until(() => logOf(cluster, first).includes('leaderelection lost'));
+    expect(Math.round(seconds)).toBe(isMitigated ? 0 : 10);
+  });
+
+  it('discount-outage: a healthy node is NotReady while the watch of Leases backs off', async () => {
+    // With another seed, the watch may happen to come back before the monitor looks.
+    const running = await withOr('discount-outage', { seed: 1 });
+    const { cluster, advance, kill, start } = running;
+    addFlags(running, 'controller-manager-1', '--leader-elect=false');
+    await advance(5);
+    kill('apiserver-1');
+    await advance(70);
+    start('apiserver-1');
+    const violation = await advance(20).catch(({ message }) => message);
+    expect(violation).toBe(isMitigated ? undefined : 'Node hollow-node-1 is alive, and was marked Unknown');
+    expect(logOf(cluster, 'controller-manager-1')).toMatch(/"backoffMs":[3-5]\d{4}/);
+  });
+});
+
+it('--kube-api-qps limits each controller with every mitigation on, and the wait is logged', async () => {
+  const running = await scenario({ hollowNodes: 0, nodes: 0 });
+  const { cluster, client, until, advance, pods } = running;
+  addFlags(running, 'controller-manager-1', '--leader-elect=false', '--kube-api-qps=2.5', '--kube-api-burst=60');
+  await advance(10);
+  await client.create(resources.deployments, deployment('default', 'web', 100, template('web', 1), {}));
+  expect(await until(() => pods('web').length === 100, 40)).toBeGreaterThan(16);
+  expect(logOf(cluster, 'controller-manager-1')).toContain('client-side throttling');
+});
+
+it('a policy that exempts the ServiceAccounts of kube-system stops no controller', async () => {
+  const { client, truth, until, advance, deploy } = await scenario({ hollowNodes: 1 });
+  const metadata = { name: 'only-controllers' };
+  const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }];
+  const expression = "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'";
+  const spec = { matchConstraints: { resourceRules }, validations: [{ expression }] };
+  await client.create(resources.validatingadmissionpolicies, { metadata, spec });
+  const binding = { policyName: metadata.name, validationActions: ['Deny'] };
+  await client.create(resources.validatingadmissionpolicybindings, { metadata, spec: binding });
+  await advance(2);
+  expect(truth.get('ServiceAccount', 'kube-system/generic-garbage-collector')).toBeDefined();
+  const pod = { metadata: { name: 'own', namespace: 'default' }, spec: template('own', 1).spec };
+  await expect(client.create(resources.pods, pod)).rejects.toThrow('only-controllers');
+  await deploy('web', 1);
+
+  await client.delete(resources.serviceaccounts, 'replicaset-controller', { namespace: 'kube-system' });
+  await deploy('second', 1);
+  await until(() => truth.get('ServiceAccount', 'kube-system/replicaset-controller'));
+});

@@ -1,4 +1,0 @@
-import { seedCommand } from './seed-command.ts';
-import { replayCommand, runSeed } from './store/run-seed.ts';
-
-await seedCommand({ worker: new URL('./worker.ts', import.meta.url), replayCommand, runSeed, details: 'messages' });

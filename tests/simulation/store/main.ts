@@ -1,0 +1,4 @@
+import { seedCommand } from '../seed-command.ts';
+import { replayCommand, runSeed } from './run-seed.ts';
+
+await seedCommand({ worker: new URL('./worker.ts', import.meta.url), replayCommand, runSeed, details: 'messages' });
