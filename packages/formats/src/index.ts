@@ -25,6 +25,7 @@ export * from './net/host-port.ts';
 export * from './net/http-headers.ts';
 export * from './net/ip.ts';
 export * from './net/ip-numbers.ts';
+export * from './net/kernel-names.ts';
 export { ByteReader, readFields } from './protobuf/byte-reader.ts';
 export { ByteWriter } from './protobuf/byte-writer.ts';
 export * from './protobuf/grpc.ts';

@@ -1,8 +1,7 @@
 // Whether packets with pod addresses pass between a node and the others. It needs no API: the kubelet's routes name them.
 import { commandRunner, type RunCommand } from '@wherry/daemon';
-import { familyOf, formatIpNumber, parseIpBlock } from '@wherry/formats';
+import { familyOf, formatIpNumber, OVERLAY_DEVICES, OVERLAY_PORT, parseIpBlock, ROUTE_PROTOCOL } from '@wherry/formats';
 import type { Context } from '../context/context.ts';
-import { ROUTE_PROTOCOL, TUNNEL_DEVICES, TUNNEL_PORT } from '../nodes/kernel-names.ts';
 import { KUBELET_PORT } from '../specs/node-specs.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 import { connectArguments } from './connect-script.ts';
@@ -30,10 +29,10 @@ export async function checkPodNetwork(context: Context, enter: readonly string[]
 
 /** Without VXLAN the routes to far nodes are missing, so no probe of a peer shows it. */
 export async function checkTunnelSupport(run: RunCommand): Promise<Check | undefined> {
-  const isNode = (await run(['ip', 'route', 'show', 'proto', ROUTE_PROTOCOL])).stdout !== '';
+  const isNode = (await run(['ip', 'route', 'show', 'proto', String(ROUTE_PROTOCOL)])).stdout !== '';
   if (!isNode) return undefined;
   // The device goes with its network namespace. Only root can make one; for others nothing is found.
-  const device = ['probe', 'type', 'vxlan', 'id', '1', 'dstport', `${TUNNEL_PORT}`];
+  const device = ['probe', 'type', 'vxlan', 'id', '1', 'dstport', `${OVERLAY_PORT}`];
   const { stderr } = await run(['unshare', '--net', 'ip', 'link', 'add', ...device]);
   if (!stderr.includes('Unknown device type')) return undefined;
   return warn(
@@ -69,7 +68,7 @@ async function checkPeers(context: Context, run: RunCommand): Promise<Check | un
     return fail(
       'network',
       `VXLAN packets do not pass to or from ${those('blocked')}`,
-      `open UDP port ${TUNNEL_PORT} among the hosts, in their firewalls and the cloud's, and see that their kubelets run`,
+      `open UDP port ${OVERLAY_PORT} among the hosts, in their firewalls and the cloud's, and see that their kubelets run`,
     );
   if (those('down') !== '')
     return warn('network', `no answer from ${those('down')}`, `start the node, or open TCP port ${KUBELET_PORT}`);
@@ -89,8 +88,8 @@ async function readPeers(run: RunCommand): Promise<readonly Peer[]> {
     JSON.parse((await run([program, '-json', ...words])).stdout || '[]');
   const peers: Peer[] = [];
   for (const flag of ['-4', '-6']) {
-    const routes = await list('ip', flag, 'route', 'show', 'proto', ROUTE_PROTOCOL);
-    const tunnel = routes.find(({ dev = '' }) => TUNNEL_DEVICES.includes(dev))?.['dev'];
+    const routes = await list('ip', flag, 'route', 'show', 'proto', String(ROUTE_PROTOCOL));
+    const tunnel = routes.find(({ dev }) => dev === OVERLAY_DEVICES.IPv4 || dev === OVERLAY_DEVICES.IPv6)?.['dev'];
     const neighbours = tunnel === undefined ? [] : await list('ip', flag, 'neigh', 'show', 'dev', tunnel);
     const forwarding = tunnel === undefined ? [] : await list('bridge', 'fdb', 'show', 'dev', tunnel);
     for (const { dst = '', gateway, dev } of routes) {

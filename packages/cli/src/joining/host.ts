@@ -2,10 +2,10 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { commandRunner, removeIptablesChains, removeNftTables } from '@wherry/daemon';
+import { NODE_CHAIN_PREFIX, NODE_TABLE, OVERLAY_DEVICES, ROUTE_PROTOCOL } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { runProgram } from '../host/run-program.ts';
-import { NODE_CHAIN_PREFIX, NODE_TABLE, ROUTE_PROTOCOL, TUNNEL_DEVICES } from '../nodes/kernel-names.ts';
 
 /** The API server address given to `wherry join`. */
 export interface Endpoint {
@@ -53,8 +53,9 @@ export async function removeNetworkTraces(context: Context, proxyProgram: string
   const run = commandRunner();
   await removeNftTables(run, [`ip ${NODE_TABLE}`, `ip6 ${NODE_TABLE}`]);
   await removeIptablesChains(run, NODE_CHAIN_PREFIX);
-  for (const flag of ['-4', '-6']) await runProgram('ip', [flag, 'route', 'flush', 'proto', ROUTE_PROTOCOL], context);
-  for (const device of TUNNEL_DEVICES) {
+  for (const flag of ['-4', '-6'])
+    await runProgram('ip', [flag, 'route', 'flush', 'proto', String(ROUTE_PROTOCOL)], context);
+  for (const device of Object.values(OVERLAY_DEVICES)) {
     if ((await run(['ip', 'link', 'show', device])).code === 0)
       await runProgram('ip', ['link', 'del', device], context);
   }

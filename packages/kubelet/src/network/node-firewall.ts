@@ -12,14 +12,13 @@ import {
   removeIptablesChains,
   removeNftTables,
 } from '@wherry/daemon';
-import { familyOf } from '@wherry/formats';
+import { familyOf, NODE_CHAIN_PREFIX, NODE_TABLE } from '@wherry/formats';
 import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from './plan/ip-family.ts';
-import { NODE_CHAIN_PREFIX, nodeChains, sampleNodeChains } from './plan/node-chains.ts';
+import { nodeChains, sampleNodeChains } from './plan/node-chains.ts';
 import {
   changedUdpPorts,
   type HostPort,
   isOnAllAddresses,
-  NODE_TABLE,
   type NodeRules,
   nodeExpectation,
   nodeRuleset,

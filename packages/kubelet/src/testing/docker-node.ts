@@ -1,13 +1,12 @@
 // Kubelets on a real engine or containerd, for tests. This machine's own network namespace is the node.
 import { dirname, join } from 'node:path';
 import { type Logger, silentLogger, systemClock, systemRandom } from '@wherry/daemon';
+import { NODE_TABLE, ROUTE_PROTOCOL } from '@wherry/formats';
 import Docker from 'dockerode';
 import { expect } from 'vitest';
 import { runCommand } from '../host/commands.ts';
 import { KernelNetworkPlugin } from '../network/kernel-plugin.ts';
 import { ipv4, ipv6 } from '../network/plan/ip-family.ts';
-import { ROUTE_PROTOCOL } from '../network/plan/node-routes.ts';
-import { NODE_TABLE } from '../network/plan/node-ruleset.ts';
 import { connectCri } from '../runtime/cri/connect.ts';
 import { connectDocker } from '../runtime/docker/connect.ts';
 import type { Runtime } from '../runtime/runtime.ts';

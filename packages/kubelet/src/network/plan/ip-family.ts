@@ -1,4 +1,5 @@
 // The two IP families, with their names in `ip` and nftables.
+import { OVERLAY_DEVICES } from '@wherry/formats';
 
 export interface KernelFamily {
   readonly name: 'IPv4' | 'IPv6';
@@ -21,7 +22,7 @@ export const ipv4: KernelFamily = {
   nft: 'ip',
   nftType: 'ipv4_addr',
   bits: 32,
-  overlayDevice: 'wherry-vxlan',
+  overlayDevice: OVERLAY_DEVICES.IPv4,
   overlayBytes: 50,
 };
 
@@ -31,7 +32,7 @@ export const ipv6: KernelFamily = {
   nft: 'ip6',
   nftType: 'ipv6_addr',
   bits: 128,
-  overlayDevice: 'wherry-vxlan6',
+  overlayDevice: OVERLAY_DEVICES.IPv6,
   overlayBytes: 70,
 };
 

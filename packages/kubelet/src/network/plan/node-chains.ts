@@ -1,10 +1,8 @@
 // The node's rules for iptables, equivalent to the nftables rules in node-ruleset.ts.
 import type { IptablesRules } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, NODE_CHAIN_PREFIX } from '@wherry/formats';
 import { ipv4, kernelFamilyOf } from './ip-family.ts';
 import { type HostPort, isOnAllAddresses, type NodeRules } from './node-ruleset.ts';
-
-export const NODE_CHAIN_PREFIX = 'WHERRY-NODE-';
 
 const hostPortsChain = `${NODE_CHAIN_PREFIX}HOSTPORTS`;
 const postroutingChain = `${NODE_CHAIN_PREFIX}POSTROUTING`;

@@ -1,6 +1,6 @@
 // Routes to the pods of other nodes, as text for `ip -batch`.
 import { type Node, podCidrsOf } from '@wherry/api';
-import { formatIp, parseIp } from '@wherry/formats';
+import { formatIp, parseIp, ROUTE_PROTOCOL } from '@wherry/formats';
 import { ipv4, type KernelFamily, kernelFamilyOf } from './ip-family.ts';
 import { entriesOf } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
@@ -44,9 +44,6 @@ export function routesToNodes(nodes: readonly Node[], ownName: string, family: K
   }
   return routes.sort((left, right) => (left.cidr < right.cidr ? -1 : 1));
 }
-
-/** Kernel route protocol number that marks our routes: only those are ever removed. */
-export const ROUTE_PROTOCOL = 87;
 
 /** The commands that turn the present routes into the wanted ones; empty if they are equal. */
 export function routeChanges(present: readonly NodeRoute[], wanted: readonly NodeRoute[]): string {

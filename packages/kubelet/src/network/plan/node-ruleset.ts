@@ -1,6 +1,6 @@
 // The node's own nftables rules: masquerading and host ports.
 import type { NftExpectation } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { formatHostPort, NODE_TABLE } from '@wherry/formats';
 import { ipv4, kernelFamilyOf } from './ip-family.ts';
 
 export interface HostPort {
@@ -10,8 +10,6 @@ export interface HostPort {
   readonly podIp: string;
   readonly containerPort: number;
 }
-
-export const NODE_TABLE = 'wherry-node';
 
 /** The rules of one IP family. */
 export interface NodeRules {

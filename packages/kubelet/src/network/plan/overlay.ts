@@ -1,14 +1,12 @@
 // A VXLAN overlay, as pkg/backend/vxlan of flannel-io/flannel: one route, one neighbour and one FDB entry for each node.
 // Flannel publishes each device's MAC address on the Node. Here it is derived from the pod CIDR, so it never goes stale.
 import type { Node } from '@wherry/api';
-import { isInCidr, parseIp } from '@wherry/formats';
+import { isInCidr, OVERLAY_PORT, parseIp } from '@wherry/formats';
 import { ipv4, ipv6, type KernelFamily } from './ip-family.ts';
 import { entriesOf, type Link } from './ip-output.ts';
 import type { PodRange } from './ipam.ts';
 import { type NodeRoute, tunnelAddress } from './node-routes.ts';
 
-/** Linux' own port for VXLAN, which flannel uses too; 4789 is Docker's. */
-const PORT = 8472;
 /** Differs from the VNIs of other overlays on the same hosts. */
 const VNI = 87;
 
@@ -50,7 +48,7 @@ export function overlayLinkChanges(links: readonly Link[], own: PodRange, linkMt
     return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
   return [
     ...removal,
-    `link add ${device} address ${mac} type vxlan id ${VNI} dstport ${PORT} nolearning`,
+    `link add ${device} address ${mac} type vxlan id ${VNI} dstport ${OVERLAY_PORT} nolearning`,
     `link set ${device} mtu ${mtu} up`,
     `addr add ${address}/${bits} dev ${device}${own.family === ipv6 ? ' nodad' : ''}`,
   ].join('\n');
