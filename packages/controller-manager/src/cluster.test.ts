@@ -137,6 +137,25 @@ describe('garbage collector', () => {
     await world.run(1_000);
     expect([world.api.list(resources.replicasets), pods()]).toEqual([[], []]);
   });
+  it.each([
+    ['its only owner', false],
+    ['the owner that is left', true],
+  ])('keeps a dependent while its cache lacks %s', async (_, hasGoneOwner) => {
+    world = new World('garbage-collector-controller');
+    world.send = (request) => {
+      const isStalled = request.path.includes('/configmaps') && JSON.stringify(request).includes('watch');
+      if (!isStalled) return world.api.request(request);
+      return new Promise((_, reject) => request.signal.addEventListener('abort', () => reject(request.signal.reason)));
+    };
+    await world.run(31_000, 1_000);
+    const scope = { namespace: 'ns' };
+    const { metadata } = await world.client.create(resources.configmaps, { metadata: { name: 'owner' } }, scope);
+    const living = { apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: metadata.uid };
+    const ownerReferences = hasGoneOwner ? [living, { ...living, name: 'gone', uid: 'gone' }] : [living];
+    await world.client.create(resources.secrets, { metadata: { name: 'dependent', ownerReferences } }, scope);
+    await world.run(1_000);
+    expect(world.api.list(resources.secrets).map((secret) => secret.metadata.ownerReferences)).toEqual([[living]]);
+  });
   it('foreground: dependents are deleted first', async () => {
     await setup();
     world.kubeletsRun = false;

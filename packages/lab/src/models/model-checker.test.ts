@@ -129,6 +129,15 @@ test.each([
   expect(problems('writes-have-reasons')).toEqual(wanted);
 });
 
+test('a pod whose binding has not been stored yet can be preempted', () => {
+  const { write, request, problems } = cluster('scheduler');
+  write(node());
+  const victim = write(pod('victim', large));
+  write(pod('waiting', { ...large, priority: 1 }));
+  request('DELETE', 'pods/victim', victim, true);
+  expect(problems('writes-have-reasons')).toEqual([]);
+});
+
 test.each([
   [true, []],
   [false, [expect.stringContaining('although it had a living owner')]],

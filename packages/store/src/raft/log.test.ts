@@ -18,6 +18,18 @@ function apply(log, data) {
 const newLog = (files) =>
   new RaftLog({ snapshot, hardState: { term: 0, vote: NO_MEMBER, commit: 0 }, entries: [] }, files);
 
+it.each([
+  ['a shorter log with a later term', 1, 3, true],
+  ['a longer log with an earlier term', 9, 1, false],
+  ['the same log', 2, 2, true],
+  ['a shorter log with the same term', 1, 2, false],
+])('a candidate with %s is judged as in Raft §5.4.1', (_, lastIndex, lastTerm, isUpToDate) => {
+  const log = newLog();
+  log.append(1, Buffer.from('a'));
+  log.append(2, Buffer.from('b'));
+  expect(log.isUpToDate(lastIndex, lastTerm)).toBe(isUpToDate);
+});
+
 describe('the data of applied entries', () => {
   it.each([
     ['small ones share their memory', Array.from({ length: 150 }, () => 300), 48 << 10],

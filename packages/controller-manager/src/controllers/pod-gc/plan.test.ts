@@ -18,10 +18,17 @@ const podOf = (
     status: { phase: shape.phase ?? 'Running', ...(shape.reason && { reason: shape.reason }) },
   });
 const outOfService: Node = { spec: { taints: [{ key: 'node.kubernetes.io/out-of-service', effect: 'NoExecute' }] } };
+const unreachable: Node = { spec: { taints: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' }] } };
 const plan = (pods: readonly Stored<Pod>[], terminatedMax = 0) =>
-  planPodGc({ pods, nodes: new Map([['broken', outOfService]]), goneNodes: new Set(['gone']), terminatedMax }).map(
-    ({ pod, disruption }) => `${pod.metadata?.name}${disruption ? ` ${disruption.reason}` : ''}`,
-  );
+  planPodGc({
+    pods,
+    nodes: new Map([
+      ['broken', outOfService],
+      ['silent', unreachable],
+    ]),
+    goneNodes: new Set(['gone']),
+    terminatedMax,
+  }).map(({ pod, disruption }) => `${pod.metadata?.name}${disruption ? ` ${disruption.reason}` : ''}`);
 
 it.each([
   ['pods of a node that is gone', [podOf('a', { node: 'gone' }), podOf('b', { node: 'here' })], ['a DeletionByPodGC']],
@@ -33,6 +40,10 @@ it.each([
   ],
 ])('removes %s', (_, pods, expected) => {
   expect(plan(pods)).toEqual(expected);
+});
+
+it('leaves a terminating pod of an unreachable node, which may still run it', () => {
+  expect(plan([podOf('a', { node: 'silent', deleting: true })])).toEqual([]);
 });
 
 it('keeps the newest terminated pods, and deletes evicted ones first', () => {

@@ -74,7 +74,9 @@ const schedulerRules = [
       const preemptors = waiting.filter((pod) => priorityOf(pod) > priorityOf(victim));
       if (preemptors.length === 0) return 'no pod of a higher priority waited';
       // Other pods of the node may matter to a preemptor too, so this asks only whether an empty node would do.
-      const nodes = view.existing(resources.nodes, victim.spec?.nodeName ?? '');
+      // A victim whose binding is still on its way takes room on a node that only the scheduler knows.
+      const nodeName = victim.spec?.nodeName;
+      const nodes = nodeName ? view.existing(resources.nodes, nodeName) : view.all(resources.nodes);
       const helps = preemptors.some((pod) => nodes.some((node) => unfitReason(pod, node, []) === undefined));
       return unless(helps, 'no waiting pod of a higher priority could use its node');
     },
