@@ -42,12 +42,16 @@ const context: Context = {
   node: process.execPath,
   takeSignals(names, handler) {
     interruption.signal.throwIfAborted();
-    for (const name of names) process.on(name, handler).off(name, interrupt);
+    for (const name of names) {
+      process.on(name, handler);
+      process.off(name, interrupt);
+    }
   },
 };
 
-// Such as a full disk under standard output. Standard error is where a failure would be reported, so its own cannot be.
+// An example is a write to standard output on a full disk.
 process.on('uncaughtException', (error) => process.exit(report(error)));
+// Failures are reported on standard error, so there is nowhere to report one of its own.
 process.stderr.on('error', () => undefined);
 
 try {

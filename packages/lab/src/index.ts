@@ -72,4 +72,5 @@ export { playExperiment, type RunOptions } from './run/run-experiment.ts';
 export type { Faults } from './run/step-runner.ts';
 export { listed } from './story/bands.ts';
 export { tellObserved } from './story/observed.ts';
+export { counted } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';

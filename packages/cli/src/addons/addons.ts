@@ -21,7 +21,9 @@ export async function ensureAddons(
 ): Promise<void> {
   await Promise.all([
     ...standardAddons.map((name) => ensureAddon(context, client, name)),
-    ...optionalAddons.map((name) => (disabled.includes(name) ? removeAddon : ensureAddon)(context, client, name)),
+    ...optionalAddons.map((name) =>
+      disabled.includes(name) ? removeAddon(context, client, name) : ensureAddon(context, client, name),
+    ),
     publishClusterInfo(client, info, context.signal),
   ]);
 }

@@ -11,8 +11,9 @@ const metricsApi = {
 };
 
 /**
- * Removes the objects of a disabled add-on, once: what replaces it has objects of the same names, such as the Service
- * kube-dns. The add-on's first role is one that only Wherry has. It is deleted last, and without it nothing is.
+ * Removes the objects of a disabled add-on. That must happen only once, because its replacement has objects of the same
+ * names, such as the Service kube-dns. The add-on's first role, which only Wherry has, serves as a marker: it is deleted
+ * last, and nothing is deleted once it is gone.
  */
 export async function removeAddon(
   { root, signal }: AddonContext,
@@ -34,7 +35,7 @@ export async function removeAddon(
   await call('delete', marker);
 }
 
-/** `up` never applies. So such an object is the user's, whose manifest has taken the place of ours. */
+/** `up` never applies. An object that was applied therefore comes from the user's manifest. */
 function wasApplied({ metadata }: ApiObject): boolean {
   return (
     metadata?.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined ||

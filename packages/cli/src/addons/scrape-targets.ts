@@ -19,9 +19,9 @@ export async function publishScrapeTargets(
   const { signal } = context;
   const options = { namespace: NAMESPACE, fieldManager: MANAGER, force: true, signal };
   const portsOf = (kind: string) =>
-    specs.flatMap((spec) =>
-      spec.kind === kind && listensOn(spec, gateway) ? [Number(flagValue(spec, 'secure-port'))] : [],
-    );
+    specs
+      .filter((spec) => spec.kind === kind && listensOn(spec, gateway))
+      .map((spec) => Number(flagValue(spec, 'secure-port')));
   const leaders = ['scheduler', 'controller-manager'].map((kind) => ({ name: `kube-${kind}`, ports: portsOf(kind) }));
   const slices = leaders.flatMap(({ name, ports }) =>
     ports.map((port, index) =>
@@ -44,9 +44,8 @@ export async function publishScrapeTargets(
   ]);
   if (context.isNewCluster) return;
   const labelSelector = `endpointslice.kubernetes.io/managed-by=${MANAGER}`;
-  for (const { metadata } of (
-    await client.list(resources.endpointslices, { namespace: NAMESPACE, labelSelector, signal })
-  ).items) {
+  const published = await client.list(resources.endpointslices, { namespace: NAMESPACE, labelSelector, signal });
+  for (const { metadata } of published.items) {
     if (slices.some((slice) => slice.metadata?.name === metadata.name)) continue;
     await unlessNotFound(client.delete(resources.endpointslices, metadata.name, { namespace: NAMESPACE, signal }));
   }
@@ -63,7 +62,7 @@ async function publishDns(
   gateway: string,
   options: Parameters<ApiClient['apply']>[2] & { readonly signal: AbortSignal },
 ): Promise<void> {
-  const ports = specs.flatMap((spec) => (spec.kind === 'dns' ? [Number(flagValue(spec, 'metrics-port'))] : []));
+  const ports = specs.filter(({ kind }) => kind === 'dns').map((spec) => Number(flagValue(spec, 'metrics-port')));
   if (ports.length === 0) return;
   const { spec } = await client.get(resources.services, 'kube-dns', options);
   // With a selector it is the user's, and the controllers write its endpoints.

@@ -109,7 +109,7 @@ export async function ensureCached(
     await rename(draft, folder);
   } catch (error) {
     await rm(draft, { recursive: true });
-    // Unless another process has made the same folder meanwhile.
+    // It is no failure if another process has made the same folder meanwhile.
     if (!existsSync(folder)) throw error;
   }
   await pruneOldBundles(cache, name, basename(folder));

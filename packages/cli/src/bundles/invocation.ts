@@ -2,6 +2,7 @@ import { realpathSync } from 'node:fs';
 import { delimiter, join, relative, sep } from 'node:path';
 import { findProgram } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
+import { quoted } from '../host/shell-quote.ts';
 
 type Installation = Pick<Context, 'root' | 'environment'>;
 
@@ -29,5 +30,5 @@ export function shippedPath({ root }: Pick<Context, 'root'>, path: string, cwd =
 
 /** Quotes text for a POSIX shell, unless it needs no quotes. */
 export function shellWord(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  return /^[\w@%+=:,./-]+$/.test(text) ? text : quoted(text);
 }

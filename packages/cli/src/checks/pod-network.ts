@@ -24,7 +24,8 @@ interface Peer {
 export async function checkPodNetwork(context: Context, enter: readonly string[] = []): Promise<Check | undefined> {
   const run = commandRunner(enter);
   const found = await checkPeers(context, run);
-  return found === undefined || found.verdict === 'ok' ? ((await checkTunnelSupport(run)) ?? found) : found;
+  if (found !== undefined && found.verdict !== 'ok') return found;
+  return (await checkTunnelSupport(run)) ?? found;
 }
 
 /** Without VXLAN the routes to far nodes are missing, so no probe of a peer shows it. */
@@ -42,38 +43,53 @@ export async function checkTunnelSupport(run: RunCommand): Promise<Check | undef
   );
 }
 
+/**
+ * `down`: the node itself does not answer. `dropped`: packets with pod addresses are lost on a direct route.
+ * `blocked`: they are lost in the tunnel.
+ */
+type PeerOutcome = 'ok' | 'down' | 'dropped' | 'blocked';
+
+async function probePeer(context: Context, run: RunCommand, peer: Peer): Promise<PeerOutcome> {
+  const connect = async (host: string): Promise<string> => {
+    const { stdout } = await run([context.node, ...connectArguments(context.root, host, KUBELET_PORT, CONNECT_MS_MAX)]);
+    return stdout;
+  };
+  const [nodeProblem, podProblem] = await Promise.all([connect(peer.node), connect(peer.podAddress)]);
+  if (!hasAnswered(nodeProblem)) return 'down';
+  if (hasAnswered(podProblem)) return 'ok';
+  if (peer.isTunnelled) return 'blocked';
+  // A node without pods has no gateway address, and reports its pod CIDR as unreachable.
+  return /E(HOST|NET)UNREACH/.test(podProblem) ? 'ok' : 'dropped';
+}
+
 async function checkPeers(context: Context, run: RunCommand): Promise<Check | undefined> {
-  const connect = async (host: string): Promise<string> =>
-    (await run([context.node, ...connectArguments(context.root, host, KUBELET_PORT, CONNECT_MS_MAX)])).stdout;
   const peers = (await readPeers(run)).slice(0, PEERS_MAX);
   if (peers.length === 0) return undefined;
-  const outcomes = await Promise.all(
-    peers.map(async (peer) => {
-      const [node, pods] = await Promise.all([connect(peer.node), connect(peer.podAddress)]);
-      if (!hasAnswered(node)) return 'down';
-      // A node without pods has no gateway address, and reports its pod CIDR as unreachable.
-      if (hasAnswered(pods) || (!peer.isTunnelled && /E(HOST|NET)UNREACH/.test(pods))) return 'ok';
-      return peer.isTunnelled ? 'blocked' : 'dropped';
-    }),
-  );
-  const those = (outcome: string) =>
-    peers.flatMap(({ node }, at) => (outcomes[at] === outcome ? [node] : [])).join(', ');
-  if (those('dropped') !== '')
+  const outcomes = await Promise.all(peers.map((peer) => probePeer(context, run, peer)));
+  const nodesThatAre = (outcome: PeerOutcome): string => {
+    const matching = peers.filter((_, index) => outcomes[index] === outcome);
+    return matching.map(({ node }) => node).join(', ');
+  };
+  if (nodesThatAre('dropped') !== '')
     return fail(
       'network',
-      `the network drops packets with pod addresses on the way to or from ${those('dropped')}`,
+      `the network drops packets with pod addresses on the way to or from ${nodesThatAre('dropped')}`,
       'give a kubelet --pod-network=vxlan (WHERRY_POD_NETWORK=vxlan in kubelet.env) and restart it; the other nodes follow',
     );
-  if (those('blocked') !== '')
+  if (nodesThatAre('blocked') !== '')
     return fail(
       'network',
-      `VXLAN packets do not pass to or from ${those('blocked')}`,
+      `VXLAN packets do not pass to or from ${nodesThatAre('blocked')}`,
       `open UDP port ${OVERLAY_PORT} among the hosts, in their firewalls and the cloud's, and see that their kubelets run`,
     );
-  if (those('down') !== '')
-    return warn('network', `no answer from ${those('down')}`, `start the node, or open TCP port ${KUBELET_PORT}`);
+  if (nodesThatAre('down') !== '')
+    return warn(
+      'network',
+      `no answer from ${nodesThatAre('down')}`,
+      `start the node, or open TCP port ${KUBELET_PORT}`,
+    );
   const ways = new Set(peers.map(({ isTunnelled }) => (isTunnelled ? 'VXLAN' : 'routes')));
-  return ok('network', `pod addresses pass to ${those('ok')}, by ${[...ways].join(' and ')}`);
+  return ok('network', `pod addresses pass to ${nodesThatAre('ok')}, by ${[...ways].join(' and ')}`);
 }
 
 /**
@@ -95,9 +111,9 @@ async function readPeers(run: RunCommand): Promise<readonly Peer[]> {
     for (const { dst = '', gateway, dev } of routes) {
       const first = parseIpBlock(dst)?.first;
       if (gateway === undefined || first === undefined) continue;
-      const end = neighbours.find((neighbour) => neighbour['dst'] === gateway)?.['lladdr'];
+      const remoteMac = neighbours.find((neighbour) => neighbour['dst'] === gateway)?.['lladdr'];
       const isTunnelled = dev === tunnel;
-      const node = isTunnelled ? forwarding.find(({ mac }) => mac === end)?.['dst'] : gateway;
+      const node = isTunnelled ? forwarding.find(({ mac }) => mac === remoteMac)?.['dst'] : gateway;
       const podAddress = isTunnelled ? gateway : formatIpNumber(familyOf(dst), first + 1n);
       if (node !== undefined) peers.push({ node, podAddress, isTunnelled });
     }

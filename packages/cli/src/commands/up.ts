@@ -74,9 +74,13 @@ export const upCommand: CommandDefinition = (parent, context) => {
       ).choices(['auto', 'vxlan']),
     )
     .addOption(
-      new Option('--proxy-mode <mode>', 'data plane of Services (default: auto)').choices(
-        'auto nftables iptables ipvs userspace'.split(' '),
-      ),
+      new Option('--proxy-mode <mode>', 'data plane of Services (default: auto)').choices([
+        'auto',
+        'nftables',
+        'iptables',
+        'ipvs',
+        'userspace',
+      ]),
     )
     .addOption(
       new Option(

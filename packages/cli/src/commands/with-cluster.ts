@@ -1,11 +1,11 @@
 import { collect, type FileFlags, withFiles } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
-import { Option } from 'commander';
+import { type Command, Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
-/** As `env`, `timeout` and `docker run` have it. */
+/** The exit code when wherry itself fails, as in `env`, `timeout` and `docker run`. */
 const OWN_FAILURE = 125;
 
 /** The flags of `up` that the help lists. */
@@ -32,18 +32,12 @@ export const withClusterCommand: CommandDefinition = (parent, context) => {
       throw new Exit(exitCode === 0 ? 0 : OWN_FAILURE);
     });
   const upArgs: string[] = [];
-  for (const option of parent.commands.find((each) => each.name() === 'up')?.options ?? []) {
-    if (option.name() === 'name') continue;
-    const description = described[option.name()];
-    command.addOption(
-      Object.assign(new Option(option.flags), option, description ? { description } : { hidden: true }),
-    );
-    command.on(`option:${option.name()}`, (value) => upArgs.push([option.long, value ?? []].flat().join('=')));
-  }
+  copyUpOptions(parent, command, (argument) => upArgs.push(argument));
   command.action(async (words: readonly string[], flags: UpFlags & FileFlags & { readonly keepLogs?: string }) => {
     // Without the separator, flags of the command would be taken for ours, and a second file for the command.
     const separator = parent.args.indexOf('--');
-    if (words.length === 0 || separator < 0 || parent.args.length - separator - 1 !== words.length)
+    const wordsAfterSeparator = separator < 0 ? 0 : parent.args.length - separator - 1;
+    if (words.length === 0 || words.length !== wordsAfterSeparator)
       command.error(
         'error: give the command after "--", as in: wherry with-cluster -f config/crd/bases -- go test ./...',
       );
@@ -51,6 +45,20 @@ export const withClusterCommand: CommandDefinition = (parent, context) => {
     throw new Exit((await withCluster(context, words, flags, upArgs)) ?? OWN_FAILURE);
   });
 };
+
+/** @param onArgument receives each of these options that the user gives, as an argument for `up` */
+function copyUpOptions(parent: Command, command: Command, onArgument: (argument: string) => void): void {
+  const up = parent.commands.find((each) => each.name() === 'up');
+  for (const option of up?.options ?? []) {
+    if (option.name() === 'name') continue;
+    const description = described[option.name()];
+    const appearance = description ? { description } : { hidden: true };
+    command.addOption(Object.assign(new Option(option.flags), option, appearance));
+    command.on(`option:${option.name()}`, (value?: string | null) => {
+      onArgument(typeof value === 'string' ? `${option.long}=${value}` : `${option.long}`);
+    });
+  }
+}
 
 const help = `
 Every other flag of "wherry up" works too, except --name. The command gets KUBECONFIG, WHERRY_CLUSTER and
@@ -63,28 +71,4 @@ export const superviseCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'supervise', 'manage a cluster on behalf of "with-cluster" or startCluster()', {
     hidden: true,
   }).action(async (flags: ClusterFlag) => (await import('../supervisor/supervise.ts')).supervise(context, flags.name));
-};
-
-/** `wherry envtest`, and the hidden commands that the scripts in its folder run. */
-export const envtestCommand: CommandDefinition = (parent, context) => {
-  const command = parent
-    .command('envtest')
-    .description("print a folder for KUBEBUILDER_ASSETS, with which controller-runtime's envtest runs on Wherry")
-    .option('--bin-dir <folder>', "make it as k8s/wherry in this folder (default: in the user's cache)")
-    .addHelpText('after', '\nExample:\n  KUBEBUILDER_ASSETS="$(wherry envtest)" go test ./...')
-    .action(async ({ binDir }: { readonly binDir?: string }) => {
-      const { writeAssets } = await import('../envtest/assets.ts');
-      context.terminal.out(await writeAssets(context, binDir));
-    });
-  for (const name of ['etcd', 'kube-apiserver'])
-    command
-      .command(`${name} [flags...]`, { hidden: true })
-      .helpOption(false)
-      .allowUnknownOption()
-      .action(async (args: readonly string[]) => {
-        const { apiserverFlags, storeFlags } = await import('../envtest/daemon-flags.ts');
-        const { execDaemon } = await import('../daemons/exec.ts');
-        if (name === 'etcd') await execDaemon(context, 'store', storeFlags(args));
-        else await execDaemon(context, 'apiserver', apiserverFlags(args));
-      });
 };

@@ -27,7 +27,7 @@ export function podTraffic(client: ApiClient, clock: Clock): NonNullable<Console
     const shown = nodes.filter(({ pods, tone }) => pods.items.length > 0 && tone !== 'bad');
     // A node that does not answer has no figures; the map shows by other means that it is down.
     const answers = await Promise.allSettled(shown.map(({ name }) => summary(name)));
-    const pods = answers.flatMap((each) => ('value' in each && each.value.pods) || []);
+    const pods = answers.flatMap((each) => (each.status === 'fulfilled' ? (each.value.pods ?? []) : []));
     counts = new Map(
       pods.map(({ podRef, network: { time = '', rxBytes = 0, txBytes = 0 } = {} }) => {
         const key = keyOf('pods', podRef.namespace, podRef.name);

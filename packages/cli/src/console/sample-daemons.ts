@@ -36,8 +36,8 @@ export function daemonSampler(layout: ClusterLayout, clock: Clock): () => Promis
     const { name, kind, node } = record.spec;
     const last = probed.get(name);
     const atMs = clock.monotonicMs();
-    if (kind !== 'store' && state !== 'gone' && last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS)
-      return last;
+    const isCurrent = last?.view.state === state && atMs - last.atMs < PROBE_EVERY_MS;
+    if (isCurrent && kind !== 'store' && state !== 'gone') return last;
     const [[status], { raft, requests, metrics }] = await Promise.all([
       daemonStatuses([daemon], SAMPLE_TIMEOUT_MS),
       measure(layout, daemon),

@@ -164,7 +164,8 @@ async function newRecord(
   );
   const isTaken = own !== undefined || (sameName !== undefined && sameName.Config.Labels[HOME_LABEL] !== layout.folder);
   // A container whose record was lost keeps its port.
-  const apiPort = (own ?? (isTaken ? undefined : sameName))?.Config.Labels[PORT_LABEL];
+  const existing = isTaken ? own : sameName;
+  const apiPort = existing?.Config.Labels[PORT_LABEL];
   return {
     engine,
     container: isTaken ? prefix : plain,

@@ -11,7 +11,7 @@ const CERTIFICATES = '/etc/docker/certs.d';
 const SNAP_CERTIFICATES = '/var/snap/docker/common/etc/certs.d';
 const PODMAN_CERTIFICATES = '/etc/containers/certs.d';
 
-/** Of `docker info`. */
+/** A part of the response to `docker info`. */
 interface RegistryConfig {
   readonly Mirrors?: readonly string[] | null;
   readonly InsecureRegistryCIDRs?: readonly string[] | null;
@@ -31,12 +31,13 @@ export async function copyRegistrySettings(context: Context, container: ClusterC
   const link = 'mkdir -p /etc/docker; [ -e /etc/docker/daemon.json ] || ln -s /run/daemon.json /etc/docker/';
   await container.shell(`printf %s "$1" >/run/daemon.json; ${link}`, [JSON.stringify(settings)]);
   // Docker Desktop and Colima take CAs from the last folder. Client certificates and keys stay outside.
-  for (const folder of [
+  const folders = [
     CERTIFICATES,
     SNAP_CERTIFICATES,
     PODMAN_CERTIFICATES,
     join(dockerFolder(context.environment), 'certs.d'),
-  ]) {
+  ];
+  for (const folder of folders) {
     for (const name of globSync('*/*.crt', { cwd: folder })) {
       const authority = unlessCode(['EACCES', 'ENOENT'], () => readFileSync(join(folder, name), 'utf8'));
       if (authority !== undefined)

@@ -76,10 +76,9 @@ export class LogFollower {
       const buffer = Buffer.alloc(Math.min(appended, TAIL_BYTES));
       readSync(file, buffer, 0, buffer.length, size - buffer.length);
       // A part of a line would look like a new message.
-      const lines = buffer
-        .toString('utf8')
-        .split('\n')
-        .slice(appended > TAIL_BYTES ? 1 : 0, -1);
+      const startsInsideLine = appended > TAIL_BYTES;
+      const pieces = buffer.toString('utf8').split('\n');
+      const lines = pieces.slice(startsInsideLine ? 1 : 0, -1);
       return lines.map(parseLine).map(({ level = 0, message }) => ({ message, isWarning: level >= WARNING_LEVEL }));
     } finally {
       closeSync(file);

@@ -32,14 +32,17 @@ export class ProgressMeter {
    * @returns the daemons that are making progress
    */
   sample(elapsedMs: number, detail: string, daemons: readonly DaemonSample[]): readonly string[] {
-    let hasNews = detail !== '' && this.#isNew(detail);
+    let hasNews = detail !== '' && this.#remember(detail);
     const working: string[] = [];
     for (const { name, state, cpuTime, logged } of daemons) {
-      const fresh = logged.filter(({ message }) => this.#isNew(`${name} ${withoutNumbers(message)}`));
-      const isRepeating = logged.some(({ isWarning }) => isWarning) && fresh.length === 0;
+      let hasNewMessage = false;
+      for (const { message } of logged) {
+        if (this.#remember(`${name} ${withoutNumbers(message)}`)) hasNewMessage = true;
+      }
+      const isRepeating = logged.some(({ isWarning }) => isWarning) && !hasNewMessage;
       const hasRun = cpuTime !== (this.#cpuTimes.get(name) ?? cpuTime);
       this.#cpuTimes.set(name, cpuTime);
-      const advanced = fresh.length > 0 || (state === 'paused' && hasRun && !isRepeating);
+      const advanced = hasNewMessage || (state === 'paused' && hasRun && !isRepeating);
       if (advanced || (state === 'busy' && !isRepeating)) working.push(name);
       hasNews ||= advanced;
     }
@@ -49,7 +52,8 @@ export class ProgressMeter {
     return working;
   }
 
-  #isNew(text: string): boolean {
+  /** @returns whether the text is new */
+  #remember(text: string): boolean {
     if (this.#seen.has(text) || this.#seen.size >= SEEN_MAX) return false;
     this.#seen.add(text);
     return true;

@@ -5,7 +5,7 @@ import type { DaemonExit } from '@wherry/presets';
 import { type ProcessIdentity, type ProcessState, stateOf } from '../host/process-identity.ts';
 import { folderId, isSameFolder } from '../host/same-folder.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
-import { namesIn } from '../state/folder-contents.ts';
+import { jsonNamesIn } from '../state/folder-contents.ts';
 import { processShape, readJsonFile, type Shape } from '../state/json-file.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 
@@ -55,10 +55,10 @@ const recordShape: Shape = {
 };
 
 function readRecords(layout: ClusterLayout) {
-  return namesIn(layout.run)
-    .filter((file) => file.endsWith('.json'))
-    .map((file) => file.slice(0, -'.json'.length))
-    .map((name) => ({ name, record: readJsonFile<DaemonRecord>(recordPath(layout, name), recordShape) }));
+  return jsonNamesIn(layout.run).map((name) => ({
+    name,
+    record: readJsonFile<DaemonRecord>(recordPath(layout, name), recordShape),
+  }));
 }
 
 /**

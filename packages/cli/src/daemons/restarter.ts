@@ -17,9 +17,9 @@ const readArguments = ['node=$1 cli=$2 home=$3 cluster=$4 daemon=$5', 'shift 5']
 const REPORT_EXIT = 'WHERRY_HOME=$home exec "$node" "$cli" daemon exited "$daemon" "$code" --name "$cluster" 3>&-';
 
 /**
- * It tells the daemon's pid on descriptor 3, and goes on when that is closed, which is after the record is written.
- * The codes that end it are those of an orderly stop, and of the signals HUP, INT, KILL and TERM. While a fault limits
- * memory, KILL may be the kernel's. The shell runs in the cluster's folder.
+ * The shell writes the daemon's PID to descriptor 3, and continues when that is closed, after the record is written.
+ * It does not restart a daemon that has stopped in order, or was ended by HUP, INT, KILL or TERM. But while a fault
+ * limits memory, KILL may be the kernel's. The shell runs in the cluster's folder.
  */
 const script = [
   ...readArguments,

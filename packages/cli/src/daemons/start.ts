@@ -93,20 +93,20 @@ export async function startDaemon(
   const child = await spawnDetached(command, options, { path, flags: 'a' }, channels).catch((cause: unknown) => {
     throw new Failure(`Cannot start ${spec.name}`, { cause });
   });
-  const first = child.pid === undefined ? undefined : identify(child.pid);
+  const spawned = child.pid === undefined ? undefined : identify(child.pid);
   const channel = child.stdio[3] as Duplex | undefined;
-  if (channel === undefined) return record(context, layout, daemon, first, history);
+  if (channel === undefined) return recordStart(context, layout, daemon, spawned, history);
   try {
     const pid = await readDaemonPid(channel);
     const identity = pid === undefined ? undefined : identify(pid);
-    return await record(context, layout, daemon, identity, { ...(first && { restarter: first }), ...history });
+    return await recordStart(context, layout, daemon, identity, { ...(spawned && { restarter: spawned }), ...history });
   } finally {
     channel.destroy();
   }
 }
 
 /** @param identity undefined if the process has ended */
-async function record(
+async function recordStart(
   context: Context,
   layout: ClusterLayout,
   { spec, command, digest }: DesiredDaemon,

@@ -54,7 +54,7 @@ export async function stopDaemons(
   for (const group of inStoppingOrder(daemons)) {
     await Promise.all(
       group.map(async (daemon) => {
-        if (isHeldByWatches(daemon.record.spec)) await hurry(context, daemon);
+        if (isHeldByWatches(daemon.record.spec)) await sendFirstSigterm(context, daemon);
         if (!(await stopDaemon(context, daemon))) killed.push(daemon.record.spec.name);
         await removeRecord(layout, daemon.record.spec.name);
       }),
@@ -71,7 +71,7 @@ function isHeldByWatches({ kind, official, flags }: DaemonSpec): boolean {
 }
 
 /** Sends a first SIGTERM and waits briefly. At a second one the daemon exits at once. */
-async function hurry(context: Context, { record }: ObservedDaemon): Promise<void> {
+async function sendFirstSigterm(context: Context, { record }: ObservedDaemon): Promise<void> {
   await cancelRestart(context, record);
   if (signalProcess(record.process, 'SIGTERM')) await waitForExit(context, record.process, WATCHES_MS_MAX);
 }

@@ -34,6 +34,8 @@ export interface Wait {
    */
   readonly msMax?: number;
   readonly everyMs?: number;
+  /** Called before each sample of the processes, also while an attempt is pending. */
+  readonly onSample?: () => void;
 }
 
 export interface Attempt {
@@ -57,7 +59,8 @@ export async function waitWhileProgressing(
 ): Promise<void> {
   const { clock } = context;
   const timeoutMs = waitLimitMs(context, 0);
-  const msMax = timeoutMs || (wait.msMax ?? STEP_MS_MAX);
+  const hasTimeout = timeoutMs !== 0;
+  const msMax = hasTimeout ? timeoutMs : (wait.msMax ?? STEP_MS_MAX);
   const startedMs = clock.monotonicMs();
   const ended = new AbortController();
   const signal = AbortSignal.any([context.signal, ended.signal]);
@@ -76,10 +79,10 @@ export async function waitWhileProgressing(
     let reportedMs = 0;
     while (await pause(clock, SAMPLE_MS, signal)) {
       const elapsedMs = clock.monotonicMs() - startedMs;
+      wait.onSample?.();
       processes = sampleProcesses();
       const working = meter.sample(elapsedMs, detail, processes);
-      if (timeoutMs === 0 && meter.idleMs >= wait.idleMsMax)
-        giveUp(elapsedMs, `${seconds(meter.idleMs)} without progress`);
+      if (!hasTimeout && meter.idleMs >= wait.idleMsMax) giveUp(elapsedMs, `${seconds(meter.idleMs)} without progress`);
       else if (elapsedMs - reportedMs >= REPORT_MS) {
         reportedMs = elapsedMs;
         const idle = meter.idleMs > 0 ? `; no progress for ${seconds(meter.idleMs)}` : '';
@@ -89,7 +92,7 @@ export async function waitWhileProgressing(
     }
   };
 
-  const limit = clock.setTimer(msMax, () => giveUp(msMax, timeoutMs ? '--timeout' : 'the limit without --timeout'));
+  const limit = clock.setTimer(msMax, () => giveUp(msMax, hasTimeout ? '--timeout' : 'the limit without --timeout'));
   const watching = watch().catch((error: unknown) => ended.abort(error));
   try {
     for (;;) {
@@ -124,4 +127,7 @@ function sampler({ watched }: Wait): () => readonly DaemonSample[] {
     });
 }
 
-const seconds = (ms: number): string => `${ms < 1000 ? Math.round(ms) / 1000 : Math.round(ms / 1000)} s`;
+function seconds(ms: number): string {
+  const rounded = ms < 1000 ? Math.round(ms) / 1000 : Math.round(ms / 1000);
+  return `${rounded} s`;
+}

@@ -52,28 +52,30 @@ function podmanHost(environment: Context['environment']): string | undefined {
 export const dockerFolder = (environment: Context['environment']): string =>
   environment['DOCKER_CONFIG'] || join(environment['HOME'] ?? '/', '.docker');
 
-/** Inside a container such a server would mean the container. */
+/** Inside a container, such a URL would lead to the container itself. */
 export const isOnLoopback = (url: string): boolean =>
   /(^|\/\/|@)(localhost|127\.[\d.]+|\[::1\])(:\d+)?(\/|$)/.test(url);
 
 type Proxies = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
 /**
- * The proxy variables for a build or a container, in both cases: this process's, or else those of Docker's config.json,
- * which only the `docker` command applies. A proxy on loopback is left out.
+ * The proxy variables for a build or a container, in upper and lower case: this process's, or else those of
+ * Docker's config.json, which only the `docker` command applies. A proxy on loopback is left out.
  */
 export function containerProxies({ environment }: Pick<Context, 'environment'>, host: string): Record<string, string> {
   const proxies = readJson<{ proxies?: Proxies }>(join(dockerFolder(environment), 'config.json'))?.proxies;
   const configured = proxies?.[host] ?? proxies?.['default'];
-  const variables = ['http', 'https', 'no'].flatMap((kind) => {
+  const variables: Record<string, string> = {};
+  for (const kind of ['http', 'https', 'no']) {
     const lower = `${kind}_proxy`;
-    const upper = `${kind.toUpperCase()}_PROXY`;
-    const value = [environment[upper], environment[lower], configured?.[`${kind}Proxy`]].find(
-      (each) => each && (kind === 'no' || !isOnLoopback(each)),
-    );
-    return value ? [lower, upper].map((name) => [name, value]) : [];
-  });
-  return Object.fromEntries(variables);
+    const upper = lower.toUpperCase();
+    const candidates = [environment[upper], environment[lower], configured?.[`${kind}Proxy`]];
+    const value = candidates.find((each) => each && (kind === 'no' || !isOnLoopback(each)));
+    if (value === undefined) continue;
+    variables[lower] = value;
+    variables[upper] = value;
+  }
+  return variables;
 }
 
 export const describeEndpoint = ({ host, context }: Endpoint): string =>

@@ -60,6 +60,7 @@ export class ForegroundCommand {
   }
 }
 
+/** An idle `cat` in this process group. A signal ends it only if it was sent to the whole group. */
 class Witness {
   // SIGQUIT must leave no core file.
   readonly #process = spawn('/bin/sh', ['-c', 'ulimit -c 0; exec cat'], { stdio: ['pipe', 'pipe', 'ignore'] });

@@ -20,7 +20,8 @@ const reservations = new Map<number, Promise<boolean>>();
  * @returns false if another process has reserved the port; true for any port above the random range
  */
 export async function reservePort(port: number): Promise<boolean> {
-  return port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT || reserve(port + OFFSET);
+  if (port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT) return true;
+  return reserve(port + OFFSET);
 }
 
 /** Like `reservePort`, for one of the 512 subnets that clusters choose from. */
@@ -36,8 +37,14 @@ async function reserve(lockPort: number): Promise<boolean> {
 
 /** Reserves every number in a cluster's `ports`, skipping those that another process holds. */
 export async function reservePorts(ports: unknown): Promise<void> {
-  if (typeof ports === 'number') await reservePort(ports);
-  else await Promise.all(Object.values(ports ?? {}).map(reservePorts));
+  await Promise.all(portsIn(ports).map(reservePort));
+}
+
+/** All numbers in a structure of objects and arrays, such as a cluster's `Ports`. */
+export function portsIn(ports: unknown): readonly number[] {
+  if (typeof ports === 'number') return [ports];
+  if (typeof ports !== 'object' || ports === null) return [];
+  return Object.values(ports).flatMap(portsIn);
 }
 
 function bind(port: number): Promise<boolean> {

@@ -41,7 +41,12 @@ export function killWithDescendants(identity: ProcessIdentity): void {
   if (stateOf(identity) === 'gone') return;
   const parents = listParents();
   const family = new Set([identity.pid]);
-  for (const member of family) for (const [pid, parent] of parents) if (parent === member) family.add(pid);
+  // The loop also visits the members that it adds.
+  for (const member of family) {
+    for (const [pid, parent] of parents) {
+      if (parent === member) family.add(pid);
+    }
+  }
   // What `sudo` has started is out of reach.
   for (const pid of family) unlessCode(['ESRCH', 'EPERM'], () => process.kill(pid, 'SIGKILL'));
 }
@@ -67,9 +72,11 @@ export function activityOf(identity: ProcessIdentity, platform = process.platfor
   const { pid } = identity;
   const found = readProcess(pid, platform);
   if (found === undefined || stateOf(identity) === 'gone') return undefined;
+  const { cpuTime } = found;
+  if (isPaused(found)) return { state: 'paused', cpuTime };
   const states = platform === 'linux' ? threadStates(pid) : found.state;
   // Uninterruptible sleep is D on Linux and U on macOS.
-  return { state: isPaused(found) ? 'paused' : /[RDU]/.test(states) ? 'busy' : 'sleeping', cpuTime: found.cpuTime };
+  return { state: /[RDU]/.test(states) ? 'busy' : 'sleeping', cpuTime };
 }
 
 const isPaused = ({ state }: ProcessInfo): boolean => state === 'T' || state === 't';

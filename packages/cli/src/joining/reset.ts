@@ -37,23 +37,19 @@ export async function reset(context: Context, name: string, force: boolean): Pro
   if (!force)
     throw new Failure(`This ends the pods of node "${node?.name ?? name}" and removes its files: add --force`);
   const progress = new Progress(terminal, clock);
-  await withLock(
-    layout,
-    context.pid,
-    async () => {
-      await progress.step(
-        'stopping daemons',
-        async () => {
-          await stopDaemons(context, layout, observeDaemons(layout));
-          await killOrphans(context, layout);
-        },
-        () => 'daemons stopped',
-      );
-      if (node?.runtime === 'docker') await removePods(context, node, (origin?.layout ?? layout).name, progress);
-      await removeClusterFolder(context, layout, isCopy);
-    },
-    { freesSpace: true },
-  );
+  const removeNode = async (): Promise<void> => {
+    await progress.step(
+      'stopping daemons',
+      async () => {
+        await stopDaemons(context, layout, observeDaemons(layout));
+        await killOrphans(context, layout);
+      },
+      () => 'daemons stopped',
+    );
+    if (node?.runtime === 'docker') await removePods(context, node, (origin?.layout ?? layout).name, progress);
+    await removeClusterFolder(context, layout, isCopy);
+  };
+  await withLock(layout, context.pid, removeNode, { freesSpace: true });
   terminal.err(
     node === undefined
       ? `${layout.folder} is removed`

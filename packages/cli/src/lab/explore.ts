@@ -8,6 +8,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import {
   BadExperiment,
   Coverage,
+  counted,
   type Exercised,
   explore,
   type GivenFile,
@@ -57,14 +58,16 @@ export async function exploreLab(context: Context, flags: ExploreFlags): Promise
   const { play } = pool;
   if (given !== undefined) await requirePassing(given, play, say);
 
-  const limits = [trialsMax === undefined ? [] : plural(trialsMax, 'trial'), duration ?? []].flat();
-  say(`Exploring with seed ${seed} for ${limits.join(' or ')}, ${plural(parallel, 'trial')} at a time`);
+  const limits: string[] = [];
+  if (trialsMax !== undefined) limits.push(counted(trialsMax, 'trial'));
+  if (duration !== undefined) limits.push(duration);
+  say(`Exploring with seed ${seed} for ${limits.join(' or ')}, ${counted(parallel, 'trial')} at a time`);
   const startedMs = clock.monotonicMs();
   const coverage = new Coverage(given !== undefined);
   const counts = { played: 0, endedEarly: 0 };
   const showProgress = (): void =>
     terminal.status(
-      `${plural(counts.played, 'trial')} in ${formatDuration(wholeSeconds(clock.monotonicMs() - startedMs))}`,
+      `${counted(counts.played, 'trial')} in ${formatDuration(wholeSeconds(clock.monotonicMs() - startedMs))}`,
     );
   const { trials, found } = await explore({
     seed,
@@ -84,12 +87,15 @@ export async function exploreLab(context: Context, flags: ExploreFlags): Promise
 
   const { exercised } = coverage;
   const summary = { seed, bugs, trials, endedEarly: counts.endedEarly, found: found !== undefined, exercised };
-  const details = found === undefined ? {} : await saveFinding(context, found, play, bugs, say);
+  let details = {};
   if (found === undefined) {
     for (const line of exercisedLines(exercised)) say(line);
     const early = counts.endedEarly === 0 ? '' : `, of which ${counts.endedEarly} ended early`;
-    say(`\nNo violation in ${plural(trials, 'trial')}${early}.`);
-  } else process.exitCode = CHECK_FAILED;
+    say(`\nNo violation in ${counted(trials, 'trial')}${early}.`);
+  } else {
+    details = await saveFinding(context, found, play, bugs, say);
+    process.exitCode = CHECK_FAILED;
+  }
   if (flags.output === 'json') terminal.out(JSON.stringify({ ...summary, ...details }, undefined, 2));
 }
 
@@ -97,19 +103,16 @@ function countOf(flag: string, text: string | undefined, most: number): number |
   if (text === undefined) return undefined;
   const count = Number(text);
   if (Number.isInteger(count) && count >= 1 && count <= most) return count;
-  throw new Failure(
-    `${flag} is "${text}", must be a whole number from 1${most === Number.MAX_SAFE_INTEGER ? ' up' : ` to ${most}`}`,
-  );
+  const range = most === Number.MAX_SAFE_INTEGER ? 'from 1 up' : `from 1 to ${most}`;
+  throw new Failure(`${flag} is "${text}", must be a whole number ${range}`);
 }
 
 function readFileOfUser(path: string): GivenFile {
   try {
     return readGivenFile(basename(path), decodeText(readFileSync(path)));
   } catch (error) {
-    throw new Failure(
-      error instanceof BadExperiment ? error.message : `Cannot read ${path}`,
-      error instanceof BadExperiment ? {} : { cause: error },
-    );
+    if (error instanceof BadExperiment) throw new Failure(error.message);
+    throw new Failure(`Cannot read ${path}`, { cause: error });
   }
 }
 
@@ -121,7 +124,7 @@ async function requirePassing(given: GivenFile, play: Play, say: Say): Promise<v
     throw new Failure(`The file fails without added faults, so there is nothing to search for: ${problem}`);
 }
 
-/** Shrinks it, and saves its file and its report. */
+/** Shrinks the trial that failed, and saves its file and its report. */
 async function saveFinding(
   context: Context,
   found: Trial,
@@ -148,12 +151,11 @@ async function saveFinding(
   return { violations, steps: lines.length, file, command, trace: result.trace, run, report: page };
 }
 
-const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const wholeSeconds = (ms: number): number => Math.round(ms / 1000) * 1000;
 
 function trialLine({ result, violations: [violation], endedEarly }: Trial, number: number): string {
   const { outages, startedMs, endedMs, failures } = result;
-  const played = `trial ${number}, ${failures}: ${plural(outages.length, 'fault')} in ${formatDuration(wholeSeconds(endedMs - startedMs))} of virtual time`;
+  const played = `trial ${number}, ${failures}: ${counted(outages.length, 'fault')} in ${formatDuration(wholeSeconds(endedMs - startedMs))} of virtual time`;
   if (violation !== undefined) return `  ✗ ${played}: ${violation.invariant}`;
   return endedEarly === undefined ? `  ✓ ${played}` : `  - ${played}, ended early at ${endedEarly}`;
 }

@@ -77,10 +77,13 @@ export async function clearFaults(
   const layout = ownLayout(context, flags);
   const before = layout === undefined ? [] : observeDaemons(layout);
   const printEnded = (id: string) => context.terminal.out(`${id} ended`);
-  if (typeof which !== 'string') await endAllFaults(context, site, printEnded);
-  else if (readFaults(site).some(({ id }) => id === which)) await endFault(context, site, which);
-  else if (!damagedFaults(site).includes(which))
+  if (typeof which !== 'string') {
+    await endAllFaults(context, site, printEnded);
+  } else if (readFaults(site).some(({ id }) => id === which)) {
+    await endFault(context, site, which);
+  } else if (!damagedFaults(site).includes(which)) {
     throw new Failure(`There is no fault "${which}": see "wherry fault list ${site.flag}"`);
+  }
   const damaged = damagedFaults(site).filter((id) => typeof which !== 'string' || id === which);
   for (const id of damaged) await removeFaultRecord(site, id);
   if (damaged.length > 0)

@@ -67,9 +67,13 @@ async function performAll(site: FaultSite, record: FaultRecord): Promise<FaultRe
   const steps: DoneStep[] = [];
   for (const batch of batches(record.steps)) {
     const results = await Promise.allSettled(batch.map(performOne));
-    steps.push(...results.flatMap((result) => (result.status === 'fulfilled' ? result.value : [])));
+    for (const result of results) {
+      if (result.status === 'fulfilled') steps.push(result.value);
+    }
     const failed = results.find((result) => result.status === 'rejected');
-    await writeFault(site, { ...record, steps: failed ? steps : [...steps, ...record.steps.slice(steps.length)] });
+    // After a failure, the record keeps only the steps that must be undone.
+    const remaining = failed ? [] : record.steps.slice(steps.length);
+    await writeFault(site, { ...record, steps: [...steps, ...remaining] });
     if (failed) throw failed.reason;
   }
   return { ...record, steps };

@@ -48,11 +48,12 @@ function withoutNotes(step: Step): object {
 
 /** A run's facts, with its figures judged by the bounds that the experiment has now. */
 export function currentFacts({ expect }: Experiment, { facts, figures, profile }: MeasuredRun): Facts {
-  const verdicts = expect.flatMap((expectation) => {
+  const expectations = { ...facts.expectations };
+  for (const expectation of expect) {
     const figure = figures[expectation.what];
-    return figure === undefined ? [] : [[expectation.what, isWithinBounds(expectation, profile, figure)]];
-  });
-  return { ...facts, expectations: { ...facts.expectations, ...Object.fromEntries(verdicts) } };
+    if (figure !== undefined) expectations[expectation.what] = isWithinBounds(expectation, profile, figure);
+  }
+  return { ...facts, expectations };
 }
 
 /** The median of what an expectation measured in these runs; undefined if none got that far. */

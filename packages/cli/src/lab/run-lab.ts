@@ -2,15 +2,13 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
-import { formatDuration, withoutUndefined } from '@wherry/formats';
+import { formatDuration, omit, withoutUndefined } from '@wherry/formats';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import {
   allSteps,
-  describeObserved,
   type Experiment,
   type Faults,
   hasLimits,
-  isAsExpected,
   killsEngine,
   type LabCluster,
   missingFlags,
@@ -18,7 +16,6 @@ import {
   type RunResult,
   restartExitedDaemons,
   runExperiment,
-  type StepResult,
 } from '@wherry/lab';
 import {
   changeFailures,
@@ -41,7 +38,8 @@ import { findExperiment, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
-import { upstreamText, withMeasured } from './measured.ts';
+import { withMeasured } from './measured.ts';
+import { printResult, stepLine } from './print-result.ts';
 import { CHECK_FAILED, chooseSeed, saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { requireCgroups } from './sites/limit-faults.ts';
@@ -295,53 +293,8 @@ async function report(
   terminal.out(`\nReport: ${page}\nRun:    ${run}`);
   if (flags.output === 'json') {
     // The timeline can have 200,000 events; it is in the run's record.
-    const {
-      events: _events,
-      writes: _writes,
-      traffic: _traffic,
-      spans: _spans,
-      lanes: _lanes,
-      curves: _curves,
-      ...summary
-    } = result;
+    const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'lanes', 'curves');
     context.terminal.out(JSON.stringify({ run, report: page, bugs, ...summary }, undefined, 2));
   }
   if (!result.held) process.exitCode = CHECK_FAILED;
-}
-
-function stepLine({ what, startedMs, endedMs, problem, ignoredProblem }: StepResult): string {
-  if (ignoredProblem !== undefined) return `  - ${what} (optional): ${ignoredProblem}`;
-  const took = formatDuration(endedMs - startedMs);
-  return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
-}
-
-function invariantLine(invariant: RunResult['invariants'][number]): string {
-  const { what, unchecked, isViolationExpected } = invariant;
-  const mark = isAsExpected(invariant) ? '✓' : '✗';
-  const reason = unchecked === undefined ? '' : ` (not checked: ${unchecked})`;
-  if (isViolationExpected) return `${mark} expected to be violated: ${what}${reason}`;
-  return `${unchecked === undefined ? mark : '-'} ${what}${reason}`;
-}
-
-function printResult({ terminal }: Context, result: RunResult): void {
-  const { expectations, invariants, facts, host, verdict, simulated, seed, trace } = result;
-  terminal.out('');
-  for (const expectation of expectations) {
-    const { what, wanted, held } = expectation;
-    const upstream = upstreamText(expectation);
-    const observed = describeObserved(expectation);
-    terminal.out(`${held ? '✓' : '✗'} ${what}: ${observed} (${wanted}${upstream && `; upstream: ${upstream}`})`);
-  }
-  for (const invariant of invariants) {
-    const { problems } = invariant;
-    terminal.out(invariantLine(invariant));
-    for (const line of problems.slice(0, 10).flatMap((problem) => problem.split('\n'))) terminal.out(`    ${line}`);
-  }
-  if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
-  if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
-  if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);
-  if (host === undefined) return;
-  const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
-  const excuse = `\nInconclusive: the host was overloaded (${load}), so the missed times may be the host's and not the cluster's.`;
-  terminal.out(verdict === 'inconclusive' ? excuse : `Host: ${load}${host.overloaded ? ', overloaded' : ''}`);
 }

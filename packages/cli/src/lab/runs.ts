@@ -33,7 +33,8 @@ export function runFolder(context: Context, result: RunResult): string {
   // Every simulation begins at the same virtual time.
   const atMs = result.simulated ? context.clock.now() : result.startedMs;
   const stamp = new Date(atMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-');
-  return join(runsFolder(context), `${result.experiment}-${result.simulated ? `seed-${result.seed}-` : ''}${stamp}`);
+  const seed = result.simulated ? `seed-${result.seed}-` : '';
+  return join(runsFolder(context), `${result.experiment}-${seed}${stamp}`);
 }
 
 /**

@@ -22,7 +22,7 @@ interface Worker {
   readonly replies: AsyncIterator<string>;
 }
 
-/** It starts a process whenever all that it has are busy. */
+/** The pool starts another process whenever all of its processes are busy. */
 export class TrialPool implements Disposable {
   readonly #context: Context;
   readonly #bugs: readonly string[];

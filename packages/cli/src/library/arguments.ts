@@ -68,9 +68,11 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     ...(invariants && { invariants }),
   } as const;
   if (clock === 'virtual') {
-    const given = Object.fromEntries(
-      counts.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])),
-    );
+    const given: Record<string, number> = {};
+    for (const name of counts) {
+      const count = options[name];
+      if (count !== undefined) given[name] = count;
+    }
     return { ...common, upArgs, hasRealNodes: false, simulation: { seed: seed ?? 1, profile, counts: given } };
   }
   return {

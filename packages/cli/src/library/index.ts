@@ -13,7 +13,8 @@ const launcher = resolve(import.meta.dirname, '../../../../wherry');
 export const startCluster: typeof declared = async (options: ClusterOptions = {}) => {
   const request = startRequest(options, process.cwd());
   const name = `test-${randomBytes(4).toString('hex')}`;
-  return clusterHandle(name, await startSupervised(launcher, name, request, options.signal), !!request.simulation);
+  const supervised = await startSupervised(launcher, name, request, options.signal);
+  return clusterHandle(name, supervised, request.simulation !== undefined);
 };
 
 function clusterHandle(

@@ -116,8 +116,8 @@ export async function configure(
   const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
   const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
   // The network outlives a lost cluster.json, and its subnets cannot change.
-  const mayHaveNetwork = inDocker && recorded === undefined ? known.layout : undefined;
-  const [ownIpv4, ownIpv6] = mayHaveNetwork ? await ownSubnets(await dockerOf(engine), mayHaveNetwork) : [];
+  const layoutToSearch = inDocker && recorded === undefined ? known.layout : undefined;
+  const [ownIpv4, ownIpv6] = layoutToSearch ? await ownSubnets(await dockerOf(engine), layoutToSearch) : [];
   const choose = known.isFree === undefined ? reserveSubnet : async (taken: readonly string[]) => chooseSubnet(taken);
   const subnet = inDocker
     ? (recorded?.subnet ?? ownIpv4 ?? (await choose(await networksOfEngine(engine))))
@@ -127,14 +127,9 @@ export async function configure(
   const clusterCidr = hollowNodes > 0 ? WIDE_CLUSTER_CIDR : (recorded?.clusterCidr ?? ownPods);
   const isDual = flags.ipFamily === 'dual' || (recorded?.ipv6 ?? ownIpv6) !== undefined;
   if (isDual && !(known.hasIpv6 ?? hasIpv6())) throw noIpv6(name);
+  const knownIpv6 = recorded?.ipv6 ?? (ownIpv6 && { subnet: ownIpv6 });
   const ipv6 = isDual
-    ? await ipv6Networks(
-        recorded?.ipv6 ?? (ownIpv6 && { subnet: ownIpv6 }),
-        ownPods,
-        hollowNodes > 0,
-        inDocker ? subnet : undefined,
-        engine,
-      )
+    ? await ipv6Networks(knownIpv6, ownPods, hollowNodes > 0, inDocker ? subnet : undefined, engine)
     : undefined;
   return {
     name,

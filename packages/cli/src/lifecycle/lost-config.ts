@@ -31,7 +31,6 @@ export async function reportLostConfig(layout: ClusterLayout, hasCopy: boolean, 
   const aside = `${layout.config}.damaged`;
   if (state === 'damaged') await renameDurably(layout.config, aside);
   const source = hasCopy ? 'its copy' : "the cluster's files and this command's flags; give earlier flags again";
-  progress.note(
-    `cluster.json is ${state === 'damaged' ? `damaged (kept as ${aside})` : state}: written anew from ${source}`,
-  );
+  const problem = state === 'damaged' ? `damaged (kept as ${aside})` : state;
+  progress.note(`cluster.json is ${problem}: written anew from ${source}`);
 }

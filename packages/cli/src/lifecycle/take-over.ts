@@ -7,6 +7,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { findOrigin, type Origin } from '../daemons/origin.ts';
 import type { FindEngine } from '../engine/provider.ts';
+import { portsIn } from '../host/port-reservations.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { networksInUse } from '../nodes/network.ts';
 import { chooseApiserverPort, choosePorts } from '../specs/ports.ts';
@@ -52,7 +53,7 @@ export async function takeOverFolder(
   await keepStoreToken(layout, origin.layout.name);
   const config = readCheckedConfig(layout);
   const keepsPorts = origin.kind === 'moved' || (config !== undefined && hasFixedPorts(config));
-  const port = keepsPorts ? flags.port : await leavePorts(context, layout, origin.layout, config, flags.port);
+  const port = keepsPorts ? flags.port : await replacePorts(context, layout, origin.layout, config, flags.port);
   if (origin.kind !== 'moved' && config?.etcd === undefined) await separateStore(layout);
   await rm(layout.run, { recursive: true, force: true });
   await removeFaultRecords(layout);
@@ -131,15 +132,14 @@ const apiPort = (layout: ClusterLayout): number | undefined => unlessCode(['EACC
  * @param wanted the value of `--port`, if given
  * @returns the API's port
  */
-async function leavePorts(
+async function replacePorts(
   { random }: Context,
   layout: ClusterLayout,
   original: ClusterLayout,
   config: ClusterConfig | undefined,
   wanted: number | undefined,
 ): Promise<number> {
-  const inherited = JSON.stringify([config?.ports, apiPort(layout), apiPort(original)]).match(/\d+/g) ?? [];
-  const taken = inherited.map(Number);
+  const taken = portsIn([config?.ports, apiPort(layout), apiPort(original)]);
   let port = wanted ?? (await chooseApiserverPort(false, random));
   while (wanted === undefined && taken.includes(port)) port = await chooseApiserverPort(false, random);
   // First, so that no client is led to the original if `up` fails before it has written them anew.

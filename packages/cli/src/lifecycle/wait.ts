@@ -23,6 +23,7 @@ const IDLE_MS_MAX = 30_000;
 const NODES_IDLE_MS_MAX = 60_000;
 /** Upstream's programs sleep on longer timers. */
 const OFFICIAL_IDLE_MS_MAX = 120_000;
+const OFFICIAL_POLL_MS = 250;
 
 /** Runs `work` with an admin client, and closes the client. */
 export async function withAdminClient<T>(layout: ClusterLayout, work: (client: ApiClient) => Promise<T>): Promise<T> {
@@ -36,7 +37,7 @@ export async function withAdminClient<T>(layout: ClusterLayout, work: (client: A
  */
 export async function waitForApi(context: Context, layout: ClusterLayout, client: ApiClient): Promise<void> {
   const isOfficial = observeDaemons(layout).some(({ record }) => record.spec.official !== undefined);
-  const pace = isOfficial ? { idleMsMax: OFFICIAL_IDLE_MS_MAX, everyMs: 250 } : { idleMsMax: IDLE_MS_MAX };
+  const pace = isOfficial ? { idleMsMax: OFFICIAL_IDLE_MS_MAX, everyMs: OFFICIAL_POLL_MS } : { idleMsMax: IDLE_MS_MAX };
   const wait: DaemonWait = { context, layout, needed: isServer, ...pace, what: 'the API server' };
   await waitUntil(wait, async (signal) => {
     const response = await client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
@@ -52,7 +53,7 @@ export function waitForControllers(context: Context, layout: ClusterLayout): Pro
     layout,
     needed,
     idleMsMax: OFFICIAL_IDLE_MS_MAX,
-    everyMs: 250,
+    everyMs: OFFICIAL_POLL_MS,
     what: 'kube-controller-manager',
   };
   return withAdminClient(layout, (client) =>
@@ -204,7 +205,7 @@ export function isReady(node: Node): boolean {
 export const notReadyReason = (node: Node): string | undefined =>
   isReady(node) ? undefined : (node.status?.conditions?.find(({ type }) => type === 'Ready')?.message ?? 'no status');
 
-interface DaemonWait extends Omit<Wait, 'watched'> {
+interface DaemonWait extends Omit<Wait, 'watched' | 'onSample'> {
   readonly context: Context;
   readonly layout: ClusterLayout;
   /** Selects the daemons whose exit ends the wait. Their progress prolongs it, as does that of the servers. */
@@ -222,13 +223,12 @@ export async function waitUntil(
   const findExited = () =>
     observeDaemons(layout).find(({ record, state }) => needed(record.spec) && state === 'gone')?.record.spec.name;
   const exited = new AbortController();
-  const daemons = watchedDaemons(layout, (spec) => needed(spec) || isServer(spec));
-  const watched = () => {
-    // A request that depends on a daemon which has exited may never be answered.
+  const watched = watchedDaemons(layout, (spec) => needed(spec) || isServer(spec));
+  // A request that depends on a daemon which has exited may never be answered.
+  const onSample = (): void => {
     if (findExited() !== undefined) exited.abort();
-    return daemons();
   };
-  await waitWhileProgressing(context, { ...wait, watched }, async (signal) => {
+  await waitWhileProgressing(context, { ...wait, watched, onSample }, async (signal) => {
     const attempt = await check(AbortSignal.any([signal, exited.signal])).catch((error: unknown) => {
       signal.throwIfAborted();
       // A server that is starting refuses connections or responds with 503.

@@ -19,6 +19,8 @@ import { unlessCode } from '../host/unless-code.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
 
 const START_IDLE_MS_MAX = 60_000;
+/** How often to look again for the children of a shim, after killing those that were found. */
+const KILL_ROUNDS_MAX = 10;
 
 function ctr(context: Context, layout: ClusterLayout, node: string, ...args: readonly string[]): Promise<string> {
   return runProgram(
@@ -59,7 +61,8 @@ export async function importArchive(
   try {
     await pipeline(archive, createWriteStream(file, { mode: 0o600 }), { signal: context.signal });
     // Only a local import names its images. That is the default before containerd 2, and 1.6 has no such flag.
-    const local = (await runProgram('ctr', ['images', 'import', '--help'], context)).match(/--local\b/) ?? [];
+    const help = await runProgram('ctr', ['images', 'import', '--help'], context);
+    const local = /--local\b/.test(help) ? ['--local'] : [];
     const outputs = await Promise.all(
       nodes.map((node) => ctr(context, layout, node, 'images', 'import', ...local, file)),
     );
@@ -126,7 +129,7 @@ export async function endContainers(
     await Promise.all(first.map((child) => waitForExit(context, child, graceMs)));
   }
   // In a pod with hostPID, the children of a killed process become the shim's.
-  for (let round = 0; round < 10; round++) {
+  for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const left = children();
     if (left.length === 0) break;
     await Promise.all(left.map((child) => killProcess(context, child)));

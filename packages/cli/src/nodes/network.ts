@@ -120,8 +120,11 @@ async function uplinkMtu(context: Context): Promise<number> {
   if (ip === undefined) return Infinity;
   try {
     // A lookup also follows the policy rules of WireGuard. It sends nothing; the address is one of RFC 5737.
-    const link = / dev (\S+)/.exec(await runProgram(ip, ['route', 'get', '198.51.100.1'], context))?.[1] ?? 'lo';
-    return Number(/ mtu (\d+)/.exec(await runProgram(ip, ['link', 'show', 'dev', link], context))?.[1] ?? Infinity);
+    const route = await runProgram(ip, ['route', 'get', '198.51.100.1'], context);
+    const device = / dev (\S+)/.exec(route)?.[1] ?? 'lo';
+    const link = await runProgram(ip, ['link', 'show', 'dev', device], context);
+    const mtu = / mtu (\d+)/.exec(link)?.[1];
+    return mtu === undefined ? Infinity : Number(mtu);
   } catch (error) {
     // "Network is unreachable".
     if (error instanceof Failure) return Infinity;

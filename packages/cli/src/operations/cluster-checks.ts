@@ -177,7 +177,8 @@ function checkProbeResult({ spec, status }: Pod, target: string): Check {
   if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${target}`);
   const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
   if (terminated !== undefined) {
-    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}"${target === SERVICE ? ' and "wherry daemon logs dns"' : ''}`;
+    const dnsLogs = target === SERVICE ? ' and "wherry daemon logs dns"' : '';
+    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}"${dnsLogs}`;
     return fail('service', `a pod on ${spec?.nodeName} cannot reach ${target}: ${terminated.message?.trim()}`, logs);
   }
   const why =

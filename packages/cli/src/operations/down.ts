@@ -40,30 +40,26 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   // The folder of a cluster inside a container holds no data, so no copy of it stands for the cluster.
   const isCopy = origin?.kind === 'copied' || (origin?.kind === 'restored' && hasRecord(layout, 'container'));
   const progress = new Progress(terminal, clock);
-  await withLock(
-    layout,
-    context.pid,
-    async () => {
-      // A folder of a release up to 0.2.0 has its path only in the daemons' records, which are about to go.
-      if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
-      if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
-      else if (remove) removeSharedKubeconfig(context, layout);
-      if (isCopy && hasRecord(layout, 'container')) {
-        if (remove) await removeClusterFolder(context, layout, true);
-        return;
-      }
-      const container = isCopy ? undefined : await findContainer(context, layout, origin?.layout ?? layout, remove);
-      if (container !== undefined) {
-        const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
-        await progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
-        if (remove) await removeClusterFolder(context, layout, false);
-        return;
-      }
-      const killed = await down(context, layout, remove, progress);
-      if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
-    },
-    { freesSpace: true },
-  );
+  const stopCluster = async (): Promise<void> => {
+    // A folder of a release up to 0.2.0 has its path only in the daemons' records, which are about to go.
+    if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
+    if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
+    else if (remove) removeSharedKubeconfig(context, layout);
+    if (isCopy && hasRecord(layout, 'container')) {
+      if (remove) await removeClusterFolder(context, layout, true);
+      return;
+    }
+    const container = isCopy ? undefined : await findContainer(context, layout, origin?.layout ?? layout, remove);
+    if (container !== undefined) {
+      const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
+      await progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
+      if (remove) await removeClusterFolder(context, layout, false);
+      return;
+    }
+    const killed = await down(context, layout, remove, progress);
+    if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
+  };
+  await withLock(layout, context.pid, stopCluster, { freesSpace: true });
   if (!hasFolder) terminal.err(noCluster);
   else terminal.err(remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; "wherry up" resumes it`);
 }

@@ -33,11 +33,8 @@ export async function startNodeAndWait(context: Context, cluster: string, node: 
   await startNode(context, cluster, node);
   const layout = clusterLayout(context.home, cluster);
   const own = observeDaemons(layout).filter(({ record }) => record.spec.node === node);
-  await waitForStarted(
-    context,
-    layout,
-    own.map(({ record }) => record.spec.name),
-  );
+  const names = own.map(({ record }) => record.spec.name);
+  await waitForStarted(context, layout, names);
   context.terminal.out(`node ${node} started`);
 }
 

@@ -1,6 +1,7 @@
 // Upstream's kubelet on a virtual node. It needs the node's containerd, which then runs real CNI plugins, and a script
 // that keeps it from what belongs to the whole machine.
 import { join } from 'node:path';
+import { quoted } from '../host/shell-quote.ts';
 import { CLUSTER_DOMAIN, type ClusterConfig, DNS_IP } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { type ClusterLayout, containerdFiles } from '../state/layout.ts';
@@ -78,8 +79,6 @@ export function officialKubeletFiles(
     [configuration, JSON.stringify(fields, undefined, 2)],
   ]);
 }
-
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 
 const scriptOf = (program: string, root: string, cgroup: readonly string[]): string => `#!/bin/sh -e
 # Written by "wherry up".

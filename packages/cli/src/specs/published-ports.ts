@@ -49,12 +49,13 @@ export function publisherSpecs(config: ClusterConfig, layout: ClusterLayout): re
   const { ingress } = config.ports;
   return (config.ports.published ?? []).map(({ port, target, health }, index) => {
     const isNodePort = target >= nodePorts.from && target <= nodePorts.to;
-    const isUsers = !isNodePort && config.disabled?.includes('ingress') === true;
-    const backends = isNodePort || isUsers ? nodes.slice(0, BACKENDS_MAX) : [gateway];
+    const isForUsersIngress = !isNodePort && config.disabled?.includes('ingress') === true;
+    const backends = isNodePort || isForUsersIngress ? nodes.slice(0, BACKENDS_MAX) : [gateway];
     // Our controller has other ports if a server of this host has taken these.
-    const backendPort = (isUsers ? undefined : { 80: ingress?.http, 443: ingress?.https }[target]) ?? target;
+    const ownIngressPort = { 80: ingress?.http, 443: ingress?.https }[target];
+    const backendPort = isForUsersIngress ? target : (ownIngressPort ?? target);
     // The proxy's identity may watch Services, and little else.
-    const files = isUsers ? [kubeconfigFile(layout, 'proxy')] : [];
+    const files = isForUsersIngress ? [kubeconfigFile(layout, 'proxy')] : [];
     const addresses = localAddresses(config).map((address) => `${address}:${port}`);
     return {
       name: publisherName(port),
@@ -68,7 +69,7 @@ export function publisherSpecs(config: ClusterConfig, layout: ClusterLayout): re
         `--health-check-tcp-port=${isNodePort ? PROXY_HEALTH_PORT : backendPort}`,
         // The kernel answers these checks however busy a daemon is, and a failed one ends no connection. So they can
         // be short, and new clients avoid a dead node within a second. The user's pods see each check, and get fewer.
-        `--health-check-interval=${isUsers ? '2s' : '250ms'}`,
+        `--health-check-interval=${isForUsersIngress ? '2s' : '250ms'}`,
         '--health-check-timeout=650ms',
         '--connect-timeout=2s',
         '--unhealthy-threshold=1',

@@ -142,7 +142,7 @@ export async function ensureEncryptionConfig(
 export function encryptionConfigInForce(layout: ClusterLayout): string | undefined {
   const config = unlessDamaged(() => readConfig(layout));
   const own = config?.extraFlags?.apiserver?.['encryption-provider-config'];
-  return (
-    own ?? (config?.secretsEncryption || existsSync(layout.encryptionConfig) ? layout.encryptionConfig : undefined)
-  );
+  if (own !== undefined) return own;
+  const isOn = config?.secretsEncryption === true || existsSync(layout.encryptionConfig);
+  return isOn ? layout.encryptionConfig : undefined;
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import type { DoneStep, FaultRequest } from '@wherry/lab';
 import type { ProcessIdentity } from '../host/process-identity.ts';
-import { namesIn } from './folder-contents.ts';
+import { jsonNamesIn } from './folder-contents.ts';
 import { readJsonFile, type Shape } from './json-file.ts';
 
 /** The record of a fault. It is written before the fault starts, so that any later process can end it. */
@@ -45,10 +45,10 @@ export async function removeFaultRecords(site: Site): Promise<void> {
 const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'number', steps: [{ step: {} }] };
 
 function readRecords(site: Site) {
-  return namesIn(faultsFolder(site))
-    .filter((file) => file.endsWith('.json'))
-    .map((file) => file.slice(0, -'.json'.length))
-    .map((id) => ({ id, record: readJsonFile<FaultRecord>(recordFile(site, id), recordShape) }));
+  return jsonNamesIn(faultsFolder(site)).map((id) => ({
+    id,
+    record: readJsonFile<FaultRecord>(recordFile(site, id), recordShape),
+  }));
 }
 
 /** Oldest first. */

@@ -8,6 +8,12 @@ import type { ClusterLayout } from './layout.ts';
 export const namesIn = (folder: string): readonly string[] =>
   unlessCode(['ENOENT', 'ENOTDIR'], () => readdirSync(folder)) ?? [];
 
+/** The names of the JSON files in a folder, without their extension. */
+export function jsonNamesIn(folder: string): readonly string[] {
+  const files = namesIn(folder).filter((file) => file.endsWith('.json'));
+  return files.map((file) => file.slice(0, -'.json'.length));
+}
+
 /** Whether the file or its copy exists, whole or not. */
 export const hasRecord = ({ folder }: ClusterLayout, kind: 'cluster' | 'joined' | 'container'): boolean =>
   withCopy(join(folder, `${kind}.json`)).some(existsSync);
@@ -49,7 +55,7 @@ export function readRemains(layout: ClusterLayout): Remains {
     Math.max(0, ...namesIn(folder).map((name) => Number(pattern.exec(name)?.[1] ?? 0)));
   const members = membersWithData(layout);
   // A directory that was set aside still shows that its member existed. The number of members is odd.
-  const stores = members.length === 0 ? undefined : highest(layout.data, /^store-(\d+)/) | 1;
+  const stores = members.length === 0 ? undefined : roundUpToOdd(highest(layout.data, /^store-(\d+)/));
   const kubeconfig = unlessCode(['ENOENT', 'EISDIR'], () => readFileSync(layout.kubeconfig, 'utf8')) ?? '';
   const port = /^ *server: .*:(\d+)"?$/m.exec(kubeconfig)?.[1];
   return {
@@ -61,3 +67,5 @@ export function readRemains(layout: ClusterLayout): Remains {
     port: port === undefined ? undefined : Number(port),
   };
 }
+
+const roundUpToOdd = (count: number): number => (count % 2 === 0 ? count + 1 : count);

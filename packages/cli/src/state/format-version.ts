@@ -31,8 +31,9 @@ export function readVersioned<T extends object>(file: string, shape: Shape): T |
   const found = readOwnFile(file);
   if (typeof found === 'string') return found;
   const { formatVersion = 1, ...fields } = found;
-  if (Number.isInteger(formatVersion) && Number(formatVersion) >= 1 && Number(formatVersion) <= FORMAT_VERSION_MAX)
-    return hasShape(fields, shape) ? (fields as T) : 'damaged';
+  const isKnown =
+    Number.isInteger(formatVersion) && Number(formatVersion) >= 1 && Number(formatVersion) <= FORMAT_VERSION_MAX;
+  if (isKnown) return hasShape(fields, shape) ? (fields as T) : 'damaged';
   throw new UnknownFormat(
     `${file} has format version ${JSON.stringify(formatVersion)}, and this wherry reads versions up to ${FORMAT_VERSION_MAX}: it was written by a newer release. Upgrade wherry to use this cluster. Nothing was changed`,
   );

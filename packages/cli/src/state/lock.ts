@@ -86,7 +86,7 @@ function acquire(layout: Lockable, pid: number): void {
   throw new Locked(`Cannot lock cluster "${layout.name}": remove ${layout.lock} if no other wherry runs`);
 }
 
-/** Under a lock of its own: of two commands that find a stale lock, the slower would remove the faster's new one. */
+/** Takes a second lock. Otherwise, of two commands that find a stale lock, the slower could remove the other's new one. */
 function removeStale(layout: Lockable, pid: number): void {
   const guard = { ...layout, lock: `${layout.lock}.stale` };
   acquire(guard, pid);

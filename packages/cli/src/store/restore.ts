@@ -56,8 +56,9 @@ async function restoreCluster(
   const { terminal, clock } = context;
   await finishDataSwitch(layout);
   const { etcd, storeMembers: _, ...config } = requireConfig(layout);
-  const user = etcd === undefined ? 'store' : 'apiserver';
-  const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === user && state !== 'gone');
+  // The kind of daemon that must not run during the restore.
+  const writer = etcd === undefined ? 'store' : 'apiserver';
+  const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === writer && state !== 'gone');
   if (isRunning && flags.restart !== true)
     throw new Failure(
       `Cannot restore the store of cluster "${layout.name}" while it runs: add --restart, or stop it first with "wherry down --name ${layout.name}"`,

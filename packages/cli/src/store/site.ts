@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import type { StoreFlags, StoreSite } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
+import { quoted } from '../host/shell-quote.ts';
 import { clusterLayout, commandFor } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { saveBackupKeys } from './backup-keys.ts';
@@ -45,9 +46,4 @@ function printEnvironment(context: Context, flags: StoreFlags): void {
     ETCDCTL_KEY: key,
   };
   for (const [name, value] of Object.entries(values)) context.terminal.out(`export ${name}=${quoted(value)}`);
-}
-
-/** Quotes for a POSIX shell, where only the quote itself is special inside single quotes. */
-export function quoted(text: string): string {
-  return `'${text.replaceAll("'", `'\\''`)}'`;
 }

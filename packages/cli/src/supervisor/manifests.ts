@@ -78,8 +78,11 @@ export function applyManifests(
     const names = ['default'];
     for (const manifest of namespaces) names.push(nameOf(await send(session, manifest)));
     for (const manifest of definitions) await send(session, manifest);
-    for (const name of hasAccounts ? names : [])
-      await waitFor(`ServiceAccount "default" in namespace "${name}"`, (each) => hasAccount(each, name));
+    if (hasAccounts) {
+      for (const name of names) {
+        await waitFor(`ServiceAccount "default" in namespace "${name}"`, (each) => hasAccount(each, name));
+      }
+    }
     for (const { object } of definitions)
       await waitFor(`CustomResourceDefinition "${nameOf(object)}"`, (each) => isServed(each, object));
     const withNewKinds = { ...session, discovery: new Discovery(session.client) };

@@ -64,7 +64,10 @@ export async function supervise(context: Context, name: string): Promise<void> {
 }
 
 async function clusterFor(context: Context, name: string, { simulation, upArgs }: StartRequest): Promise<Served> {
-  if (simulation === undefined) return new (await import('./supervised-cluster.ts')).SupervisedCluster(context, name);
+  if (simulation === undefined) {
+    const { SupervisedCluster } = await import('./supervised-cluster.ts');
+    return new SupervisedCluster(context, name);
+  }
   const { VirtualCluster } = await import('./virtual-cluster.ts');
   return new VirtualCluster(context, await loadSimulation(context.root), name, simulation, upArgs);
 }

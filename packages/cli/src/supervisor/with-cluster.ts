@@ -14,6 +14,16 @@ import { rejectKustomization } from './manifests.ts';
 
 type Flags = ControllerFlags & FileFlags & { readonly keepLogs?: string };
 
+/** A signal has arrived while the cluster was starting. */
+class Interrupted extends Error {
+  readonly signal: NodeJS.Signals;
+
+  constructor(signal: NodeJS.Signals) {
+    super(`interrupted by ${signal}`);
+    this.signal = signal;
+  }
+}
+
 /**
  * `wherry with-cluster`. The cluster belongs to a supervisor, as that of `startCluster`, so it is removed however this
  * process ends. Standard output is the command's alone.
@@ -40,7 +50,7 @@ export async function withCluster(
   const interrupt = (signal: NodeJS.Signals): void => {
     // A second Ctrl-C leaves the removal to the supervisor.
     if (interruption.signal.aborted && signal === 'SIGINT') process.exit(exitCodeOf(signal));
-    interruption.abort(exitCodeOf(signal));
+    interruption.abort(new Interrupted(signal));
   };
   onSignal = interrupt;
   let cluster: Supervised | undefined;
@@ -55,12 +65,15 @@ export async function withCluster(
     const command = new ForegroundCommand(words, commandEnvironment(context, name, cluster.kubeconfig), terminal.err);
     onSignal = (signal) => command.pass(signal);
     const { supervisor } = cluster;
-    const told = command.pid === undefined ? undefined : supervisor.ask({ kind: 'command', pid: command.pid });
-    [code] = await Promise.all([command.ended, told?.catch(report)]);
+    // The supervisor kills the command if this process dies first.
+    const { pid } = command;
+    const registered = pid === undefined ? undefined : supervisor.ask({ kind: 'command', pid }).catch(report);
+    code = await command.ended;
+    await registered;
     onSignal = interrupt;
     if (code === 0) await supervisor.ask({ kind: 'passed' }).catch(report);
   } catch (error) {
-    code = error === interruption.signal.reason ? Number(error) : report(error);
+    code = error instanceof Interrupted ? exitCodeOf(error.signal) : report(error);
   }
   try {
     await cluster?.stop();

@@ -16,10 +16,12 @@ export function whySite(context: Context, flags: ConnectionFlags): WhySite {
   const layout = named !== undefined && isOwnCluster(named) ? named : undefined;
   const { official = {}, ports } = (layout && readConfig(layout)) ?? {};
   const programs = Object.keys(officialVersions(official)).filter((program) => program !== 'etcd');
-  if (programs.length > 0)
+  if (programs.length > 0) {
+    const verb = programs.length === 1 ? 'logs' : 'log';
     context.terminal.err(
-      `Warning: causes and decisions are missing here, because ${programs.join(', ')} ${programs.length === 1 ? 'logs' : 'log'} no plans and no revisions`,
+      `Warning: causes and decisions are missing here, because ${programs.join(', ')} ${verb} no plans and no revisions`,
     );
+  }
   const schedulers = (ports?.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
   return {
     schedulers: official.scheduler === undefined ? schedulers : undefined,

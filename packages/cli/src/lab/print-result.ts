@@ -1,0 +1,46 @@
+// What `wherry lab run` prints about each step, and at the end.
+import { formatDuration } from '@wherry/formats';
+import { describeObserved, isAsExpected, type RunResult, type StepResult } from '@wherry/lab';
+import type { Context } from '../context/context.ts';
+import { upstreamText } from './measured.ts';
+
+/** How many problems are printed for each invariant. */
+const PROBLEMS_SHOWN_MAX = 10;
+
+export function stepLine({ what, startedMs, endedMs, problem, ignoredProblem }: StepResult): string {
+  if (ignoredProblem !== undefined) return `  - ${what} (optional): ${ignoredProblem}`;
+  const took = formatDuration(endedMs - startedMs);
+  return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
+}
+
+function invariantLine(invariant: RunResult['invariants'][number]): string {
+  const { what, unchecked, isViolationExpected } = invariant;
+  const mark = isAsExpected(invariant) ? '✓' : '✗';
+  const reason = unchecked === undefined ? '' : ` (not checked: ${unchecked})`;
+  if (isViolationExpected) return `${mark} expected to be violated: ${what}${reason}`;
+  return `${unchecked === undefined ? mark : '-'} ${what}${reason}`;
+}
+
+export function printResult({ terminal }: Context, result: RunResult): void {
+  const { expectations, invariants, facts, host, verdict, simulated, seed, trace } = result;
+  terminal.out('');
+  for (const expectation of expectations) {
+    const { what, wanted, held } = expectation;
+    const upstream = upstreamText(expectation);
+    const observed = describeObserved(expectation);
+    terminal.out(`${held ? '✓' : '✗'} ${what}: ${observed} (${wanted}${upstream && `; upstream: ${upstream}`})`);
+  }
+  for (const invariant of invariants) {
+    const { problems } = invariant;
+    terminal.out(invariantLine(invariant));
+    for (const line of problems.slice(0, PROBLEMS_SHOWN_MAX).flatMap((problem) => problem.split('\n')))
+      terminal.out(`    ${line}`);
+  }
+  if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
+  if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
+  if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);
+  if (host === undefined) return;
+  const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
+  const excuse = `\nInconclusive: the host was overloaded (${load}), so the missed times may be the host's and not the cluster's.`;
+  terminal.out(verdict === 'inconclusive' ? excuse : `Host: ${load}${host.overloaded ? ', overloaded' : ''}`);
+}
