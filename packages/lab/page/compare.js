@@ -83,7 +83,11 @@ const figures = comparison.expectations.map(({ what, wanted, observedMs, observe
   ),
   wanted,
 ]);
-const yesOrNo = (value) => (value === null ? '-' : value ? 'yes' : 'no');
+function yesOrNo(value) {
+  if (value === null) return '-';
+  return value ? 'yes' : 'no';
+}
+
 // Steps and expectations that passed in both runs would hide the rest.
 const facts = comparison.facts
   .filter(({ fact, values }) => !/^(step|expectation): /.test(fact) || values.includes(false))

@@ -31,13 +31,17 @@ export function overlaps(runs: readonly ContainerRun[]): readonly string[] {
 
 /** Finds containers that run without a live pod, and ready pods whose containers have all ended. */
 export function strayContainers(runs: readonly ContainerRun[], pods: readonly Pod[]): readonly string[] {
-  return [...Map.groupBy(runs, ({ podUid }) => podUid)].flatMap(([uid, own]) => {
+  const problems: string[] = [];
+  for (const [uid, own] of Map.groupBy(runs, ({ podUid }) => podUid)) {
     const pod = pods.find(({ metadata }) => metadata?.uid === uid);
     const running = own.find(({ endedMs }) => endedMs === undefined);
-    if (running === undefined)
-      return pod && isPodReady(pod) ? `Pod ${objectKey(pod)} is ready, and no container of it runs` : [];
-    return pod === undefined || isPodTerminal(pod) ? `container ${running.identity} runs, and its pod has ended` : [];
-  });
+    if (running === undefined) {
+      if (pod && isPodReady(pod)) problems.push(`Pod ${objectKey(pod)} is ready, and no container of it runs`);
+    } else if (pod === undefined || isPodTerminal(pod)) {
+      problems.push(`container ${running.identity} runs, and its pod has ended`);
+    }
+  }
+  return problems;
 }
 
 const time = (ms: number): string => new Date(ms).toISOString().slice(11, 23);

@@ -12,6 +12,7 @@ import {
   toleratesTaint,
   untoleratedTaint,
 } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import type { ObservedEvent } from './watch-history.ts';
 
 /** A scheduler may still know a node as it was this long before the pod was created. */
@@ -41,18 +42,23 @@ export function misplacedPods(
       continue;
     }
     createdMs.delete(key);
-    const here = placed.get(nodeName) ?? new Map<string, Pod>();
-    placed.set(nodeName, here);
-    if (type === 'DELETED' || isPodTerminal(pod)) here.delete(key);
-    else if (sinceMs !== undefined && isJudged(event)) {
+    const here = getOrInsert(placed, nodeName, () => new Map<string, Pod>());
+    if (type === 'DELETED' || isPodTerminal(pod)) {
+      here.delete(key);
+      continue;
+    }
+    if (sinceMs !== undefined && isJudged(event)) {
       const known = (versions.get(nodeName) ?? []).filter((each) => each.revision < revision);
+      // A version of the node was current until the next one came.
       const recent = known.filter((_, index) => (known[index + 1]?.atMs ?? atMs) >= sinceMs - STALE_MS);
       const reasons = recent.map(({ object }) => unfitReason(pod, object, [...here.values()]));
-      if (reasons.length > 0) judged++;
-      if (reasons.length > 0 && !reasons.includes(undefined))
-        problems.push(`pod ${key} was bound to ${nodeName} at ${revision}, which ${reasons.at(-1)}`);
-      here.set(key, pod);
-    } else if (sinceMs !== undefined || event.isListed) here.set(key, pod);
+      if (reasons.length > 0) {
+        judged++;
+        const everFitted = reasons.includes(undefined);
+        if (!everFitted) problems.push(`pod ${key} was bound to ${nodeName} at ${revision}, which ${reasons.at(-1)}`);
+      }
+    }
+    if (sinceMs !== undefined || event.isListed) here.set(key, pod);
   }
   return { problems, judged };
 }
@@ -73,18 +79,15 @@ export function unfitReason(pod: Pod, node: Node, others: readonly Pod[]): strin
   const port = hostPorts(pod).find((each) => others.flatMap(hostPorts).includes(each));
   if (port !== undefined) return `has a pod on port ${port}`;
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  if (
-    !labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels) ||
-    (required && !nodeSelectorMatches(required, node))
-  )
-    return 'is not selected by the pod';
+  const matchesSelector = labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels);
+  if (!matchesSelector || (required && !nodeSelectorMatches(required, node))) return 'is not selected by the pod';
   const rival = others.find((other) => repels(pod, other, node) || repels(other, pod, node));
   return rival && `runs ${objectKey(rival)}, against an anti-affinity`;
 }
 
 const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
-/** Those on all addresses of the node. */
+/** The host ports that a pod takes on all addresses of its node. */
 const hostPorts = ({ spec }: Pod): readonly string[] =>
   (spec?.containers ?? [])
     .flatMap(({ ports = [] }) => ports)

@@ -57,7 +57,7 @@ export function unmetSpecs(objects: Objects, wanted: Iterable<string> = []): rea
     const [kind = '', key = ''] = object.split(' ');
     if (objects.get(kind, key) === undefined) found.push(`${object} is gone`);
   }
-  const of = <T extends ApiObject>(kind: string, check: (object: T, say: Say) => void): void => {
+  const checkEach = <T extends ApiObject>(kind: string, check: (object: T, say: Say) => void): void => {
     for (const object of objects.list<T>(kind)) {
       const say = (what: string) => {
         found.push(`${kind} ${objectKey(object)} ${what}`);
@@ -68,17 +68,19 @@ export function unmetSpecs(objects: Objects, wanted: Iterable<string> = []): rea
     }
   };
   const pods = objects.list<Pod>('Pod');
-  of<Node>('Node', checkNode);
-  of<Namespace>('Namespace', ({ status }, say) => status?.phase !== 'Active' && say(`is ${status?.phase}`));
-  of<Pod>('Pod', checkPod);
-  of<Deployment>('Deployment', checkDeployment);
-  of<ReplicaSet>('ReplicaSet', (set, say) => checkReplicaSet(objects, set, say));
-  of<StatefulSet>('StatefulSet', checkStatefulSet);
-  of<DaemonSet>('DaemonSet', (set, say) => checkDaemonSet(objects, set, say));
-  of<Job>('Job', (job, say) => checkJob(pods, job, say));
-  of<Service>('Service', (service, say) => checkEndpoints(objects, pods, service, say));
-  of<PodDisruptionBudget>('PodDisruptionBudget', (budget, say) => checkBudget(pods, budget, say));
-  of<PersistentVolumeClaim>('PersistentVolumeClaim', ({ status }, say) => {
+  checkEach<Node>('Node', checkNode);
+  checkEach<Namespace>('Namespace', ({ status }, say) => {
+    if (status?.phase !== 'Active') say(`is ${status?.phase}`);
+  });
+  checkEach<Pod>('Pod', checkPod);
+  checkEach<Deployment>('Deployment', checkDeployment);
+  checkEach<ReplicaSet>('ReplicaSet', (set, say) => checkReplicaSet(objects, set, say));
+  checkEach<StatefulSet>('StatefulSet', checkStatefulSet);
+  checkEach<DaemonSet>('DaemonSet', (set, say) => checkDaemonSet(objects, set, say));
+  checkEach<Job>('Job', (job, say) => checkJob(pods, job, say));
+  checkEach<Service>('Service', (service, say) => checkEndpoints(objects, pods, service, say));
+  checkEach<PodDisruptionBudget>('PodDisruptionBudget', (budget, say) => checkBudget(pods, budget, say));
+  checkEach<PersistentVolumeClaim>('PersistentVolumeClaim', ({ status }, say) => {
     // A claim that waits for its first consumer may stay Pending, if its set was scaled down before the pod was
     // scheduled.
     if (status?.phase === 'Lost') say('is lost');

@@ -1,4 +1,5 @@
 import { controllerOf, isPodActive, type Pod, type ReplicaSet } from '@wherry/api';
+import { getOrInsert } from '@wherry/formats';
 import type { ObservedEvent } from './watch-history.ts';
 
 /**
@@ -21,8 +22,8 @@ export function surplusPods(
     active.get(owners.get(key) ?? '')?.delete(key);
     const owner = controllerOf(pod.metadata);
     if (owner?.kind !== 'ReplicaSet' || type === 'DELETED' || !isPodActive(pod)) continue;
-    const own = (active.get(owner.uid) ?? new Set<string>()).add(key);
-    active.set(owner.uid, own);
+    const own = getOrInsert(active, owner.uid, () => new Set<string>());
+    own.add(key);
     owners.set(key, owner.uid);
     if (type !== 'ADDED' || isListed || !isJudged(event)) continue;
     const asked = (versions.get(owner.uid) ?? []).filter((each) => each.revision < revision);

@@ -55,11 +55,10 @@ export function watchGaps(
   const wanted = byName(due);
   const received = byName(events.filter(({ isListed }) => !isListed));
   const isAltered = (event: string): boolean => {
-    const left = wanted.get(event);
-    const right = received.get(event);
-    return (
-      left !== undefined && right !== undefined && left.type !== 'DELETED' && !jsonEqual(content(left), content(right))
-    );
+    const stored = wanted.get(event);
+    const seen = received.get(event);
+    if (stored === undefined || seen === undefined || stored.type === 'DELETED') return false;
+    return !jsonEqual(content(stored), content(seen));
   };
   const found = {
     "missed changes of the store's history": [...wanted.keys()].filter((event) => !received.has(event)),

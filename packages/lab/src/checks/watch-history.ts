@@ -20,6 +20,9 @@ export interface WatchScope {
   readonly eventsPerWatch: number;
 }
 
+/** Called when a watch ends or cannot begin, unless the watcher itself has ended it. */
+export type OnBreak = (isExpired: boolean) => void;
+
 interface Period {
   readonly after: bigint;
   readonly until: bigint;
@@ -31,11 +34,13 @@ const LIST_MS_MAX = 30_000;
 /** Drops events that came out of order. They violate `ordered-watch`, and say nothing about the objects themselves. */
 export function withoutReplays<T>(events: readonly ObservedEvent<T>[]): readonly ObservedEvent<T>[] {
   let newest = 0n;
-  return events.filter(({ revision, isListed }) => {
-    const isNew = revision > newest;
-    if (isNew) newest = revision;
-    return isNew || isListed;
-  });
+  const kept: ObservedEvent<T>[] = [];
+  for (const event of events) {
+    const isNew = event.revision > newest;
+    if (isNew) newest = event.revision;
+    if (isNew || event.isListed) kept.push(event);
+  }
+  return kept;
 }
 
 /** Records every event of one watch on a resource, resuming from the last revision whenever the stream breaks. */
@@ -45,12 +50,11 @@ export class WatchHistory<T extends ApiObject> {
   resumed = 0;
   readonly problems: string[] = [];
   readonly name: string;
-  /** Called when a watch ends or cannot begin, unless the watcher itself has ended it. */
-  onBreak: (isExpired: boolean) => void = () => undefined;
   readonly #client: ApiClient;
   readonly #resource: Resource<T>;
   readonly #clock: Clock;
   readonly #mayExpire: boolean;
+  readonly #onBreak: OnBreak | undefined;
   readonly #scope: Partial<WatchScope>;
   /** The periods before the latest list. */
   readonly #earlier: Period[] = [];
@@ -73,7 +77,9 @@ export class WatchHistory<T extends ApiObject> {
     clock: Clock,
     mayExpire = false,
     scope?: WatchScope,
+    onBreak?: OnBreak,
   ) {
+    this.#onBreak = onBreak;
     this.#scope = scope ?? {};
     this.#mayExpire = mayExpire;
     this.name = name;
@@ -163,7 +169,7 @@ export class WatchHistory<T extends ApiObject> {
         await this.#watch();
       } catch (error) {
         const isExpired = error instanceof StatusError && error.code === 410;
-        if (!this.#stop.signal.aborted) this.onBreak(isExpired);
+        if (!this.#stop.signal.aborted) this.#onBreak?.(isExpired);
         if (isExpired) await this.#expired(error.message);
       }
       this.resumed += 1;
@@ -183,9 +189,10 @@ export class WatchHistory<T extends ApiObject> {
     let count = 0;
     for await (const { type, object } of events) {
       this.#onEvent(type, object);
-      if (++count === eventsPerWatch) return;
+      count++;
+      if (count === eventsPerWatch) return;
     }
-    if (!this.#stop.signal.aborted) this.onBreak(false);
+    if (!this.#stop.signal.aborted) this.#onBreak?.(false);
   }
 
   async #expired(message: string): Promise<void> {

@@ -72,7 +72,8 @@ async function beat(client: CrowdClient, node: Node): Promise<void> {
 
 async function register(client: CrowdClient): Promise<Node | undefined> {
   const metadata = { name: nodeName(client.crowd.name, client.index), labels: { [STEP_LABEL]: client.crowd.name } };
-  return (await unlessStatus(CONFLICT, send<Node>(client, 'POST', '/api/v1/nodes', { metadata }))) ?? getNode(client);
+  const created = await unlessStatus(CONFLICT, send<Node>(client, 'POST', '/api/v1/nodes', { metadata }));
+  return created ?? getNode(client);
 }
 
 /** A kubelet reads its own node from the watch cache. */

@@ -8,7 +8,7 @@ const RETRY_MS = 1000;
 const SLOW_READ_MS = 1000;
 /** More clients than this only make sense against a server whose work takes time. */
 export const FEW_CLIENTS = 8;
-/** Without a limit a simulated server answers in no time, so many clients together send a request this seldom at most. */
+/** A simulated server without a limit answers in no time. So many clients together leave this long between requests. */
 const SIMULATED_EVERY_MS = 5;
 
 /** A badly written client: it repeats its request as soon as it has the answer. */
@@ -17,7 +17,8 @@ export async function runLoop(crowd: Crowd, index: number, transport: Transport)
   const isMany = isSimulated && request.clients > FEW_CLIENTS;
   while (!signal.aborted) {
     const atMs = clock.now();
-    const status = await send(crowd, transport, isMany && !request.path.includes('watch=true'));
+    const readsOnlyStart = isMany && !request.path.includes('watch=true');
+    const status = await send(crowd, transport, readsOnlyStart);
     if (signal.aborted && status === undefined) return;
     const tookMs = clock.now() - atMs;
     if (status !== undefined) tally.noteAnswer(status);

@@ -142,10 +142,12 @@ export function isCustomApiVersion(apiVersion: string): boolean {
 
 /** Whether one named step is sure to complete before another. Steps in different branches have no order. */
 function comesBefore(steps: readonly Step[], first: string, second: string): boolean {
-  const [at = -1, otherAt = -1] = [first, second].map((name) =>
-    steps.findLastIndex((step) => allSteps([step]).some(({ as }) => as === name)),
-  );
+  const indexOf = (name: string) => steps.findLastIndex((step) => allSteps([step]).some(({ as }) => as === name));
+  const at = indexOf(first);
+  const otherAt = indexOf(second);
   const step = steps[at];
   if (at !== otherAt || step?.kind !== 'parallel') return at >= 0 && at < otherAt;
-  return (step.as === second && first !== second) || step.branches.some((branch) => comesBefore(branch, first, second));
+  // A parallel step completes after all the steps in its branches.
+  if (step.as === second && first !== second) return true;
+  return step.branches.some((branch) => comesBefore(branch, first, second));
 }

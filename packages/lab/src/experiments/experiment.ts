@@ -55,7 +55,8 @@ export function missingFlags(
   const parts = Object.keys(defaultClusterSize) as (keyof ClusterSize)[];
   const missing = parts.filter((part) => (present[part] ?? 0) < (needed[part] ?? 0));
   if ((present.dns ?? 1) < (needed.dns ?? 1)) missing.push('dns');
-  return missing.map((part) => `--${part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${needed[part]}`);
+  const flagOf = (part: string) => part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+  return missing.map((part) => `--${flagOf(part)} ${needed[part]}`);
 }
 
 /** A condition that a step polls. */

@@ -76,7 +76,9 @@ function checkPatterns({ matches, until, assert }: RawStep): void {
 function parseStep(step: RawStep): Step {
   checkPatterns(step);
   const condition = step.until ?? step.assert ?? {};
-  if ('clients' in condition && 'status' in condition === 'are' in condition)
+  const hasStatus = 'status' in condition;
+  const hasState = 'are' in condition;
+  if ('clients' in condition && hasStatus === hasState)
     throw new Error('a condition on clients needs either "status" or "are"');
   if (/^(kubectl|wherry) /.test(step.run ?? ''))
     throw new Error('"run" takes a command without the program\'s name, such as "get pods"');

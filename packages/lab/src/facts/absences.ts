@@ -34,8 +34,9 @@ export class AbsenceObserver {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    do this.poll();
-    while (await pause(this.#clock, POLL_MS, signal));
+    do {
+      this.poll();
+    } while (await pause(this.#clock, POLL_MS, signal));
   }
 
   poll(): void {

@@ -60,11 +60,12 @@ export function factsOf(record: FactsRecord): Facts {
 
 /** What the lab's clients saw, who exited, and who listed again. A fact may come several times. */
 export function allObservations({ observations = [], exits = [], events }: Happenings): readonly Observation[] {
-  const ofExits = exits.flatMap(({ kind, atMs, restartedMs, isOutOfMemory }) => [
-    { fact: exited(kind), atMs },
-    ...(isOutOfMemory ? [{ fact: ranOutOfMemory(kind), atMs }] : []),
-    ...(restartedMs === undefined ? [] : [{ fact: restarted(kind), atMs: restartedMs }]),
-  ]);
+  const ofExits: Observation[] = [];
+  for (const { kind, atMs, restartedMs, isOutOfMemory } of exits) {
+    ofExits.push({ fact: exited(kind), atMs });
+    if (isOutOfMemory) ofExits.push({ fact: ranOutOfMemory(kind), atMs });
+    if (restartedMs !== undefined) ofExits.push({ fact: restarted(kind), atMs: restartedMs });
+  }
   return [...observations, ...ofExits, ...events.flatMap(listOfPods)];
 }
 

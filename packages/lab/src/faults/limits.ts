@@ -34,7 +34,8 @@ export function memoryLimit({ name, memoryBytes }: Member, text: string): LimitS
   const { bytes, isHeadroom } = readMemory(text);
   if (isHeadroom && memoryBytes === undefined)
     throw new Error(`Cannot add ${text.slice(1)} to the memory of ${name}: it does not run`);
-  return { act: 'limit', member: name, resource: 'memory', amount: bytes + (isHeadroom ? (memoryBytes ?? 0) : 0) };
+  const amount = isHeadroom ? (memoryBytes ?? 0) + bytes : bytes;
+  return { act: 'limit', member: name, resource: 'memory', amount };
 }
 
 /**

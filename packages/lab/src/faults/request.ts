@@ -141,10 +141,10 @@ export const standardFaultName = (kind: string): string =>
 
 /** The rows of `wherry fault kinds`. */
 export const describeFaultKinds = (): readonly (readonly [kind: string, what: string])[] =>
-  Object.entries(faultNames).map(([name, { what }]) => [
-    name,
-    what + (standardFaultName(name) === name ? '' : ` (also "${standardFaultName(name)}")`),
-  ]);
+  Object.entries(faultNames).map(([name, { what }]) => {
+    const standardName = standardFaultName(name);
+    return [name, standardName === name ? what : `${what} (also "${standardName}")`];
+  });
 
 /** Finds a fault by either of its names. */
 export function faultCalled(name: string): Pick<FaultRequest, 'kind' | 'alias'> | undefined {

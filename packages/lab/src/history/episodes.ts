@@ -19,10 +19,14 @@ export interface Action {
 /** A controller that meets its own write later than this has acted on a timer. */
 const REACTION_MS_MAX = 1_000;
 
-export const actionsOf = ({ kind, details = [] }: TimelineEvent): readonly Action[] =>
-  (kind === 'plan' ? details : [])
-    .map((line) => line.split(' '))
-    .flatMap(([verb = '', key = '']) => (verb === 'saw' ? [] : { verb, key }));
+export function actionsOf({ kind, details = [] }: TimelineEvent): readonly Action[] {
+  if (kind !== 'plan') return [];
+  const actions = details.map((line) => {
+    const [verb = '', key = ''] = line.split(' ');
+    return { verb, key };
+  });
+  return actions.filter(({ verb }) => verb !== 'saw');
+}
 
 /** The controller and its key, or the user and the program. */
 export const actorOf = ({ text }: TimelineEvent): string => text.slice(0, text.indexOf(': '));
@@ -50,20 +54,27 @@ export function episodesOf(
   const episodes: OpenEpisode[] = [];
   const episodeOf = new Map<TimelineEvent, OpenEpisode | undefined>();
   /** The causes of an event that have not been visited, the earliest first, and the episode before them. */
-  const newCauses = (event: TimelineEvent): [readonly TimelineEvent[], OpenEpisode | undefined] => {
+  const newCauses = (event: TimelineEvent): { chain: readonly TimelineEvent[]; before: OpenEpisode | undefined } => {
     const chain = new Set<TimelineEvent>();
     let next: TimelineEvent | undefined = event;
-    for (; next !== undefined && !episodeOf.has(next) && !chain.has(next); next = causes.get(next)) chain.add(next);
-    return [[...chain].reverse(), next && episodeOf.get(next)];
+    while (next !== undefined && !episodeOf.has(next) && !chain.has(next)) {
+      chain.add(next);
+      next = causes.get(next);
+    }
+    return { chain: [...chain].reverse(), before: next && episodeOf.get(next) };
   };
   const related = relatedEvents(events, key, changes);
   for (const event of related.filter((each) => !isStatusChange(each))) {
-    let [chain, episode] = newCauses(event);
+    const { chain, before } = newCauses(event);
+    let episode = before;
     for (const each of chain) {
       if (!isStatusChange(each)) {
-        episode?.followed.push(each);
-        episode ??= { first: each, followed: [] };
-        if (episode.first === each) episodes.push(episode);
+        if (episode === undefined) {
+          episode = { first: each, followed: [] };
+          episodes.push(episode);
+        } else {
+          episode.followed.push(each);
+        }
       }
       episodeOf.set(each, episode);
     }
@@ -71,7 +82,7 @@ export function episodesOf(
   episodes.sort((a, b) => a.first.atMs - b.first.atMs);
   // A status sums up all that has happened, so it belongs to the latest episode: the one that caused it, or a later one.
   for (const event of related.filter(isStatusChange)) {
-    const [chain, cause] = newCauses(event);
+    const { chain, before: cause } = newCauses(event);
     for (const each of chain) episodeOf.set(each, cause);
     const latest = episodes.findLast((episode) => episode === cause || episode.first.atMs <= event.atMs);
     if (latest === undefined) episodes.unshift({ first: event, followed: [] });
@@ -92,14 +103,21 @@ function relatedEvents(
   // "deployment-controller default/web" is about deployments/default/web.
   const plansAbout = Map.groupBy(plans, (plan) => actorOf(plan).replace('-controller ', 's/'));
   const owned = new Set([key]);
-  for (const owner of owned)
-    for (const action of (plansAbout.get(owner) ?? []).flatMap(actionsOf))
+  // Both loops also visit the members that they add.
+  for (const owner of owned) {
+    const actions = (plansAbout.get(owner) ?? []).flatMap(actionsOf);
+    for (const action of actions) {
       if (action.verb === 'create') owned.add(action.key);
+    }
+  }
   if (owned.size === 1) {
     const effects = Map.groupBy(plans, ({ cause = -1 }) => events[cause]);
-    for (const event of related)
-      for (const effect of isStatusChange(event) ? [] : (effects.get(event) ?? []))
+    for (const event of related) {
+      if (isStatusChange(event)) continue;
+      for (const effect of effects.get(event) ?? []) {
         if (!isStatusChange(effect)) related.add(effect);
+      }
+    }
   }
   // The object's own changes are known already, but not those of its containers.
   const touches = (event: TimelineEvent): boolean =>
@@ -115,7 +133,8 @@ function directCauses(events: readonly TimelineEvent[]): ReadonlyMap<TimelineEve
     const isStatus = isStatusChange(event);
     // A request names no cause. A kubelet's report follows from what was last done to the pod.
     causes.set(event, isStatus && event.kind === 'request' ? latest.get(pods[0] ?? '') : causeOf(events, event));
-    for (const pod of isStatus ? [] : pods) latest.set(pod, event);
+    if (isStatus) continue;
+    for (const pod of pods) latest.set(pod, event);
   }
   return causes;
 }

@@ -6,8 +6,10 @@ import type { ObjectHistory } from './object-history.ts';
 /** Shown besides the first episode: the latest that a client began, and the latest that a daemon began. */
 const CLIENTS_SHOWN = 4;
 const DAEMONS_SHOWN = 2;
-/** Of a long episode, the rows at its start and at its end. */
-const ROWS_SHOWN = [10, 4] as const;
+/** How many rows are shown at the start and at the end of a long episode. */
+const FIRST_ROWS_SHOWN = 10;
+const LAST_ROWS_SHOWN = 4;
+const TENTHS_PER_SECOND = 10;
 const NAMES_SHOWN = 3;
 
 /** Each change with what followed from it. Unless `all` is set, status changes and repetitions are folded. */
@@ -39,38 +41,39 @@ function episodeText(episode: Episode, key: string, all: boolean): readonly stri
   const rows = all
     ? inOrderOfTime(followed).map((event): Row => [since(first, event), describe(event, key, all)])
     : foldedRows(episode, key);
-  let shown = 0;
-  return [
-    `  ${new Date(first.atMs).toISOString().slice(11, 23)}  ${describe(first, key, all)}`,
-    ...rows.map(([tenths = shown, text]) => {
-      // An effect may be logged shortly before its cause.
-      const isNew = tenths > shown || tenths < shown - 10;
-      if (isNew) shown = tenths;
-      return `  ${(isNew ? timeText(tenths) : '').padStart(12)}    ${text}`;
-    }),
-  ];
+  const timeOfDay = new Date(first.atMs).toISOString().slice(11, 23);
+  const lines = [`  ${timeOfDay}  ${describe(first, key, all)}`];
+  let shownTenths = 0;
+  for (const [rowTenths, text] of rows) {
+    const tenths = rowTenths ?? shownTenths;
+    // An effect may be logged shortly before its cause.
+    const isNew = tenths > shownTenths || tenths < shownTenths - TENTHS_PER_SECOND;
+    if (isNew) shownTenths = tenths;
+    const time = isNew ? timeText(tenths) : '';
+    lines.push(`  ${time.padStart(timeOfDay.length)}    ${text}`);
+  }
+  return lines;
 }
 
 const since = (first: TimelineEvent, { atMs }: TimelineEvent): number =>
   Math.max(0, Math.round((atMs - first.atMs) / 100));
 
-const timeText = (tenths: number): string =>
-  `+${tenths < 600 ? `${(tenths / 10).toFixed(1)}s` : formatDuration(Math.round(tenths / 10) * 1000)}`;
+function timeText(tenths: number): string {
+  const seconds = tenths / TENTHS_PER_SECOND;
+  return seconds < 60 ? `+${seconds.toFixed(1)}s` : `+${formatDuration(Math.round(seconds) * 1000)}`;
+}
 
 function foldedRows({ first, followed }: Episode, key: string): readonly Row[] {
   const steps = followed.filter((event) => !isStatusChange(event));
   const rows = [...Map.groupBy(steps, (event) => describe(event, key, false))].map(([text, events]): Row => {
-    const [from = 0, until = 0] = [events[0], events.at(-1)].map((event) => since(first, event ?? first));
-    return [
-      from,
-      events.length === 1
-        ? text
-        : `${text} (${events.length} times${until === from ? '' : `, until ${timeText(until)}`})`,
-    ];
+    const from = since(first, events[0] ?? first);
+    if (events.length === 1) return [from, text];
+    const until = since(first, events.at(-1) ?? first);
+    const end = until === from ? '' : `, until ${timeText(until)}`;
+    return [from, `${text} (${events.length} times${end})`];
   });
-  const [atStart, atEnd] = ROWS_SHOWN;
-  const hidden = rows.length - atStart - atEnd;
-  if (hidden > 1) rows.splice(atStart, hidden, [undefined, `… ${hidden} more (--all shows them)`]);
+  const hidden = rows.length - FIRST_ROWS_SHOWN - LAST_ROWS_SHOWN;
+  if (hidden > 1) rows.splice(FIRST_ROWS_SHOWN, hidden, [undefined, `… ${hidden} more (--all shows them)`]);
   const statuses = followed.filter(isStatusChange);
   const last = statuses.at(-1);
   if (last === undefined) return rows;
@@ -87,7 +90,12 @@ function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent
   const ordered: TimelineEvent[] = [];
   let next = 0;
   for (const step of steps) {
-    for (; (statuses[next]?.atMs ?? step.atMs) < step.atMs; next++) ordered.push(statuses[next] as TimelineEvent);
+    let status = statuses[next];
+    while (status !== undefined && status.atMs < step.atMs) {
+      ordered.push(status);
+      next++;
+      status = statuses[next];
+    }
     ordered.push(step);
   }
   return [...ordered, ...statuses.slice(next)];
@@ -106,12 +114,14 @@ function describe(event: TimelineEvent, about: string, all: boolean): string {
   const startsPod = actions.some(({ verb }) => verb === 'create-sandbox');
   const told = actions.filter(({ verb, key }) => {
     if (verb === 'update-status' || (startsPod && ['kill-pod', 'create-sandbox'].includes(verb))) return false;
-    return !(['create', 'scale', 'update'].includes(verb) && reason.split(/[ ;,:]/).includes(nameOf(key)));
+    const isInReason = reason.split(/[ ;,:]/).includes(nameOf(key));
+    return !(isInReason && ['create', 'scale', 'update'].includes(verb));
   });
   const done = [...Map.groupBy(told, ({ verb }) => verb)].map(([verb, each]) => {
     const names = each.map(({ key }) => nameOf(key)).filter((name) => name !== nameOf(actor));
-    const more = all || names.length <= NAMES_SHOWN ? '' : ` and ${names.splice(NAMES_SHOWN).length} more`;
-    return `${verb} ${names.join(', ')}${more}`.trim();
+    const shown = all ? names : names.slice(0, NAMES_SHOWN);
+    const more = shown.length < names.length ? ` and ${names.length - shown.length} more` : '';
+    return `${verb} ${shown.join(', ')}${more}`.trim();
   });
   const who = all ? `${event.lane}: ${actor}` : actor.replace(` ${about.split('/')[1]}/`, ' ');
   return `${who}${reason}${done.length === 0 ? '' : ` ⇒ ${done.join('; ')}`}`;

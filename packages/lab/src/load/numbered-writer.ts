@@ -44,6 +44,7 @@ export interface WriterOptions {
 /** How often an object is updated before the next one is created. */
 const UPDATES = 9;
 const REQUEST_TIMEOUT_MS = 15_000;
+const READ_RETRY_MS = 20;
 /** The longest pauses of a load that has slowed down. The last writer's are short, so that an outage still shows. */
 const LAST_PAUSE_MS_MAX = 500;
 const PAUSE_MS_MAX = 20_000;
@@ -181,7 +182,8 @@ export class NumberedWriter {
   async #send(name: string, before: ConfigMap | undefined, number: number): Promise<ConfigMap> {
     const { client, clock, namespace, history, timeoutMs } = this.#options;
     const data = { number: String(number) };
-    const labels = name.startsWith('writer-0-') && number % 3 !== 2 ? { [SELECTED]: '' } : {};
+    const isSelected = name.startsWith('writer-0-') && number % 3 !== 2;
+    const labels = isSelected ? { [SELECTED]: '' } : {};
     const end = history?.begin('writer', name, { kind: 'write', number, ifRevision: versionOf(before).revision });
     let written: ConfigMap | undefined;
     try {
@@ -251,7 +253,7 @@ export class NumberedWriter {
           end?.(ABSENT);
           return undefined;
         }
-        await this.#options.pace.pause(20, LAST_PAUSE_MS_MAX);
+        await this.#options.pace.pause(READ_RETRY_MS, LAST_PAUSE_MS_MAX);
       }
     }
     return undefined;

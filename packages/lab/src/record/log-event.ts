@@ -41,9 +41,8 @@ const TEXT_MAX = 300;
 export function eventsOfLogs(
   logs: readonly { readonly member: string; readonly lines: readonly string[] }[],
 ): readonly TimelineEvent[] {
-  return withoutOwnRequests(
-    logs.flatMap(({ member, lines }) => lines.flatMap((line) => parseLogEvent(member, line) ?? [])),
-  );
+  const events = logs.flatMap(({ member, lines }) => lines.flatMap((line) => parseLogEvent(member, line) ?? []));
+  return withoutOwnRequests(events);
 }
 
 /** @returns undefined for a line that is not a log record, such as a stack trace */

@@ -128,7 +128,9 @@ export function describePrograms(official: NonNullable<RunResult['official']>): 
   return [...Map.groupBy(Object.keys(official), (program) => official[program])]
     .map(([version, programs]) => {
       const others = programs.filter((program) => !program.startsWith('kube-'));
-      const names = programs.length - others.length === 3 ? ['Kubernetes', ...others] : programs;
+      // These are kube-apiserver, kube-scheduler and kube-controller-manager.
+      const isWholeControlPlane = programs.length - others.length === 3;
+      const names = isWholeControlPlane ? ['Kubernetes', ...others] : programs;
       return `${names.join(' and ')} ${version}`;
     })
     .join(', ');

@@ -1,4 +1,5 @@
 import { type Clock, pause } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
 import type { ApiLoad } from '../clients/api-load.ts';
 import type { Totals } from '../clients/tally.ts';
 import type { DaemonState } from '../cluster/lab-cluster.ts';
@@ -60,8 +61,7 @@ export class CurveSampler {
 
   #add(of: string, kind: Curve['kind'], value: number | null): void {
     const key = `${kind} ${of}`;
-    const curve = this.#curves.get(key) ?? { of, kind, points: [] };
-    this.#curves.set(key, curve);
+    const curve = getOrInsert(this.#curves, key, () => ({ of, kind, points: [] }));
     if (curve.points.length < POINTS_MAX)
       curve.points.push([this.#lastMs, value === null ? null : Number(value.toFixed(1))]);
   }

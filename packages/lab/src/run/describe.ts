@@ -94,7 +94,7 @@ export function describeFault({ kind, alias = kind, targets, ...rest }: FaultReq
     verb === undefined ? '' : ` ${verb}`,
     resource === undefined ? '' : ` ${resource}`,
     status === undefined ? '' : ` with ${status}`,
-    times === undefined ? '' : `, ${times === 1 ? 'once' : `${times} times`}`,
+    times === undefined ? '' : `, ${howOften(times)}`,
     after === undefined ? '' : ` after ${after} ${after === 1 ? 'write' : 'writes'}`,
     expire === true ? ', then 410' : '',
   ];
@@ -130,3 +130,5 @@ function describeCondition(condition: Condition): string {
   if (condition.exists === false) return `${condition.object} is gone`;
   return `${condition.object} ${condition.contains ? `contains ${JSON.stringify(condition.contains)}` : 'exists'}`;
 }
+
+const howOften = (times: number): string => (times === 1 ? 'once' : `${times} times`);

@@ -11,7 +11,7 @@ const DOUBT_MS = 120_000;
 const LAST_LINES_MS = 1_000;
 const writePath = ['store', 'apiserver', 'balancer'];
 
-/** Whether one of these daemons is on the way of every write, or is of the kind `writer`. */
+/** Whether every write passes through one of these daemons, or one of them is of the kind `writer`. */
 export const passWrites = (daemons: readonly string[], writer = ''): boolean =>
   daemons.some((name) => [...writePath, writer].includes(name.replace(/-\d+$/, '')));
 

@@ -124,11 +124,11 @@ export class InvariantChecker {
       pace,
     });
     this.#podWriter = new PodWriter(this.#client, clock, NAMESPACE);
-    this.watchers = new Watchers(this.#client, clock, NAMESPACE, forgets || failsAsUpstream || compactsEarly);
-    this.watchers.pods.onBreak = (isExpired) => {
+    const podsMayExpire = forgets || failsAsUpstream || compactsEarly;
+    this.watchers = new Watchers(this.#client, clock, NAMESPACE, podsMayExpire, (isExpired) => {
       observations.note(WATCH_ENDED);
       if (isExpired) observations.note(WATCH_EXPIRED);
-    };
+    });
     this.containers = cluster.observeContainers?.();
     this.models = cluster.internals && new ModelChecker(cluster.internals, clock, hasDeadlines);
   }
@@ -148,7 +148,8 @@ export class InvariantChecker {
     this.#readers.push(new Reader({ ...shared, name: 'reader', client: this.#loadClient }));
     // A stale read shows only on another API server than the writer's, and the balancer may never choose that one.
     const servers = (await this.#cluster.members()).filter(({ kind }) => kind === 'apiserver');
-    for (const server of servers.length > 1 ? servers : []) {
+    const directServers = servers.length > 1 ? servers : [];
+    for (const server of directServers) {
       const client = new ApiClient(await this.#cluster.connect({ server }));
       this.#directClients.push(client);
       this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client, everyMs: DIRECT_READ_MS }));

@@ -147,10 +147,8 @@ class Run {
       await this.#options.outside?.run((step) => this.#recordStep(step));
       await during('end the faults', this.#runner.stopAll());
       const what = 'writes are acknowledged again';
-      await during(
-        what,
-        this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX),
-      ).catch((error: Error) =>
+      const recovered = this.#until(() => this.#hasRecovered(), RECOVERY_MS_MAX);
+      await during(what, recovered).catch((error: Error) =>
         this.#recordStep({ what, startedMs: clock.now(), endedMs: clock.now(), problem: error.message }),
       );
       await clock.sleep(AFTERWARDS_MS, this.#options.signal);
@@ -182,12 +180,12 @@ class Run {
     return new CurveSampler({ clock, clients: this.#runner.clients, daemons: () => this.#limitedDaemons() });
   }
 
-  /** Those that have, or have had, a limit. */
+  /** The daemons that have, or have had, a limit. */
   #limitedDaemons(): readonly DaemonState[] {
     const names = [...this.#runner.outages.values()].flatMap(({ kind, members }) => (isLimit(kind) ? members : []));
-    return names.length === 0
-      ? []
-      : (this.#options.cluster.daemons?.() ?? []).filter(({ name }) => names.includes(name));
+    if (names.length === 0) return [];
+    const daemons = this.#options.cluster.daemons?.() ?? [];
+    return daemons.filter(({ name }) => names.includes(name));
   }
 
   async #warmUp(): Promise<void> {

@@ -149,14 +149,11 @@ export class StepRunner {
       case 'stop':
         await this.#stop(step.step);
         break;
-      case 'apply':
-        await applyAll(
-          client,
-          { ...step, objects: step.objects.map((each) => this.#withVariables(each)) },
-          clock,
-          signal,
-        );
+      case 'apply': {
+        const objects = step.objects.map((each) => this.#withVariables(each));
+        await applyAll(client, { ...step, objects }, clock, signal);
         break;
+      }
       case 'certificate': {
         const [namespace = '', service = ''] = step.service.split('/');
         const { cert, key, ca } = await cluster.certificate(`${service}.${namespace}.svc`);
@@ -322,8 +319,10 @@ export async function pollUntil(
   }
 }
 
-const pollMs = (waitedMs: number, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number =>
-  Math.min(slowsDown === true ? POLL_MS_MAX : REAL_POLL_MS_MAX, Math.max(POLL_MS, waitedMs * POLL_SHARE));
+function pollMs(waitedMs: number, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number {
+  const msMax = slowsDown === true ? POLL_MS_MAX : REAL_POLL_MS_MAX;
+  return Math.min(msMax, Math.max(POLL_MS, waitedMs * POLL_SHARE));
+}
 
 function pollMsMin(condition: Condition, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number {
   // It lists a dozen resources.

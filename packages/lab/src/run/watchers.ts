@@ -4,7 +4,7 @@ import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { Finding } from '../checks/invariants.ts';
 import { dueEvents, type StoredHistory, watchGaps } from '../checks/watch-gaps.ts';
-import { WatchHistory, type WatchScope } from '../checks/watch-history.ts';
+import { type OnBreak, WatchHistory, type WatchScope } from '../checks/watch-history.ts';
 import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
 import { SELECTED } from '../load/numbered-writer.ts';
 
@@ -12,6 +12,13 @@ import { SELECTED } from '../load/numbered-writer.ts';
 const CATCH_UP_MS_MAX = 70_000;
 const HISTORY_MS_MAX = 60_000;
 const POLL_MS = 50;
+
+interface WatcherOptions {
+  /** @default true */
+  readonly mayExpire?: boolean;
+  readonly scope?: WatchScope;
+  readonly onBreak?: OnBreak;
+}
 
 interface Watcher {
   readonly history: WatchHistory<ApiObject>;
@@ -26,29 +33,30 @@ export class Watchers {
   readonly nodes: WatchHistory<Node>;
   readonly replicaSets: WatchHistory<ReplicaSet>;
   readonly #all: Watcher[] = [];
+  readonly #client: ApiClient;
   readonly #clock: Clock;
 
-  /** @param podsMayExpire the others may always get 410: they change so seldom, or so often, that a history ends */
-  constructor(client: ApiClient, clock: Clock, namespace: string, podsMayExpire: boolean) {
+  /**
+   * @param podsMayExpire whether the watcher of pods may get 410. The others always may, because their objects change
+   * so seldom, or so often, that their revision leaves the history
+   */
+  constructor(client: ApiClient, clock: Clock, namespace: string, podsMayExpire: boolean, onPodsBreak: OnBreak) {
+    this.#client = client;
     this.#clock = clock;
-    const add = <T extends ApiObject>(resource: Resource<T>, prefix: string, mayExpire = true, scope?: WatchScope) => {
-      const history = new WatchHistory(
-        `the watcher of ${resource.resource}`,
-        client,
-        resource,
-        clock,
-        mayExpire,
-        scope,
-      );
-      const selects = ({ metadata }: ApiObject) => scope === undefined || metadata?.labels?.[SELECTED] !== undefined;
-      this.#all.push({ history, prefix, selects });
-      return history;
-    };
-    this.pods = add(resources.pods, 'pods/', podsMayExpire);
-    this.nodes = add(resources.nodes, 'minions/');
-    this.replicaSets = add(resources.replicasets, 'replicasets/');
+    this.pods = this.#add(resources.pods, 'pods/', { mayExpire: podsMayExpire, onBreak: onPodsBreak });
+    this.nodes = this.#add(resources.nodes, 'minions/');
+    this.replicaSets = this.#add(resources.replicasets, 'replicasets/');
     const scope = { namespace, labelSelector: SELECTED, eventsPerWatch: 10 };
-    add(resources.configmaps, `configmaps/${namespace}/writer-0-`, true, scope);
+    this.#add(resources.configmaps, `configmaps/${namespace}/writer-0-`, { scope });
+  }
+
+  #add<T extends ApiObject>(resource: Resource<T>, prefix: string, options: WatcherOptions = {}): WatchHistory<T> {
+    const { mayExpire = true, scope, onBreak } = options;
+    const name = `the watcher of ${resource.resource}`;
+    const history = new WatchHistory(name, this.#client, resource, this.#clock, mayExpire, scope, onBreak);
+    const selects = ({ metadata }: ApiObject) => scope === undefined || metadata?.labels?.[SELECTED] !== undefined;
+    this.#all.push({ history, prefix, selects });
+    return history;
   }
 
   async start(): Promise<void> {

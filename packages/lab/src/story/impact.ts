@@ -83,9 +83,10 @@ export function trafficStatements({ traffic }: StoryRecord, period: Period): rea
   }
   const sent = failed.length + answered.filter((atMs) => atMs >= firstMs && atMs <= lastMs).length;
   const text = `${failed.length} of ${counted(sent, 'request')} to the application failed, within ${roughly(lastMs - firstMs)}.`;
-  const [atMs, ...later] = answered.filter((each) => each > lastMs);
+  const afterwards = answered.filter((each) => each > lastMs);
+  const [atMs] = afterwards;
   const felt = { ...impact, atMs: firstMs, text };
-  if (atMs === undefined || later.length + 1 < RECOVERY_ANSWERS) return [felt];
+  if (atMs === undefined || afterwards.length < RECOVERY_ANSWERS) return [felt];
   return [felt, { phase: 'recovery', atMs, lane: 'traffic', text: 'The application answers every request again.' }];
 }
 
