@@ -105,15 +105,18 @@ function takeArgument(args: string[], command: Command): readonly string[] {
     const isBoolean = option.flags.endsWith('<boolean>');
     if (value !== undefined && isBoolean) return [name, String(parseBoolean(name, value))];
     if (value !== undefined) return name.startsWith('--') ? [arg] : [name, value];
-    const [implied, ...others] = isBoolean ? ['true', 'false'] : (optionalValues[name] ?? []);
-    const isLeftOut = implied !== undefined && ![implied, ...others].includes(args[0] ?? '');
-    return isLeftOut ? [name, implied] : [name, ...args.splice(0, 1)];
+    const choices = isBoolean ? ['true', 'false'] : (optionalValues[name] ?? []);
+    const [implied] = choices;
+    if (implied !== undefined && !choices.includes(args[0] ?? '')) return [name, implied];
+    const next = args.shift();
+    return next === undefined ? [name] : [name, next];
   }
   // A flag that is on by default is defined as its negation: `--overwrite=false` becomes `--no-overwrite`.
   const negation = findOption(command, (option?.long ?? name).replace('--', '--no-'));
   if (option === undefined && negation === undefined) return [arg];
-  const chosen = value === undefined || parseBoolean(name, value) ? option : negation;
-  return chosen === undefined ? [] : [chosen === option ? name : (chosen.long ?? '')];
+  const isOn = value === undefined || parseBoolean(name, value);
+  if (isOn) return option === undefined ? [] : [name];
+  return negation === undefined ? [] : [negation.long ?? ''];
 }
 
 function parseBoolean(flag: string, text: string): boolean {

@@ -192,12 +192,14 @@ export function withRecord(command: Command): Command {
 /** Upstream: parseCommandArguments in k8s.io/cli-runtime/pkg/genericclioptions/record_flags.go. */
 function commandLine(command: Command): string {
   const names = (one: Command | null): readonly string[] => (one === null ? [] : [...names(one.parent), one.name()]);
-  const flags = command.options
-    .filter((option) => command.getOptionValueSource(option.attributeName()) === 'cli' && option.long !== '--token')
-    .sort((a, b) => (a.name() < b.name() ? -1 : 1))
-    .flatMap((option) =>
-      [command.getOptionValue(option.attributeName())].flat().map((value) => `${option.long}=${value}`),
-    );
+  const given = command.options.filter(
+    (option) => command.getOptionValueSource(option.attributeName()) === 'cli' && option.long !== '--token',
+  );
+  given.sort((a, b) => (a.name() < b.name() ? -1 : 1));
+  const flags = given.flatMap((option) => {
+    const values = [command.getOptionValue(option.attributeName())].flat();
+    return values.map((value) => `${option.long}=${value}`);
+  });
   return [...names(command), ...command.args, ...flags].join(' ');
 }
 
@@ -229,8 +231,10 @@ export interface SubjectFlags {
 /** The subjects of a role binding. This --user takes the place of the connection's. */
 export function withSubjects(command: Command): Command {
   const user = command.options.find(({ long }) => long === '--user');
-  if (user !== undefined)
-    Object.assign(user.argParser(collectArray).hideHelp(false), { description: 'a user; may be repeated' });
+  if (user !== undefined) {
+    user.argParser(collectArray).hideHelp(false);
+    user.description = 'a user; may be repeated';
+  }
   return command
     .option('--group <name>', 'a group; may be repeated', collectArray)
     .option('--serviceaccount <namespace:name>', 'a service account; may be repeated', collectArray);

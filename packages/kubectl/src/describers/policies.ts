@@ -42,9 +42,9 @@ export const describeAutoscaler: Describer<HorizontalPodAutoscaler> = (autoscale
     .field('Reference', `${target?.kind}/${target?.name}`)
     .field('Metrics', '( current / target )');
   const inner = outline.inner();
-  (spec?.metrics ?? []).forEach((metric, index) => {
+  for (const [index, metric] of (spec?.metrics ?? []).entries()) {
     inner.row(...metricRow(metric, status?.currentMetrics?.[index]));
-  });
+  }
   outline
     .field('Min replicas', spec?.minReplicas ?? '<unset>')
     .field('Max replicas', spec?.maxReplicas)

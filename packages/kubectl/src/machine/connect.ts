@@ -3,6 +3,7 @@ import { commandTransport, type ServerConnection } from '@wherry/client';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import type { Connection } from '../command-line/machine.ts';
+import type { ExecPluginTransport } from '../session/exec-plugin.ts';
 import { impersonation } from '../session/impersonation.ts';
 import { resolveKubeconfig } from '../session/kubeconfig.ts';
 
@@ -17,10 +18,11 @@ export async function connect(context: Context, flags: ConnectionFlags): Promise
     headers: impersonation({ ...configured.impersonates, ...flags }),
   } as ServerConnection;
   // As in client-go, a token or a certificate takes precedence over an exec plugin.
-  const plugin =
-    configured.plugin === undefined || connection.token || connection.cert
-      ? undefined
-      : new (await import('../session/exec-plugin.ts')).ExecPluginTransport(context, connection, configured.plugin);
+  let plugin: ExecPluginTransport | undefined;
+  if (configured.plugin !== undefined && !connection.token && !connection.cert) {
+    const execPlugin = await import('../session/exec-plugin.ts');
+    plugin = new execPlugin.ExecPluginTransport(context, connection, configured.plugin);
+  }
   return {
     connection,
     transport: plugin ?? commandTransport(connection),

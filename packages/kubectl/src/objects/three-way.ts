@@ -24,11 +24,12 @@ export function threeWayPatch(
     const before = ownValue(last, key);
     const current = ownValue(live, key);
     if (isObject(value) && isObject(current)) {
-      const changes =
-        field?.replace === true
-          ? value
-          : threeWayPatch(isObject(before) ? before : {}, value, current, field?.meta, field?.retainKeys);
-      if (field?.replace === true || Object.keys(changes).length > 0) setOwn(patch, key, changes);
+      if (field?.replace === true) {
+        setOwn(patch, key, value);
+        continue;
+      }
+      const changes = threeWayPatch(isObject(before) ? before : {}, value, current, field?.meta, field?.retainKeys);
+      if (Object.keys(changes).length > 0) setOwn(patch, key, changes);
     } else if (isList(value) && isList(current) && current.length > 0 && field?.merge === true) {
       Object.assign(patch, diffList(key, isList(before) ? before : [], value, current, field));
     } else if (current === undefined || !jsonEqual(value, current)) setOwn(patch, key, value);
@@ -50,7 +51,8 @@ function diffList(
   { mergeKey, meta, retainKeys }: MergeField,
 ): JsonObject {
   const idOf = (item: Json): Json => {
-    const id = mergeKey === undefined ? item : isObject(item) ? item[mergeKey] : undefined;
+    if (mergeKey === undefined) return item;
+    const id = isObject(item) ? item[mergeKey] : undefined;
     if (id !== undefined) return id;
     throw new CommandError(`map: ${goText(item)} does not contain declared merge key: ${mergeKey}`);
   };
@@ -72,13 +74,13 @@ function diffList(
   const removed = [...lastItems.values()].flat().map(reference);
   const order = desired.map(reference);
   if (changes.length + removed.length === 0 && jsonEqual(order, live.map(reference))) return {};
-  const items =
-    mergeKey === undefined
-      ? changes
-      : [...changes, ...removed.map((id) => ({ $patch: 'delete', ...(id as JsonObject) }))];
-  return {
-    ...(items.length === 0 ? {} : { [name]: items }),
-    ...(mergeKey !== undefined || removed.length === 0 ? {} : { [`$deleteFromPrimitiveList/${name}`]: removed }),
-    ...(order.length === 0 ? {} : { [`$setElementOrder/${name}`]: order }),
-  };
+  const items = [...changes];
+  if (mergeKey !== undefined) {
+    for (const id of removed) items.push({ $patch: 'delete', ...(id as JsonObject) });
+  }
+  const patch: Record<string, Json> = {};
+  if (items.length > 0) setOwn(patch, name, items);
+  if (mergeKey === undefined && removed.length > 0) patch[`$deleteFromPrimitiveList/${name}`] = removed;
+  if (order.length > 0) patch[`$setElementOrder/${name}`] = order;
+  return patch;
 }

@@ -89,13 +89,11 @@ export async function sendRaw(
   if (!path.startsWith('/')) throw new CommandError('--raw must be a valid URL path');
   if (typeof file === 'object' || more.length > 0)
     throw new CommandError('--raw can only use a single local file or stdin');
-  const body =
-    file === undefined
-      ? {}
-      : {
-          body: file === '-' ? await session.machine.readStdin() : session.machine.readFile(file),
-          headers: { 'content-type': 'application/json' },
-        };
-  const response = await session.client.raw({ method, path, ...body, signal: session.signal });
+  let request: ApiRequest = { method, path, signal: session.signal };
+  if (file !== undefined) {
+    const body = file === '-' ? await session.machine.readStdin() : session.machine.readFile(file);
+    request = { ...request, body, headers: { 'content-type': 'application/json' } };
+  }
+  const response = await session.client.raw(request);
   for await (const chunk of response.body) await session.terminal.write(chunk);
 }

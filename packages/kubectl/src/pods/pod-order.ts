@@ -7,22 +7,32 @@ import { parseApiTime } from '@wherry/formats';
 export type PodOrder = (a: Pod, b: Pod) => number;
 
 /** Of pods that are otherwise alike, the one that has restarted most has the log of interest. */
-export const forLogs: PodOrder = byRanks((pod) => ranks(pod, { Unknown: 1, Pending: 2 }, -1, 0));
+export const forLogs: PodOrder = byRanks((pod) =>
+  ranks(pod, { phases: { Unknown: 1, Pending: 2 }, perRestart: -1, deletion: 0 }),
+);
 
 /** For `exec`, `attach` and `port-forward`: the pod that a controller would delete last. */
 export const forStreams: PodOrder = byRanks((pod) =>
-  ranks(pod, { Unknown: -1, Running: -2 }, 1, -timeOf(pod.metadata?.deletionTimestamp)),
+  ranks(pod, {
+    phases: { Unknown: -1, Running: -2 },
+    perRestart: 1,
+    deletion: -timeOf(pod.metadata?.deletionTimestamp),
+  }),
 );
 
 /** What has not happened comes after all that has. */
 const timeOf = (text: string | undefined): number => parseApiTime(text) ?? Number.MAX_SAFE_INTEGER;
 
-function ranks(
-  pod: Pod,
-  phases: Readonly<Record<string, number>>,
-  perRestart: number,
-  deletion: number,
-): readonly number[] {
+/** Where the two orders differ. A lower rank comes first. */
+interface Weights {
+  /** The rank of each phase; 0 if absent. */
+  readonly phases: Readonly<Record<string, number>>;
+  readonly perRestart: number;
+  readonly deletion: number;
+}
+
+/** A pod's rank by each criterion, the most important first. */
+function ranks(pod: Pod, { phases, perRestart, deletion }: Weights): readonly number[] {
   const { metadata, spec, status } = pod;
 
   const restarts = (statuses: readonly ContainerStatus[] = []) =>
@@ -43,10 +53,10 @@ function ranks(
 function byRanks(ranksOf: (pod: Pod) => readonly number[]): PodOrder {
   return (a, b) => {
     const others = ranksOf(b);
-    return (
-      ranksOf(a)
-        .map((rank, index) => rank - (others[index] ?? 0))
-        .find((difference) => difference !== 0) ?? 0
-    );
+    for (const [index, rank] of ranksOf(a).entries()) {
+      const difference = rank - (others[index] ?? 0);
+      if (difference !== 0) return difference;
+    }
+    return 0;
   };
 }

@@ -21,10 +21,10 @@ export function fillTemplate(template: string, object: unknown): string {
 
 /** The values of each action and text of a template, in the order in which they are printed. */
 export function templateResults(template: string, object: unknown): readonly (readonly unknown[])[] {
-  const parts = reported(`error parsing jsonpath ${template}, `, () =>
+  const { parts } = reported(`error parsing jsonpath ${template}, `, () =>
     nest(parseJsonPathActions(template).values(), 0),
   );
-  return reported(`error executing jsonpath ${JSON.stringify(template)}: `, () => resultsOf(parts.parts, object));
+  return reported(`error executing jsonpath ${JSON.stringify(template)}: `, () => resultsOf(parts, object));
 }
 
 /** Parses `a.b`, `.a.b`, `{a.b}` or `{.a.b}`. */

@@ -116,10 +116,8 @@ async function runPlugin({ environment, signal }: Context, connection: ServerCon
   const cluster = provideClusterInfo === true ? clusterInfo(connection, plugin) : undefined;
   const info = JSON.stringify({ kind: 'ExecCredential', apiVersion, spec: { cluster, interactive } });
   const variables = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
-  const file = findProgram(command.includes('/') ? resolve(plugin.folder, command) : command, {
-    ...environment,
-    ...variables,
-  });
+  const program = command.includes('/') ? resolve(plugin.folder, command) : command;
+  const file = findProgram(program, { ...environment, ...variables });
   if (file === undefined)
     throw new Error(`exec: executable ${command} not found${installHint ? `\n\n${installHint}` : ''}`);
   const child = spawn(file, args ?? [], {

@@ -145,12 +145,12 @@ export function resolveKubeconfig(context: Omit<Context, 'machine'>, flags: Conn
   const user = { ...withPathsFrom(folder, userEntry?.user ?? {}), ...userOverrides(flags) };
   const name = flags.context || file['current-context'] || '';
   const needsContext = flags.context || !(flags.server || flags.cluster);
+  // What is missing is left out, so that `loadKubeconfig` reports it.
+  const lacksContext = selected === undefined && needsContext;
+  const lacksCluster = clusterEntry === undefined && !flags.server;
   const minimal = {
-    contexts:
-      selected === undefined && needsContext
-        ? []
-        : [{ name, context: { ...selected?.context, cluster: clusterName, user: userName } }],
-    clusters: clusterEntry === undefined && !flags.server ? [] : [{ name: clusterName, cluster }],
+    contexts: lacksContext ? [] : [{ name, context: { ...selected?.context, cluster: clusterName, user: userName } }],
+    clusters: lacksCluster ? [] : [{ name: clusterName, cluster }],
     users: [{ name: userName, user }],
   };
   try {

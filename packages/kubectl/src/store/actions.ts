@@ -44,9 +44,14 @@ function statusRow(member: MemberStatus): readonly string[] {
   const { endpoint, error } = member;
   if (error !== undefined) return ['', endpoint, '', '', '', '', '', '', '', error];
   const { revision, raftTerm, raftIndex, raftAppliedIndex, dbSizeBytes, version, errors } = member;
-  const role = member.leader ? 'leader' : member.isLearner ? 'learner' : 'follower';
+  const role = roleOf(member);
   const numbers = [revision, raftTerm, raftIndex, raftAppliedIndex].map(String);
   return [member.member, endpoint, role, ...numbers, formatSize(dbSizeBytes), version, errors.join(', ')];
+}
+
+function roleOf({ leader, isLearner }: MemberStatus): string {
+  if (leader) return 'leader';
+  return isLearner ? 'learner' : 'follower';
 }
 
 function formatSize(bytes: number): string {

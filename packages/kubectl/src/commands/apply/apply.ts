@@ -158,7 +158,8 @@ async function applyOne(
       done: 'configured',
     };
   } catch (error) {
-    if (flags.force !== true || !(isConflict(error) || statusErrorOf(error)?.reason === 'Invalid')) throw error;
+    const isRefused = isConflict(error) || statusErrorOf(error)?.reason === 'Invalid';
+    if (flags.force !== true || !isRefused) throw error;
   }
   const deleted = await deleteTarget(session, { resource, namespace, name }, deleteOptions(flags));
   await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));

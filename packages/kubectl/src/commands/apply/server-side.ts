@@ -42,8 +42,8 @@ export async function applyServerSide(
       if (!isConflict(error) || flags.fieldManager !== undefined) throw error;
       const earlier = clientSideManager(await session.client.get(resource, nameOf(object), scopeOf(namespace)));
       const causes = statusErrorOf(error)?.status.details?.causes ?? [];
-      if (causes.length === 0 || !causes.every(({ message }) => message?.startsWith(`conflict with "${earlier}"`)))
-        throw error;
+      const isOnlyWithEarlier = causes.every(({ message }) => message?.startsWith(`conflict with "${earlier}"`));
+      if (causes.length === 0 || !isOnlyWithEarlier) throw error;
       return send(true);
     });
     if (flags.dryRun !== 'none' || subresource !== undefined || clientSideManager(applied) === undefined)

@@ -16,10 +16,9 @@ export function autoscale(context: Context, args: readonly string[], flags: Auto
   if (flags.cpu !== undefined && flags.cpuPercent !== undefined)
     throw new CommandError('--cpu-percent and --cpu are mutually exclusive');
   const cpu = flags.cpuPercent === undefined ? flags.cpu : `${flags.cpuPercent}%`;
-  const metrics = [
-    ...(cpu ? [metric('cpu', cpu, 'm')] : []),
-    ...(flags.memory ? [metric('memory', flags.memory, 'Mi')] : []),
-  ];
+  const metrics: object[] = [];
+  if (cpu) metrics.push(metric('cpu', cpu, 'm'));
+  if (flags.memory) metrics.push(metric('memory', flags.memory, 'Mi'));
   return forEachTarget(context, args, flags, async (session, target) => {
     const { apiVersion, kind } = await fetchTarget(session, target);
     if (!target.resource.subresources?.some(({ name }) => name === 'scale'))

@@ -22,24 +22,16 @@ export interface SetContextFlags extends ConfigFlags {
   readonly user?: string;
 }
 
-export interface SetEntryFlags
-  extends ConfigFlags,
-    Readonly<
-      Partial<
-        Record<
-          | 'server'
-          | 'tlsServerName'
-          | 'certificateAuthority'
-          | 'clientCertificate'
-          | 'clientKey'
-          | 'token'
-          | 'execCommand'
-          | 'execApiVersion'
-          | 'execInteractiveMode',
-          string
-        >
-      >
-    > {
+export interface SetEntryFlags extends ConfigFlags {
+  readonly server?: string;
+  readonly tlsServerName?: string;
+  readonly certificateAuthority?: string;
+  readonly clientCertificate?: string;
+  readonly clientKey?: string;
+  readonly token?: string;
+  readonly execCommand?: string;
+  readonly execApiVersion?: string;
+  readonly execInteractiveMode?: string;
   readonly insecureSkipTlsVerify?: string;
   readonly embedCerts?: boolean;
   readonly execArg?: readonly string[];

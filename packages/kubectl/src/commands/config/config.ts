@@ -8,7 +8,13 @@ import { CommandError } from '../../errors/command-error.ts';
 import { alignColumns } from '../../printers/columns.ts';
 import { printDocument } from '../../printers/printer.ts';
 import type { Fields, SECTIONS } from '../../session/kubeconfig.ts';
-import { type KubeconfigFile, mergeKubeconfigs, readKubeconfigFile, withPathsFrom } from '../../session/kubeconfig.ts';
+import {
+  type KubeconfigFile,
+  type MergedKubeconfig,
+  mergeKubeconfigs,
+  readKubeconfigFile,
+  withPathsFrom,
+} from '../../session/kubeconfig.ts';
 import type { ConfigFlags, GetContextsFlags, SetContextFlags, ViewFlags } from './command.ts';
 import { canonical, embedded, minified, redacted, writeKubeconfigFile } from './kubeconfig-file.ts';
 
@@ -20,27 +26,28 @@ export async function update(path: string, change: (file: KubeconfigFile) => Par
 
 export async function view(context: Context, flags: ViewFlags): Promise<void> {
   const { file, pathOf } = mergeKubeconfigs(context, flags, true);
-  let shown =
-    flags.minify === true
-      ? minified({ ...file, 'current-context': flags.context || file['current-context'] || '' })
-      : file;
-  if (flags.flatten === true) {
-    const flat = (section: 'clusters' | 'users', name: string, fields = {}) =>
-      embedded(withPathsFrom(dirname(pathOf(section, name)), fields));
-    const clusters = (shown.clusters ?? []).map(({ name, cluster }) => ({
-      name,
-      cluster: flat('clusters', name, cluster),
-    }));
-    shown = {
-      ...shown,
-      clusters,
-      users: (shown.users ?? []).map(({ name, user }) => ({ name, user: flat('users', name, user) })),
-    };
-  } else if (flags.raw !== true) shown = redacted(shown);
+  let shown = file;
+  if (flags.minify === true) {
+    shown = minified({ ...file, 'current-context': flags.context || file['current-context'] || '' });
+  }
+  if (flags.flatten === true) shown = flattened(shown, pathOf);
+  else if (flags.raw !== true) shown = redacted(shown);
   const format = parseOutput(flags.output, context.machine);
   if (format.kind === 'table' || format.kind === 'name' || format.kind === 'custom-columns')
     throw new CommandError(`--output must be yaml, json or a template, not "${flags.output}"`);
   await context.terminal.write(printDocument(format, canonical(shown)));
+}
+
+/** Embeds the certificates and keys that the entries name by their paths. */
+function flattened(file: KubeconfigFile, pathOf: MergedKubeconfig['pathOf']): KubeconfigFile {
+  const flat = (section: 'clusters' | 'users', name: string, fields = {}) =>
+    embedded(withPathsFrom(dirname(pathOf(section, name)), fields));
+  const clusters = (file.clusters ?? []).map(({ name, cluster }) => ({
+    name,
+    cluster: flat('clusters', name, cluster),
+  }));
+  const users = (file.users ?? []).map(({ name, user }) => ({ name, user: flat('users', name, user) }));
+  return { ...file, clusters, users };
 }
 
 export function currentContext(context: Context, flags: ConfigFlags): void {

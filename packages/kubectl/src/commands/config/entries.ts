@@ -40,13 +40,12 @@ export async function setCluster(context: Context, name: string, flags: SetEntry
   const isInsecure = insecureSkipTlsVerify === 'true';
   if (isInsecure && certificateAuthority)
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
+  const changesTrust = insecureSkipTlsVerify !== undefined || certificateAuthority !== undefined;
   await changeEntry(context, flags, 'clusters', name, (fields, folder) => ({
     ...fields,
     ...(server === undefined ? {} : { server, 'tls-server-name': undefined }),
     ...withoutUndefined({ 'tls-server-name': tlsServerName }),
-    ...((insecureSkipTlsVerify ?? certificateAuthority) === undefined
-      ? {}
-      : { 'insecure-skip-tls-verify': isInsecure }),
+    ...(changesTrust && { 'insecure-skip-tls-verify': isInsecure }),
     ...pemField('certificate-authority', isInsecure ? '' : certificateAuthority, folder, flags),
   }));
   context.terminal.out(`Cluster "${name}" set.`);
@@ -67,6 +66,7 @@ export async function setCredentials(context: Context, name: string, flags: SetE
     const exec = withoutUndefined({
       command,
       apiVersion,
+      // A new command does not keep the arguments of the old one.
       args: args ?? (command && null),
       interactiveMode,
       env: env && [...others, ...env],

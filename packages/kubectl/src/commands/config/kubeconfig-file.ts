@@ -12,11 +12,9 @@ export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise
   const existing = statSync(path, { throwIfNoEntry: false });
   // With kubectl's mode.
   mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-  return writeAtomically(
-    existing === undefined ? path : realpathSync(path),
-    toYaml(canonical(file)),
-    (existing?.mode ?? 0o600) & 0o777,
-  );
+  const target = existing === undefined ? path : realpathSync(path);
+  const mode = existing === undefined ? 0o600 : existing.mode & 0o777;
+  return writeAtomically(target, toYaml(canonical(file)), mode);
 }
 
 /** As kubectl writes a kubeconfig: entries by name, and without the empty fields that Go omits. */
@@ -43,15 +41,14 @@ export function canonical(file: KubeconfigFile): object {
 
 /** Replaces the paths of certificates and keys with their content. */
 export function embedded(fields: Fields): Fields {
-  const pems = PEM_FIELDS.flatMap((key) =>
-    typeof fields[key] === 'string'
-      ? [
-          [key, undefined],
-          [`${key}-data`, readFlagFile(fields[key]).toString('base64')],
-        ]
-      : [],
-  );
-  return { ...fields, ...Object.fromEntries(pems) };
+  const result = { ...fields };
+  for (const key of PEM_FIELDS) {
+    const path = fields[key];
+    if (typeof path !== 'string') continue;
+    result[key] = undefined;
+    result[`${key}-data`] = readFlagFile(path).toString('base64');
+  }
+  return result;
 }
 
 export const PEM_FIELDS = ['certificate-authority', 'client-certificate', 'client-key'];

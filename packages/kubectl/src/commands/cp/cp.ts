@@ -115,7 +115,8 @@ async function unpack(
     const isAll = prefix === '' || prefix === '.';
     const isRequested = isAll || path === prefix || path.startsWith(`${prefix}/`);
     const isSingleFile = path === prefix && entry.header.type !== 'directory';
-    const relative = isSingleFile && isIntoFolder ? posix.basename(path) : isAll ? path : path.slice(prefix.length + 1);
+    const belowPrefix = isAll ? path : path.slice(prefix.length + 1);
+    const relative = isSingleFile && isIntoFolder ? posix.basename(path) : belowPrefix;
     const skipReason = isRequested ? await unpackEntry(target, relative, entry) : 'it is outside the requested path';
     if (skipReason !== undefined) context.terminal.err(`warning: skipping ${entry.header.name}: ${skipReason}`);
   }

@@ -46,20 +46,21 @@ export function tlsSecret(name: string, flags: DataFlags & { readonly cert: stri
   } catch (cause) {
     throw new CommandError(messageOf(cause), { cause });
   }
-  return newSecret(
-    name,
-    [
-      ['tls.crt', cert],
-      ['tls.key', key],
-    ],
-    { ...flags, type: 'kubernetes.io/tls' },
-  );
+  const entries: readonly Entry[] = [
+    ['tls.crt', cert],
+    ['tls.key', key],
+  ];
+  return newSecret(name, entries, { ...flags, type: 'kubernetes.io/tls' });
 }
 
-export function registrySecret(
-  name: string,
-  flags: DataFlags & Readonly<Partial<Record<`docker${'Server' | 'Username' | 'Password' | 'Email'}`, string>>>,
-): ApiObject {
+interface RegistryFlags extends DataFlags {
+  readonly dockerServer?: string;
+  readonly dockerUsername?: string;
+  readonly dockerPassword?: string;
+  readonly dockerEmail?: string;
+}
+
+export function registrySecret(name: string, flags: RegistryFlags): ApiObject {
   const { dockerServer = '', dockerUsername: username, dockerPassword: password, dockerEmail: email } = flags;
   const type = 'kubernetes.io/dockerconfigjson';
   const fromFile = flags.fromFile?.map((source) => (source.includes('=') ? source : `.dockerconfigjson=${source}`));
@@ -83,11 +84,14 @@ function newSecret(name: string, entries: readonly Entry[], flags: DataFlags): A
   return named(name, { kind: 'Secret', type: flags.type ?? '', data: encoded(entries, 'base64') }, flags);
 }
 
-/** Upstream: k8s.io/kubectl/pkg/util/hash/hash.go, whose letters cannot form words. */
+/** Replaces the hex digits that are or resemble vowels, so that a hash cannot spell a word. */
+const HASH_LETTERS: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
+
+/** Upstream: k8s.io/kubectl/pkg/util/hash/hash.go. */
 function named(name: string, content: object, { appendHash }: DataFlags): ApiObject {
   const hash = sha256(goJson({ ...content, name })).toString('hex', 0, 5);
-  const suffix =
-    appendHash === true ? `-${hash.replace(/[013ae]/g, (digit) => 'ghkmt'.charAt('013ae'.indexOf(digit)))}` : '';
+  const letters = hash.replace(/[013ae]/g, (digit) => HASH_LETTERS[digit] ?? digit);
+  const suffix = appendHash === true ? `-${letters}` : '';
   return { apiVersion: 'v1', ...content, metadata: { name: name + suffix } };
 }
 

@@ -124,7 +124,8 @@ export function createToken(context: Context, name: string, flags: TokenFlags): 
     throw new CommandError(`invalid argument "${flags.duration}" for "--duration": must be a duration such as 10m`);
   }
   const { boundObjectKind: kind, boundObjectName, boundObjectUid: uid } = flags;
-  if (!kind !== !boundObjectName || (uid && !kind))
+  const namesBoundObject = Boolean(kind || boundObjectName || uid);
+  if (namesBoundObject && !(kind && boundObjectName))
     throw new CommandError('--bound-object-kind and --bound-object-name must be given together');
   if (flags.dryRun !== 'none') throw new CommandError('a token cannot be requested in a dry run');
   const boundObjectRef = kind ? { apiVersion: 'v1', kind, name: boundObjectName, uid } : undefined;

@@ -68,12 +68,8 @@ export function ingress(name: string, flags: IngressFlags): ApiObject {
     );
   const rules = (flags.rule ?? []).map(parseRule);
   const hosts = [...Map.groupBy(rules, ({ host }) => host)];
-  const tls = [
-    ...Map.groupBy(
-      rules.filter(({ secret }) => secret !== undefined),
-      ({ secret }) => secret,
-    ),
-  ]
+  const secured = rules.filter(({ secret }) => secret !== undefined);
+  const tls = [...Map.groupBy(secured, ({ secret }) => secret)]
     .map(([secretName, members]) => ({
       secretName,
       hosts: [...new Set(members.map(({ host }) => host).filter((host) => host !== ''))],

@@ -17,8 +17,8 @@ export function explain(context: Context, text: string, flags: ExplainFlags): Pr
     const groups = (await session.discovery.all()).map(({ group }) => group).sort((a, b) => b.length - a.length);
     const [name = '', ...rest] = text.split('.');
     const group = groups.find((one) => one !== '' && `${rest.join('.')}.`.startsWith(`${one}.`));
-    const [type, fields] =
-      group === undefined ? [name, rest] : [`${name}.${group}`, rest.slice(group.split('.').length)];
+    const type = group === undefined ? name : `${name}.${group}`;
+    const fields = group === undefined ? rest : rest.slice(group.split('.').length);
     const resource = await findResource(session, type, flags.apiVersion);
     const api = await OpenApi.load(session, resource);
     const root = api.ofKind(resource);

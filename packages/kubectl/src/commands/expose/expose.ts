@@ -12,6 +12,9 @@ import { createGenerated } from '../../objects/write.ts';
 import type { Session } from '../../session/session.ts';
 import type { ExposeFlags } from './command.ts';
 
+/** The name of a Service is a DNS label. */
+const SERVICE_NAME_LENGTH_MAX = 63;
+
 const KINDS = ['Pod', 'Service', 'ReplicationController', 'Deployment', 'ReplicaSet'];
 
 type Exposed = ApiObject & {
@@ -36,7 +39,10 @@ async function exposeOne(session: Session, target: Target, flags: ExposeFlags): 
   const service = {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: { name: flags.name ?? target.name.slice(0, 63), ...(labels === undefined ? {} : { labels }) },
+    metadata: {
+      name: flags.name ?? target.name.slice(0, SERVICE_NAME_LENGTH_MAX),
+      ...(labels === undefined ? {} : { labels }),
+    },
     spec: {
       selector: serviceSelector(object, target, flags),
       ports: servicePorts(object, flags),
@@ -89,9 +95,8 @@ function servicePorts(object: Exposed, flags: ExposeFlags): readonly Readonly<Re
       : containers.flatMap(({ ports = [] }) =>
           ports.map((entry) => ({ port: entry.containerPort, protocol: entry.protocol })),
         );
-  const found = port?.split(',').map((text) => parseInteger('--port', text)) ?? [
-    ...new Set(declared.map((entry) => entry.port)),
-  ];
+  const given = port?.split(',').map((text) => parseInteger('--port', text));
+  const found = given ?? [...new Set(declared.map((entry) => entry.port))];
   if (found.length === 0 && flags.clusterIp !== 'None') {
     throw new CommandError(
       "couldn't find port via --port flag or introspection\nSee 'wherry expose -h' for help and examples",
@@ -100,10 +105,10 @@ function servicePorts(object: Exposed, flags: ExposeFlags): readonly Readonly<Re
   return found.flatMap((number, index) => {
     const ofPort = declared.filter((entry) => entry.port === number).map((entry) => entry.protocol ?? 'TCP');
     const protocols = protocol !== undefined || ofPort.length === 0 ? [protocol ?? 'TCP'] : [...new Set(ofPort)];
+    const needsName = found.length > 1 || protocols.length > 1;
+    const suffixOf = (one: string) => (protocols.length > 1 ? `-${one.toLowerCase()}` : '');
     return protocols.map((one) => ({
-      ...(found.length * protocols.length > 1
-        ? { name: `port-${index + 1}${protocols.length > 1 ? `-${one.toLowerCase()}` : ''}` }
-        : {}),
+      ...(needsName && { name: `port-${index + 1}${suffixOf(one)}` }),
       port: number,
       protocol: one,
       targetPort: targetPort === undefined ? number : intOrString(targetPort),

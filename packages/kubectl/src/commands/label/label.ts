@@ -20,9 +20,11 @@ type Changes = ReadonlyMap<string, string | null>;
 export function change(context: Context, field: Field, args: readonly string[], flags: LabelFlags): Promise<void> {
   const isChange = (arg: string) => (arg.includes('=') || arg.endsWith('-')) && !arg.startsWith('-');
   const changes = parseChanges(args.filter(isChange));
-  for (const [key, value] of field === 'labels' ? changes : []) {
-    const problems = labelValueProblems(value ?? '');
-    if (problems.length > 0) throw new CommandError(`invalid label value: "${key}=${value}": ${problems.join('; ')}`);
+  if (field === 'labels') {
+    for (const [key, value] of changes) {
+      const problems = labelValueProblems(value ?? '');
+      if (problems.length > 0) throw new CommandError(`invalid label value: "${key}=${value}": ${problems.join('; ')}`);
+    }
   }
   if (changes.size === 0 && flags.list !== true) {
     throw new CommandError(`at least one ${field === 'labels' ? 'label' : 'annotation'} update is required`);

@@ -40,14 +40,15 @@ export async function run(context: Context, name: string, args: readonly string[
       return { ...created, namespace: created.object.metadata?.namespace, uid: created.object.metadata?.uid };
     };
     const pod = await create(overridden(buildPod(name, args, flags), flags));
-    const created = [...(flags.expose === true ? [await create(buildService(name, flags))] : []), pod];
-    for (const { resource, object } of isAttached ? created.slice(0, -1) : created)
-      await report(context, flags, resource, object, 'created');
+    const services = flags.expose === true ? [await create(buildService(name, flags))] : [];
+    const reported = isAttached ? services : [...services, pod];
+    for (const { resource, object } of reported) await report(context, flags, resource, object, 'created');
     if (!isAttached) return;
     try {
       await attachOrPrintLogs(session, pod.object as Pod, flags);
     } finally {
-      for (const one of flags.rm === true ? created.toReversed() : []) {
+      const toRemove = flags.rm === true ? [pod, ...services] : [];
+      for (const one of toRemove) {
         const target = { ...one, name: nameOf(one.object) };
         // With a signal of its own, the request is also sent after Ctrl-C.
         await unlessNotFound(deleteTarget(session, target, { signal: new AbortController().signal }));

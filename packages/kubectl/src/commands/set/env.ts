@@ -13,13 +13,7 @@ export async function setEnv(context: Context, args: readonly string[], flags: S
   const isVariable = (arg: string) => arg.includes('=') || arg.endsWith('-');
   const names = args.filter((arg) => !isVariable(arg));
   const given = [...(flags.env ?? []), ...args.filter(isVariable)];
-  const lines = given.includes('-')
-    ? new TextDecoder()
-        .decode(await context.machine.readStdin())
-        .split('\n')
-        .map((line) => line.replace(/#.*/, '').trim())
-        .filter((line) => line.includes('='))
-    : [];
+  const lines = given.includes('-') ? assignmentsIn(await context.machine.readStdin()) : [];
   const changes = given.flatMap((arg) => (arg === '-' ? lines : [arg]));
   const isRemoval = (arg: string) => !arg.includes('=') && arg.endsWith('-');
   const removed = changes.filter(isRemoval).map((arg) => arg.slice(0, -1));
@@ -47,6 +41,12 @@ export async function setEnv(context: Context, args: readonly string[], flags: S
       context.terminal.err(`Warning: there are no containers matching "${flags.containers}"`);
     return changeContainers(spec, flags.containers, (container) => ({ env: envOf(container) }));
   });
+}
+
+/** The lines of the form `NAME=value`, without comments. */
+function assignmentsIn(input: Buffer): readonly string[] {
+  const lines = new TextDecoder().decode(input).split('\n');
+  return lines.map((line) => line.replace(/#.*/, '').trim()).filter((line) => line.includes('='));
 }
 
 /** A variable keeps its place, and new ones come last, since `$(NAME)` refers only to earlier ones. */

@@ -114,10 +114,8 @@ const podSpecPath = ({ kind = '' }: ApiObject): readonly string[] =>
   ownValue(POD_SPEC_PATHS, kind) ?? ['spec', 'template', 'spec'];
 
 export function podSpecOf(object: ApiObject): PodSpec {
-  const spec = podSpecPath(object).reduce<Json | undefined>(
-    (parent, key) => (isObject(parent) ? parent[key] : undefined),
-    object as Json,
-  );
+  let spec = object as Json | undefined;
+  for (const key of podSpecPath(object)) spec = isObject(spec) ? spec[key] : undefined;
   if (isObject(spec) && isList(spec['containers'])) return spec as unknown as PodSpec;
   throw new CommandError(`${object.kind?.toLowerCase()}/${object.metadata?.name} has no pod template`);
 }
@@ -132,7 +130,8 @@ export function selectContainers(spec: PodSpec, patterns: string): readonly Cont
 function globPattern(glob: string): RegExp {
   const source = glob.replace(/\[[!^]?[\w-]+\]|\W/g, (part) => {
     if (part.length > 1) return part.replace('!', '^');
-    return part === '*' ? '.*' : part === '?' ? '.' : `\\${part}`;
+    if (part === '*') return '.*';
+    return part === '?' ? '.' : `\\${part}`;
   });
   return new RegExp(`^${source}$`);
 }

@@ -40,7 +40,7 @@ export function topNodes(context: Context, name: string | undefined, flags: TopF
     });
     const unmeasured = nodes.items
       .filter(({ metadata }) => name === undefined && !metrics.some((one) => one.metadata?.name === metadata.name))
-      .map(({ metadata }) => ({ ...total([]), cells: [metadata.name, ...Array(4).fill('<unknown>')] }));
+      .map(({ metadata }) => ({ cpu: 0n, memory: 0n, cells: [metadata.name, ...Array(4).fill('<unknown>')] }));
     print(
       context,
       ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'],
@@ -81,7 +81,7 @@ export function topPods(context: Context, name: string | undefined, flags: TopFl
       'MEMORY(bytes)',
     ];
     const blanks = heading.slice(2).map(() => '');
-    const sum = [{ ...total([]), cells: [...blanks, '________', '________'] }, row(blanks, total(pods))];
+    const sum = [{ cpu: 0n, memory: 0n, cells: [...blanks, '________', '________'] }, row(blanks, total(pods))];
     print(context, heading, [...rows, ...(flags.sum === true ? sum : [])], flags);
   });
 }
@@ -106,10 +106,12 @@ async function fetchMetrics<T extends ApiObject>(
 }
 
 function total(rows: readonly Row[]): Omit<Row, 'cells'> {
-  return rows.reduce((sum, { cpu, memory }) => ({ cpu: sum.cpu + cpu, memory: sum.memory + memory }), {
-    cpu: 0n,
-    memory: 0n,
-  });
+  const sum = { cpu: 0n, memory: 0n };
+  for (const { cpu, memory } of rows) {
+    sum.cpu += cpu;
+    sum.memory += memory;
+  }
+  return sum;
 }
 
 function sorted<T extends Row>(rows: readonly T[], { sortBy }: TopFlags): readonly T[] {

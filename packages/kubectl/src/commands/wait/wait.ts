@@ -64,9 +64,10 @@ class Progress {
   advance(object: ApiObject | undefined): boolean {
     const isReplaced = this.lastSeen !== undefined && object?.metadata?.uid !== this.lastSeen.metadata?.uid;
     this.lastSeen = object ?? this.lastSeen;
-    for (let [next] = this.#unmet; next !== undefined; [next] = this.#unmet) {
+    for (const next of [...this.#unmet]) {
       // A new object with the same name shows that the old one was deleted.
-      if (!isMet(next, next.kind === 'delete' && isReplaced ? undefined : object)) return false;
+      const state = next.kind === 'delete' && isReplaced ? undefined : object;
+      if (!isMet(next, state)) return false;
       this.#unmet.shift();
     }
     return true;
