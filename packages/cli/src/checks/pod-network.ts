@@ -70,24 +70,27 @@ async function checkPeers(context: Context, run: RunCommand): Promise<Check | un
     const matching = peers.filter((_, index) => outcomes[index] === outcome);
     return matching.map(({ node }) => node).join(', ');
   };
-  if (nodesThatAre('dropped') !== '')
+  if (nodesThatAre('dropped') !== '') {
     return fail(
       'network',
       `the network drops packets with pod addresses on the way to or from ${nodesThatAre('dropped')}`,
       'give a kubelet --pod-network=vxlan (WHERRY_POD_NETWORK=vxlan in kubelet.env) and restart it; the other nodes follow',
     );
-  if (nodesThatAre('blocked') !== '')
+  }
+  if (nodesThatAre('blocked') !== '') {
     return fail(
       'network',
       `VXLAN packets do not pass to or from ${nodesThatAre('blocked')}`,
       `open UDP port ${OVERLAY_PORT} among the hosts, in their firewalls and the cloud's, and see that their kubelets run`,
     );
-  if (nodesThatAre('down') !== '')
+  }
+  if (nodesThatAre('down') !== '') {
     return warn(
       'network',
       `no answer from ${nodesThatAre('down')}`,
       `start the node, or open TCP port ${KUBELET_PORT}`,
     );
+  }
   const ways = new Set(peers.map(({ isTunnelled }) => (isTunnelled ? 'VXLAN' : 'routes')));
   return ok('network', `pod addresses pass to ${nodesThatAre('ok')}, by ${[...ways].join(' and ')}`);
 }

@@ -11,7 +11,7 @@ export const envtestCommand: CommandDefinition = (parent, context) => {
       const { writeAssets } = await import('../envtest/assets.ts');
       context.terminal.out(await writeAssets(context, binDir));
     });
-  for (const name of ['etcd', 'kube-apiserver'])
+  for (const name of ['etcd', 'kube-apiserver']) {
     command
       .command(`${name} [flags...]`, { hidden: true })
       .helpOption(false)
@@ -22,4 +22,5 @@ export const envtestCommand: CommandDefinition = (parent, context) => {
         if (name === 'etcd') await execDaemon(context, 'store', storeFlags(args));
         else await execDaemon(context, 'apiserver', apiserverFlags(args));
       });
+  }
 };

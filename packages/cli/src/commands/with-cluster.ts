@@ -37,10 +37,11 @@ export const withClusterCommand: CommandDefinition = (parent, context) => {
     // Without the separator, flags of the command would be taken for ours, and a second file for the command.
     const separator = parent.args.indexOf('--');
     const wordsAfterSeparator = separator < 0 ? 0 : parent.args.length - separator - 1;
-    if (words.length === 0 || words.length !== wordsAfterSeparator)
+    if (words.length === 0 || words.length !== wordsAfterSeparator) {
       command.error(
         'error: give the command after "--", as in: wherry with-cluster -f config/crd/bases -- go test ./...',
       );
+    }
     const { withCluster } = await import('../supervisor/with-cluster.ts');
     throw new Exit((await withCluster(context, words, flags, upArgs)) ?? OWN_FAILURE);
   });

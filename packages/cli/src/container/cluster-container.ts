@@ -170,13 +170,14 @@ export class ClusterContainer {
     const { docker, layout, record } = this;
     const { prefix, home } = record;
     const labels = { [ROLE_LABEL]: 'cluster', [HOME_LABEL]: this.folder };
-    if ((await unlessMissing(docker.getNetwork(prefix).inspect())) === undefined)
+    if ((await unlessMissing(docker.getNetwork(prefix).inspect())) === undefined) {
       await docker.createNetwork({
         Name: prefix,
         Labels: labels,
         Options: await mtuOption(this.#context, docker),
         CheckDuplicate: true,
       });
+    }
     // On a remote engine, published ports would be unreachable from here, and might be in use.
     const ports = isLocalSocket(record.engine.host) ? hostPorts(record) : [];
     const byPort = <T>(value: (port: number) => T) =>

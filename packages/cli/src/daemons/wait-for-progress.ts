@@ -82,8 +82,9 @@ export async function waitWhileProgressing(
       wait.onSample?.();
       processes = sampleProcesses();
       const working = meter.sample(elapsedMs, detail, processes);
-      if (!hasTimeout && meter.idleMs >= wait.idleMsMax) giveUp(elapsedMs, `${seconds(meter.idleMs)} without progress`);
-      else if (elapsedMs - reportedMs >= REPORT_MS) {
+      if (!hasTimeout && meter.idleMs >= wait.idleMsMax) {
+        giveUp(elapsedMs, `${seconds(meter.idleMs)} without progress`);
+      } else if (elapsedMs - reportedMs >= REPORT_MS) {
         reportedMs = elapsedMs;
         const idle = meter.idleMs > 0 ? `; no progress for ${seconds(meter.idleMs)}` : '';
         const activity = working.length > 0 ? `; working: ${working.join(', ')}` : idle;

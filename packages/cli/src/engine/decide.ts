@@ -36,10 +36,11 @@ export function decideEngine(facts: HostFacts, endpoint: Endpoint, engine: Engin
   // A second engine from apt would fight the snap for the socket.
   if (facts.hasDockerSnap) return unavailable('no Docker engine runs. Run "sudo snap start docker"');
   const cannotGetDocker = facts.missingPrograms.includes('dockerd') && !(facts.isRoot && facts.hasApt);
-  if (facts.hasPodman && cannotGetDocker)
+  if (facts.hasPodman && cannotGetDocker) {
     return unavailable(
       `Podman is installed, but its socket is off. Run "systemctl ${facts.isRoot ? '' : '--user '}enable --now podman.socket"`,
     );
+  }
   if (!facts.isRoot)
     return unavailable('no Docker engine runs. Start Docker and join the group "docker", or run wherry with sudo');
   const problem = oldKernel(facts.kernel) ?? hostProblem(facts, ['dockerd']);

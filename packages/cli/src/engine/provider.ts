@@ -75,10 +75,11 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
       startedByUs: false,
     };
     if (decision.kind === 'container') return { kind: 'container', engine, reason: decision.reason };
-    if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== RUNTIME_NAME)
+    if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== RUNTIME_NAME) {
       options.say(
         'this machine lacks CAP_SYS_RESOURCE, and its Docker engine is not set up for that: privileged containers will fail',
       );
+    }
     return { kind: 'ready', engine };
   }
   options.say('starting the Docker engine');

@@ -159,10 +159,11 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
     throw new Failure(
       'Only root on Linux can be a node: kubelet and proxy change routes, rules and mounts of this host',
     );
-  if ((await waitForEngineVersion(context, engine)) === undefined)
+  if ((await waitForEngineVersion(context, engine)) === undefined) {
     throw new Failure(
       `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/operate/three-hosts.md')} says how to set one up`,
     );
+  }
   const state = await probeEngine({ host: engine }, context.signal);
   const problem = state.kind === 'answers' ? productProblem(state.info) : undefined;
   if (problem !== undefined) throw new Failure(`Cannot run this host's pods on ${engine}: ${problem}`);

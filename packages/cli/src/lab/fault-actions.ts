@@ -86,10 +86,11 @@ export async function clearFaults(
   }
   const damaged = damagedFaults(site).filter((id) => typeof which !== 'string' || id === which);
   for (const id of damaged) await removeFaultRecord(site, id);
-  if (damaged.length > 0)
+  if (damaged.length > 0) {
     throw new Failure(
       `Cannot undo fault ${damaged.join(', ')}: its record was damaged, and is removed. "wherry up" starts and resumes daemons`,
     );
+  }
   if (layout !== undefined) {
     await waitForRecovery(context, layout, before).catch((error: unknown) => {
       // A daemon that exits as a consequence of the fault comes back by itself.

@@ -201,11 +201,13 @@ async function start(
 ): Promise<void> {
   // Tells the cluster of a killed or kept run, whose state is unknown, from a user's cluster of this name.
   const mark = join(layout.folder, 'made-by-lab-run');
-  if (existsSync(mark)) await remove(context, layout);
-  else if (namesIn(layout.folder).length > 0)
+  if (existsSync(mark)) {
+    await remove(context, layout);
+  } else if (namesIn(layout.folder).length > 0) {
     throw new Failure(
       `Cannot make cluster "${layout.name}" for this run: ${layout.folder} exists. Use --cluster ${layout.name}, or remove it with "${commandFor(layout, 'down --delete')}"`,
     );
+  }
   await writeAtomically(mark, '');
   const { runUp } = await import('../operations/up.ts');
   // Suppress the "Next:" hints of `up`.

@@ -89,20 +89,22 @@ function checkContainerFolder(layout: ClusterLayout, origin: Origin): void {
 function checkCopy(layout: ClusterLayout, original: ClusterLayout, flags: UpFlags): void {
   const obstacle = findObstacle(layout, readCheckedConfig(layout));
   if (obstacle !== undefined) throw cannotStart(layout, original, obstacle);
-  if (flags.port !== undefined && flags.port === apiPort(original))
+  if (flags.port !== undefined && flags.port === apiPort(original)) {
     throw new Failure(
       `Cannot start ${layout.folder} on port ${flags.port}: it is a copy of ${original.folder}, which has that port. Leave out --port, or give another`,
     );
+  }
 }
 
 /** `cp -a` keeps symbolic links, and `cp -l` makes hard links. Through either, the copy would write to the original. */
 function rejectSharedFiles(layout: ClusterLayout, original: ClusterLayout): void {
   const subject = `Cannot start ${layout.folder}, a copy of ${original.folder}`;
   const link = findStorageElsewhere(layout).find(({ kind }) => kind === 'link');
-  if (link !== undefined)
+  if (link !== undefined) {
     throw new Failure(
       `${subject}: ${link.path} is a link to ${link.target}, which the original may use. Replace the link with a copy of that`,
     );
+  }
   const logs = globSync('store-*/**/*.wal', { cwd: layout.data }).map((file) => join(layout.data, file));
   const shared = logs.find((file) => lstatSync(file).nlink > 1);
   if (shared !== undefined)

@@ -20,10 +20,11 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
   const { mitigations = [] } = changeFailures(recorded ?? {}, flags);
   for (const { name, daemons } of knownMitigations) {
     const isReplaced = daemons.every((daemon) => componentOfKind(daemon, components) !== undefined);
-    if (isReplaced && mitigations.includes(name))
+    if (isReplaced && mitigations.includes(name)) {
       throw new Failure(
         `Cannot switch on the mitigation ${name}: it is in Wherry's ${daemons.join(' and ')}, which --official replaces`,
       );
+    }
   }
   checkKubelet(components.includes('kubelet'), flags, recorded);
   const hasEtcd = components.includes('etcd');
@@ -41,14 +42,16 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
 }
 
 function checkKubelet(isOfficial: boolean, flags: UpFlags, recorded: ClusterConfig | undefined): void {
-  if (isOfficial && (flags.runtime ?? recorded?.runtime) !== 'containerd')
+  if (isOfficial && (flags.runtime ?? recorded?.runtime) !== 'containerd') {
     throw new Failure(
       'Cannot run the official kubelet without a CRI runtime: add --runtime containerd to a new cluster',
     );
-  if (recorded !== undefined && recorded.nodes > 0 && isOfficial !== (recorded.official?.kubelet !== undefined))
+  }
+  if (recorded !== undefined && recorded.nodes > 0 && isOfficial !== (recorded.official?.kubelet !== undefined)) {
     throw new Failure(
       `Cannot swap the kubelets of cluster "${recorded.name}": neither takes over the other's containers, so nothing was changed. Use another --name`,
     );
+  }
 }
 
 /**

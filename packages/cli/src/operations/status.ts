@@ -45,10 +45,11 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   const { etcd, disabled, mitigations } = config ?? {};
   const failures = config && (config.failures ?? 'mitigated');
   const damaged = damagedRecords(layout);
-  for (const daemon of damaged)
+  for (const daemon of damaged) {
     context.terminal.err(
       `Warning: the record of ${daemon} is damaged: "${commandFor(layout, 'up')}" restarts that daemon`,
     );
+  }
   const healthy = damaged.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
   if (output === 'json')
     return out(JSON.stringify({ healthy, daemons, etcd, disabled, failures, mitigations }, undefined, 2));

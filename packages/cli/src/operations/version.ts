@@ -29,9 +29,11 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
   } finally {
     // As in kubectl, the client's version is printed also if the server does not answer.
     const all = { clientVersion: client, ...(server === undefined ? {} : { serverVersion: server }) };
-    if (output === 'json') context.terminal.out(goJson(all, 2));
-    else if (output === 'yaml') await context.terminal.write(toYaml(all));
-    else {
+    if (output === 'json') {
+      context.terminal.out(goJson(all, 2));
+    } else if (output === 'yaml') {
+      await context.terminal.write(toYaml(all));
+    } else {
       context.terminal.out(`Client Version: ${client.gitVersion} (wherry, ${describeCommit(release)})`);
       if (server !== undefined) context.terminal.out(`Server Version: ${server.gitVersion}`);
     }

@@ -100,9 +100,10 @@ async function readKeys(layout: ClusterLayout): Promise<readonly EncryptionKey[]
   if (!usesEncryption(layout, false, secretsEncryption)) return undefined;
   const state = encryptionConfigState(layout);
   if (state === 'edited') throw own(`${layout.encryptionConfig} was changed by hand`);
-  if (state !== 'whole')
+  if (state !== 'whole') {
     throw new Failure(
       `${layout.encryptionConfig} is ${state}: "${commandFor(layout, 'up')}" writes it anew from the kept keys`,
     );
+  }
   return keysInFile(layout.encryptionConfig);
 }

@@ -28,8 +28,9 @@ export function runsController({ controllerManagers, extraFlags }: Controllers, 
 export function checkNodeControllers(config: Controllers & Pick<ClusterConfig, 'nodes' | 'hollowNodes'>): void {
   // Other nodes may get their addresses from a CNI plugin.
   const needsRanges = (config.hollowNodes ?? 0) > 0 || (config.nodes > 0 && config.controllerManagers === 0);
-  if (needsRanges && !runsController(config, 'node-ipam-controller'))
+  if (needsRanges && !runsController(config, 'node-ipam-controller')) {
     throw new Failure(
       'Cannot start nodes without node-ipam-controller, which gives them their pod ranges: run that controller, or start no nodes (--nodes 0)',
     );
+  }
 }

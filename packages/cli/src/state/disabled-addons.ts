@@ -23,10 +23,11 @@ export function changeDisabled(
   for (const change of changes.flatMap((list) => list.split(',')).map((word) => word.trim())) {
     const name = change.replace(/-$/, '');
     const addon = optionalAddons.find((known) => known === (k3sNames.get(name) ?? name));
-    if (addon === undefined)
+    if (addon === undefined) {
       throw new Failure(
         `Cannot use --disable ${JSON.stringify(change)}: the add-ons are ${optionalAddons.join(', ')}, and "dns-" enables one again`,
       );
+    }
     if (name === change) disabled.add(addon);
     else disabled.delete(addon);
   }

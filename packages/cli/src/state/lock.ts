@@ -33,10 +33,11 @@ export async function withLock<T>(
   try {
     acquire(layout, pid);
   } catch (cause) {
-    if (hasCode(cause, 'EACCES', 'EROFS'))
+    if (hasCode(cause, 'EACCES', 'EROFS')) {
       throw new Failure(
         `Cannot write to ${layout.folder}: use sudo if root made it, or set WHERRY_HOME to a folder of yours`,
       );
+    }
     if (options.freesSpace !== true || !hasCode(cause, 'ENOSPC', 'EDQUOT')) throw cause;
   }
   try {
@@ -101,10 +102,11 @@ function removeStale(layout: Lockable, pid: number): void {
 
 function rejectIfHeld({ name, lock }: Lockable): void {
   const holder = holderOf(lock);
-  if (holder !== undefined && stateOf(holder) !== 'gone')
+  if (holder !== undefined && stateOf(holder) !== 'gone') {
     throw new Locked(
       `Another command (process ${holder.pid}) is changing cluster "${name}": wait until it has finished`,
     );
+  }
 }
 
 /** @returns undefined if the lock is free or damaged */

@@ -11,10 +11,11 @@ const NAMES_MAX = 100;
 export function addServerNames(recorded: readonly string[] = [], given: readonly string[] = []): readonly string[] {
   const added = given.map((name) => name.toLowerCase());
   const invalid = added.find((name) => !isAddress(name) && !isHostName(name.replace(/^\*\./, '')));
-  if (invalid !== undefined)
+  if (invalid !== undefined) {
     throw new Failure(
       `Cannot use --tls-san ${JSON.stringify(invalid)}: give an IP address or a DNS name, without a scheme or a port`,
     );
+  }
   const names = [...new Set([...recorded, ...added])];
   if (names.length > NAMES_MAX)
     throw new Failure(`Cannot use ${names.length} names of --tls-san: at most ${NAMES_MAX}`);

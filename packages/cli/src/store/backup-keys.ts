@@ -70,8 +70,9 @@ export async function restoreBackupKeys(
   const usable = encryptionConfigState(layout) === 'edited' ? [] : needed;
   const present = [...usable, ...keysInFile(layout.encryptionConfig)].map(({ name }) => name);
   const missing = names.filter((name) => !present.includes(name));
-  if (missing.length > 0)
+  if (missing.length > 0) {
     terminal.err(
       `Warning: the backup has Secrets that cannot be decrypted without the key ${missing.join(', ')}. Restore it again with --keys-file, which takes a copy of the encryption-config.json of its cluster`,
     );
+  }
 }

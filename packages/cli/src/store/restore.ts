@@ -59,10 +59,11 @@ async function restoreCluster(
   // The kind of daemon that must not run during the restore.
   const writer = etcd === undefined ? 'store' : 'apiserver';
   const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === writer && state !== 'gone');
-  if (isRunning && flags.restart !== true)
+  if (isRunning && flags.restart !== true) {
     throw new Failure(
       `Cannot restore the store of cluster "${layout.name}" while it runs: add --restart, or stop it first with "wherry down --name ${layout.name}"`,
     );
+  }
   const brought = keysOfBackup(file, flags.keysFile);
   const target = clusterTarget(config, layout);
   const drafts = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored` }));
@@ -90,10 +91,11 @@ async function restoreCluster(
   reportRestore(context.terminal, file, restored);
   if (asides.length > 0)
     terminal.out(`The store's previous data is in ${asides.map(({ to }) => join(layout.data, to)).join(', ')}`);
-  if (etcd !== undefined)
+  if (etcd !== undefined) {
     terminal.out(
       `Cluster "${layout.name}" has a store of its own now; what is in ${etcd.servers.join(', ')} stays there`,
     );
+  }
   if (!isRunning) return terminal.out(`"${commandFor(layout, 'up')}" starts the cluster`);
   await up(context, layout, {}, progress);
   terminal.out(`Cluster "${layout.name}" is up`);

@@ -47,8 +47,9 @@ const rareConnectionFlags = [
 
 /** Adds flags that help does not show, unless the command has its own of that name. */
 export function withHidden(command: Command, ...flags: readonly string[]): Command {
-  for (const option of flags.map((text) => new Option(text).hideHelp()))
+  for (const option of flags.map((text) => new Option(text).hideHelp())) {
     if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+  }
   return command;
 }
 

@@ -62,10 +62,11 @@ export async function resolveSelections(
   const hasSelector = Boolean(flags.selector || flags.fieldSelector);
   if (flags.all === true && hasSelector) throw new CommandError('cannot set --all and a selector at the same time');
   if (flags.filename !== undefined) {
-    if (args.length > 0)
+    if (args.length > 0) {
       throw new CommandError(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       );
+    }
     if (flags.fieldSelector) throw new CommandError('--field-selector cannot be used with -f');
     const mapped = await mapManifests(session, await selectManifests(session, flags));
     return mapped.map(({ resource, namespace, object }) => ({

@@ -32,7 +32,9 @@ export function threeWayPatch(
       if (Object.keys(changes).length > 0) setOwn(patch, key, changes);
     } else if (isList(value) && isList(current) && current.length > 0 && field?.merge === true) {
       Object.assign(patch, diffList(key, isList(before) ? before : [], value, current, field));
-    } else if (current === undefined || !jsonEqual(value, current)) setOwn(patch, key, value);
+    } else if (current === undefined || !jsonEqual(value, current)) {
+      setOwn(patch, key, value);
+    }
   }
   if (!retainsKeys) return patch;
   const retained = Object.keys(desired)
@@ -61,8 +63,9 @@ function diffList(
   const lastItems = Map.groupBy(last, idOf);
   const liveItems = Map.groupBy(live, idOf);
   // A deletion removes all items with its key, so those that stay are sent again.
-  for (const [id, items] of Map.groupBy(desired, idOf))
+  for (const [id, items] of Map.groupBy(desired, idOf)) {
     if ((lastItems.get(id)?.length ?? 0) > items.length) liveItems.delete(id);
+  }
   const changes = desired.flatMap((item): readonly Json[] => {
     const before = lastItems.get(idOf(item))?.shift();
     const current = liveItems.get(idOf(item))?.shift();

@@ -32,8 +32,9 @@ interface MemberStatus {
 
 export async function showStatus(site: StoreSite, output?: 'json'): Promise<void> {
   const result = await site.operateOnStore<{ members: readonly MemberStatus[] }>({ kind: 'status' });
-  if (output === 'json') site.terminal.out(JSON.stringify(result, undefined, 2));
-  else {
+  if (output === 'json') {
+    site.terminal.out(JSON.stringify(result, undefined, 2));
+  } else {
     const header = ['MEMBER', 'ENDPOINT', 'ROLE', 'REVISION', 'TERM', 'INDEX', 'APPLIED', 'SIZE', 'VERSION', 'ERRORS'];
     site.terminal.out(table(header, result.members.map(statusRow)));
   }

@@ -30,11 +30,12 @@ export function surplusPods(
     if (asked.length === 0) continue;
     judged++;
     const most = asked.reduce((highest, { object }) => Math.max(highest, object.spec?.replicas ?? 1), 0);
-    if (own.size > most)
+    if (own.size > most) {
       problems.set(
         owner.uid,
         `ReplicaSet ${owner.name} asked for at most ${most} pods, and had ${own.size} at ${revision}`,
       );
+    }
   }
   return { problems: [...problems.values()], judged };
 }

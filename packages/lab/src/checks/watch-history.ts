@@ -134,9 +134,10 @@ export class WatchHistory<T extends ApiObject> {
     this.#revision = revision;
     // The deletions that a relist has skipped.
     const listed = new Set(items.map(({ metadata }) => metadata.uid));
-    for (const { type, object } of new Map(this.events.map((event) => [event.key, event])).values())
+    for (const { type, object } of new Map(this.events.map((event) => [event.key, event])).values()) {
       if (type !== 'DELETED' && !listed.has(object.metadata?.uid ?? ''))
         this.#record('DELETED', object, revision, true);
+    }
     this.#known.clear();
     for (const object of items) this.#record('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'), true);
   }

@@ -30,16 +30,18 @@ export function checkOfficialFault(
     .flatMap((target) => target.split(','))
     .map((name) => componentOfKind(name.replace(/-(leader|followers?|(node-)?\d+)$/, ''), official))
     .find((found) => found !== undefined);
-  if (official.includes('kubelet') && targets.includes('docker'))
+  if (official.includes('kubelet') && targets.includes('docker')) {
     throw new Failure(
       'Cannot inject a fault on docker: the official kubelet runs on containerd, which you can kill or pause',
     );
+  }
   if (component === undefined || fromOutside.includes(kind)) return;
   const refusal = `Cannot inject the fault "${alias ?? kind}" on the official ${officialComponents[component].program}`;
-  if (kind !== 'cut' && kind !== 'drop')
+  if (kind !== 'cut' && kind !== 'drop') {
     throw new Failure(
       `${refusal}: only Wherry's daemons can inject it, and from outside there are kill, pause, partition, packet-loss, limit-cpu and limit-memory`,
     );
+  }
   if (userId !== 0 || platform !== 'linux')
     throw new Failure(`${refusal}: its packets are dropped with nftables, which takes root on Linux`);
 }

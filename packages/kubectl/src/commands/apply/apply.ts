@@ -72,10 +72,11 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
       else await report(context, flags, mapped.resource, applied.object, applied.done);
     }
     const format = parseOutput(flags.output, context.machine);
-    if (results.length > 0 && format.kind !== 'table')
+    if (results.length > 0 && format.kind !== 'table') {
       await context.terminal.write(
         printObjects(format, results, false, { managedFields: flags.showManagedFields === true }),
       );
+    }
     // After a failure the kept objects are incomplete, and pruning would delete too much.
     if (kept.length < selected.length) return;
     for await (const { resource, namespace, object } of prunable(session, pruned, kept, flags.selector)) {
@@ -180,6 +181,7 @@ function refuseOverwrite(patch: unknown, changed: unknown, path: string): void {
   if (changed === undefined || path.endsWith(LAST_APPLIED)) return;
   if (isObject(patch) && isObject(changed)) {
     for (const [key, value] of Object.entries(patch)) refuseOverwrite(value, ownValue(changed, key), `${path}.${key}`);
-  } else if (!jsonEqual(patch as Json, changed as Json))
+  } else if (!jsonEqual(patch as Json, changed as Json)) {
     throw new CommandError(`${path} has changed since the last apply, and --overwrite is false`);
+  }
 }

@@ -23,10 +23,11 @@ export function viewLastApplied(context: Context, args: readonly string[], flags
 export function setLastApplied(context: Context, flags: SetLastAppliedFlags): Promise<void> {
   return forEachTarget(context, [], flags, async (session, target) => {
     const object = await fetchTarget(session, target);
-    if (lastAppliedOf(object) === undefined && flags.createAnnotation !== true)
+    if (lastAppliedOf(object) === undefined && flags.createAnnotation !== true) {
       throw new CommandError(
         `no last-applied-configuration annotation found on resource: ${target.name}, to create the annotation, run the command with --create-annotation`,
       );
+    }
     const body = { metadata: { annotations: { [LAST_APPLIED]: `${goJson(target.manifest)}\n` } } };
     await patchAndReport(session, target, flags, { object, patch: { type: 'merge', body }, done: 'configured' });
   });

@@ -100,10 +100,11 @@ export async function setProperty(
   const { file, firstPath } = mergeKubeconfigs(context, flags, true);
   const section = SECTIONS.find((one) => property.startsWith(`${one}.`));
   const field = section && PROPERTIES[section].find((one) => property.endsWith(`.${one}`));
-  if (property === 'current-context') await update(firstPath, () => ({ [property]: value ?? '' }));
-  else if (section === undefined || (field === undefined && value !== undefined))
+  if (property === 'current-context') {
+    await update(firstPath, () => ({ [property]: value ?? '' }));
+  } else if (section === undefined || (field === undefined && value !== undefined)) {
     throw new CommandError(`unknown property ${property}`);
-  else {
+  } else {
     const name = property.slice(section.length + 1, field === undefined ? undefined : -field.length - 1);
     const isKnown = file[section]?.some((entry) => entry.name === name) === true;
     if (value === undefined && field !== undefined && !isKnown)

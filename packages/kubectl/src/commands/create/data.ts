@@ -66,10 +66,11 @@ export function registrySecret(name: string, flags: RegistryFlags): ApiObject {
   const fromFile = flags.fromFile?.map((source) => (source.includes('=') ? source : `.dockerconfigjson=${source}`));
   if (fromFile !== undefined)
     return newSecret(name, collectData({ fromFile, commandContext: flags.commandContext }), { ...flags, type });
-  if (!username || !password)
+  if (!username || !password) {
     throw new CommandError(
       'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
     );
+  }
   const account = {
     username,
     password,

@@ -30,10 +30,11 @@ export async function createRole(
 ): Promise<void> {
   const object = { apiVersion: `${RBAC}/v1`, kind, metadata: { name } };
   if (flags.aggregationRule !== undefined) {
-    if (flags.verb ?? flags.resource ?? flags.resourceName ?? flags.nonResourceUrl)
+    if (flags.verb ?? flags.resource ?? flags.resourceName ?? flags.nonResourceUrl) {
       throw new CommandError(
         'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
       );
+    }
     const matchLabels = parseLabelPairs(flags.aggregationRule.split(','));
     const aggregationRule = { clusterRoleSelectors: [{ matchLabels }] };
     return createOne(context, flags, { ...object, aggregationRule, rules: [] } as ApiObject);

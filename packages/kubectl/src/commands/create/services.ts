@@ -62,10 +62,11 @@ interface Rule {
 }
 
 export function ingress(name: string, flags: IngressFlags): ApiObject {
-  if (flags.rule === undefined && flags.defaultBackend === undefined)
+  if (flags.rule === undefined && flags.defaultBackend === undefined) {
     throw new CommandError(
       'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
     );
+  }
   const rules = (flags.rule ?? []).map(parseRule);
   const hosts = [...Map.groupBy(rules, ({ host }) => host)];
   const secured = rules.filter(({ secret }) => secret !== undefined);

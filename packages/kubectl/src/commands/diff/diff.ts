@@ -27,8 +27,9 @@ export async function diff(context: Context, flags: DiffFlags): Promise<void> {
   try {
     const comparisons = await compare(context, flags);
     const external = context.environment['KUBECTL_EXTERNAL_DIFF']?.trim();
-    if (external) outcomeOf(context).exitCode = await context.machine.externalDiff(external, comparisons);
-    else {
+    if (external) {
+      outcomeOf(context).exitCode = await context.machine.externalDiff(external, comparisons);
+    } else {
       const changed = comparisons.filter(({ live, merged }) => live !== merged);
       await context.terminal.write(changed.map(unified).join(''));
       outcomeOf(context).exitCode = changed.length === 0 ? 0 : 1;

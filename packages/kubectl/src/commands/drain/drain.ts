@@ -61,10 +61,11 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
         problems.push(...(error instanceof UndeletablePodsError ? error.lines : [error.message]));
       }
     }
-    if (pending.length > 0)
+    if (pending.length > 0) {
       throw new CommandError(['There are pending nodes to be drained:', ...pending, ...problems].join('\n'), {
         plain: true,
       });
+    }
   });
 }
 

@@ -58,10 +58,11 @@ export function changedEnv(
 ): readonly EnvVar[] {
   const added = new Map(variables.map((one) => [one.name, one]));
   const conflict = env.find(({ name, value = '' }) => added.has(name) && (added.get(name)?.value ?? '') !== value);
-  if (!overwrite && conflict !== undefined)
+  if (!overwrite && conflict !== undefined) {
     throw new CommandError(
       `'${conflict.name}' already has a value (${conflict.value ?? ''}), and --overwrite is false`,
     );
+  }
   const fresh = [...added.values()].filter(({ name }) => !env.some((one) => one.name === name));
   return [...env.map((one) => added.get(one.name) ?? one), ...fresh].filter(({ name }) => !removed.includes(name));
 }

@@ -22,10 +22,11 @@ export function setImage(context: Context, args: readonly string[], flags: SetFl
   const images = new Map(args.filter((arg) => arg.includes('=')).map(splitPair));
   if (images.size === 0) throw new CommandError('at least one image update is required');
   if ([...images.values()].includes('')) throw new CommandError('invalid image format: an image must not be empty');
-  if (images.has('*') && images.size > 1)
+  if (images.has('*') && images.size > 1) {
     throw new CommandError(
       'all containers are already specified by *, but saw more than one container_name=container_image pairs',
     );
+  }
   const names = args.filter((arg) => !arg.includes('='));
   return changePodSpecs(context, names, flags, 'image updated', (spec) => {
     const unknown = [...images.keys()].find((key) => selectContainers(spec, key).length === 0);

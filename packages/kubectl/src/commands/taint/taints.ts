@@ -28,10 +28,11 @@ export function parseTaints(args: readonly string[]): TaintChanges {
   for (const [index, { key, effect }] of set.entries()) {
     if (set.slice(0, index).some((one) => one.key === key && one.effect === effect))
       throw new CommandError(`duplicated taints with the same key and effect: ${key}:${effect}`);
-    if (removed.some((one) => one.key === key && (one.effect ?? effect) === effect))
+    if (removed.some((one) => one.key === key && (one.effect ?? effect) === effect)) {
       throw new CommandError(
         `can not both modify and remove the following taint(s) in the same command: ${key}:${effect}`,
       );
+    }
   }
   return { set, removed };
 }
