@@ -7,7 +7,6 @@ import { daemonCommands } from './daemon.ts';
 import { doctorCommand } from './doctor.ts';
 import { downCommand } from './down.ts';
 import { engineCommands } from './engine.ts';
-import { envtestCommand } from './envtest.ts';
 import { faultCommands } from './fault.ts';
 import { imageCommands } from './image.ts';
 import { joinCommand } from './join.ts';
@@ -22,7 +21,7 @@ import { tokenCommands } from './token.ts';
 import { upCommand } from './up.ts';
 import { versionCommand } from './version.ts';
 import { whyCommand } from './why.ts';
-import { superviseCommand, withClusterCommand } from './with-cluster.ts';
+import { envtestCommand, superviseCommand, withClusterCommand } from './with-cluster.ts';
 
 /** Puts the commands that follow under this heading in `wherry --help`. */
 const heading =
