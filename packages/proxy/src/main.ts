@@ -30,7 +30,7 @@ runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigForm
 function check(flags: Flags): readonly string[] {
   if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler']))
     throw new Error(`--ipvs-scheduler is "${flags['ipvs-scheduler']}", which is not a name such as rr, lc or sh`);
-  // It throws for a limit of requests that is not valid.
+  // This call throws if the request limit is not valid.
   failureChoices(flags, {});
   checkCidrs('cluster-cidr', flags['cluster-cidr']);
   checkCidrs(

@@ -4,12 +4,12 @@
 import { type Node, resources, type Stored, serviceKeyOf } from '@wherry/api';
 import { type ApiClient, ClientThrottle, type Informer, InformerFactory } from '@wherry/client';
 import type { Host } from '@wherry/daemon';
-import { bitsOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
+import { bitsOf, familyOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from './dataplane/dataplane.ts';
 import { type Flags, PRIMARY } from './flags.ts';
 import { failureChoices } from './mitigations.ts';
-import type { chooseDataplane } from './mode/choose-dataplane.ts';
 import { addressesOf } from './plan/addresses.ts';
+import type { Ranges } from './plan/skeleton.ts';
 import type { Enforcement } from './policy/enforcement.ts';
 import type { NetworkPoliciesOptions } from './policy/network-policies.ts';
 import type { ProxyHealth } from './server/health-server.ts';
@@ -20,7 +20,7 @@ import { createSyncMetrics } from './sync/sync-metrics.ts';
 const LAG_MS_MAX = 120_000;
 export interface ProxyPlatform {
   readonly client: ApiClient;
-  dataplane(ranges: Parameters<typeof chooseDataplane>[1]['ranges']): Promise<Dataplane>;
+  dataplane(ranges: Ranges): Promise<Dataplane>;
   /** Starts to enforce NetworkPolicies, if the node can. */
   enforce(mode: ProxyMode, options: Omit<NetworkPoliciesOptions, 'tables' | 'families'>): Promise<Enforcement>;
   /** Serves the health check node ports of Services. */
@@ -63,7 +63,8 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
     logger,
   });
   const healthChecks = platform.healthChecks(() => servicesProblem(proxy) === undefined);
-  const periodsOf = dataplane.mode === 'userspace' ? 'nftables' : dataplane.mode;
+  // Userspace mode has no flags of its own for the periods.
+  const periodsMode = dataplane.mode === 'userspace' ? 'nftables' : dataplane.mode;
   const proxy: ServiceProxy = new ServiceProxy({
     services,
     slices,
@@ -71,12 +72,12 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
     dataplane,
     healthChecks,
     nodeName,
-    checkPeriodMs: flags[`${periodsOf}-sync-period`],
-    minSyncMs: choices.minSyncMs[periodsOf],
+    checkPeriodMs: flags[`${periodsMode}-sync-period`],
+    minSyncMs: choices.minSyncMs[periodsMode],
     clock,
     logger,
     metrics: createSyncMetrics(metrics, dataplane.mode, () =>
-      IP_FAMILIES.filter((family) => ranges.serviceCidrs.some((cidr) => cidr.includes(':') === (family === 'IPv6'))),
+      IP_FAMILIES.filter((family) => ranges.serviceCidrs.some((cidr) => familyOf(cidr) === family)),
     ),
   });
   await platform.serve(() => {
@@ -109,18 +110,23 @@ async function nodePortCidrs(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   if (!given.includes(PRIMARY)) return given;
-  return new Promise((found, failed) => {
-    signal.addEventListener('abort', () => failed(signal.reason), { once: true });
+  return new Promise((resolve, reject) => {
+    signal.addEventListener('abort', () => reject(signal.reason), { once: true });
     nodes.onChange(({ object }) => {
-      const known = (object.status?.addresses ?? []).flatMap(({ type, address }) =>
-        type === 'InternalIP' ? [address] : [],
-      );
-      const own = IP_FAMILIES.flatMap((family) =>
-        addressesOf(family, known)
-          .slice(0, 1)
-          .map((address) => `${address}/${bitsOf(family)}`),
-      );
-      if (object.metadata.name === nodeName && own.length > 0) found(own);
+      const cidrs = primaryCidrs(object);
+      if (object.metadata.name === nodeName && cidrs.length > 0) resolve(cidrs);
     });
   });
+}
+
+/** The node's first InternalIP of each family, each as a CIDR of one address. */
+function primaryCidrs(node: Node): readonly string[] {
+  const addresses = node.status?.addresses ?? [];
+  const internalIps = addresses.filter(({ type }) => type === 'InternalIP').map(({ address }) => address);
+  const cidrs: string[] = [];
+  for (const family of IP_FAMILIES) {
+    const [primary] = addressesOf(family, internalIps);
+    if (primary !== undefined) cidrs.push(`${primary}/${bitsOf(family)}`);
+  }
+  return cidrs;
 }

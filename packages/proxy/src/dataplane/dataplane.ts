@@ -24,6 +24,8 @@ export interface Dataplane {
   apply(changes: readonly RuleChange[]): Promise<void>;
   /** Whether the programmed rules still exist. Another program may flush the node's rules. */
   isIntact(): Promise<boolean>;
+  /** Deletes the endpoints that were kept only for connections which have now ended. Only IPVS keeps any. */
+  deleteDrainedEndpoints?(): Promise<void>;
   unserved(): readonly Unserved[];
   /** Stops. Rules in the kernel stay, as kube-proxy's do. */
   close(): Promise<void>;

@@ -28,6 +28,7 @@ export interface KernelRules {
   resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void>;
   apply(changes: readonly RuleChange[]): Promise<void>;
   isIntact(): Promise<boolean>;
+  deleteDrainedEndpoints?(): Promise<void>;
   close(): void;
   cleanUp(): Promise<void>;
 }
@@ -56,6 +57,7 @@ export class KernelDataplane implements Dataplane {
     this.#families = familiesOf(localAddresses());
     this.#missingFamilies.clear();
     this.#rules.clear();
+    this.#noteMissingFamilies(familiesOf([...rules.map(({ clusterIp }) => clusterIp), ...ranges.serviceCidrs]));
     const served = rules.filter(({ clusterIp }) => this.#serves(familyOf(clusterIp)));
     for (const rule of served) this.#rules.set(rule.key, rule);
     const used = familiesOf([...ranges.serviceCidrs, ...served.map(({ clusterIp }) => clusterIp)]);
@@ -65,6 +67,7 @@ export class KernelDataplane implements Dataplane {
   }
 
   async apply(all: readonly RuleChange[]): Promise<void> {
+    this.#noteMissingFamilies(familiesOf(all.map((change) => ruleOf(change).clusterIp)));
     const changes = all.filter((change) => this.#serves(familyOf(ruleOf(change).clusterIp)));
     for (const change of changes) {
       if (change.kind === 'remove') this.#rules.delete(change.previous.key);
@@ -76,6 +79,10 @@ export class KernelDataplane implements Dataplane {
 
   async isIntact(): Promise<boolean> {
     return familiesOf(this.#options.localAddresses()).size === this.#families.size && this.#kernel.isIntact();
+  }
+
+  async deleteDrainedEndpoints(): Promise<void> {
+    await this.#kernel.deleteDrainedEndpoints?.();
   }
 
   unserved(): readonly Unserved[] {
@@ -97,8 +104,13 @@ export class KernelDataplane implements Dataplane {
   }
 
   #serves(family: IpFamily): boolean {
-    if (!this.#families.has(family)) this.#missingFamilies.add(family);
     return this.#families.has(family);
+  }
+
+  #noteMissingFamilies(wanted: Iterable<IpFamily>): void {
+    for (const family of wanted) {
+      if (!this.#serves(family)) this.#missingFamilies.add(family);
+    }
   }
 }
 

@@ -88,11 +88,12 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
  * @returns the errors; one does not stop the others
  */
 export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
-  const outcomes = await Promise.allSettled([
-    inUse === 'nftables' || inUse === 'ipvs' || removeNftablesRules(run),
-    inUse === 'ipvs' || removeIpvsRules(run),
-    removeIptablesChains(run, CHAIN_PREFIX, iptables),
-    inUse === 'userspace' || new LoopbackAddresses(run).removeAll(),
-  ]);
+  const removals: Promise<unknown>[] = [];
+  // IPVS mode uses the nftables table too.
+  if (inUse !== 'nftables' && inUse !== 'ipvs') removals.push(removeNftablesRules(run));
+  if (inUse !== 'ipvs') removals.push(removeIpvsRules(run));
+  removals.push(removeIptablesChains(run, CHAIN_PREFIX, iptables));
+  if (inUse !== 'userspace') removals.push(new LoopbackAddresses(run).removeAll());
+  const outcomes = await Promise.allSettled(removals);
   return outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []));
 }

@@ -20,7 +20,7 @@ export type IpvsTable<Server> = ReadonlyMap<string, Server>;
 
 interface Settings {
   readonly scheduler: string;
-  /** 0 = no affinity. */
+  /** It is 0 without session affinity. */
   readonly affinitySeconds: number;
 }
 
@@ -96,36 +96,56 @@ export function parseIpvs(text: string): IpvsTable<PresentServer> {
 }
 
 /** The options of ipvsadm for a virtual server. */
-export function serverOptions({ scheduler, affinitySeconds }: Settings): string {
-  return `-s ${scheduler} -b ${ownFlag(scheduler)}${affinitySeconds > 0 ? ` -p ${affinitySeconds}` : ''}`;
+export function serverOptions({ scheduler, affinitySeconds }: Settings): readonly string[] {
+  const options = ['-s', scheduler, '-b', ownFlag(scheduler)];
+  if (affinitySeconds > 0) options.push('-p', String(affinitySeconds));
+  return options;
 }
 
 /**
  * Input for `ipvsadm --restore`. A removed TCP endpoint stays with weight 0 until its last connection has ended.
- * @returns `changes`, of which additions come first so that no server is ever empty, and the deletions of `drained` ones
+ * @returns `changes`, in which additions come first so that no server is ever empty, and `drained`, which deletes the
+ * removed endpoints that have weight 0 and need not stay any longer
  */
 export function ipvsChanges(
   present: IpvsTable<PresentServer>,
   wanted: IpvsTable<WantedServer>,
 ): { readonly changes: readonly string[]; readonly drained: readonly string[] } {
   const additions: string[] = [];
-  const removals = [...present].flatMap(([name, { isOwn }]) => (isOwn && !wanted.has(name) ? [`-D ${name}`] : []));
+  const removals: string[] = [];
   const drained: string[] = [];
+  for (const [name, { isOwn }] of present) {
+    if (isOwn && !wanted.has(name)) removals.push(`-D ${name}`);
+  }
   for (const [name, server] of wanted) {
     const old = present.get(name);
-    if (!old?.isOwn || serverOptions(old) !== serverOptions(server))
-      additions.push(`${old === undefined ? '-A' : '-E'} ${name} ${serverOptions(server)}`);
+    const options = serverOptions(server).join(' ');
+    if (old === undefined) additions.push(`-A ${name} ${options}`);
+    else if (!old.isOwn || !hasSameSettings(old, server)) additions.push(`-E ${name} ${options}`);
+
     for (const [endpoint, weight] of server.weights) {
       const before = old?.endpoints.get(endpoint)?.weight;
+      if (before === weight) continue;
       const command = `${before === undefined ? '-a' : '-e'} ${name} -r ${endpoint} -m -w ${weight}`;
-      if (before !== weight) (weight === 0 ? removals : additions).push(command);
+      if (weight === 0) removals.push(command);
+      else additions.push(command);
     }
+
     for (const [endpoint, { weight, connections }] of old?.endpoints ?? []) {
       if (server.weights.has(endpoint)) continue;
-      if (connections === 0 || !name.startsWith('--tcp'))
-        (weight === 0 ? drained : removals).push(`-d ${name} -r ${endpoint}`);
-      else if (weight > 0) removals.push(`-e ${name} -r ${endpoint} -m -w 0`);
+      const mustStay = connections !== 0 && name.startsWith('--tcp');
+      if (mustStay) {
+        if (weight > 0) removals.push(`-e ${name} -r ${endpoint} -m -w 0`);
+      } else if (weight === 0) {
+        drained.push(`-d ${name} -r ${endpoint}`);
+      } else {
+        removals.push(`-d ${name} -r ${endpoint}`);
+      }
     }
   }
   return { changes: [...additions, ...removals], drained };
+}
+
+function hasSameSettings(left: Settings, right: Settings): boolean {
+  return left.scheduler === right.scheduler && left.affinitySeconds === right.affinitySeconds;
 }

@@ -38,6 +38,7 @@ describe('ServiceProxy', () => {
   let calls: string[];
   let failures: number;
   let intact: boolean;
+  let drainings: number;
   let metrics: ReturnType<typeof createMetrics>;
   let plans: PlanRecord[];
   let during: () => void = () => undefined;
@@ -56,6 +57,7 @@ describe('ServiceProxy', () => {
     calls = [];
     failures = 0;
     intact = true;
+    drainings = 0;
     metrics = createMetrics();
     plans = [];
     const attempt = async (what: string) => {
@@ -70,6 +72,9 @@ describe('ServiceProxy', () => {
       resync: (rules) => attempt(`resync ${rules.length}`),
       apply: (changes: readonly RuleChange[]) => attempt(changes.map(({ why }) => why).join('; ')),
       isIntact: async () => intact,
+      deleteDrainedEndpoints: async () => {
+        drainings++;
+      },
       unserved: () => [],
       close: async () => undefined,
       cleanUp: async () => undefined,
@@ -199,6 +204,13 @@ describe('ServiceProxy', () => {
     intact = false;
     await clock.advance(30_000);
     expect(calls).toEqual(['resync 1', 'resync 1']);
+  });
+
+  it('deletes drained endpoints at each check', async () => {
+    await start();
+    expect(drainings).toBe(0);
+    await clock.advance(30_000);
+    expect(drainings).toBeGreaterThan(0);
   });
 
   it('follows zone hints once the node has a zone', async () => {

@@ -248,14 +248,15 @@ export class ServiceProxy {
   }
 
   /**
-   * Requests a resync if the rules were flushed. Runs between transactions, because one in progress would look like a
-   * flush.
+   * Deletes drained endpoints, and requests a resync if the rules were flushed. Runs between transactions, because one
+   * in progress would look like a flush.
    */
   async #check(): Promise<void> {
     const { dataplane, logger } = this.#options;
     this.#isCheckDue = false;
     if (this.#needsResync) return;
     try {
+      if (dataplane.deleteDrainedEndpoints !== undefined) await dataplane.deleteDrainedEndpoints();
       if (await dataplane.isIntact()) return;
       logger.warn({ mode: dataplane.mode }, 'service rules were flushed, restoring them');
     } catch (error) {

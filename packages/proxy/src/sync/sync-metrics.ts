@@ -11,8 +11,15 @@ export interface SyncMetrics {
 }
 
 const SYNC_BUCKETS_SECONDS = exponentialBuckets(0.001, 2, 15);
-const steps = (first: number, step: number, length: number) => Array.from({ length }, (_, at) => first + at * step);
-const PROGRAMMING_BUCKETS_SECONDS = [0.25, 0.5, ...steps(1, 1, 59), ...steps(60, 5, 12), ...steps(120, 30, 7)];
+const linearBuckets = (start: number, width: number, count: number) =>
+  Array.from({ length: count }, (_, index) => start + index * width);
+const PROGRAMMING_BUCKETS_SECONDS = [
+  0.25,
+  0.5,
+  ...linearBuckets(1, 1, 59),
+  ...linearBuckets(60, 5, 12),
+  ...linearBuckets(120, 30, 7),
+];
 
 /** @param families those of the cluster. One sync programs them all, so it is counted for each. */
 export function createSyncMetrics(

@@ -1,15 +1,18 @@
-// Upstream: pkg/proxy/ipvs/proxier.go. What that does with iptables and ipset is left to the table of nftables mode.
+// Upstream: pkg/proxy/ipvs/proxier.go. Where upstream uses iptables and ipset, this uses the table of nftables mode.
 import { type Refusal, type RunCommand, refusalOf } from '@wherry/daemon';
-import { bitsOf, familyOf, type IpFamily } from '@wherry/formats';
+import { bitsOf, familyOf, type IpFamily, jsonEqual } from '@wherry/formats';
 import type { RuleChange } from '../../plan/difference.ts';
 import {
   boundAddresses,
   IPVS_DEVICE,
+  type IpvsTable,
   ipvsChanges,
+  type PresentServer,
   parseIpvs,
   serverOptions,
   stableAddresses,
   virtualServers,
+  type WantedServer,
 } from '../../plan/ipvs-table.ts';
 import type { ServiceRule } from '../../plan/service-rules.ts';
 import type { KernelDataplaneOptions, KernelRules } from '../kernel-dataplane.ts';
@@ -17,10 +20,19 @@ import type { NftablesRules } from '../nftables/nftables-rules.ts';
 
 /** Masquerading needs conntrack entries; the other two move flows and affinity away from a removed endpoint. */
 const SETTINGS = ['conntrack', 'expire_nodest_conn', 'expire_quiescent_template'];
-const SWITCH_ON = 'cd /proc/sys/net/ipv4/vs && for name; do echo 1 >"$name" || exit; done';
+const ENABLE_SETTINGS = 'cd /proc/sys/net/ipv4/vs && for name; do echo 1 >"$name" || exit; done';
 /** Before Linux 5.9, a connection that reuses a client's port would otherwise wait a second. */
 const ALLOW_PORT_REUSE =
   'case $(cat /proc/sys/kernel/osrelease) in 4.* | 5.[0-8].*) echo 0 >/proc/sys/net/ipv4/vs/conn_reuse_mode ;; esac';
+
+interface IpvsPlan {
+  /** Input for `ipvsadm --restore` that turns the kernel's virtual servers into the wanted ones. */
+  readonly changes: readonly string[];
+  /** Input for `ipvsadm --restore` that deletes the endpoints whose last connection has ended. */
+  readonly drained: readonly string[];
+  /** Input for `ip -batch` that binds the addresses of Services to the dummy device, and unbinds all others. */
+  readonly addresses: readonly string[];
+}
 
 /** Tries the scheduler on a virtual server at an address for documentation, as upstream's CanUseIPVSProxier does. */
 export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Refusal | undefined> {
@@ -29,15 +41,17 @@ export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Ref
     return { isInstalled: true, reason: 'this kernel has no IPVS, or its module ip_vs is not loaded' };
   if (listed.code !== 0) return refusalOf('ipvsadm', listed);
   const sample = ['--tcp-service', '198.51.100.0:20000'];
-  const added = await run(['ipvsadm', '-A', ...sample, ...serverOptions({ scheduler, affinitySeconds: 0 }).split(' ')]);
+  const options = serverOptions({ scheduler, affinitySeconds: 0 });
+  const added = await run(['ipvsadm', '-A', ...sample, ...options]);
   await run(['ipvsadm', '-D', ...sample]);
   return added.code === 0 ? undefined : refusalOf(`ipvsadm -s ${scheduler}`, added);
 }
 
 /** Without the device ipvsadm is not called, since it would load the kernel's module. */
 export async function removeIpvsRules(run: RunCommand): Promise<void> {
-  if ((await readBound(run)) === undefined) return;
-  await restore(run, ipvsChanges(await readServers(run), new Map()).changes);
+  if ((await readBoundAddresses(run)) === undefined) return;
+  const { changes } = ipvsChanges(await readServers(run), new Map());
+  await restore(run, changes);
   await call(run, ['ip', 'link', 'del', IPVS_DEVICE]);
 }
 
@@ -58,14 +72,14 @@ export class IpvsRules implements KernelRules {
 
   async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
     const { run } = this.#options;
-    // It stays down, so that `localAddresses` does not list the addresses of Services.
-    if ((await readBound(run)) === undefined) await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
-    await call(run, ['sh', '-c', `${SWITCH_ON} && ${ALLOW_PORT_REUSE}`, 'sh', ...SETTINGS]);
+    // The device stays down, so that `localAddresses` does not list the addresses of Services.
+    if ((await readBoundAddresses(run)) === undefined)
+      await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
+    await call(run, ['sh', '-c', `${ENABLE_SETTINGS} && ${ALLOW_PORT_REUSE}`, 'sh', ...SETTINGS]);
     this.#nodeAddresses = this.#currentAddresses();
-    this.#nftables.ipvs = { nodeAddresses: this.#nodeAddresses };
     this.#rules.clear();
     for (const rule of rules) this.#rules.set(rule.key, rule);
-    await this.#nftables.resync(rules, families);
+    await this.#nftables.resync(rules, families, { nodeAddresses: this.#nodeAddresses });
     await this.#write();
   }
 
@@ -74,17 +88,22 @@ export class IpvsRules implements KernelRules {
       if (change.kind === 'remove') this.#rules.delete(change.previous.key);
       else this.#rules.set(change.rule.key, change.rule);
     }
-    // The table first: it must masquerade for an endpoint before IPVS chooses that.
+    // The table comes first, because it must masquerade for an endpoint before IPVS can choose that endpoint.
     await this.#nftables.apply(changes);
     await this.#write();
   }
 
-  /** Also deletes the endpoints whose last connection has ended. */
   async isIntact(): Promise<boolean> {
-    const { changes, drained, addresses } = await this.#plan();
-    await restore(this.#options.run, drained);
-    const isSameNode = `${[...this.#currentAddresses()]}` === `${[...this.#nodeAddresses]}`;
-    return isSameNode && changes.length + addresses.length === 0 && this.#nftables.isIntact();
+    const { changes, addresses } = await this.#plan();
+    if (changes.length > 0 || addresses.length > 0) return false;
+    if (!jsonEqual([...this.#currentAddresses()], [...this.#nodeAddresses])) return false;
+    return this.#nftables.isIntact();
+  }
+
+  async deleteDrainedEndpoints(): Promise<void> {
+    const { run } = this.#options;
+    const { drained } = ipvsChanges(await readServers(run), this.#wantedServers());
+    await restore(run, drained);
   }
 
   close(): void {
@@ -107,28 +126,41 @@ export class IpvsRules implements KernelRules {
     if (addresses.length > 0) await call(run, ['ip', '-batch', '-'], addresses);
   }
 
-  async #plan(): Promise<Record<'changes' | 'drained' | 'addresses', readonly string[]>> {
-    const { run, ranges } = this.#options;
-    const rules = [...this.#rules.values()];
-    const [servers, bound = new Set<string>()] = await Promise.all([readServers(run), readBound(run)]);
-    const wanted = new Set(rules.flatMap((rule) => boundAddresses(rule, this.#nodeAddresses)));
-    const place = (ip: string) => `${ip}/${bitsOf(familyOf(ip))} dev ${IPVS_DEVICE}`;
-    return {
-      ...ipvsChanges(servers, virtualServers(rules, this.#scheduler, this.#nodeAddresses, ranges)),
-      addresses: [
-        ...[...bound].filter((ip) => !wanted.has(ip)).map((ip) => `addr del ${place(ip)}`),
-        ...[...wanted].filter((ip) => !bound.has(ip)).map((ip) => `addr add ${place(ip)}`),
-      ],
-    };
+  #wantedServers(): IpvsTable<WantedServer> {
+    return virtualServers(this.#rules.values(), this.#scheduler, this.#nodeAddresses, this.#options.ranges);
+  }
+
+  async #plan(): Promise<IpvsPlan> {
+    const { run } = this.#options;
+    const [servers, bound = new Set<string>()] = await Promise.all([readServers(run), readBoundAddresses(run)]);
+    const { changes, drained } = ipvsChanges(servers, this.#wantedServers());
+    const wanted = new Set([...this.#rules.values()].flatMap((rule) => boundAddresses(rule, this.#nodeAddresses)));
+    return { changes, drained, addresses: addressChanges(bound, wanted) };
   }
 }
 
-const readServers = async (run: RunCommand) => parseIpvs(await call(run, ['ipvsadm', '--list', '--numeric']));
+function addressChanges(bound: ReadonlySet<string>, wanted: ReadonlySet<string>): readonly string[] {
+  const onDevice = (ip: string) => `${ip}/${bitsOf(familyOf(ip))} dev ${IPVS_DEVICE}`;
+  const commands: string[] = [];
+  for (const ip of bound) {
+    if (!wanted.has(ip)) commands.push(`addr del ${onDevice(ip)}`);
+  }
+  for (const ip of wanted) {
+    if (!bound.has(ip)) commands.push(`addr add ${onDevice(ip)}`);
+  }
+  return commands;
+}
+
+async function readServers(run: RunCommand): Promise<IpvsTable<PresentServer>> {
+  return parseIpvs(await call(run, ['ipvsadm', '--list', '--numeric']));
+}
 
 /** The addresses of the dummy device; undefined if there is none. */
-async function readBound(run: RunCommand): Promise<ReadonlySet<string> | undefined> {
+async function readBoundAddresses(run: RunCommand): Promise<ReadonlySet<string> | undefined> {
   const { code, stdout } = await run(['ip', '-o', 'addr', 'show', 'dev', IPVS_DEVICE, 'scope', 'global']);
-  return code === 0 ? new Set([...stdout.matchAll(/ inet6? ([^/]+)/g)].map(([, ip = '']) => ip)) : undefined;
+  if (code !== 0) return undefined;
+  const matches = [...stdout.matchAll(/ inet6? ([^/]+)/g)];
+  return new Set(matches.map(([, ip = '']) => ip));
 }
 
 async function restore(run: RunCommand, commands: readonly string[]): Promise<void> {

@@ -31,12 +31,12 @@ export function removeNftablesRules(run: RunCommand): Promise<void> {
 /** Programs Services into one nftables table for each address family in use. Each change is one transaction. */
 export class NftablesRules implements KernelRules {
   readonly mode = 'nftables';
-  /** IPVS mode sets this before each resync. */
-  ipvs: TableOptions['ipvs'];
   readonly #options: KernelDataplaneOptions;
   readonly #slotSource: SlotSource;
   readonly #session: NftSession;
   #tables = new Map<IpFamily, RuleTable>();
+  /** As given to the last resync. */
+  #ipvs: TableOptions['ipvs'];
 
   constructor(options: KernelDataplaneOptions, slotSource: SlotSource) {
     this.#options = options;
@@ -44,8 +44,14 @@ export class NftablesRules implements KernelRules {
     this.#session = new NftSession({ ...options, prefix: [] });
   }
 
-  async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
+  /** @param ipvs given in IPVS mode, where the tables leave the choice of endpoints to IPVS */
+  async resync(
+    rules: readonly ServiceRule[],
+    families: readonly IpFamily[],
+    ipvs?: TableOptions['ipvs'],
+  ): Promise<void> {
     const { run } = this.#options;
+    this.#ipvs = ipvs;
     const before = this.#tables;
     this.#tables = new Map();
     for (const family of families) this.#tableOf(family);
@@ -91,7 +97,7 @@ export class NftablesRules implements KernelRules {
     const { ranges, clock } = this.#options;
     const table =
       this.#tables.get(family) ??
-      new RuleTable({ ...tableOptions(family, ranges), slotSource: this.#slotSource, ipvs: this.ipvs }, clock);
+      new RuleTable({ ...tableOptions(family, ranges), slotSource: this.#slotSource, ipvs: this.#ipvs }, clock);
     this.#tables.set(family, table);
     return table;
   }

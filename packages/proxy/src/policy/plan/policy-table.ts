@@ -37,6 +37,10 @@ export const SAMPLE_TABLE: TableContent = {
   ]),
 };
 
+/** The priorities of the base chains. A packet passes its sender's egress policies before its receiver's ingress policies. */
+const EGRESS_PRIORITY = -20;
+const INGRESS_PRIORITY = -10;
+
 /** The header field that holds the address of the selected pod. */
 const POD_ADDRESS_FIELD = { ingress: 'daddr', egress: 'saddr' } as const;
 
@@ -144,13 +148,13 @@ function baseChains(
     },
   ];
   return [
-    ...(hasIpvs ? [sentByIpvs('egress', -20), sentByIpvs('ingress', -10)] : []),
-    ['forward-egress', { hook: 'type filter hook forward priority -20', rules: rules('egress') }],
-    ['forward-ingress', { hook: 'type filter hook forward priority -10', rules: rules('ingress') }],
+    ...(hasIpvs ? [sentByIpvs('egress', EGRESS_PRIORITY), sentByIpvs('ingress', INGRESS_PRIORITY)] : []),
+    ['forward-egress', { hook: `type filter hook forward priority ${EGRESS_PRIORITY}`, rules: rules('egress') }],
+    ['forward-ingress', { hook: `type filter hook forward priority ${INGRESS_PRIORITY}`, rules: rules('ingress') }],
     [
       'input-egress',
       {
-        hook: `type filter hook input priority ${hasIpvs ? AFTER_IPVS : -20}`,
+        hook: `type filter hook input priority ${hasIpvs ? AFTER_IPVS : EGRESS_PRIORITY}`,
         rules: [...(family === 'IPv6' ? LINK_LOCAL_RULES : []), ...rules('egress')],
       },
     ],
