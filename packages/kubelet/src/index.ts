@@ -1,5 +1,6 @@
 // What the simulation needs to run kubelets and hollow nodes. None of it imports a module of Node.js.
 
+export { KUBERNETES_VERSION as KUBELET_VERSION } from '@wherry/daemon';
 export type { PodEvents } from './apiclient/pod-events.ts';
 export { kubeletClients } from './apiclient/request-limits.ts';
 export type { KubeletAdapters } from './assembly/adapters.ts';
@@ -14,7 +15,7 @@ export { runHollowNodes } from './hollow/run.ts';
 export type { ContainerLog, LogLine } from './hollow/runtime/hollow-log.ts';
 export { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 export { simulateDevices } from './hollow/simulated-devices.ts';
-export { KUBELET_VERSION, type MachineInfo } from './host/plan/machine.ts';
+export type { MachineInfo } from './host/plan/machine.ts';
 export { parseImageReference } from './images/plan/image-reference.ts';
 export { parseResolvConf } from './network/plan/dns.ts';
 export type { HostPort } from './network/plan/node-ruleset.ts';

@@ -39,9 +39,8 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
   );
-  metrics
-    .gauge('kubelet_node_name', "The node's name. The count is always 1.", ['node'])
-    .set({ node: config.nodeName }, 1);
+  const nameGauge = metrics.gauge('kubelet_node_name', "The node's name. The count is always 1.", ['node']);
+  nameGauge.set({ node: config.nodeName }, 1);
   const choices = failureChoices(adapters);
   const description = describeNode(config, machine);
   const factory = new InformerFactory({ ...adapters, scope });

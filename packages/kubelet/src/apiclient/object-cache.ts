@@ -19,7 +19,7 @@ import { waitAtMost } from '../concurrency/deadline.ts';
 interface Entry<T extends ApiObject> {
   /** When the request was sent. The response includes all writes before that. */
   readonly requestedAtMs: number;
-  /** The last response instead, while the API server has not given this one. */
+  /** While the API server has not answered the request, this falls back to the previous response. */
   response: Promise<Stored<T> | undefined>;
 }
 
@@ -74,7 +74,8 @@ export class ObjectCache<T extends ApiObject> {
 
   /** Falls back to the last response while the API server is slow, unreachable or failing, so that containers can still restart. */
   async #orLast(request: Entry<T>['response'], last: Entry<T>['response']): Promise<Stored<T> | undefined> {
-    const outcome = (await waitAtMost(this.#clock, REFRESH_WAIT_MS_MAX, Promise.allSettled([request])))?.[0];
+    const settled = await waitAtMost(this.#clock, REFRESH_WAIT_MS_MAX, Promise.allSettled([request]));
+    const outcome = settled?.[0];
     if (outcome?.status === 'fulfilled') return outcome.value;
     if (outcome?.reason instanceof StatusError && outcome.reason.code === 403) throw outcome.reason;
     return last;

@@ -34,14 +34,14 @@ export interface NodeAdapters {
   readonly scope: Scope;
 }
 
-/** Those of a kubelet that has a process to itself. It goes without the feature of one that is absent. */
+/** The adapters of a kubelet that has a process to itself. If an optional one is absent, its feature is off. */
 export interface KubeletAdapters extends NodeAdapters, Mitigated {
   /** These two have limits of their own. By default they are `client`. */
   readonly eventClient?: ApiClient;
   readonly heartbeatClient?: ApiClient;
   readonly machine: MachineInfo;
   readonly statics?: StaticPods | undefined;
-  /** Of the client. Called when heartbeats fail repeatedly, since those connections may be dead too. */
+  /** Closes the client's idle connections. It is called when heartbeats fail repeatedly, since those may be dead too. */
   readonly closeIdleConnections?: () => void;
   /** For graceful node shutdown. */
   readonly inhibitor?: ShutdownInhibitor;
@@ -69,7 +69,7 @@ export interface ContainerServices
     PodEnvironment,
     'runtimeHandler' | 'volumes' | 'claims' | 'files' | 'logs' | 'puller' | 'makeSpec' | 'httpGet' | 'resyncMs'
   > {
-  /** Of `EventedPleg`. Absent for a runtime that never loses an event. */
+  /** The relist period of `EventedPleg`. Absent for a runtime that never loses an event. */
   readonly relistMs?: number;
   /** Holds the pod address that was allocated last. */
   readonly lastAddress?: StateFile;

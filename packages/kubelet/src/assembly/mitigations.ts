@@ -22,9 +22,12 @@ export interface FailureChoices {
   readonly leaseRetry: LeaseRetry;
 }
 
+/** With the mitigation `drain-before-stop`, the time that proxies get to notice a terminating pod. */
+const DRAIN_MS = 2_000;
+
 export function failureChoices(host: Mitigated): FailureChoices {
   return {
-    drainMs: isMitigated(host, 'drain-before-stop') ? 2_000 : 0,
+    drainMs: isMitigated(host, 'drain-before-stop') ? DRAIN_MS : 0,
     pulls: isMitigated(host, 'parallel-pulls')
       ? { parallelMax: 4, perSecond: 0 }
       : { parallelMax: undefined, perSecond: 5 },

@@ -9,15 +9,16 @@ import { runtimeHandlers } from '../pods/runtime-handlers.ts';
 import { ServiceAccountTokens } from '../volumes/objects/service-account-tokens.ts';
 import type { NodeAdapters, ServiceParts } from './adapters.ts';
 
-/** @param images its `keys` hold the `PullRecords` */
+interface ImageSettings extends Pick<ImagePullerOptions, 'suggestsLoad' | 'verification' | 'nodeCredentials'> {
+  /** The file that holds the `PullRecords`. */
+  readonly keys?: StateFile;
+}
+
 export function processServices(
   { client, runtime, clock, random }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'>,
   { description, events, services, pulls }: ServiceParts,
   files: ContainerFiles,
-  images: { readonly keys?: StateFile } & Pick<
-    ImagePullerOptions,
-    'suggestsLoad' | 'verification' | 'nodeCredentials'
-  > = {},
+  images: ImageSettings = {},
 ) {
   const references = apiReferences(client, clock);
   const runtimeHandler = runtimeHandlers(client, clock);

@@ -64,8 +64,10 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const found = await initialCredentials(options, store);
   const metrics = certificateMetrics('client', options.metrics, clock);
   metrics.use(found.pair);
-  if (found.kind === 'ready' && !rotate)
-    return connectionOn(undiciTransport({ ...found.connection, faults }), found.connection.server, options);
+  if (found.kind === 'ready' && !rotate) {
+    const fixed = undiciTransport({ ...found.connection, faults });
+    return connectionOn(fixed, found.connection.server, options);
+  }
   let transport: SwitchingTransport | undefined;
   const manager = newCertificateManager(options, store, found, metrics, (pair) =>
     transport?.use({ ...withPair(found.connection, pair), faults }),
@@ -84,7 +86,8 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
 
 function connectionOn(transport: Transport, server: string, options: ClientCredentialsOptions): ApiConnection {
   const { clock, metrics, scope } = options;
-  const client = new ApiClient(withRetryAfter(countedTransport(transport, server, metrics, clock), clock));
+  const counted = countedTransport(transport, server, metrics, clock);
+  const client = new ApiClient(withRetryAfter(counted, clock));
   scope.onClose(() => client.close());
   return { client, closeIdleConnections: () => transport.closeIdleConnections?.() };
 }

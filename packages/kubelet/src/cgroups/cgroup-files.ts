@@ -3,7 +3,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hasCode, unlessSystemError } from '../host/errors.ts';
+import { hasCode } from '@wherry/formats';
+import { unlessSystemError } from '../host/errors.ts';
 import { parseDisksV1, parseDisksV2 } from './plan/disk-counters.ts';
 import {
   type CgroupMount,

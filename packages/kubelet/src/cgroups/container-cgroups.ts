@@ -63,6 +63,7 @@ export class ContainerCgroups {
     if (name !== undefined) await this.#change('update', (groups) => groups.resize(name, limits));
   }
 
+  /** Runs and times an operation. It does nothing on a node without pod cgroups. */
   #change(
     operation: Parameters<CgroupTimer>[0],
     work: (groups: PodCgroups) => Promise<void>,

@@ -26,16 +26,17 @@ export async function prepareNodeCgroups(options: NodeCgroupsOptions): Promise<P
   const { mounts, podPidsMax, node, isSystemd, ancestors, virtualNode, run, logger } = options;
   const namesBelow = (own: readonly string[]) =>
     isSystemd ? sliceNames([...ancestors, ...own]) : folderNames(['', ...ancestors, ...own].join('/'));
-  const names = namesBelow(
-    virtualNode === undefined ? [] : [VIRTUAL_NODES_CGROUP, virtualNode.cluster, virtualNode.node],
-  );
+  const subtree = virtualNode === undefined ? [] : [VIRTUAL_NODES_CGROUP, virtualNode.cluster, virtualNode.node];
+  const names = namesBelow(subtree);
   const slices = isSystemd ? new Slices(run, cgroupVersion(mounts)) : undefined;
   const groups = new PodCgroups({ mounts, names, slices, podPidsMax, node, pageBytes: pageBytes() });
   await groups.prepare();
-  // That parent competes with the machine's other processes, as upstream's kubepods does, and so gets the same weight.
   if (virtualNode !== undefined) {
+    // The parent of all virtual nodes competes with the machine's other processes, as upstream's kubepods does, and so
+    // gets the same weight.
+    const parent = namesBelow([]).name(VIRTUAL_NODES_CGROUP);
     await groups
-      .limit(namesBelow([]).name(VIRTUAL_NODES_CGROUP), { cpuShares: cpuShares(machineCpuMillis()) })
+      .limit(parent, { cpuShares: cpuShares(machineCpuMillis()) })
       .catch((err: unknown) => logger.warn({ err }, 'cannot set the CPU weight of all virtual nodes together'));
   }
   return groups;

@@ -5,7 +5,7 @@ import { mkdirSync, readdirSync, rmdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { QosClass } from '@wherry/api';
-import { hasCode } from '../host/errors.ts';
+import { hasCode } from '@wherry/formats';
 import { ifThere, read, usageAt } from './cgroup-files.ts';
 import type { OomFolders } from './oom-kills.ts';
 import type { CgroupNames } from './plan/cgroup-names.ts';

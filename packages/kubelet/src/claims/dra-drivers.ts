@@ -32,7 +32,9 @@ export class DraDrivers {
   start(): void {
     const { scope, clock } = this.#options;
     scope.run('wipe ResourceSlices', async (signal) => {
-      while (!(await this.#wipe(signal)) && (await pause(clock, CHECK_MS, signal)));
+      do {
+        if (await this.#wipe(signal)) return;
+      } while (await pause(clock, CHECK_MS, signal));
     });
   }
 
@@ -69,8 +71,11 @@ export class DraDrivers {
       if (this.find(name)?.isConnected()) {
         seenMs = clock.monotonicMs();
         isWiped = false;
-      } else if (!isWiped && clock.monotonicMs() - seenMs > WIPE_AFTER_MS) isWiped = await this.#wipe(signal, name);
-    } while (!(isWiped && plugins.size === 0) && (await pause(clock, CHECK_MS, signal)));
+      } else if (!isWiped && clock.monotonicMs() - seenMs > WIPE_AFTER_MS) {
+        isWiped = await this.#wipe(signal, name);
+      }
+      if (isWiped && plugins.size === 0) break;
+    } while (await pause(clock, CHECK_MS, signal));
     this.#plugins.delete(name);
     for (const plugin of plugins) plugin[Symbol.dispose]();
   }

@@ -3,6 +3,8 @@ import { quantityToNumber } from '@wherry/api';
 import type { FlagValues } from '@wherry/daemon';
 import type { criFlags } from './runtime-flags.ts';
 
+const LOG_CHECK_MS_MIN = 100;
+
 /** @throws for a log size that is no quantity */
 export function criOptions(flags: FlagValues<typeof criFlags>) {
   return {
@@ -13,6 +15,6 @@ export function criOptions(flags: FlagValues<typeof criFlags>) {
       bytesMax: quantityToNumber(flags['container-log-max-size']),
       filesMax: flags['container-log-max-files'],
     },
-    logCheckMs: Math.max(100, flags['container-log-monitor-interval']),
+    logCheckMs: Math.max(LOG_CHECK_MS_MIN, flags['container-log-monitor-interval']),
   };
 }

@@ -34,9 +34,10 @@ export interface PullDefaults {
 export function withPullDefaults<T extends PullFlags>(flags: T, defaults: PullDefaults): T {
   const serializes = flags['serialize-image-pulls'];
   const parallelMax = flags['max-parallel-image-pulls'] ?? (serializes === true ? undefined : defaults.parallelMax);
+  const allowsParallel = parallelMax !== undefined && parallelMax !== 1;
   return {
     ...flags,
-    'serialize-image-pulls': serializes ?? (parallelMax ?? 1) === 1,
+    'serialize-image-pulls': serializes ?? !allowsParallel,
     'max-parallel-image-pulls': parallelMax,
     'registry-qps': flags['registry-qps'] ?? defaults.perSecond,
   };

@@ -1,7 +1,7 @@
 import { type FlagValues, type Health, type Host, startHealthSocket, startOpsServer } from '@wherry/daemon';
 import type { healthzFlags } from './healthz.ts';
 
-/** Nobody logs in here, so there are no metrics. Upstream: cmd/kubelet/app/server.go. */
+/** Requests here are not authenticated, so no metrics are served. Upstream: cmd/kubelet/app/server.go. */
 export async function serveHealthz(
   flags: FlagValues<typeof healthzFlags>,
   health: Health,

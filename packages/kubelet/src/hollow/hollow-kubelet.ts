@@ -22,7 +22,7 @@ export interface HollowKubeletOptions {
   readonly defaults: HollowDefaults;
   /** Impersonates this node. */
   readonly client: ApiClient;
-  /** The same without a limit. */
+  /** Impersonates this node too, but has no request limit. */
   readonly heartbeatClient: ApiClient;
   /** Shared by all nodes of the process. */
   readonly nodes: Informer<Node>;

@@ -46,7 +46,7 @@ export interface HollowNodesConfig {
   readonly leaseSeconds: number;
   readonly defaults: HollowDefaults;
   readonly pulls?: PullLimits;
-  /** Of each node. */
+  /** The limit of each node's own requests. */
   readonly requestLimit?: RequestLimit | undefined;
   readonly statusWriters: number;
   readonly events: EventBudget;

@@ -30,6 +30,8 @@ export class CommandError extends Error {
 export type RunCommand = (program: string, args: readonly string[], options?: CommandOptions) => Promise<string>;
 
 const OUTPUT_BYTES_MAX = 4 << 20;
+/** How many chunks of standard error are kept for the error message. */
+const ERROR_CHUNKS_MAX = 64;
 const TIMEOUT_MS_DEFAULT = 10_000;
 /** A killed program exits within this time, unless it is in uninterruptible sleep. */
 const KILL_MS_MAX = 1_000;
@@ -57,7 +59,7 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
       if (size <= OUTPUT_BYTES_MAX) output.push(chunk);
     });
     child.stderr.on('data', (chunk: Buffer) => {
-      if (errors.length < 64) errors.push(chunk);
+      if (errors.length < ERROR_CHUNKS_MAX) errors.push(chunk);
     });
     child.on('error', (cause) => reject(new CommandError(`Cannot run ${command}: ${cause.message}`, { cause })));
     child.on('close', (code, signal) => {

@@ -1,7 +1,5 @@
 import { hasCode } from '@wherry/formats';
 
-export { hasCode };
-
 /** For `catch`: a missing file gives undefined, and any other error is thrown again. */
 export function unlessMissing(error: unknown): undefined {
   if (!hasCode(error, 'ENOENT')) throw error;

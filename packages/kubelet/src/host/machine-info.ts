@@ -3,8 +3,9 @@
 import { readFile, statfs } from 'node:fs/promises';
 import { arch, cpus, release, totalmem } from 'node:os';
 import type { NodeSystemInfo } from '@wherry/api';
+import { KUBERNETES_VERSION } from '@wherry/daemon';
 import { unlessSystemError } from './errors.ts';
-import { KUBELET_VERSION, type MachineInfo } from './plan/machine.ts';
+import type { MachineInfo } from './plan/machine.ts';
 
 async function readOr(path: string, fallback: string): Promise<string> {
   return (await readFile(path, 'utf8').catch(unlessSystemError))?.trim() ?? fallback;
@@ -37,7 +38,7 @@ export async function systemInfo(runtimeVersion: string): Promise<NodeSystemInfo
     containerRuntimeVersion: runtimeVersion,
     kernelVersion: release(),
     kubeProxyVersion: '',
-    kubeletVersion: KUBELET_VERSION,
+    kubeletVersion: KUBERNETES_VERSION,
     machineID: machineId,
     operatingSystem: 'linux',
     osImage: /^PRETTY_NAME="?([^"\n]*)/m.exec(osRelease)?.[1] ?? 'Linux',

@@ -161,12 +161,16 @@ export class ImagePuller {
     const { runtime, suggestsLoad: canLoad = false } = this.#options;
     const onNode = await runtime
       .image(reference.text)
-      .then(async (image) => (!image ? 'absent' : (await this.#mayUse(pod, image, reference)) ? 'usable' : 'forbidden'))
+      .then(async (image) => {
+        if (image === undefined) return 'absent';
+        return (await this.#mayUse(pod, image, reference)) ? 'usable' : 'forbidden';
+      })
       // The engine or the API is down, which the failed pull has reported.
       .catch(() => undefined);
+    if (onNode === undefined) return;
     const policy = pullPolicy(request.image, request.pullPolicy);
     const policyField = request.container === undefined ? 'pullPolicy' : 'imagePullPolicy';
-    const advice = onNode && imageAdvice({ reference, policy, policyField, onNode, canLoad });
+    const advice = imageAdvice({ reference, policy, policyField, onNode, canLoad });
     if (advice !== undefined) this.#recordEvent(pod, request, 'Warning', 'LocalImage', advice);
   }
 

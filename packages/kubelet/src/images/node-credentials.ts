@@ -3,7 +3,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '@wherry/daemon';
-import { hasCode } from '../host/errors.ts';
+import { hasCode } from '@wherry/formats';
 import { credentialsIn, type PullCredential } from './plan/keyring.ts';
 
 /** The directories that are searched, in this order. */
@@ -20,11 +20,10 @@ export async function nodeCredentials(
   { root, working, homes }: CredentialPlaces,
   logger: Logger,
 ): Promise<readonly PullCredential[]> {
-  const paths = [
-    ...[root, working, ...homes.map((home) => join(home, '.docker'))].map((folder) => join(folder, 'config.json')),
-    ...[root, working, ...homes].map((folder) => join(folder, '.dockercfg')),
-  ];
-  for (const path of paths) {
+  const dockerFolders = homes.map((home) => join(home, '.docker'));
+  const configPaths = [root, working, ...dockerFolders].map((folder) => join(folder, 'config.json'));
+  const legacyPaths = [root, working, ...homes].map((folder) => join(folder, '.dockercfg'));
+  for (const path of [...configPaths, ...legacyPaths]) {
     const base64 = await readFile(path, 'base64').catch((error: unknown): undefined => {
       if (!hasCode(error, 'ENOENT', 'ENOTDIR')) logger.warn({ err: error, path }, 'cannot read a Docker configuration');
     });

@@ -25,7 +25,8 @@ export class PullQueue {
   /** @throws Error if the pull is above the rate when its turn comes; it then backs off like any that has failed */
   run<T>(pull: () => Promise<T>, signal: AbortSignal): Promise<T> {
     return this.#semaphore.run(async () => {
-      if (this.#bucket?.take(this.#clock.monotonicMs()) === false) throw new Error('pull QPS exceeded');
+      const hasToken = this.#bucket?.take(this.#clock.monotonicMs()) ?? true;
+      if (!hasToken) throw new Error('pull QPS exceeded');
       return pull();
     }, signal);
   }

@@ -63,7 +63,7 @@ export class LogCopy {
 
   async #begin(): Promise<Source | undefined> {
     const tail = await readTail(this.#path, TAIL_BYTES).catch(unlessMissing);
-    this.#copiedUntil = /^\S+Z(?= )/.exec(tail?.toString('latin1').split('\n').at(-2) ?? '')?.[0] ?? '';
+    this.#copiedUntil = tail === undefined ? '' : timeOfLastLine(tail);
     const source = await this.#openAfter(undefined);
     if (source === undefined) return undefined;
     try {
@@ -106,12 +106,8 @@ export class LogCopy {
     if (first >= 0) {
       // Rotating first leaves the last line in the current file, where a restarted kubelet looks for it.
       await rotateLog(this.#path, this.#limits, nowMs, () => this.#append(''));
-      await this.#append(
-        lines
-          .slice(first)
-          .map(({ text }) => text)
-          .join(''),
-      );
+      const texts = lines.slice(first).map(({ text }) => text);
+      await this.#append(texts.join(''));
       this.#copiedUntil = '';
     }
     source.position += usedBytes;
@@ -121,4 +117,11 @@ export class LogCopy {
   #append(text: string): Promise<void> {
     return appendFile(this.#path, text, { encoding: 'latin1', mode: FILE_MODE });
   }
+}
+
+/** The timestamp of the last whole line of a log in CRI's format; empty if there is none. */
+function timeOfLastLine(tail: Buffer): string {
+  // What follows the last newline is not a whole line.
+  const line = tail.toString('latin1').split('\n').at(-2) ?? '';
+  return /^\S+Z(?= )/.exec(line)?.[0] ?? '';
 }

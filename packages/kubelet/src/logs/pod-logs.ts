@@ -5,14 +5,15 @@
 import { mkdir, readlink, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
-import { hasCode, unlessSystemError } from '../host/errors.ts';
+import { unlessSystemError } from '../host/errors.ts';
 import { namesIn } from '../host/files.ts';
 import { type LogLimits, removeLog } from '../runtime/cri/log-rotation.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
-import type { PodIdentity, Runtime } from '../runtime/runtime.ts';
+import { type PodIdentity, podLogsName, type Runtime } from '../runtime/runtime.ts';
 import { LogCopy } from './log-copy.ts';
-import { type LogDirectories, linkName, logPathForPods, podLogsName } from './plan/log-layout.ts';
+import { type LogDirectories, linkName, logPathForPods } from './plan/log-layout.ts';
 
 export interface PodLogsSettings {
   readonly directories: LogDirectories;
@@ -37,6 +38,8 @@ interface Tracked {
 }
 
 const COPY_MS = 1_000;
+/** The name of a link may have been cut short, so only this much of it is compared with a pod's name. */
+const LINK_PREFIX_CHARS_MAX = 200;
 
 export class PodLogs {
   readonly #options: PodLogsOptions;
@@ -91,9 +94,8 @@ export class PodLogs {
     try {
       const progress = (await tracked.copy?.advance(clock.now())) ?? 'current';
       if (progress !== 'absent' && !tracked.isLinked) {
-        await symlink(logPathForPods(tracked.path, directories), join(this.#links, linkName(pod, container))).catch(
-          unlessExists,
-        );
+        const link = join(this.#links, linkName(pod, container));
+        await symlink(logPathForPods(tracked.path, directories), link).catch(unlessExists);
         tracked.isLinked = true;
       }
       tracked.isDone = progress !== 'behind' && container.phase === 'exited';
@@ -140,9 +142,9 @@ export class PodLogs {
       const folder = (await namesIn(pods)).find((name) => name.split('_')[2] === podUid);
       if (folder === undefined) return;
       const [namespace, podName] = folder.split('_');
+      const prefix = `${podName}_${namespace}_`.slice(0, LINK_PREFIX_CHARS_MAX);
       for (const name of await namesIn(this.#links)) {
-        // The name of a link may have been cut short.
-        if (!name.startsWith(`${podName}_${namespace}_`.slice(0, 200))) continue;
+        if (!name.startsWith(prefix)) continue;
         const target = await readlink(join(this.#links, name)).catch(unlessSystemError);
         if (target?.includes(`/${folder}/`) === true) await rm(join(this.#links, name), { force: true });
       }

@@ -147,7 +147,8 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const [tunnel] = await Promise.allSettled([this.#setOverlay(far, own, pods)]);
     // Routes go with a device that is deleted, so they are read again.
     const [routed] = await Promise.allSettled([this.#routes(family).then(setRoutes)]);
-    for (const outcome of [tunnel, routed]) if (outcome.status === 'rejected') throw outcome.reason;
+    if (tunnel.status === 'rejected') throw tunnel.reason;
+    if (routed.status === 'rejected') throw routed.reason;
   }
 
   /** The tunnel exists only while a node needs it, because it lowers the pods' MTU. */
@@ -172,10 +173,8 @@ export class KernelNetworkPlugin implements NetworkPlugin {
       await this.#batch('bridge', forwarding);
     }
     this.#podMtu = podMtu(links, this.#defaultLinkMtu);
-    this.#farNodes.set(
-      own.family,
-      far.map(({ via }) => via),
-    );
+    const farAddresses = far.map(({ via }) => via);
+    this.#farNodes.set(own.family, farAddresses);
     const outdated = new Set(links.filter(({ mtu }) => mtu !== this.#podMtu).map(({ name }) => name));
     for (const { id, pid } of pods.filter((pod) => outdated.has(vethName(pod.id))))
       await this.#run('sh', ['-c', MTU_SCRIPT, 'mtu', vethName(id), String(pid), String(this.#podMtu)]);
@@ -198,7 +197,11 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     if (check) await this.#firewall.check();
     // Packets to a node's own address do not take the tunnel. The network between would drop them with a pod's address.
     const far = new Set([...this.#farNodes.values()].flat());
-    await this.#firewall.set(rules.map((all) => ({ ...all, cluster: all.cluster.filter((to) => !far.has(to)) })));
+    const withoutFarNodes = rules.map((ofFamily) => ({
+      ...ofFamily,
+      cluster: ofFamily.cluster.filter((destination) => !far.has(destination)),
+    }));
+    await this.#firewall.set(withoutFarNodes);
   }
 
   noHostPorts(): string | undefined {

@@ -162,10 +162,11 @@ export class NodeFirewall {
 
   /** Removes the rules that an earlier run wrote with another back end. Called once the new rules are in place. */
   async #removeOthers(backend: Backend): Promise<void> {
-    const outcomes = await Promise.allSettled([
-      backend.kind === 'nftables' || removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)),
-      removeIptablesChains(this.#run, NODE_CHAIN_PREFIX, backend.kind === 'iptables' ? backend.variant : undefined),
-    ]);
+    const removals: Promise<unknown>[] = [];
+    if (backend.kind !== 'nftables') removals.push(removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)));
+    const variantInUse = backend.kind === 'iptables' ? backend.variant : undefined;
+    removals.push(removeIptablesChains(this.#run, NODE_CHAIN_PREFIX, variantInUse));
+    const outcomes = await Promise.allSettled(removals);
     for (const outcome of outcomes) {
       if (outcome.status === 'rejected') this.#logger.warn({ err: outcome.reason }, 'cannot remove earlier rules');
     }

@@ -13,6 +13,7 @@ export const STATUS_CHECK_MS_DEFAULT = 10_000;
 const ATTEMPTS_WITHOUT_BACKOFF = 5;
 const BACKOFF_MS_MIN = 200;
 const BACKOFF_MS_MAX = 7_000;
+const QUICK_RETRY_MS = 1_000;
 
 /** A write of the lease or of the node's status is given up after this time, so that one lost request costs no node. */
 export const heartbeatTimeoutMs = (statusCheckMs: number, leaseSeconds: number): number =>
@@ -27,11 +28,11 @@ export const upstreamLeaseRetry: LeaseRetry = (failures) =>
     : exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - ATTEMPTS_WITHOUT_BACKOFF - 1);
 
 /** With the mitigation `quick-reconnect`. */
-export const quickLeaseRetry: LeaseRetry = (_failures, periodMs) => Math.min(periodMs, 1_000);
+export const quickLeaseRetry: LeaseRetry = (_failures, periodMs) => Math.min(periodMs, QUICK_RETRY_MS);
 
 /** How the lease and the node's status are written. */
 export interface Heartbeat {
-  /** By default that of the default flags. */
+  /** The timeout of one write. By default it is the one that the default flags give. */
   readonly timeoutMs?: number;
   /** Called at each failure that follows another. */
   readonly onRepeatedFailure?: (() => void) | undefined;
@@ -101,8 +102,8 @@ async function renew(
 /** Renews until the signal aborts. */
 export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSignal): Promise<void> {
   const periodMs = (options.durationSeconds * 1000) / RENEWALS_PER_DURATION;
-  const { timeoutMs = heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds), retry = quickLeaseRetry } =
-    options;
+  const timeoutMs = options.timeoutMs ?? heartbeatTimeoutMs(STATUS_CHECK_MS_DEFAULT, options.durationSeconds);
+  const retry = options.retry ?? quickLeaseRetry;
   const clock = routineClock(options.clock);
   let lease: Lease | undefined;
   let isFirst = true;

@@ -184,8 +184,8 @@ export class NodeStatusManager {
     const present = this.#options.nodes.get(description.name) ?? (await client.get(resources.nodes, description.name));
     const labels = nodeLabels(description);
     const missing = Object.entries(labels).filter(([key, value]) => present.metadata?.labels?.[key] !== value);
-    if (missing.length === 0 && present.metadata?.annotations?.[CONTROLLER_ATTACHES_ANNOTATION] === 'true')
-      return present;
+    const isAnnotated = present.metadata?.annotations?.[CONTROLLER_ATTACHES_ANNOTATION] === 'true';
+    if (missing.length === 0 && isAnnotated) return present;
     const annotations = { [CONTROLLER_ATTACHES_ANNOTATION]: 'true' };
     const patch = { metadata: { labels: Object.fromEntries(missing), annotations } };
     return client.patch(resources.nodes, description.name, patch, { type: 'strategic' });
@@ -259,7 +259,8 @@ export class NodeStatusManager {
       jsonEqual(known?.status?.volumesInUse ?? [], next.volumesInUse ?? []) &&
       sameAmounts(known?.status?.capacity, next.capacity) &&
       sameAmounts(known?.status?.allocatable, next.allocatable) &&
-      (['nodeInfo', 'features'] as const).every((key) => jsonEqual(known?.status?.[key], next[key]));
+      jsonEqual(known?.status?.nodeInfo, next.nodeInfo) &&
+      jsonEqual(known?.status?.features, next.features);
     if (unchanged && !due) return;
     // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
@@ -267,7 +268,7 @@ export class NodeStatusManager {
       const options = { subresource: 'status', type: 'strategic' } as const;
       const metadata = { labels, annotations: { [PROVIDED_NODE_IP]: provided ?? null } };
       const status = { ...patch, addresses: setsAddresses ? addresses : undefined };
-      const body = { ...(!(hasLabels && isAnnotated) && { metadata }), status };
+      const body = hasLabels && isAnnotated ? { status } : { metadata, status };
       const write = (signal: AbortSignal) =>
         client.patch(resources.nodes, description.name, body, { ...options, signal });
       this.#registered = await this.#limited(() => withTimeout(clock, timeoutMs, write));

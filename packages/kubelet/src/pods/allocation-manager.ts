@@ -11,6 +11,7 @@ import {
   byPrecedence,
   decideResize,
   knownAllocation,
+  type PendingResize,
   resizeMessage,
   stillPending,
 } from './plan/resize.ts';
@@ -69,27 +70,34 @@ export class AllocationManager {
   /** Allocates a pending resize if it fits, and returns the pod with its allocated resources. */
   allocated(state: PodState, pod: BoundPod): BoundPod {
     // The resize may have freed resources that other pods wait for.
-    if (this.#resize(state, pod)) this.retryDeferredResizes();
+    const isGranted = this.#allocateResize(state, pod);
+    if (isGranted) this.retryDeferredResizes();
     return state.allocation === undefined ? pod : allocatedPod(pod, state.allocation);
   }
 
   /** Retries the deferred resizes in upstream's order, after a pod has terminated, shrunk or been removed. */
   retryDeferredResizes(): void {
-    const deferred = [...this.#states.values()]
-      .flatMap((state) => {
-        const { phase, pod, removed, pendingResize: pending } = state;
-        return phase === 'running' && !removed && pod !== undefined && pending?.reason === 'Deferred'
-          ? { state, pod, pending }
-          : [];
-      })
-      .sort((left, right) => byPrecedence(left.pending, right.pending));
-    // One that is granted may give up another resource.
-    if (deferred.filter(({ state, pod }) => this.#resize(state, pod)).length > 0) this.retryDeferredResizes();
+    const deferred: { readonly state: PodState; readonly pod: BoundPod; readonly pending: PendingResize }[] = [];
+    for (const state of this.#states.values()) {
+      const { phase, pod, removed, pendingResize: pending } = state;
+      if (phase !== 'running' || removed || pod === undefined) continue;
+      if (pending?.reason === 'Deferred') deferred.push({ state, pod, pending });
+    }
+    deferred.sort((left, right) => byPrecedence(left.pending, right.pending));
+    let isAnyGranted = false;
+    for (const { state, pod } of deferred) {
+      if (this.#allocateResize(state, pod)) isAnyGranted = true;
+    }
+    // A resize that was granted may have lowered another resource, which an earlier one waits for.
+    if (isAnyGranted) this.retryDeferredResizes();
     for (const { state } of deferred) this.#hooks.wake(state.identity.uid);
   }
 
-  /** @returns whether other resources were allocated */
-  #resize(state: PodState, pod: BoundPod): boolean {
+  /**
+   * Allocates the resources that the pod now asks for, or records why its resize is pending.
+   * @returns whether its allocation has changed
+   */
+  #allocateResize(state: PodState, pod: BoundPod): boolean {
     const { admission, events, clock } = this.#environment;
     if (admission === undefined) return false;
     state.allocation ??= knownAllocation(pod);

@@ -57,6 +57,8 @@ const REPORT_DELAY_MS = 100;
 const PREEMPTION_CHECK_MS = 500;
 const PREDECESSOR_CHECK_MS = 500;
 const RUNTIME_CHECK_MS = 1_000;
+/** The grace period of a terminating pod once its object is gone from the API. */
+const REMOVED_GRACE_MS = 1_000;
 
 export class PodWorkers {
   readonly #options: PodWorkersOptions;
@@ -239,7 +241,9 @@ export class PodWorkers {
   #deleting(state: PodState): void {
     state.cancelSync.abort();
     if (state.phase !== 'terminating') return;
-    const graceMs = state.removed ? 1_000 : currentGraceMs(state, this.#environment.cache.get(state.identity.uid));
+    const graceMs = state.removed
+      ? REMOVED_GRACE_MS
+      : currentGraceMs(state, this.#environment.cache.get(state.identity.uid));
     if (graceMs >= state.graceMs) return;
     state.graceMs = graceMs;
     this.#options.scope.run('shorten grace period', async (signal) => {
@@ -284,7 +288,8 @@ export class PodWorkers {
     if (this.#hasPredecessor(state)) return PREDECESSOR_CHECK_MS;
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted === 'stopping') return undefined;
-    if (admitted !== 'admitted') return admitted === 'rejected' ? 'rejected' : PREEMPTION_CHECK_MS;
+    if (admitted === 'rejected') return 'rejected';
+    if (admitted === 'preempting') return PREEMPTION_CHECK_MS;
     assert(state.phase === 'running', () => `Pod ${pod.metadata.uid} is synced, but is ${state.phase}`);
     assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);
     stop.throwIfAborted();

@@ -54,7 +54,7 @@ interface Entry {
   written: ApiState | undefined;
 }
 
-/** Of `QuickRetries`. */
+/** The back-off of the queue, which only `QuickRetries` uses. */
 const backoff = { baseMs: 200, maxMs: 3_000 };
 
 function apiStateOf(pod: Pod): ApiState {

@@ -212,7 +212,9 @@ async function executeActions(
   // background while the containers are created.
   const needsClaims = actions.createSandbox && pod.spec?.resourceClaims !== undefined;
   if (needsClaims && !(await prepareClaims(state, pod, environment, signal))) {
-    return exponentialBackoffMs(CLAIM_RETRY_MS_MIN, CLAIM_RETRY_MS_MAX, state.claimFailures++);
+    const retryMs = exponentialBackoffMs(CLAIM_RETRY_MS_MIN, CLAIM_RETRY_MS_MAX, state.claimFailures);
+    state.claimFailures++;
+    return retryMs;
   }
   const { attempt } = actions;
   const onSandboxRunning = (id: string, ips: readonly string[]) =>
@@ -258,11 +260,8 @@ async function startContainers(
     const container = containerNamed(pod, name);
     if (container === undefined) continue;
     // An ephemeral container may use a volume that no other has needed.
-    if (
-      actions.startEphemeral.includes(name) &&
-      state.volumeFailures > 0 &&
-      lacksVolume(pod, container, inputs.volumes)
-    ) {
+    const isEphemeral = actions.startEphemeral.includes(name);
+    if (isEphemeral && state.volumeFailures > 0 && lacksVolume(pod, container, inputs.volumes)) {
       waits.push(volumeRetryMs(state));
       continue;
     }

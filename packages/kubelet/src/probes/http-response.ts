@@ -48,13 +48,10 @@ export class ResponseReader {
 
   /** The first 10 KiB. */
   async body({ framing }: ResponseHead): Promise<string> {
-    const bytes =
-      framing === 'chunked'
-        ? await this.#chunked()
-        : await this.#take(
-            framing === 'close' ? BODY_BYTES_MAX : Math.min(framing, BODY_BYTES_MAX),
-            framing === 'close',
-          );
+    let bytes: string;
+    if (framing === 'chunked') bytes = await this.#chunked();
+    else if (framing === 'close') bytes = await this.#take(BODY_BYTES_MAX, true);
+    else bytes = await this.#take(Math.min(framing, BODY_BYTES_MAX), false);
     return Buffer.from(bytes, 'latin1').toString('utf8');
   }
 

@@ -285,3 +285,8 @@ export class RuntimeError extends Error {
     this.failure = failure;
   }
 }
+
+/** The name of a pod's directory in /var/log/pods. */
+export function podLogsName({ namespace, name, uid }: PodIdentity): string {
+  return `${namespace}_${name}_${uid}`;
+}

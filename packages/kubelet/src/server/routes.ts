@@ -62,8 +62,11 @@ export async function answer(
     return ok(PLAIN_TEXT, await containerLogs(request, directory, runtime, signal));
   }
   if (url.pathname === '/metrics/slis') return ok(registry.contentType, health.slis());
-  if (kind === 'metrics' && names.length === 0)
-    return ok(registry.contentType, (await registry.metrics()) + (await stats.volumes()));
+  if (kind === 'metrics' && names.length === 0) {
+    const ofProcess = await registry.metrics();
+    const ofVolumes = await stats.volumes();
+    return ok(registry.contentType, ofProcess + ofVolumes);
+  }
   if (kind === 'pods' || kind === 'runningpods') {
     const items = kind === 'pods' ? directory.list() : runningPods(await runtime.list());
     return json({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items });
@@ -93,5 +96,6 @@ export function statusOf(error: unknown): number {
   if (error instanceof HttpError) return error.status;
   if (error instanceof URIError) return 400;
   if (!(error instanceof RuntimeError)) return 500;
-  return error.failure === 'not-found' ? 404 : error.failure === 'refused' ? 400 : 500;
+  if (error.failure === 'not-found') return 404;
+  return error.failure === 'refused' ? 400 : 500;
 }

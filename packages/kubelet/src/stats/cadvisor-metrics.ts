@@ -37,11 +37,9 @@ const memoryMetrics: readonly (readonly [name: string, help: string, read: Reade
   ['container_spec_memory_limit_bytes', 'Memory limit for the container.', ({ memory }) => memory.limitBytes ?? 0],
 ];
 
-const cpuLimitMetrics: readonly (readonly [
-  name: string,
-  help: string,
-  read: (limits: CgroupLimits) => number | undefined,
-])[] = [
+type LimitReader = (limits: CgroupLimits) => number | undefined;
+
+const cpuLimitMetrics: readonly (readonly [name: string, help: string, read: LimitReader])[] = [
   ['period', 'CPU period of the container.', () => PERIOD_MICROS],
   ['quota', 'CPU quota of the container.', ({ cpuQuotaMicros }) => (cpuQuotaMicros > 0 ? cpuQuotaMicros : undefined)],
   ['shares', 'CPU share of the container.', ({ cpuShares }) => cpuShares],
@@ -132,15 +130,16 @@ function networkSamples(node: MeasuredNode, directory: PodDirectory, field: Coun
 /** The node's series are those of the machine's disks that have been used. */
 function diskSamples(groups: readonly Group[], disks: Disks, field: (typeof diskMetrics)[number][2]) {
   const paths = new Map(disks.map(({ device, path }) => [device, path]));
-  return groups.flatMap(({ labels, measured: { usage } }) =>
-    (labels['id'] === '/' ? disks.filter(({ reads, writes }) => reads + writes > 0) : (usage.disks ?? [])).map(
-      (disk) => ({
-        labels: { ...labels, device: paths.get(disk.device) ?? disk.device },
-        value: disk[field],
-        atMs: usage.atMs,
-      }),
-    ),
-  );
+  const usedDisks = disks.filter(({ reads, writes }) => reads + writes > 0);
+  return groups.flatMap(({ labels, measured: { usage } }) => {
+    const isNode = labels['id'] === '/';
+    const counted = isNode ? usedDisks : (usage.disks ?? []);
+    return counted.map((disk) => ({
+      labels: { ...labels, device: paths.get(disk.device) ?? disk.device },
+      value: disk[field],
+      atMs: usage.atMs,
+    }));
+  });
 }
 
 export function cadvisorMetrics(
@@ -155,7 +154,7 @@ export function cadvisorMetrics(
       const value = read(usage);
       return value === undefined ? [] : [{ labels: { ...labels, ...more }, value, atMs: usage.atMs }];
     });
-  const eachLimit = (read: (limits: CgroupLimits) => number | undefined): readonly Sample[] =>
+  const eachLimit = (read: LimitReader): readonly Sample[] =>
     groups.flatMap(({ labels, limits, measured: { usage } }) => {
       const value = limits && read(limits);
       return value === undefined ? [] : [{ labels, value, atMs: usage.atMs }];

@@ -4,8 +4,8 @@ import { once } from 'node:events';
 import { lstat, mkdir, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { hasCode } from '@wherry/formats';
 import { CommandError } from '../host/commands.ts';
-import { hasCode } from '../host/errors.ts';
 
 /** The paths that the engine adds to an exported container, children first. */
 const additions = [

@@ -2,8 +2,8 @@
 
 import { mkdir, stat } from 'node:fs/promises';
 import type { PersistentVolume, Stored } from '@wherry/api';
+import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
-import { hasCode } from '../host/errors.ts';
 import type { DeviceVolume } from './device-mounts.ts';
 import { hostPath } from './host-path.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';

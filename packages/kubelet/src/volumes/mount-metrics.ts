@@ -47,16 +47,22 @@ export class MountMetrics {
       BUCKETS,
       labels,
     );
-    metricAtScrape(metrics, 'gauge', 'volume_manager_total_volumes', 'Number of volumes in Volume Manager', () => {
-      const all = [...this.#pods.values()].flatMap((volumes) => [...volumes.values()]);
-      return [...Map.groupBy(all, ({ plugin }) => plugin)].flatMap(([plugin_name, volumes]) => {
-        if (plugin_name === undefined) return [];
-        const counts = { desired: volumes.length, actual: volumes.filter(({ mounted }) => mounted).length };
-        return Object.entries(counts).map(([state, value]) => ({
-          labels: { plugin_name, state: `${state}_state_of_world` },
-          value,
-        }));
-      });
+    metricAtScrape(metrics, 'gauge', 'volume_manager_total_volumes', 'Number of volumes in Volume Manager', () =>
+      this.#countVolumes(),
+    );
+  }
+
+  /** For each plugin, how many volumes pods want and how many are mounted. */
+  #countVolumes() {
+    const all = [...this.#pods.values()].flatMap((volumes) => [...volumes.values()]);
+    const byPlugin = Map.groupBy(all, ({ plugin }) => plugin);
+    return [...byPlugin].flatMap(([plugin_name, volumes]) => {
+      if (plugin_name === undefined) return [];
+      const mounted = volumes.filter((volume) => volume.mounted !== undefined);
+      return [
+        { labels: { plugin_name, state: 'desired_state_of_world' }, value: volumes.length },
+        { labels: { plugin_name, state: 'actual_state_of_world' }, value: mounted.length },
+      ];
     });
   }
 

@@ -116,5 +116,5 @@ export function setUpFailure(volume: Volume, error: unknown): VolumeError {
   // The Node authorizer may learn of a new pod slightly later than its node does.
   const isPending = error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
   const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;
-  return new (isPending ? VolumePending : VolumeError)(message, { cause: error });
+  return isPending ? new VolumePending(message, { cause: error }) : new VolumeError(message, { cause: error });
 }

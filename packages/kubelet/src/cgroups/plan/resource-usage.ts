@@ -51,8 +51,9 @@ export interface CgroupMount {
 export type CgroupPaths =
   | {
       readonly version: 1;
-      /** That of the controller `cpuacct`, and that of `cpu`. They need not be mounted together. */
+      /** The directory of the controller `cpuacct`. */
       readonly cpu: string;
+      /** The directory of the controller `cpu`, which need not be mounted together with `cpuacct`. */
       readonly quota?: string | undefined;
       readonly memory: string;
       readonly blkio?: string | undefined;

@@ -44,7 +44,8 @@ export function parseNodeIps(flag: string): readonly string[] {
  * @throws Error with upstream's message
  */
 export function isExternalProvider(flag = ''): boolean {
-  if (flag === '' || flag === 'external') return flag !== '';
+  if (flag === '') return false;
+  if (flag === 'external') return true;
   throw new Error(
     `cloud provider "${flag}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`,
   );

@@ -98,6 +98,7 @@ function hasOwnAnnotations(pod: Pod): boolean {
 /** Invalid annotations are ignored here; `hollowAnnotationErrors` reports them. */
 export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDefaults): HollowBehaviour {
   const ends = (pod.spec?.restartPolicy ?? 'Always') !== 'Always';
+  const regularRunMs = ends ? JOB_RUN_MS : never;
   const fallback: HollowBehaviour = {
     ...defaults,
     pullFailure: undefined,
@@ -105,7 +106,7 @@ export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDef
     unreadyAfterMs: never,
     unreadyForMs: never,
     unhealthyAfterMs: never,
-    runMs: isInitContainer(pod, container) ? INIT_RUN_MS : ends ? JOB_RUN_MS : never,
+    runMs: isInitContainer(pod, container) ? INIT_RUN_MS : regularRunMs,
     exitCode: 0,
   };
   if (!hasOwnAnnotations(pod)) return fallback;

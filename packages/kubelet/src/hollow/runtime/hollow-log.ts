@@ -42,7 +42,8 @@ export async function* readLog(
   let shown = log.dropped + log.lines.length;
   const first = log.lines.filter(since);
   const tail = options?.tailLines;
-  yield* (tail === undefined ? first : first.slice(Math.max(0, first.length - tail))).map(show);
+  const start = tail === undefined ? 0 : Math.max(0, first.length - tail);
+  yield* first.slice(start).map(show);
   while (options?.follow === true && log.isRunning && (await pause(clock, FOLLOW_MS, signal))) {
     log = read();
     const fresh = log.lines.slice(Math.max(0, shown - log.dropped));

@@ -66,7 +66,7 @@ export class HollowRuntime implements Runtime {
   readonly #used = new Map<string, { readonly atMs: number; readonly cpuNanos: number }>();
   readonly #images: HollowImages;
   readonly #watchers = new Set<(hint: RuntimeHint) => void>();
-  /** Has the annotations. */
+  /** The pods as the API has them, with the annotations that decide how their containers behave. */
   protected source: PodSource | undefined;
 
   constructor(options: HollowRuntimeOptions) {
@@ -328,7 +328,7 @@ export class HollowRuntime implements Runtime {
   readonly pinnedImages: readonly string[] = [];
 
   holdImage(): Promise<HeldImage> {
-    return Promise.resolve({ layers: [], archive: () => Promise.resolve((async function* () {})()) });
+    return Promise.resolve({ layers: [], archive: () => Promise.resolve(emptyArchive()) });
   }
 
   async releaseImages(): Promise<void> {}
@@ -406,3 +406,5 @@ export class HollowRuntime implements Runtime {
     return {};
   }
 }
+
+async function* emptyArchive(): AsyncGenerator<Buffer> {}

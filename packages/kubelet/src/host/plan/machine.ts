@@ -1,7 +1,5 @@
 import type { NodeSystemInfo } from '@wherry/api';
 
-export const KUBELET_VERSION = 'v1.35.0';
-
 export interface HostCapacity {
   readonly cpuMillis: number;
   readonly memoryBytes: number;

@@ -30,12 +30,21 @@ export function needsVerification(
   image: ImageReference,
   wasPulled: boolean,
 ): boolean {
-  if (policy === 'NeverVerifyPreloadedImages') return wasPulled;
-  if (policy !== 'NeverVerifyAllowlistedImages') return policy === 'AlwaysVerify';
-  const name = `${image.registry}/${image.repository}`;
-  return !allowlist.some((pattern) =>
-    pattern.endsWith('/*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern,
-  );
+  switch (policy) {
+    case 'NeverVerify':
+      return false;
+    case 'NeverVerifyPreloadedImages':
+      return wasPulled;
+    case 'NeverVerifyAllowlistedImages':
+      return !allowlist.some((pattern) => matchesPattern(image, pattern));
+    case 'AlwaysVerify':
+      return true;
+  }
+}
+
+function matchesPattern({ registry, repository }: ImageReference, pattern: string): boolean {
+  const name = `${registry}/${repository}`;
+  return pattern.endsWith('/*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
 }
 
 /** Upstream's message for an invalid entry of the allowlist; undefined for a valid one. */

@@ -49,7 +49,7 @@ function criLine(entry: ByteReader): CriLine {
     else return false;
     return true;
   });
-  const seconds = new Date(Number(nanos / 1_000_000n)).toISOString().slice(0, 19);
+  const seconds = new Date(Number(nanos / 1_000_000n)).toISOString().slice(0, 'YYYY-MM-DDTHH:MM:SS'.length);
   const time = `${seconds}.${String(nanos % 1_000_000_000n).padStart(9, '0')}Z`;
   if (isPart && !isLastPart) return { time, text: `${time} ${stream} P ${content}\n` };
   // As containerd does, a carriage return counts as part of the line's end.
@@ -59,8 +59,9 @@ function criLine(entry: ByteReader): CriLine {
 function marksLastPart(metadata: ByteReader): boolean {
   let isLast = false;
   readFields(metadata, (field) => {
-    if (field === LAST_PART_FIELD) isLast = metadata.varint() !== 0;
-    return field === LAST_PART_FIELD;
+    if (field !== LAST_PART_FIELD) return false;
+    isLast = metadata.varint() !== 0;
+    return true;
   });
   return isLast;
 }

@@ -12,17 +12,16 @@ export interface LogDirectories {
 const VAR_LOG = '/var/log';
 const FILE_NAME_CHARS_MAX = 255;
 
-export function podLogsName({ namespace, name, uid }: PodIdentity): string {
-  return `${namespace}_${name}_${uid}`;
-}
-
 /** The name of a container's link in /var/log/containers. */
 export function linkName(pod: PodIdentity, container: { readonly name: string; readonly id: string }): string {
   const name = `${pod.name}_${pod.namespace}_${container.name}-${container.id}`;
   return `${name.slice(0, FILE_NAME_CHARS_MAX - '.log'.length)}.log`;
 }
 
-/** The path on this machine for a hostPath. Others than these three, such as /var/log/journal, stay the machine's. */
+/**
+ * The path on this machine for a hostPath. Only /var/log itself, /var/log/pods and /var/log/containers are mapped to the
+ * node's directory. Other paths, such as /var/log/journal, stay the machine's.
+ */
 export function realLogPath(path: string, { node }: LogDirectories): string {
   const isMapped = /^\/var\/log(\/?$|\/(pods|containers)(\/|$))/.test(path);
   return isMapped ? node + path.slice(VAR_LOG.length) : path;

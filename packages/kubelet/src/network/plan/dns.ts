@@ -101,9 +101,11 @@ export function formatResolvConf(config: ResolverConfig): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** 63 is the longest name that the kernel's and DNS' labels allow. */
+/** The longest name that both the kernel and a DNS label allow. */
+const HOSTNAME_CHARS_MAX = 63;
+
 function cutHostname(name: string): string {
-  return name.slice(0, 63).replace(/[-.]+$/, '');
+  return name.slice(0, HOSTNAME_CHARS_MAX).replace(/[-.]+$/, '');
 }
 
 /** The pod's host name, and its domain if it has a subdomain. */

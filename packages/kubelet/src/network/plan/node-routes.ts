@@ -13,8 +13,13 @@ export interface NodeRoute {
 }
 
 /** The route's next hop. For an overlay route it is the other node's end of the tunnel. */
-function hop({ cidr, via, far }: NodeRoute): string {
-  return far === true ? `${tunnelAddress(cidr)} dev ${kernelFamilyOf(cidr).overlayDevice} onlink` : via;
+function gatewayOf({ cidr, via, far }: NodeRoute): string {
+  return far === true ? tunnelAddress(cidr) : via;
+}
+
+function replaceCommand(route: NodeRoute): string {
+  const device = route.far === true ? ` dev ${kernelFamilyOf(route.cidr).overlayDevice} onlink` : '';
+  return `route replace ${route.cidr} via ${gatewayOf(route)}${device} proto ${ROUTE_PROTOCOL}`;
 }
 
 /** Hollow nodes have loopback addresses and no real pods, so they get no routes. */
@@ -48,13 +53,11 @@ export function routesToNodes(nodes: readonly Node[], ownName: string, family: K
 /** The commands that turn the present routes into the wanted ones; empty if they are equal. */
 export function routeChanges(present: readonly NodeRoute[], wanted: readonly NodeRoute[]): string {
   const has = (list: readonly NodeRoute[], route: NodeRoute) =>
-    list.some((other) => other.cidr === route.cidr && other.via === hop(route).split(' ')[0]);
+    list.some((other) => other.cidr === route.cidr && other.via === gatewayOf(route));
   const gone = present.filter((route) => !wanted.some((other) => other.cidr === route.cidr));
   const added = wanted.filter((route) => !has(present, route));
-  return [
-    ...gone.map((route) => `route del ${route.cidr} proto ${ROUTE_PROTOCOL}`),
-    ...added.map((route) => `route replace ${route.cidr} via ${hop(route)} proto ${ROUTE_PROTOCOL}`),
-  ].join('\n');
+  const deletions = gone.map((route) => `route del ${route.cidr} proto ${ROUTE_PROTOCOL}`);
+  return [...deletions, ...added.map(replaceCommand)].join('\n');
 }
 
 /** The routes with our protocol number, from `ip -json route show`. */
@@ -76,8 +79,8 @@ export function parseRoutes(json: string): readonly NodeRoute[] {
  */
 export function ownRange({ cidr }: PodRange, json: string): string {
   const isThere = marked(json).some(({ type, dst }) => type === 'unreachable' && dst === cidr);
-  if (entriesOf(json).some(({ type, dst }) => type === undefined && dst === cidr))
-    return isThere ? `route del unreachable ${cidr} proto ${ROUTE_PROTOCOL}` : '';
+  const hasBridgeRoute = entriesOf(json).some(({ type, dst }) => type === undefined && dst === cidr);
+  if (hasBridgeRoute) return isThere ? `route del unreachable ${cidr} proto ${ROUTE_PROTOCOL}` : '';
   return isThere ? '' : `route replace unreachable ${cidr} proto ${ROUTE_PROTOCOL}`;
 }
 

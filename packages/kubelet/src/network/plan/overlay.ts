@@ -44,8 +44,8 @@ export function overlayLinkChanges(links: readonly Link[], own: PodRange, linkMt
   const address = tunnelAddress(own.cidr);
   const mtu = linkMtu - overlayBytes;
   const mac = hardwareAddress(address);
-  if (present?.isUp && present.hardwareAddress === mac && present.addresses.includes(address))
-    return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
+  const isUsable = present?.isUp && present.hardwareAddress === mac && present.addresses.includes(address);
+  if (isUsable) return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
   return [
     ...removal,
     `link add ${device} address ${mac} type vxlan id ${VNI} dstport ${OVERLAY_PORT} nolearning`,
@@ -76,17 +76,14 @@ export function overlayPeerChanges(
   const neighbour = (address: unknown, mac: unknown) => `${address} lladdr ${mac} dev ${device} nud permanent`;
   const forwarding = (mac: unknown, via: unknown) => `${mac} dev ${device} dst ${via}`;
   const permanent = entriesOf(present.neighbours).filter(({ state }) => String(state) === 'PERMANENT');
+  const presentNeighbours = permanent.map(({ dst, lladdr }) => neighbour(dst, lladdr));
+  const wantedNeighbours = ends.map(({ address }) => neighbour(address, hardwareAddress(address)));
+  const remote = entriesOf(present.forwarding).filter(({ dst }) => dst !== undefined);
+  const presentForwarding = remote.map(({ mac, dst }) => forwarding(mac, dst));
+  const wantedForwarding = ends.map(({ address, via }) => forwarding(hardwareAddress(address), via));
   return {
-    neighbours: entryChanges(
-      'neigh',
-      permanent.map(({ dst, lladdr }) => neighbour(dst, lladdr)),
-      ends.map(({ address }) => neighbour(address, hardwareAddress(address))),
-    ),
-    forwarding: entryChanges(
-      'fdb',
-      entriesOf(present.forwarding).flatMap(({ mac, dst }) => (dst === undefined ? [] : [forwarding(mac, dst)])),
-      ends.map(({ address, via }) => forwarding(hardwareAddress(address), via)),
-    ),
+    neighbours: entryChanges('neigh', presentNeighbours, wantedNeighbours),
+    forwarding: entryChanges('fdb', presentForwarding, wantedForwarding),
   };
 }
 

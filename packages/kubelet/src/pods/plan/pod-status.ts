@@ -46,11 +46,7 @@ function initDone(pod: Pod, runtime: RuntimePod): boolean {
 
 function resizeConditions(
   pod: Pod,
-  {
-    runtime,
-    pendingResize: pending,
-    resizeInProgress: { generation, error } = { generation: undefined },
-  }: PodStatusInputs,
+  { runtime, pendingResize: pending, resizeInProgress }: PodStatusInputs,
 ): readonly ConditionState[] {
   const isResizing = everyContainer(pod).some((container) => {
     const latest = latestContainer(runtime, container.name);
@@ -67,10 +63,11 @@ function resizeConditions(
     const { reason, message, asked } = pending;
     conditions.push(condition('PodResizePending', asked.metadata?.generation, { reason, message }));
   }
-  if (isResizing || error !== undefined)
-    conditions.push(
-      condition('PodResizeInProgress', generation, error === undefined ? {} : { reason: 'Error', message: error }),
-    );
+  const error = resizeInProgress?.error;
+  if (isResizing || error !== undefined) {
+    const why = error === undefined ? {} : { reason: 'Error', message: error };
+    conditions.push(condition('PodResizeInProgress', resizeInProgress?.generation, why));
+  }
   return conditions;
 }
 

@@ -15,11 +15,9 @@ export type Preemption = { readonly victims: readonly BoundPod[] } | { readonly 
 /** A pod of a higher QoS class is a victim only if all pods of the lower classes are not enough. */
 export function podsToPreempt(critical: AdmittedPod, admitted: readonly AdmittedPod[], node: Node): Preemption {
   const reservations = admitted.map(({ reservation }) => reservation);
+  const shortages = findShortages(critical.reservation.requests, reservations, node);
   const missing = Object.fromEntries(
-    findShortages(critical.reservation.requests, reservations, node).map(({ resource, requested, used, capacity }) => [
-      resource,
-      requested - (capacity - used),
-    ]),
+    shortages.map(({ resource, requested, used, capacity }) => [resource, requested - (capacity - used)]),
   );
   const candidates = admitted.filter(({ pod }) => mayPreempt(critical.pod, pod));
   const unmet = missingWithout(missing, candidates);

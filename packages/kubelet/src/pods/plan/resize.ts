@@ -35,7 +35,7 @@ export interface PendingResize extends Refusal {
 
 /** A resize that is allocated, and not yet applied. */
 export interface ResizeInProgress {
-  /** That of the pod when it was allocated. */
+  /** The pod's generation when the resize was allocated. */
   readonly generation: number | undefined;
   /** Why the last attempt failed. */
   readonly error?: string;
@@ -131,6 +131,7 @@ export function stillPending(
   nowMs: number,
 ): PendingResize {
   if (known?.reason !== refusal.reason) return { ...refusal, asked: pod, sinceMs: nowMs };
+  // `allocatedPod` returns the same object if the pod has these resources already.
   const isSame = allocatedPod(pod, desiredAllocation(known.asked)) === pod;
   return { ...refusal, asked: isSame ? known.asked : pod, sinceMs: known.sinceMs };
 }

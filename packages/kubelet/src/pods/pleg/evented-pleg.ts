@@ -1,8 +1,9 @@
 // The PLEG of the mitigation `runtime-events`. The runtime's events are hints that a pod must be read again, and an
 // occasional relist finds what they missed. Any answer of the runtime counts as a sign of health.
-// Upstream has the like behind a feature gate that is off: pkg/kubelet/pleg/evented.go.
+// Upstream has something similar behind a feature gate that is off: pkg/kubelet/pleg/evented.go.
 
 import { pause } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { emptyRuntimePod } from '../../runtime/plan/runtime-state.ts';
 import type { Runtime, RuntimeHint } from '../../runtime/runtime.ts';
 import { DOWN_MS_MAX, PodCache, type PodCacheOptions, RELIST_AGE_MS_MAX, RUNTIME_DOWN } from './pod-cache.ts';
@@ -27,7 +28,7 @@ export class EventedPleg extends PodCache {
     const silentMs = nowMs - this.#answeredAtMs;
     if (silentMs < RELIST_AGE_MS_MAX) return [];
     const seconds = Math.round(silentMs / 1000);
-    const threshold = `${RELIST_AGE_MS_MAX / 60_000}m0s`;
+    const threshold = formatDuration(RELIST_AGE_MS_MAX);
     return [`PLEG is not healthy: pleg was last seen active ${seconds}s ago; threshold is ${threshold}`];
   }
 

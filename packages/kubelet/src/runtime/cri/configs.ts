@@ -5,7 +5,7 @@ import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import { numericId } from '../../podspec/security.ts';
 import { containerLabels, type Ownership, sandboxLabels } from '../docker/labels.ts';
 import { maskedPaths, readOnlyPaths } from '../docker/security-options.ts';
-import type { ContainerSpec, PodIdentity, SandboxSpec } from '../runtime.ts';
+import { type ContainerSpec, type PodIdentity, podLogsName, type SandboxSpec } from '../runtime.ts';
 
 export interface CriSettings {
   readonly owner: Ownership;
@@ -30,8 +30,8 @@ function signalNumber(name = ''): number {
   return (base === 'RTMAX' ? signals.length + 30 : signals.indexOf(base) + 1) + Number(offset);
 }
 
-function podLogDirectory({ podLogsDirectory }: CriSettings, { namespace, name, uid }: PodIdentity): string {
-  return join(podLogsDirectory, `${namespace}_${name}_${uid}`);
+function podLogDirectory({ podLogsDirectory }: CriSettings, pod: PodIdentity): string {
+  return join(podLogsDirectory, podLogsName(pod));
 }
 
 export type SandboxConfig = ReturnType<typeof baseConfig>;

@@ -62,7 +62,11 @@ async function tailStart(file: FileHandle, lines: number): Promise<number> {
   for (let end = (await file.stat()).size; end > 0; end -= CHUNK_BYTES) {
     const start = Math.max(0, end - CHUNK_BYTES);
     const { buffer } = await file.read(Buffer.alloc(end - start), 0, end - start, start);
-    for (let at = buffer.length - 1; at >= 0; at--) if (buffer[at] === NEWLINE && --left === 0) return start + at + 1;
+    for (let at = buffer.length - 1; at >= 0; at--) {
+      if (buffer[at] !== NEWLINE) continue;
+      left--;
+      if (left === 0) return start + at + 1;
+    }
   }
   return 0;
 }

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { hasCode } from '@wherry/formats';
 import type Docker from 'dockerode';
 import type { ContainerInspectInfo } from 'dockerode';
-import { hasCode } from '../../host/errors.ts';
 import { readTail } from '../../host/files.ts';
 import type { LogOptions } from '../runtime.ts';
 import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';

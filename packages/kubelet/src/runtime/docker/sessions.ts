@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { type Duplex, PassThrough, type Readable, Writable } from 'node:stream';
 import type { Clock } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 import type Docker from 'dockerode';
-import { hasCode } from '../../host/errors.ts';
 import { type ExecOptions, type ExecResult, RuntimeError, type Session } from '../runtime.ts';
 import { type Frame, frames } from './frames.ts';
 
@@ -41,10 +41,9 @@ async function* detectStartError(
   let held: Frame | undefined;
   for await (const frame of output) {
     if (held !== undefined) yield held;
-    held =
-      isFirst && frame.payload.toString('latin1', 0, START_ERROR_PREFIX.length) === START_ERROR_PREFIX
-        ? frame
-        : undefined;
+    const isStartError =
+      isFirst && frame.payload.toString('latin1', 0, START_ERROR_PREFIX.length) === START_ERROR_PREFIX;
+    held = isStartError ? frame : undefined;
     isFirst = false;
     if (held === undefined) yield frame;
   }

@@ -69,7 +69,9 @@ export class PluginRegistry {
     const warn = (error: unknown): void =>
       logger.warn({ err: error }, 'cannot watch the plugin directory with inotify, relying on periodic scans');
     try {
-      const watcher = (this.#options.watch ?? watch)(this.#folder, () => this.#hint.abort()).on('error', warn);
+      const watchFolder = this.#options.watch ?? watch;
+      const watcher = watchFolder(this.#folder, () => this.#hint.abort());
+      watcher.on('error', warn);
       scope.onClose(() => watcher.close());
     } catch (error) {
       // EMFILE or ENOSPC: the user's inotify instances or watches are used up.

@@ -4,8 +4,8 @@
 import { constants } from 'node:fs';
 import { chmod, type FileHandle, mkdir, open, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
+import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../../host/commands.ts';
-import { hasCode } from '../../host/errors.ts';
 import { ContainerConfigError } from '../../podspec/environment.ts';
 import { mountTable, unmountBelow } from './mounts.ts';
 

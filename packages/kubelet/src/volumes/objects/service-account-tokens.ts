@@ -93,8 +93,8 @@ export class ServiceAccountTokens {
       throw new Error(`the API server answered a token request for "${account}" without a token`);
     const expiresAtMs = Date.parse(answer.status?.expirationTimestamp ?? '');
     const lifeMs = Number.isNaN(expiresAtMs) ? spec.expirationSeconds * 1000 : expiresAtMs - nowMs;
-    const renewInMs =
-      Math.min(lifeMs * LIFE_SHARE, AGE_MS_MAX) - this.#random.next() * Math.min(JITTER_MS_MAX, lifeMs / 10);
+    const jitterMs = this.#random.next() * Math.min(JITTER_MS_MAX, lifeMs / 10);
+    const renewInMs = Math.min(lifeMs * LIFE_SHARE, AGE_MS_MAX) - jitterMs;
     return { token, renewAtMs: nowMs + renewInMs, expiresAtMs: nowMs + lifeMs };
   }
 }
