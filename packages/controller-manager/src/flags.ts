@@ -239,7 +239,7 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
   const { 'cloud-provider': provider = '', 'local-machines': machines = '' } = values;
   if (!['', 'external'].includes(provider))
     problems.push(`--cloud-provider is "${provider}", must be external or empty`);
-  if (!/^(\/|unix:\/\/|tcp:\/\/|$)/.test(machines))
+  if (machines !== '' && !['/', 'unix://', 'tcp://'].some((prefix) => machines.startsWith(prefix)))
     problems.push(`--local-machines is "${machines}", must begin with /, unix:// or tcp://`);
   const isLocal = provider === '';
   const options: Options = {
@@ -260,7 +260,7 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
     resourceQuotaSyncPeriodMs: values['resource-quota-sync-period'],
     namespaceDeletionDelayMs: values['namespace-deletion-delay'],
     clusterName: values['cluster-name'],
-    localMachines: (isLocal && machines) || undefined,
+    localMachines: isLocal && machines !== '' ? machines : undefined,
     loadBalancerCidrs: isLocal ? values['load-balancer-cidrs'] : [],
     hasMaxUnavailableStatefulSet: disabledGates?.has('MaxUnavailableStatefulSet') === false,
     autoscaling: {

@@ -18,7 +18,8 @@ runDaemon({
       async connectExtenders(configured) {
         if (configured.length === 0) return [];
         // Loaded only if needed, since it brings undici.
-        const connected = configured.map((await import('./extenders/connect.ts')).connectExtender);
+        const { connectExtender } = await import('./extenders/connect.ts');
+        const connected = configured.map(connectExtender);
         for (const { close } of connected) host.scope.onClose(close);
         return connected.map(({ extender }) => extender);
       },

@@ -15,6 +15,7 @@ import { Health, type Host, type Loaded } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
+import type { readConfiguration } from './configuration/read.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import type { Flags } from './flags.ts';
@@ -56,8 +57,19 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
     ]),
   );
   const attempts = new AttemptLog();
-  const parts = { settings, attempts, client, informers, events, clock, random, logger, metrics, scope };
-  const scheduling = startScheduling({ ...parts, loaded: platform.loaded });
+  const scheduling = startScheduling({
+    settings,
+    attempts,
+    client,
+    informers,
+    events,
+    clock,
+    random,
+    logger,
+    metrics,
+    scope,
+    loaded: platform.loaded,
+  });
   const health = new Health();
   health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
@@ -95,14 +107,12 @@ type LeaseSettings = Pick<
 
 async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<Settings> {
   const { disabledGates } = host;
-  // Most schedulers have no configuration file, so its parser is loaded on demand.
-  const read =
-    flags.config === undefined
-      ? undefined
-      : (await platform.loaded(import('./configuration/read.ts'))).readConfiguration(
-          platform.readFile(flags.config),
-          disabledGates,
-        );
+  let read: ReturnType<typeof readConfiguration> | undefined;
+  if (flags.config !== undefined) {
+    // Most schedulers have no configuration file, so its parser is loaded on demand.
+    const parser = await platform.loaded(import('./configuration/read.ts'));
+    read = parser.readConfiguration(platform.readFile(flags.config), disabledGates);
+  }
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const kubeconfig = clientConnection?.kubeconfig || flags.kubeconfig;
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');

@@ -34,7 +34,8 @@ export async function claimPodsAndRevisions(
   const revisions = claim(owner, selector, workload.candidates(controllerrevisions));
   // As upstream, a StatefulSet keeps the revisions that it no longer selects.
   const released = owner.kind === 'DaemonSet' ? revisions.release : [];
-  if (pods.adopt.length + pods.release.length + revisions.adopt.length + released.length === 0) {
+  const changes = pods.adopt.length + pods.release.length + revisions.adopt.length + released.length;
+  if (changes === 0) {
     return { pods: pods.owned, revisions: revisions.owned };
   }
   if (revisions.adopt.length > 0) await workload.confirmCanAdopt();

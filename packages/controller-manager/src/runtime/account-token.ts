@@ -57,7 +57,8 @@ export class AccountToken {
       const lifetimeMs = (spec.expirationSeconds ?? EXPIRATION_SECONDS) * 1000;
       this.#current = { token: status.token, renewalMs: clock.monotonicMs() + lifetimeMs * RENEWAL_SHARE };
     } catch (error) {
-      // It has no cause, or a controller would take a NotFound or Forbidden for the answer to its own request.
+      // The new error has no `cause`. With one, a controller would take a NotFound or Forbidden for the answer to its
+      // own request.
       const message = `failed to get token for ${ACCOUNTS_NAMESPACE}/${this.#account}: ${messageOf(error)}`;
       if (this.#current === undefined) throw new Error(message);
       logger.warn({ account: this.#account, err: error }, 'cannot renew a token, keeping the one in use');

@@ -10,6 +10,8 @@ export const USER_AGENT = 'kube-controller-manager';
 
 /** Upstream gives discovery this limit whatever the flags say. */
 const DISCOVERY_LIMIT: RequestLimit = { qps: 20, burst: 200 };
+/** Upstream multiplies the limit of the namespace controller by these. */
+const NAMESPACE_LIMIT_FACTORS = { qps: 20, burst: 100 };
 
 export interface ControllerClientsOptions extends AccountTokenOptions {
   /** Connections without the manager's credentials. With them, each controller acts as its own ServiceAccount. */
@@ -92,5 +94,6 @@ export class ControllerClients {
  * reads each object before it deletes it. This one does not read, so it deletes as many with the plain rate.
  */
 function limitOf(controller: string, { qps, burst }: RequestLimit): RequestLimit {
-  return controller === 'namespace-controller' ? { qps: qps * 20, burst: burst * 100 } : { qps, burst };
+  if (controller !== 'namespace-controller') return { qps, burst };
+  return { qps: qps * NAMESPACE_LIMIT_FACTORS.qps, burst: burst * NAMESPACE_LIMIT_FACTORS.burst };
 }

@@ -16,18 +16,27 @@ interface Container {
 }
 
 export const listMachines: ListMachines = async (source, cluster, signal) => {
-  if (source.startsWith('/'))
-    return (await readdir(source)).map((name) => ({ name, addresses: ['127.0.0.1'], isStopped: false }));
+  if (source.startsWith('/')) {
+    const folders = await readdir(source);
+    return folders.map((name) => ({ name, addresses: ['127.0.0.1'], isStopped: false }));
+  }
   const anchors = await listAnchors(source, cluster, AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]));
-  return anchors.map(({ State, Labels, NetworkSettings }) => ({
-    name: Labels['io.wherry.node'] ?? '',
-    // The fixed addresses, which a stopped container keeps.
-    addresses: Object.values(NetworkSettings.Networks).flatMap(({ IPAMConfig: fixed }) =>
-      [fixed?.['IPv4Address'], fixed?.['IPv6Address']].flatMap((address) => address || []),
-    ),
-    isStopped: State === 'exited' || State === 'created',
+  return anchors.map((anchor) => ({
+    name: anchor.Labels['io.wherry.node'] ?? '',
+    addresses: fixedAddresses(anchor),
+    isStopped: anchor.State === 'exited' || anchor.State === 'created',
   }));
 };
+
+/** The addresses that a container keeps while it is stopped. */
+function fixedAddresses({ NetworkSettings }: Container): readonly string[] {
+  const addresses: string[] = [];
+  for (const { IPAMConfig: config } of Object.values(NetworkSettings.Networks)) {
+    if (config?.['IPv4Address']) addresses.push(config['IPv4Address']);
+    if (config?.['IPv6Address']) addresses.push(config['IPv6Address']);
+  }
+  return addresses;
+}
 
 async function listAnchors(engine: string, cluster: string, signal: AbortSignal): Promise<readonly Container[]> {
   const filters = JSON.stringify({ label: [`io.wherry.cluster=${cluster}`, 'io.wherry.role=anchor'] });

@@ -170,12 +170,8 @@ export class Cluster implements ClusterView {
       return;
     }
     // Some updates do not affect scheduling, such as the scheduler's own PodScheduled condition.
-    if (
-      placed === undefined &&
-      previous !== undefined &&
-      isSamePod(previous, pod) &&
-      this.#isResponsibleFor(previous)
-    ) {
+    const wasQueued = placed === undefined && previous !== undefined && this.#isResponsibleFor(previous);
+    if (wasQueued && isSamePod(previous, pod)) {
       if (previous.status?.nominatedNodeName === pod.status?.nominatedNodeName) {
         queue.refresh(objectKey(pod), pod);
         return;
@@ -205,6 +201,7 @@ export class Cluster implements ClusterView {
     return this.#isOurs(pod) && (pod.spec?.schedulingGates ?? []).length === 0;
   }
 
+  /** Takes the pod off its node, and retries the pods for which that may make room. */
   #leave(placed: Placed): void {
     this.#unplace(placed);
     this.onEvent({ kind: 'pod-left', pod: placed.info });

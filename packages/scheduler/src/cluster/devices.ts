@@ -62,7 +62,8 @@ export class Devices implements DeviceView {
   }
 
   async #load(signal: AbortSignal): Promise<void> {
-    this.select = (await this.#loaded(import('../devices/selectors.ts'))).cachingSelect();
+    const { cachingSelect } = await this.#loaded(import('../devices/selectors.ts'));
+    this.select = cachingSelect();
     await Promise.all([this.#claims, this.#slices, this.#classes].map((informer) => informer.synced(signal)));
     this.isReady = true;
     this.#changed();

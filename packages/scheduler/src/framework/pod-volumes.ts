@@ -165,7 +165,7 @@ function canProvisionOn({ provisioner, allowedTopologies = [] }: StorageClass, n
 
 function matchesTopology({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Stored<Node>): boolean {
   const labels = node.metadata.labels ?? {};
-  const matches = matchLabelExpressions.map(({ key, values }) => values.some((value) => value === labels[key]));
   // An empty term matches no node.
-  return matches.length > 0 && matches.every(Boolean);
+  if (matchLabelExpressions.length === 0) return false;
+  return matchLabelExpressions.every(({ key, values }) => values.some((value) => value === labels[key]));
 }

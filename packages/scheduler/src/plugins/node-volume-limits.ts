@@ -19,11 +19,11 @@ export const nodeVolumeLimits: FilterPlugin = {
       for (const { name, allocatable } of view.storage.csiNode(nodeName)?.spec.drivers ?? []) {
         const limit = allocatable?.count;
         if (limit === undefined || ![...wanted.values()].includes(name)) continue;
-        const used = new Map(
-          [...(view.table.pods[row]?.values() ?? [])].flatMap((other) => [...csiVolumes(other, view)]),
-        );
+        const pods = [...(view.table.pods[row]?.values() ?? [])];
+        const used = new Map(pods.flatMap((other) => [...csiVolumes(other, view)]));
         // A pod that needs no further volume fits even on a node that is above its limit.
-        if ([...wanted].every(([volume, driver]) => driver !== name || used.has(volume))) continue;
+        const needsAnother = [...wanted].some(([volume, driver]) => driver === name && !used.has(volume));
+        if (!needsAnother) continue;
         const all = new Map([...used, ...wanted, ...attachedVolumes(nodeName, view)]);
         if ([...all.values()].filter((driver) => driver === name).length > limit) return TOO_MANY;
       }

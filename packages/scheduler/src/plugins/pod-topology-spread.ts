@@ -170,8 +170,8 @@ export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
         if (isIgnored(row)) return -1;
         let sum = 0;
         for (const part of parts) sum += part(row);
-        // Engines, and Go, differ in a logarithm's last digit. That does not show here: up to 5,000 domains and 10,000
-        // pods, a constraint's score is at least a thousand such digits away from a half.
+        // JavaScript engines and Go differ in the last digit of a logarithm. That cannot change the rounding: with up to
+        // 5,000 domains and 10,000 pods, a constraint's score is at least a thousand times that error away from a half.
         return Math.round(sum);
       };
       return { score, normalize };

@@ -88,10 +88,14 @@ export class FailureReporter {
   }
 
   async #write(signal: AbortSignal): Promise<void> {
-    for (let next = this.#waiting.shift(); next !== undefined && !signal.aborted; next = this.#waiting.shift()) {
-      const { key } = next.info;
-      const patch = this.#patchStatus.bind(this, next, signal);
-      const writing = this.#writing.get(key)?.then(patch) ?? patch();
+    for (;;) {
+      const report = this.#waiting.shift();
+      if (report === undefined || signal.aborted) break;
+      const { key } = report.info;
+      const patch = () => this.#patchStatus(report, signal);
+      // The writes for one pod must not overtake each other.
+      const earlier = this.#writing.get(key);
+      const writing = earlier === undefined ? patch() : earlier.then(patch);
       this.#writing.set(key, writing);
       await writing;
       if (this.#writing.get(key) === writing) this.#writing.delete(key);

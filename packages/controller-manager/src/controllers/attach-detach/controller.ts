@@ -65,9 +65,8 @@ export function startAttachDetach(context: ControllerContext): void {
   controller.watch(nodes, ({ kind, key, object, previous }) => {
     if (kind === 'deleted') deletedNodes.set(key, { ...object, status: { ...object.status, conditions: [] } });
     else deletedNodes.delete(key);
-    return kind === 'deleted' || previous === undefined || !jsonEqual(attachFields(previous), attachFields(object))
-      ? [key]
-      : [];
+    if (kind === 'deleted' || previous === undefined) return [key];
+    return jsonEqual(attachFields(previous), attachFields(object)) ? [] : [key];
   });
 
   /** By node. As upstream, a new leader begins the wait for a forced detachment again. */

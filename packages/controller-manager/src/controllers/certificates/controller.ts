@@ -54,7 +54,7 @@ export function startCertificateApproving(context: ControllerContext): void {
     if (request === undefined || stateOf(request) !== 'pending') return undefined;
     let subject: RequestedSubject;
     try {
-      ({ subject } = read(request));
+      subject = parseSpec(request).subject;
     } catch (error) {
       context.logger.info({ request: name, reason: messageOf(error) }, 'cannot parse a certificate signing request');
       return undefined;
@@ -136,7 +136,7 @@ export function startCertificateSigning(context: ControllerContext): void {
     if (request === undefined || !needsSigning(request)) return undefined;
     authority ??= new CertificateAuthority(clusterSigning, context.random, context.cryptography);
     const now = rfc3339(context.clock.now());
-    const { pkcs10, subject } = read(request);
+    const { pkcs10, subject } = parseSpec(request);
     const problem = validationError(request, subject);
     if (problem !== undefined) {
       await writeStatus(sync, request, 'status', withCondition(request, failedCondition(problem, now)), problem);
@@ -185,18 +185,17 @@ async function writeStatus(
   const writer = subresource === 'approval' && request.spec.signerName === KUBELET_SERVING ? managerClient : client;
   const resource = resources.certificatesigningrequests;
   const body = { apiVersion: groupVersion(resource), kind: resource.kind, ...request, status };
-  sync.wrote(
-    resource,
-    `update-${subresource}`,
-    await writer.update(resource, body, { subresource, signal: sync.signal }),
-  );
+  const written = await writer.update(resource, body, { subresource, signal: sync.signal });
+  sync.wrote(resource, `update-${subresource}`, written);
   sync.logPlan([request], why);
 }
 
-function read({ spec }: CertificateSigningRequest): {
+interface ParsedSpec {
   readonly pkcs10: CertificateRequest;
   readonly subject: RequestedSubject;
-} {
+}
+
+function parseSpec({ spec }: CertificateSigningRequest): ParsedSpec {
   const pkcs10 = parseRequest(atob(spec.request));
   return { pkcs10, subject: { ...pkcs10.subject, ...pkcs10.names } };
 }

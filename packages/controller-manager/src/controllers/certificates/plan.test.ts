@@ -1,11 +1,11 @@
 import type { CertificateSigningRequest } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
-import type { RequestedSubject } from '../../clients/certificate-authority.ts';
 import {
   durationMs,
   isOwnServingRequest,
   kubeletRequests,
   needsSigning,
+  type RequestedSubject,
   retentionLeftMs,
   validationError,
 } from './plan.ts';

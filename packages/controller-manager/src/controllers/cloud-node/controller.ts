@@ -13,16 +13,16 @@ const BACKOFF = { baseMs: 100, maxMs: 30_000 };
 /** Gives a node whose kubelet has --cloud-provider=external its ID and addresses, and lets pods onto it. */
 export function startCloudNodes(context: ControllerContext): void {
   const name = 'cloud-node-controller';
-  startForNodes(context, name, awaitsInitialization, async (cached, machines, sync) => {
-    const plan = planInitialization(cached, context.options.clusterName, await machines());
+  startForNodes(context, name, awaitsInitialization, async (cached, listMachines, sync) => {
+    const plan = planInitialization(cached, context.options.clusterName, await listMachines());
     if (plan === undefined) return undefined;
     const { addresses, labels, spec } = plan;
-    // The taint goes last, because nothing looks at the node again after that.
-    const node = jsonEqual(cached.status?.addresses, addresses)
-      ? cached
-      : await sync.patch(resources.nodes, cached, 'set-addresses', ifUnchanged(cached, { status: { addresses } }), {
-          subresource: 'status',
-        });
+    let node = cached;
+    if (!jsonEqual(cached.status?.addresses, addresses)) {
+      const patch = ifUnchanged(cached, { status: { addresses } });
+      node = await sync.patch(resources.nodes, cached, 'set-addresses', patch, { subresource: 'status' });
+    }
+    // The taint is removed last, because nothing looks at the node again after that.
     await sync.patch(resources.nodes, node, 'initialize', ifUnchanged(node, { spec }, { labels }));
     context.recorder(name).event(referenceTo(resources.nodes, node), 'Normal', 'Synced', 'Node synced successfully');
     sync.logPlan([cached], `its machine is ${spec.providerID}`);
@@ -33,8 +33,9 @@ export function startCloudNodes(context: ControllerContext): void {
 /** Deletes a node that is not Ready if its machine is gone, and taints it if its machine is stopped. */
 export function startCloudNodeLifecycle(context: ControllerContext): void {
   const name = 'cloud-node-lifecycle-controller';
-  startForNodes(context, name, needsMonitoring, async (node, machines, sync) => {
-    const plan = planLifecycle(node, context.options.clusterName, isNodeReady(node) ? [] : await machines());
+  startForNodes(context, name, needsMonitoring, async (node, listMachines, sync) => {
+    const machines = isNodeReady(node) ? [] : await listMachines();
+    const plan = planLifecycle(node, context.options.clusterName, machines);
     if (plan?.kind === 'taint')
       await sync.patch(resources.nodes, node, 'taint', ifUnchanged(node, { spec: { taints: plan.taints } }));
     if (plan?.kind === 'delete') {
@@ -61,7 +62,7 @@ function startForNodes(
   selects: (node: Node, cluster: string) => boolean,
   reconcile: (
     node: Stored<Node>,
-    machines: () => Promise<readonly Machine[]>,
+    listMachines: () => Promise<readonly Machine[]>,
     sync: Sync,
   ) => Promise<Outcome | undefined>,
 ): void {

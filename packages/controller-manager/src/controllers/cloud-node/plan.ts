@@ -49,8 +49,8 @@ export function planInitialization(
   machines: readonly Machine[],
 ): Initialization | undefined {
   const machine = machineOf(node, cluster, machines);
-  const ips = node.metadata?.annotations?.[PROVIDED_NODE_IP]?.split(',') ?? machine?.addresses ?? [];
   if (machine === undefined) return undefined;
+  const ips = node.metadata?.annotations?.[PROVIDED_NODE_IP]?.split(',') ?? machine.addresses;
   const foreign = ips.find((ip) => !machine.addresses.includes(ip));
   if (foreign !== undefined) {
     throw new Error(

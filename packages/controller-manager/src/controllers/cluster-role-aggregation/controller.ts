@@ -23,7 +23,8 @@ export function startClusterRoleAggregation(context: ControllerContext): void {
     if (role === undefined || rules === undefined) return undefined;
     const config = { metadata: { name, resourceVersion: role.metadata.resourceVersion }, rules };
     const options = { fieldManager: NAME, force: true, signal: sync.signal };
-    sync.wrote(resources.clusterroles, 'update', await context.client.apply(resources.clusterroles, config, options));
+    const written = await context.client.apply(resources.clusterroles, config, options);
+    sync.wrote(resources.clusterroles, 'update', written);
     sync.logPlan([role], 'the selected ClusterRoles changed');
     return undefined;
   });

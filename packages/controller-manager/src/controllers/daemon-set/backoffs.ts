@@ -11,7 +11,8 @@ export class Backoffs {
   readonly #byKey = new Map<string, { readonly untilMs: number; readonly waitMs: number }>();
 
   leftMs(set: DaemonSet, node: string, nowMs: number): number {
-    return Math.max(0, (this.#byKey.get(keyOf(set, node))?.untilMs ?? nowMs) - nowMs);
+    const backoff = this.#byKey.get(keyOf(set, node));
+    return backoff === undefined ? 0 : Math.max(0, backoff.untilMs - nowMs);
   }
 
   /** Starts or doubles the back-off. It resets after twice its maximum without a failure. */

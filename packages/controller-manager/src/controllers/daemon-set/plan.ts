@@ -158,7 +158,8 @@ function manage(view: View): Changes {
     const alive = pods.filter((pod) => pod.metadata.deletionTimestamp === undefined);
     const running = alive.filter((pod) => !isPodTerminal(pod));
     // With maxSurge two pods may share a node, so the new one does not wait until its predecessor is gone.
-    if (shouldRun && (view.surge > 0 ? running : pods).length === 0) create.push(node);
+    const blocking = view.surge > 0 ? running : pods;
+    if (shouldRun && blocking.length === 0) create.push(node);
     if (!shouldContinueRunning) {
       remove.push(...alive.map((pod) => ({ pod })));
       continue;
@@ -237,7 +238,8 @@ function updateWithoutSurge(view: View): Changes {
   for (const { shouldRun, pods } of view.nodePods) {
     if (!shouldRun && pods.length === 0) continue;
     const { updatedPod, old, hasDuplicates } = versions(view, pods);
-    if (hasDuplicates || (updatedPod === undefined) === (old === undefined)) unavailable++;
+    const hasOneVersion = (updatedPod === undefined) !== (old === undefined);
+    if (hasDuplicates || !hasOneVersion) unavailable++;
     else if (updatedPod !== undefined) unavailable += Number(!isAvailable(view, updatedPod));
     else if (old !== undefined) {
       if (isAvailable(view, old)) healthy.push(old);
@@ -270,10 +272,17 @@ function updateWithSurge(view: View): Changes {
     const serving = old ?? updatedPod;
     if (serving !== undefined && isAvailable(view, serving)) available++;
     if (old === undefined) continue;
-    if (updatedPod === undefined && !shouldRun) (isAvailable(view, old) ? stranded : remove).push(old);
-    else if (updatedPod === undefined) (isAvailable(view, old) ? candidates : urgent).push(node);
-    else if (isAvailable(view, updatedPod)) remove.push(old);
-    else surging++;
+    if (updatedPod !== undefined) {
+      if (isAvailable(view, updatedPod)) remove.push(old);
+      else surging++;
+    } else if (shouldRun) {
+      if (isAvailable(view, old)) candidates.push(node);
+      else urgent.push(node);
+    } else if (isAvailable(view, old)) {
+      stranded.push(old);
+    } else {
+      remove.push(old);
+    }
   }
   const spare = available - view.nodePods.filter(({ shouldRun }) => shouldRun).length;
   remove.push(...stranded.slice(0, Math.max(0, spare)));

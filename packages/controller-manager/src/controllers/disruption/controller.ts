@@ -66,8 +66,9 @@ function startStaleTargets(context: ControllerContext): void {
   controller.watch(caches.pods, ({ key, object }) => (staleTargetInMs(object, clock.now()) === undefined ? [] : [key]));
   controller.run(1, [caches.pods], async (key, sync) => {
     const pod = caches.pods.get(key);
-    const leftMs = pod && staleTargetInMs(pod, clock.now());
-    if (pod === undefined || leftMs !== 0) return { requeueAfterMs: leftMs };
+    if (pod === undefined) return undefined;
+    const leftMs = staleTargetInMs(pod, clock.now());
+    if (leftMs !== 0) return { requeueAfterMs: leftMs };
     const conditions = withoutTarget(pod, rfc3339(clock.now()));
     const patch = { metadata: { resourceVersion: pod.metadata.resourceVersion }, status: { conditions } };
     await sync.patch(resources.pods, pod, 'update', patch, { subresource: 'status' }).catch(ignoreErrors(isNotFound));

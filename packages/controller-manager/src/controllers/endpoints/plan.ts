@@ -148,16 +148,20 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
   );
   if (total <= ADDRESSES_MAX) return subsets;
   let remaining = ADDRESSES_MAX;
-  const share = (lists: readonly (readonly EndpointAddress[])[]): readonly (readonly EndpointAddress[])[] => {
-    const part = remaining / lists.reduce((sum, { length }) => sum + length, 0);
-    return lists.map((addresses) => {
-      const taken = addresses.slice(0, Math.min(remaining, Math.ceil(addresses.length * part)));
+  type Addresses = readonly EndpointAddress[];
+  /** Takes the same share of each list, and subtracts what it took from `remaining`. */
+  const takeShares = (lists: readonly Addresses[]): readonly Addresses[] => {
+    const share = remaining / lists.reduce((sum, { length }) => sum + length, 0);
+    const shortened: Addresses[] = [];
+    for (const addresses of lists) {
+      const taken = addresses.slice(0, Math.min(remaining, Math.ceil(addresses.length * share)));
       remaining -= taken.length;
-      return taken;
-    });
+      shortened.push(taken);
+    }
+    return shortened;
   };
-  const ready = share(subsets.map(({ addresses = [] }) => addresses));
-  const notReady = share(subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses));
+  const ready = takeShares(subsets.map(({ addresses = [] }) => addresses));
+  const notReady = takeShares(subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses));
   return subsets.flatMap((subset, index) => {
     const addresses = ready[index] ?? [];
     const notReadyAddresses = notReady[index] ?? [];

@@ -65,9 +65,9 @@ function leftMs(failures: number, lastMs: number, nowMs: number): number {
 function finishedMs(pod: Pod): number | undefined {
   const { containerStatuses = [], initContainerStatuses = [], conditions = [] } = pod.status ?? {};
   const sidecars = new Set(pod.spec?.initContainers?.filter(isSidecar).map(({ name }) => name));
-  const ends = [...containerStatuses, ...initContainerStatuses.filter(({ name }) => sidecars.has(name))].map(
-    ({ state }) => parseApiTime(state?.terminated?.finishedAt),
-  );
+  const sidecarStatuses = initContainerStatuses.filter(({ name }) => sidecars.has(name));
+  const statuses = [...containerStatuses, ...sidecarStatuses];
+  const ends = statuses.map(({ state }) => parseApiTime(state?.terminated?.finishedAt));
   if (ends.length > 0 && ends.every((end) => end !== undefined)) return Math.max(...ends);
   const unready = conditions.find(({ type, status }) => type === 'Ready' && status === 'False');
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata ?? {};

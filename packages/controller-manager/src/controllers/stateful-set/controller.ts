@@ -108,6 +108,7 @@ async function createClaimsAndPods(workload: Workload, plan: StatefulSetPlan): P
 async function createClaim(workload: Workload, claim: PersistentVolumeClaim): Promise<void> {
   const set = workload.owner.name;
   const name = claim.metadata?.name ?? '';
+  // A claim's name ends with the ordinal of its pod.
   const pod = `${set}${name.slice(name.lastIndexOf('-'))}`;
   try {
     await workload.sync.create(resources.persistentvolumeclaims, claim);

@@ -198,10 +198,8 @@ function rollingUpdate(view: View): Steps {
   let replaced: Stored<Pod>[];
   if (view.hasMaxUnavailable) {
     // Upstream rounds down, although the field's documentation says up.
-    const unavailableMax = Math.max(
-      1,
-      scaledValue(strategy?.rollingUpdate?.maxUnavailable ?? 1, view.replicas, 'down') ?? 1,
-    );
+    const configured = scaledValue(strategy?.rollingUpdate?.maxUnavailable ?? 1, view.replicas, 'down') ?? 1;
+    const unavailableMax = Math.max(1, configured);
     const unavailable = members.filter(([, pod]) => !isAvailable(view, pod)).length;
     replaced = candidates.filter(isOutdated).slice(0, Math.max(0, unavailableMax - unavailable));
   } else {
@@ -250,8 +248,9 @@ function missingClaims(view: View, needed: ReadonlySet<number>): readonly Persis
 function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
-    const same = pod.metadata.labels?.[POD_NAME_LABEL] === pod.metadata.name;
-    return same || isCondemned(view, ordinal) || pod.metadata.deletionTimestamp !== undefined ? [] : [{ pod, labels }];
+    if (isCondemned(view, ordinal) || pod.metadata.deletionTimestamp !== undefined) return [];
+    const isLabelled = pod.metadata.labels?.[POD_NAME_LABEL] === pod.metadata.name;
+    return isLabelled ? [] : [{ pod, labels }];
   });
 }
 
