@@ -99,7 +99,8 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
 /** As CoreDNS's kubernetes plugin, which then serves with what it has. */
 async function waitForCaches(view: InformerView, waitMsMax: number, { clock, logger, scope }: Host): Promise<void> {
   for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += SYNC_CHECK_MS) {
-    if (!(await pause(clock, SYNC_CHECK_MS, scope.signal)) || view.isComplete) return;
+    if (!(await pause(clock, SYNC_CHECK_MS, scope.signal))) return;
+    if (view.isComplete) return;
   }
   if (waitMsMax > 0) logger.warn({}, 'starting server with unsynced Kubernetes API');
 }
@@ -130,18 +131,16 @@ function followUpstreams(
   platform: Platform,
   published: readonly Address[],
 ): () => readonly Upstream[] {
-  const own = [...flags['bind-address'], ...published.map(({ text }) => text)].map((address) => ({
-    address,
-    port: flags.port,
-  }));
+  const ownAddresses = [...flags['bind-address'], ...published.map(({ text }) => text)];
+  const own = ownAddresses.map((address) => ({ address, port: flags.port }));
   const path = flags['resolv-conf'];
   let text: string | undefined;
   let upstreams: readonly Upstream[] = [];
   const read = () => {
-    const now = readResolvConf(platform, path, logger, text);
-    if (now === text) return;
-    text = now;
-    upstreams = upstreamsOf(now ?? '', own);
+    const latest = readResolvConf(platform, path, logger, text);
+    if (latest === text) return;
+    text = latest;
+    upstreams = upstreamsOf(latest ?? '', own);
     logger.info({ path, upstreams: upstreams.map(({ address }) => address) }, 'upstream resolvers');
     if (upstreams.length === 0) logger.warn({ path }, 'no upstream resolver: names outside the cluster fail');
   };
@@ -180,10 +179,19 @@ async function serveHealth(flags: Flags, { metrics }: Host, platform: Platform, 
     health,
     metrics,
     extra: (request, response) => {
-      const isReady = request.url === '/health' || (request.url === '/ready' && view.isComplete);
-      const known = request.url === '/health' || request.url === '/ready';
-      response.writeHead(isReady ? 200 : known ? 503 : 404, { 'content-type': 'text/plain; charset=utf-8' });
-      response.end(isReady ? 'OK' : known ? 'kubernetes' : '404 page not found\n');
+      const { status, body } = coreDnsHealth(request.url, view);
+      response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' });
+      response.end(body);
     },
   });
+}
+
+function coreDnsHealth(
+  url: string | undefined,
+  view: InformerView,
+): { readonly status: number; readonly body: string } {
+  if (url === '/health') return { status: 200, body: 'OK' };
+  if (url !== '/ready') return { status: 404, body: '404 page not found\n' };
+  // CoreDNS names the plugin that is not ready.
+  return view.isComplete ? { status: 200, body: 'OK' } : { status: 503, body: 'kubernetes' };
 }

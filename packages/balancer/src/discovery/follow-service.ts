@@ -31,10 +31,14 @@ export function followService(
 /** Of several Services the oldest has the port, as with k3s' ServiceLB. */
 export function serviceAddress(services: readonly Service[], port: number): HostPort | undefined {
   const age = ({ metadata }: Service) => `${metadata?.creationTimestamp} ${metadata?.namespace}/${metadata?.name}`;
-  const [host] = services
-    .filter(({ spec }) => spec?.type === 'LoadBalancer')
-    .filter(({ spec }) => spec?.ports?.some((each) => each.port === port && each.protocol === 'TCP'))
-    .sort((left, right) => (age(left) < age(right) ? -1 : 1))
-    .flatMap(({ status }) => status?.loadBalancer?.ingress?.flatMap(({ ip }) => ip ?? []) ?? []);
+  const candidates = services.filter((service) => balancesPort(service, port));
+  candidates.sort((left, right) => (age(left) < age(right) ? -1 : 1));
+  const ingresses = candidates.flatMap(({ status }) => status?.loadBalancer?.ingress ?? []);
+  const [host] = ingresses.flatMap(({ ip }) => ip ?? []);
   return host === undefined ? undefined : { host, port, text: formatHostPort(host, port) };
+}
+
+function balancesPort({ spec }: Service, port: number): boolean {
+  if (spec?.type !== 'LoadBalancer') return false;
+  return (spec.ports ?? []).some((each) => each.port === port && each.protocol === 'TCP');
 }

@@ -57,7 +57,7 @@ export function nextHealth(health: BackendHealth, result: CheckResult, threshold
   // A backend that responded to one of these checks is not down.
   const best = rank[run.best] > rank[state] ? run.best : state;
   const count = run.count + 1;
-  if (count < (direction === 'better' ? thresholds.healthy : thresholds.unhealthy))
-    return { ...health, run: { direction, count, best } };
+  const threshold = direction === 'better' ? thresholds.healthy : thresholds.unhealthy;
+  if (count < threshold) return { ...health, run: { direction, count, best } };
   return direction === 'better' ? settled : { ...settled, state: best };
 }

@@ -62,7 +62,10 @@ export class Pool {
       health: unknownHealth,
       responds: false,
     }));
-    for (const { text } of addresses) for (const gauge of [up, open]) gauge.set({ backend: text }, 0);
+    for (const { text } of addresses) {
+      up.set({ backend: text }, 0);
+      open.set({ backend: text }, 0);
+    }
   }
 
   /** Why no backend is ready; undefined when one is. */
@@ -102,7 +105,8 @@ export class Pool {
     const fields = { backend: backend.address.text, from: before, to: state, streams: backend.streams.size };
     if (state === 'ready') logger.info(fields, 'backend is ready');
     else logger.warn({ ...fields, why }, `backend is ${state}`);
-    if (state === 'down') for (const stream of [...backend.streams]) stream.backendDied(endStreamsWhenDown);
+    if (state !== 'down') return;
+    for (const stream of [...backend.streams]) stream.backendDied(endStreamsWhenDown);
   }
 
   #anyResponds(): boolean {

@@ -74,7 +74,7 @@ export class Stream implements PooledStream {
 
   #dialNext(): void {
     const { pool, client, clock, metrics, connectTimeoutMs, keepAliveMs } = this.#options;
-    const backend = pool.choose(this.#tried) ?? this.#slow.splice(0).find(({ health }) => health.state !== 'down');
+    const backend = pool.choose(this.#tried) ?? this.#takeSlowBackend();
     if (backend === undefined) {
       this.#phase = { kind: 'new' };
       metrics.refused.inc({ reason: 'no-backend' });
@@ -90,6 +90,13 @@ export class Stream implements PooledStream {
     });
     this.#phase = { kind: 'dialing', backend, cancel };
     pool.join(backend, this);
+  }
+
+  /** Returns the first slow backend that is not down, and forgets all of them: only one gets a second attempt. */
+  #takeSlowBackend(): Backend | undefined {
+    const backend = this.#slow.find(({ health }) => health.state !== 'down');
+    this.#slow.length = 0;
+    return backend;
   }
 
   #dialed(backend: Backend, dialed: Dialed): void {

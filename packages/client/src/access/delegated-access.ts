@@ -86,11 +86,9 @@ export class DelegatedAccess implements Access {
   async refuse({ certificate, token }: Credentials, verb: string, path: string): Promise<Denial | undefined> {
     const byCertificate =
       certificate && authenticated({ name: certificate.commonName, groups: certificate.organizations });
-    return this.refuseCaller(
-      byCertificate ?? (token === undefined ? undefined : await this.authenticate(token)),
-      verb,
-      path,
-    );
+    if (byCertificate) return this.refuseCaller(byCertificate, verb, path);
+    const byToken = token === undefined ? undefined : await this.authenticate(token);
+    return this.refuseCaller(byToken, verb, path);
   }
 
   /**

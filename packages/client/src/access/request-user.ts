@@ -56,8 +56,8 @@ export function proxiedUser(
   proxy: FrontProxy,
 ): Required<Caller> | undefined {
   const { allowedNames } = proxy;
-  if (certificate.kind !== 'trusted' || (allowedNames.length > 0 && !allowedNames.includes(certificate.commonName)))
-    return undefined;
+  if (certificate.kind !== 'trusted') return undefined;
+  if (allowedNames.length > 0 && !allowedNames.includes(certificate.commonName)) return undefined;
   const firstOf = (names: readonly string[]) => names.map((name) => headerTexts(request, name)[0]).find(Boolean);
   const name = firstOf(proxy.userHeaders);
   if (name === undefined) return undefined;
@@ -81,7 +81,8 @@ export function isIdentityHeader(name: string, proxy: FrontProxy): boolean {
 
 /** As upstream, another scheme or a second space counts as no token, and what follows the token is ignored. */
 export function bearerToken(request: RequestHeaders): string | undefined {
-  return /^bearer ([^ ]+)/i.exec(headerTexts(request, 'authorization')[0] ?? '')?.[1];
+  const [authorization = ''] = headerTexts(request, 'authorization');
+  return /^bearer ([^ ]+)/i.exec(authorization)?.[1];
 }
 
 export function headerTexts(request: RequestHeaders, name: string): readonly string[] {

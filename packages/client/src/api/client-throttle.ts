@@ -27,14 +27,14 @@ export class ClientThrottle {
   constructor(host: { readonly clock: Clock; readonly logger: Logger; readonly metrics?: Metrics }) {
     this.#clock = host.clock;
     this.#logger = host.logger;
-    this.#waits =
-      host.metrics &&
-      new QuickHistogram(
+    if (host.metrics !== undefined) {
+      this.#waits = new QuickHistogram(
         host.metrics.registry,
         'rest_client_rate_limiter_duration_seconds',
         'Client side rate limiter latency in seconds. Broken down by verb.',
         DURATION_BUCKETS,
       );
+    }
   }
 
   /**

@@ -1,5 +1,8 @@
 import { sha256 } from '@wherry/formats';
 
+/** Longer messages are cut. This is the limit that the API sets for the note of an Event. */
+export const MESSAGE_BYTES_MAX = 1_024;
+
 /** Distinct names per millisecond. */
 const NAMES_PER_MS = 1_000_000;
 

@@ -4,7 +4,7 @@ import type { Clock, Logger, Scope } from '@wherry/daemon';
 import { rfc3339, utf8Start, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import { EventCorrelator } from './event-correlator.ts';
-import { EventNames } from './event-names.ts';
+import { EventNames, MESSAGE_BYTES_MAX } from './event-names.ts';
 import { EventQueue } from './event-queue.ts';
 import { type Regarding, referenceTo } from './reference.ts';
 
@@ -51,7 +51,7 @@ export class EventRecorder {
       metadata: { name: this.#names.next(reference.name ?? '', nowMs), namespace },
       involvedObject: reference,
       reason,
-      message: utf8Start(message, 1024),
+      message: utf8Start(message, MESSAGE_BYTES_MAX),
       source,
       firstTimestamp: now,
       lastTimestamp: now,

@@ -2,7 +2,7 @@
 import { type Event, isNotFound, resources } from '@wherry/api';
 import { pause } from '@wherry/daemon';
 import { rfc3339Micro, utf8Start } from '@wherry/formats';
-import { EventNames } from './event-names.ts';
+import { EventNames, MESSAGE_BYTES_MAX } from './event-names.ts';
 import { type EventLimits, EventQueue } from './event-queue.ts';
 import type { EventRecorderOptions } from './event-recorder.ts';
 import { type Regarding, referenceTo } from './reference.ts';
@@ -80,7 +80,7 @@ export class SeriesRecorder {
       type,
       reason,
       action,
-      message: utf8Start(message, 1024),
+      message: utf8Start(message, MESSAGE_BYTES_MAX),
       reportingComponent: this.#options.component,
       reportingInstance: this.#instance,
     };

@@ -4,7 +4,7 @@ import { Interner } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { IndexFunction } from './indexer.ts';
 import { type Informer, InformerCache, withoutManagedFields } from './informer.ts';
-import { BackedOffReconnect, QuickReconnect } from './reconnect.ts';
+import { BackedOffReconnect, QuickReconnect, type Reconnect } from './reconnect.ts';
 import { reflect } from './reflector.ts';
 
 export interface InformerOptions<T extends ApiObject> {
@@ -55,11 +55,9 @@ export interface InformerFactoryOptions extends Mitigated {
  */
 export class InformerFactory {
   readonly #options: InformerFactoryOptions;
-  readonly #Reconnect: typeof BackedOffReconnect | typeof QuickReconnect;
 
   constructor(options: InformerFactoryOptions) {
     this.#options = options;
-    this.#Reconnect = isMitigated(options, 'quick-reconnect') ? QuickReconnect : BackedOffReconnect;
   }
 
   informer<T extends ApiObject>(resource: Resource<T>, options: InformerOptions<T> = {}): Informer<Stored<T>> {
@@ -71,7 +69,7 @@ export class InformerFactory {
       const projected = project === undefined ? trimmed : (project(trimmed) as Stored<T>);
       return interner?.intern(projected) ?? projected;
     });
-    const reconnect = new this.#Reconnect(random);
+    const reconnect = this.#newReconnect();
     scope.run(`reflect ${resource.resource}`, (signal) => {
       this.#options.onReflect?.({ resource, selection, cache, signal });
       return reflect<T>(
@@ -87,11 +85,16 @@ export class InformerFactory {
    */
   feed<T extends ApiObject>(cache: InformerCache<T>, resource: Resource<T>, stop: AbortSignal): void {
     const { client, clock, random, logger, scope } = this.#options;
-    const reconnect = new this.#Reconnect(random);
+    const reconnect = this.#newReconnect();
     scope.run(`reflect ${resource.resource}`, (closed) => {
       const signal = AbortSignal.any([closed, stop]);
       this.#options.onReflect?.({ resource, selection: {}, cache, signal });
       return reflect({ client, resource, cache, clock, random, logger, reconnect }, signal);
     });
+  }
+
+  #newReconnect(): Reconnect {
+    const { random } = this.#options;
+    return isMitigated(this.#options, 'quick-reconnect') ? new QuickReconnect(random) : new BackedOffReconnect(random);
   }
 }

@@ -55,25 +55,33 @@ export class BackedOffReconnect implements Reconnect {
 
   after(ending: Ending): NextAttempt {
     const { during, error, endedMs } = ending;
-    // A balancer without a backend accepts a connection and closes it. That is retried below the back-off.
+    // A balancer without a backend accepts a connection and closes it. client-go's REST client retries that
+    // by itself, so the reflector's back-off does not apply.
     const retriesList = during === 'list' && isBroken(error) && this.#brokenLists < BROKEN_LIST_RETRIES_MAX;
     this.#brokenLists = retriesList ? this.#brokenLists + 1 : 0;
     if (retriesList) return { lists: true, waitMs: BROKEN_RETRY_MS };
-    if (during === 'list') return this.#backOff(true, endedMs);
-    if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) return this.#backOff(false, endedMs);
+    if (during === 'list') return { lists: true, waitMs: this.#backOff(endedMs) };
+    if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) {
+      return { lists: false, waitMs: this.#backOff(endedMs) };
+    }
     if (during === 'open' && (isBroken(error) || isTimeout(error))) return { lists: false, waitMs: BROKEN_RETRY_MS };
     // Every other error leads to a list: 410, but also 403, 500, and a server that stopped answering pings.
-    if (during === 'open' || error instanceof StatusError || isTimeout(error)) return this.#backOff(true, endedMs);
+    const hasFailed = during === 'open' || error instanceof StatusError || isTimeout(error);
     const isVeryShort = !ending.hadEvents && endedMs - ending.startedMs < SHORT_WATCH_MS;
-    return isVeryShort ? this.#backOff(true, endedMs) : { lists: false, waitMs: 0 };
+    if (hasFailed || isVeryShort) return { lists: true, waitMs: this.#backOff(endedMs) };
+    return { lists: false, waitMs: 0 };
   }
 
-  #backOff(lists: boolean, nowMs: number): NextAttempt {
+  /**
+   * Advances the back-off by one step.
+   * @returns how long to wait, in milliseconds
+   */
+  #backOff(nowMs: number): number {
     if (nowMs - this.#lastBackoffMs > BACKOFF_RESET_MS) this.#backoffs = 0;
     const baseMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, this.#backoffs);
     this.#backoffs++;
     this.#lastBackoffMs = nowMs;
-    return { lists, waitMs: jitter(this.#random, baseMs, 1) };
+    return jitter(this.#random, baseMs, 1);
   }
 }
 

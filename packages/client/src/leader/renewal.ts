@@ -28,12 +28,13 @@ export const renewUntilDeadline: RenewUntilLost = async (lease, closed) => {
     for (;;) {
       const nextMs = clock.monotonicMs() + retryPeriodMs;
       if (await lease.renew(signal)) return true;
-      if (!(await pause(clock, Math.max(0, nextMs - clock.monotonicMs()), signal))) return false;
+      const waitMs = Math.max(0, nextMs - clock.monotonicMs());
+      if (!(await pause(clock, waitMs, signal))) return false;
     }
   };
   while (await pause(clock, retryPeriodMs, closed)) {
-    if (await withTimeout(clock, renewDeadlineMs, renew, closed)) continue;
-    if (!closed.aborted) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+    const isRenewed = await withTimeout(clock, renewDeadlineMs, renew, closed);
+    if (!isRenewed && !closed.aborted) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
   }
   return undefined;
 };
@@ -45,7 +46,8 @@ export const renewUntilInDoubt: RenewUntilLost = async (lease, closed) => {
   const leftMs = () => Math.max(0, renewedMs + retryPeriodMs + renewDeadlineMs - clock.monotonicMs());
   while (await pause(clock, Math.min(retryPeriodMs, leftMs()), closed)) {
     if (leftMs() === 0) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
-    if (await withTimeout(clock, leftMs(), lease.renew, closed)) renewedMs = clock.monotonicMs();
+    const isRenewed = await withTimeout(clock, leftMs(), lease.renew, closed);
+    if (isRenewed) renewedMs = clock.monotonicMs();
     const holder = lease.otherHolder();
     if (!closed.aborted && holder !== undefined) return `is held by ${holder}`;
   }

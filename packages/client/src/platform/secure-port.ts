@@ -45,25 +45,31 @@ export async function serveSecurePort(
   health: OpsServerOptions['health'],
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
-  const text = (path: string | undefined) => (path === undefined ? undefined : String(platform.readFile(path)));
-  const cert = text(flags['tls-cert-file']);
-  const key = text(flags['tls-private-key-file']);
-  const clientCa = cert === undefined ? undefined : text(flags['client-ca-file']);
-  const tls = cert === undefined || key === undefined ? undefined : { cert, key, alsoPlain: true };
+  const readText = (path: string | undefined) => (path === undefined ? undefined : String(platform.readFile(path)));
+  const cert = readText(flags['tls-cert-file']);
+  const key = readText(flags['tls-private-key-file']);
+  const clientCa = cert === undefined ? undefined : readText(flags['client-ca-file']);
+  const hasKeyPair = cert !== undefined && key !== undefined;
+  const tls = hasKeyPair ? { cert, key, alsoPlain: true, ...withoutUndefined({ clientCa }) } : undefined;
   const options = {
     port: flags['secure-port'],
     health,
     metrics: host.metrics,
     ...withoutUndefined({
-      tls: tls && { ...tls, ...withoutUndefined({ clientCa }) },
-      refuse: delegated(flags, host, platform, clientCa),
+      tls,
+      refuse: delegatedAuthorization(flags, host, platform, clientCa),
       extra: extra?.(clientCa),
     }),
   };
   for (const address of flags['bind-address']) await platform.serveOps({ ...options, host: address });
 }
 
-function delegated(flags: Flags, { clock }: Host, platform: Platform, clients?: string): OpsServerOptions['refuse'] {
+function delegatedAuthorization(
+  flags: Flags,
+  { clock }: Host,
+  platform: Platform,
+  clients?: string,
+): OpsServerOptions['refuse'] {
   const kubeconfig = flags['authorization-kubeconfig'];
   if (kubeconfig === undefined) return undefined;
   const accessBy = (path: string) =>
@@ -71,11 +77,14 @@ function delegated(flags: Flags, { clock }: Host, platform: Platform, clients?: 
   const authenticator = accessBy(flags['authentication-kubeconfig'] ?? kubeconfig);
   const authorizer = accessBy(kubeconfig);
   return async (request, path) => {
-    const isOpen = (open: string) => (open.endsWith('*') ? path.startsWith(open.slice(0, -1)) : path === open);
-    if (flags['authorization-always-allow-paths'].some(isOpen)) return undefined;
+    if (flags['authorization-always-allow-paths'].some((pattern) => matchesPath(pattern, path))) return undefined;
     const caller = await platform.callerOf?.(request, { clients }, authenticator);
     // An invalid token gets 401. A request without one is anonymous, which RBAC may allow.
     const otherwise = request.headers.authorization === undefined ? anonymous : undefined;
     return authorizer.refuseCaller(caller ?? otherwise, (request.method ?? '').toLowerCase(), path);
   };
+}
+
+function matchesPath(pattern: string, path: string): boolean {
+  return pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : path === pattern;
 }

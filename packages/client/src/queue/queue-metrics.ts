@@ -19,29 +19,34 @@ export class QueueMetrics {
 
   constructor(metrics: Metrics) {
     const { registry } = metrics;
-    // Queues that share a name share a series.
-    const sums = (field: 'adds' | 'depth') => () =>
-      [...Map.groupBy(this.#queues, ({ name }) => name)].map(([name, queues]) => ({
-        labels: { name },
-        value: queues.reduce((sum, { queue }) => sum + queue[field], 0),
-      }));
-    metricAtScrape(
-      metrics,
-      'counter',
-      'workqueue_adds_total',
-      'Total number of adds handled by workqueue',
-      sums('adds'),
+    metricAtScrape(metrics, 'counter', 'workqueue_adds_total', 'Total number of adds handled by workqueue', () =>
+      this.#sumByName('adds'),
     );
-    metricAtScrape(metrics, 'gauge', 'workqueue_depth', 'Current depth of workqueue', sums('depth'));
+    metricAtScrape(metrics, 'gauge', 'workqueue_depth', 'Current depth of workqueue', () => this.#sumByName('depth'));
     this.#retries = new QuickCounter(
       registry,
       'workqueue_retries_total',
       'Total number of retries handled by workqueue',
     );
-    const waits = 'How long in seconds an item stays in workqueue before being requested.';
-    this.#waits = new QuickHistogram(registry, 'workqueue_queue_duration_seconds', waits, BUCKETS);
-    const work = 'How long in seconds processing an item from workqueue takes.';
-    this.#work = new QuickHistogram(registry, 'workqueue_work_duration_seconds', work, BUCKETS);
+    this.#waits = new QuickHistogram(
+      registry,
+      'workqueue_queue_duration_seconds',
+      'How long in seconds an item stays in workqueue before being requested.',
+      BUCKETS,
+    );
+    this.#work = new QuickHistogram(
+      registry,
+      'workqueue_work_duration_seconds',
+      'How long in seconds processing an item from workqueue takes.',
+      BUCKETS,
+    );
+  }
+
+  /** Queues that share a name share a series. */
+  #sumByName(field: 'adds' | 'depth') {
+    const sums = new Map<string, number>();
+    for (const { name, queue } of this.#queues) sums.set(name, (sums.get(name) ?? 0) + queue[field]);
+    return [...sums].map(([name, value]) => ({ labels: { name }, value }));
   }
 
   of(name: string, queue: WorkQueue): WorkerHooks {

@@ -98,8 +98,12 @@ export class WorkQueue {
 
   #enqueue(entry: Entry): void {
     const worker = this.#idleWorkers.shift();
-    (worker === undefined ? this.#queue : this.#processing).set(entry.key, entry);
-    worker?.(entry.key);
+    if (worker === undefined) {
+      this.#queue.set(entry.key, entry);
+      return;
+    }
+    this.#processing.set(entry.key, entry);
+    worker(entry.key);
   }
 
   /** Adds the key after `ms`. If the key is already delayed, the earlier time wins. */

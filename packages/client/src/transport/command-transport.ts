@@ -83,7 +83,10 @@ function limitWaiting(sent: ClientRequest, fail: (error: Error) => void): void {
     problem = `No response in ${HEADERS_TIMEOUT_MS} ms`;
     sent.setTimeout(HEADERS_TIMEOUT_MS);
   };
-  sent.on('socket', (socket) => (socket.connecting ? socket.once('secureConnect', connected) : connected()));
+  sent.on('socket', (socket) => {
+    if (socket.connecting) socket.once('secureConnect', connected);
+    else connected();
+  });
   sent.on('timeout', () => fail(connectionError('ETIMEDOUT', problem)));
 }
 

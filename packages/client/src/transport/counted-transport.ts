@@ -15,7 +15,7 @@ interface RequestMetrics {
 const registered = new WeakMap<Metrics['registry'], RequestMetrics>();
 
 function metricsOf({ registry }: Metrics): RequestMetrics {
-  const known = registered.get(registry) ?? {
+  return getOrInsert(registered, registry, () => ({
     requests: new QuickCounter(
       registry,
       'rest_client_requests_total',
@@ -27,9 +27,7 @@ function metricsOf({ registry }: Metrics): RequestMetrics {
       'Request latency in seconds. Broken down by verb, and host.',
       DURATION_BUCKETS,
     ),
-  };
-  registered.set(registry, known);
-  return known;
+  }));
 }
 
 /**

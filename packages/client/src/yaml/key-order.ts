@@ -12,13 +12,13 @@ export function byYamlOrder(left: string, right: string): number {
   const b = right.codePointAt(at) ?? 0;
   if (isLetter(a) && isLetter(b)) return a - b;
   if (isLetter(a) || isLetter(b)) return isLetter(b) ? -1 : 1;
-  // A zero is not a leading zero if another digit precedes it.
+  // A zero is not a leading zero if another digit precedes it. The prefix 1 makes such zeros count in the number.
   let back = at - 1;
   while (left[back] === '0') back--;
-  const lead = /\d/.test(left[back] ?? '') ? '1' : '0';
+  const prefix = /\d/.test(left[back] ?? '') ? '1' : '0';
   const first = digitsAt(left, at);
   const second = digitsAt(right, at);
-  return Number(lead + first) - Number(lead + second) || first.length - second.length || a - b;
+  return Number(prefix + first) - Number(prefix + second) || first.length - second.length || a - b;
 }
 
 const DIGITS = /\d*/y;

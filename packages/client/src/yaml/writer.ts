@@ -33,7 +33,8 @@ function writeCollection(parts: string[], collection: object, indent: number, st
     return;
   }
   const entries = Object.entries(collection).filter(([, child]) => child !== undefined);
-  for (const [index, [key, child]] of entries.sort(([a], [b]) => byYamlOrder(a, b)).entries()) {
+  entries.sort(([a], [b]) => byYamlOrder(a, b));
+  for (const [index, [key, child]] of entries.entries()) {
     parts.push(index === 0 ? start : newLine);
     if (/[\n\r\x85\u2028\u2029]/.test(key) || Buffer.byteLength(key) > SIMPLE_KEY_BYTES_MAX) {
       writeItem(parts, '?', key, indent);
@@ -114,13 +115,17 @@ function mayBeLiteral(text: string): boolean {
 function literal(text: string, indent: number): string {
   // An indentation indicator is needed when the text starts with a space or a newline.
   const depth = /^[ \n]/.test(text) ? '2' : '';
-  const chomp = !text.endsWith('\n') ? '-' : text === '\n' || text.endsWith('\n\n') ? '+' : '';
-  const body = chomp === '-' ? text : text.slice(0, -1);
-  const pad = spaces(indent);
-  return `|${depth}${chomp}${body
-    .split('\n')
-    .map((line) => `\n${line === '' ? '' : pad + line}`)
-    .join('')}`;
+  const chomping = chompingIndicator(text);
+  const body = text.endsWith('\n') ? text.slice(0, -1) : text;
+  const padding = spaces(indent);
+  const lines = body.split('\n').map((line) => (line === '' ? '' : padding + line));
+  return `|${depth}${chomping}\n${lines.join('\n')}`;
+}
+
+/** Tells a reader what to do with the newlines at the end of a literal: `-` drops them, `+` keeps all, and none keeps one. */
+function chompingIndicator(text: string): string {
+  if (!text.endsWith('\n')) return '-';
+  return text === '\n' || text.endsWith('\n\n') ? '+' : '';
 }
 
 /** Folds at single spaces once a line is too long. */
@@ -172,11 +177,9 @@ function escaped(character: string): string {
   if (!hasSpecial(character)) return character;
   const code = character.codePointAt(0) ?? 0;
   const hex = code.toString(16).toUpperCase();
-  return code <= 0xff
-    ? `\\x${hex.padStart(2, '0')}`
-    : code <= 0xffff
-      ? `\\u${hex.padStart(4, '0')}`
-      : `\\U${hex.padStart(8, '0')}`;
+  if (code <= 0xff) return `\\x${hex.padStart(2, '0')}`;
+  if (code <= 0xffff) return `\\u${hex.padStart(4, '0')}`;
+  return `\\U${hex.padStart(8, '0')}`;
 }
 
 function doubleQuoted(text: string, indent: number, column: number): string {

@@ -63,11 +63,14 @@ const goKind = (value: Json): string => (isList(value) ? 'array' : typeof value 
 function textsOf(field: FlagField, kind: Flag['kind'], value: Json, expect: Expect): readonly string[] {
   const scalar = (found: Json, type: string): string => {
     const jsonKind = type === 'float32' ? 'number' : type;
-    expect(type === 'int32' ? Number.isInteger(found) : goKind(found) === jsonKind, found, type);
+    const hasType = type === 'int32' ? Number.isInteger(found) : goKind(found) === jsonKind;
+    expect(hasType, found, type);
     return String(found);
   };
   if (field.isFloat) return [scalar(value, 'float32')];
-  if (kind !== 'list') return [scalar(value, kind === 'integer' ? 'int32' : kind === 'boolean' ? 'bool' : 'string')];
+  if (kind === 'integer') return [scalar(value, 'int32')];
+  if (kind === 'boolean') return [scalar(value, 'bool')];
+  if (kind !== 'list') return [scalar(value, 'string')];
   const { separator, item, values = 'string' } = field;
   if (separator !== undefined) {
     expect(isObject(value), value, `map[string]${values}`);

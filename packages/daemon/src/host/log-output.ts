@@ -50,9 +50,9 @@ export class LogOutput {
         written += writeSync(this.#descriptor, bytes, written);
         this.#isMidLine = bytes[written - 1] !== NEWLINE;
       } catch (error) {
-        // A full pipe, whose reader is slow.
+        // EAGAIN means that the pipe is full, because its reader is slow.
         if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
-        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PIPE_WAIT_MS);
+        blockThread(PIPE_WAIT_MS);
       }
     }
   }
@@ -66,9 +66,15 @@ export class LogOutput {
     } catch (error) {
       problem = messageOf(error);
     }
-    // Also without a copy, so that the limit holds.
+    // The file is truncated even if the copy failed, so that the limit holds.
     ftruncateSync(this.#descriptor);
     this.#isMidLine = false;
     if (problem !== undefined) this.#report({ reason: problem }, 'the older lines of this log could not be kept');
   }
+}
+
+/** Waits for a notification that never comes, which is the only synchronous sleep that JavaScript has. */
+function blockThread(ms: number): void {
+  const cell = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  Atomics.wait(cell, 0, 0, ms);
 }

@@ -10,6 +10,9 @@ export interface ProcessInfo {
   readonly cpuTime: string;
 }
 
+/** Positions in the result of `readProcStat`; see proc_pid_stat(5). */
+const STAT_FIELD = { state: 0, userTime: 11, systemTime: 12, threads: 17, startTime: 19 } as const;
+
 /** A fixed locale and time zone for `ps`, so that start times stay comparable. */
 export const psEnvironment = { PATH: '/bin:/usr/bin', LC_ALL: 'C', TZ: 'UTC0' };
 
@@ -34,12 +37,13 @@ export function readProcStat(folder: string): readonly string[] | undefined {
 function readProc(pid: number): ProcessInfo | undefined {
   const fields = readProcStat(`/proc/${pid}`);
   if (fields === undefined) return undefined;
-  const state = fields[0] ?? '';
-  const startTime = fields[19] ?? '';
-  const threads = Number(fields[17]);
+  const state = fields[STAT_FIELD.state] ?? '';
+  const startTime = fields[STAT_FIELD.startTime] ?? '';
+  const threads = Number(fields[STAT_FIELD.threads]);
+  const cpuTime = `${fields[STAT_FIELD.userTime]}+${fields[STAT_FIELD.systemTime]}`;
   // The state is the main thread's. The process keeps its sockets and locks until the other threads have exited too.
   const hasExited = (state === 'Z' || state === 'X') && threads <= 1;
-  return hasExited ? undefined : { startTime, state, cpuTime: `${fields[11]}+${fields[12]}` };
+  return hasExited ? undefined : { startTime, state, cpuTime };
 }
 
 function readPs(pid: number): ProcessInfo | undefined {

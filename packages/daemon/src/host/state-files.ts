@@ -5,6 +5,9 @@ import { basename, dirname, join, resolve } from 'node:path';
 /** The contents, or a function that writes them and throws if they are not fit to keep. */
 type Contents = string | Uint8Array | ((file: FileHandle) => Promise<void>);
 
+/** A draft's name has only this much of the file's name, so that there is room for the suffix. */
+const DRAFT_STEM_LENGTH_MAX = 50;
+
 let drafts = 0;
 
 /**
@@ -14,19 +17,21 @@ let drafts = 0;
  */
 export async function writeAtomically(path: string, contents: Contents, mode = 0o600): Promise<void> {
   const folder = dirname(resolve(path));
-  // Shortened, so that there is room for the suffix.
-  const draft = join(folder, `.${basename(path).slice(0, 50)}.wherry-${process.pid}-${++drafts}.tmp`);
+  drafts++;
+  const stem = basename(path).slice(0, DRAFT_STEM_LENGTH_MAX);
+  const draft = join(folder, `.${stem}.wherry-${process.pid}-${drafts}.tmp`);
   try {
     const created = await mkdir(folder, { recursive: true, mode: 0o700 });
     // A rename would replace a device or a pipe.
-    if ((await stat(path).catch(unlessMissing))?.isFile() === false) throw new Error('it is not a regular file');
+    const existing = await stat(path).catch(unlessMissing);
+    if (existing !== undefined && !existing.isFile()) throw new Error('it is not a regular file');
     await removeAbandonedDrafts(folder);
     await writeDraft(draft, contents, mode, () => renameDurably(draft, path));
-    for (let each = folder; created !== undefined && each.length >= created.length; each = dirname(each))
-      await syncFolder(dirname(each));
+    if (created !== undefined) await syncCreatedFolders(folder, created);
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
-    throw Object.assign(new Error(`Cannot write ${path}: ${message}`, { cause }), code !== undefined && { code });
+    const error = new Error(`Cannot write ${path}: ${message}`, { cause });
+    throw code === undefined ? error : Object.assign(error, { code });
   }
 }
 
@@ -41,7 +46,8 @@ async function writeDraft(draft: string, contents: Contents, mode: number, commi
   await rm(draft, { force: true });
   await using file = await open(draft, 'wx', mode);
   try {
-    await (typeof contents === 'function' ? contents(file) : file.writeFile(contents));
+    if (typeof contents === 'function') await contents(file);
+    else await file.writeFile(contents);
     await file.sync();
     await commit();
   } catch (error) {
@@ -50,7 +56,7 @@ async function writeDraft(draft: string, contents: Contents, mode: number, commi
   }
 }
 
-/** Those of killed processes, which may hold a key or most of a backup. */
+/** Removes the drafts of killed processes, which may hold a key or most of a backup. */
 async function removeAbandonedDrafts(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
     const pid = /^\..*\.wherry-(\d+)-\d+\.tmp$/.exec(name)?.[1];
@@ -63,6 +69,13 @@ function isAlive(pid: number): boolean {
     return process.kill(pid, 0);
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}
+
+/** A new folder survives a power failure only when its parent has been synced. */
+async function syncCreatedFolders(innermost: string, outermost: string): Promise<void> {
+  for (let folder = innermost; folder.length >= outermost.length; folder = dirname(folder)) {
+    await syncFolder(dirname(folder));
   }
 }
 

@@ -18,11 +18,13 @@ export type ClientCertificate =
       readonly expiresAtMs: number;
     } & Subject);
 
+interface CachedResult {
+  readonly certificate: ClientCertificate;
+  readonly untilMs: number;
+}
+
 /** By connection and CA bundle. */
-const results = new WeakMap<
-  TLSSocket,
-  Map<string, { readonly certificate: ClientCertificate; readonly untilMs: number }>
->();
+const results = new WeakMap<TLSSocket, Map<string, CachedResult>>();
 
 /** A certificate that is not trusted may become valid, so it is verified again after this time. */
 const UNTRUSTED_MS = 1_000;

@@ -45,6 +45,7 @@ export class TlsClient {
   /** @throws Error with Go's message for a CA bundle or a pair that cannot be used */
   constructor(settings: TlsSettings, context: Pick<ConnectionOptions, 'minVersion' | 'ecdhCurve'> = {}) {
     const { ca, tlsServerName = '' } = settings;
+    // The bundle is parsed now, so that a bad one is reported before the first connection.
     if (ca) poolOf(ca);
     this.#settings = settings;
     this.options = {
@@ -57,7 +58,9 @@ export class TlsClient {
 
   connect(options: ConnectionOptions & { readonly host: string }): TLSSocket {
     const { host } = options;
-    return this.verify(connect({ ...(isIP(host) === 0 && { servername: host }), ...options, ...this.options }), host);
+    const serverName = isIP(host) === 0 ? { servername: host } : {};
+    const socket = connect({ ...serverName, ...options, ...this.options });
+    return this.verify(socket, host);
   }
 
   /** Wraps undici's `buildConnector(options)`, whose connector returns its socket though its type does not say so. */

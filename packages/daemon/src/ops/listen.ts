@@ -19,7 +19,8 @@ export function listenOn(
       if (!server.listening) short?.[Symbol.dispose]();
       reject(new Error(`Cannot listen on ${where}: ${cause.message}`, { cause }));
     });
-    server.listen({ ...options, ...(short && { path: short.path }) }, () => resolve(server.address() as AddressInfo));
+    const address = short === undefined ? options : { ...options, path: short.path };
+    server.listen(address, () => resolve(server.address() as AddressInfo));
   });
 }
 

@@ -51,7 +51,8 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
   const server: Server = tls ? createTlsServer(serverOptions(tls, [tls.clientCa]), listener) : createServer(listener);
   if (tls?.alsoPlain) acceptPlain(server, options.refuse === undefined ? () => true : isLoopback);
   const close = closerOf(server);
-  return { address: await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port)), close };
+  const address = await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port));
+  return { address, close };
 }
 
 /**
@@ -78,16 +79,27 @@ const isLoopback = ({ remoteAddress = '' }: Socket): boolean => /^(::ffff:)?127\
 /** Tells TLS from HTTP by a connection's first byte. An HTTPS server reads requests from what `secureConnection` gives it. */
 function acceptPlain(server: Server, isAllowed: (socket: Socket) => boolean): void {
   const [handshake] = server.listeners('connection');
-  server.removeAllListeners('connection').on('connection', (socket: Socket) => {
-    const secure = () => handshake?.call(server, socket);
-    if (!isAllowed(socket)) return secure();
+  server.removeAllListeners('connection');
+  server.on('connection', (socket: Socket) => {
+    const startTls = () => handshake?.call(server, socket);
+    if (!isAllowed(socket)) {
+      startTls();
+      return;
+    }
     const drop = () => socket.destroy();
-    socket.on('error', drop).setTimeout(server.headersTimeout, drop);
+    socket.on('error', drop);
+    socket.setTimeout(server.headersTimeout, drop);
     socket.once('readable', () => {
       const first: Buffer | null = socket.read(1);
-      if (first === null) return drop();
-      socket.setTimeout(0, drop).unshift(first);
-      return first[0] === TLS_HANDSHAKE ? secure() : server.emit('secureConnection', socket);
+      if (first === null) {
+        drop();
+        return;
+      }
+      // A timeout of 0 removes the timer and this listener.
+      socket.setTimeout(0, drop);
+      socket.unshift(first);
+      if (first[0] === TLS_HANDSHAKE) startTls();
+      else server.emit('secureConnection', socket);
     });
   });
 }

@@ -77,5 +77,7 @@ function boundText(bound: number | undefined): string {
 
 /** Multiplies as Prometheus' ExponentialBuckets does, so that the bounds have the same rounding errors. */
 export function exponentialBuckets(start: number, factor: number, count: number): readonly number[] {
-  return count === 0 ? [] : [start, ...exponentialBuckets(start * factor, factor, count - 1)];
+  const bounds: number[] = [];
+  for (let bound = start; bounds.length < count; bound *= factor) bounds.push(bound);
+  return bounds;
 }

@@ -26,5 +26,6 @@ export function shortSocketPath(path: string): SocketPath {
   const directory = openSync(`${names.slice(0, first).join('/')}/`, constants.O_RDONLY | constants.O_DIRECTORY);
   const open = new DisposableStack();
   open.adopt(directory, closeSync);
-  return { path: [DESCRIPTORS, directory, ...names.slice(first)].join('/'), [Symbol.dispose]: () => open.dispose() };
+  const shortPath = [DESCRIPTORS, directory, ...names.slice(first)].join('/');
+  return { path: shortPath, [Symbol.dispose]: () => open.dispose() };
 }

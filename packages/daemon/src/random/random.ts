@@ -61,10 +61,12 @@ const HEX_BYTES = Array.from({ length: 256 }, (_, byte) => byte.toString(16).pad
 function randomUuid(next: () => number): string {
   let text = '';
   for (let at = 0; at < 16; at++) {
-    const byte = Math.floor(next() * 256);
+    let byte = Math.floor(next() * 256);
+    // RFC 9562 puts the version, 4, into byte 6, and the variant into byte 8.
+    if (at === 6) byte = (byte & 0x0f) | 0x40;
+    if (at === 8) byte = (byte & 0x3f) | 0x80;
     if (at === 4 || at === 6 || at === 8 || at === 10) text += '-';
-    // The version and the variant.
-    text += HEX_BYTES[at === 6 ? (byte & 0x0f) | 0x40 : at === 8 ? (byte & 0x3f) | 0x80 : byte];
+    text += HEX_BYTES[byte];
   }
   return text;
 }

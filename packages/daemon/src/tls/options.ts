@@ -10,7 +10,7 @@ export interface OwnCertificate {
 }
 
 /** Go allows RSA keys of 1024 bits, which OpenSSL's default security level refuses. Go has no DHE, which this level would weaken. */
-const AS_GO = '!DHE:@SECLEVEL=1';
+const GO_CIPHER_RULES = '!DHE:@SECLEVEL=1';
 
 /**
  * For every TLS client and server, also one that verifies nothing. Go's do not renegotiate, and a peer is verified only
@@ -25,11 +25,11 @@ export function withoutRenegotiation(): Pick<SecureContextOptions, 'secureOption
  * @throws Error with Go's message for a pair that cannot be used
  */
 export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureContextOptions {
-  // An empty list, or Node would load its own CAs.
+  // Without an empty list, Node would load its own CAs.
   const common = { ...withoutRenegotiation(), ca: [] };
   if (cert === '' && key === '') return common;
   const pair = parseKeyPair(cert, key);
-  return { ...common, cert: pair.cert, key: pair.key, ciphers: `${DEFAULT_CIPHERS}:${AS_GO}` };
+  return { ...common, cert: pair.cert, key: pair.key, ciphers: `${DEFAULT_CIPHERS}:${GO_CIPHER_RULES}` };
 }
 
 /**

@@ -19,11 +19,15 @@ const POOLS_MAX = 256;
 const LEAVES_MAX = 4_096;
 /** How many bytes of certificates a process reads through `getPeerX509Certificate`, which never frees them. */
 const UNFREED_BYTES_MAX = 2 << 20;
-/** A client's intermediates are screened if there are more. So few cost little, and keep Go's reason for a refusal. */
+/**
+ * A client's intermediates are screened if there are more than this. Verifying so few costs little, and it keeps Go's
+ * reason for a refusal.
+ */
 const UNSCREENED_MAX = 2;
 
 interface Connection {
-  readonly own: Buffer | undefined;
+  /** The peer's own certificate; undefined if it sent none. */
+  readonly leaf: Buffer | undefined;
   intermediates: readonly Uint8Array[];
   /** Whether there is no point in looking for further ones. */
   isComplete: boolean;
@@ -62,12 +66,12 @@ export function verifyPeer(
   nowMs: number,
 ): readonly Certificate[] | undefined {
   const connection = getOrInsert(connections, socket, () => {
-    const [own, ...intermediates] = linkedChain(socket);
-    return { own, intermediates, isComplete: false };
+    const [leaf, ...intermediates] = linkedChain(socket);
+    return { leaf, intermediates, isComplete: false };
   });
-  if (connection.own === undefined) return undefined;
-  const leaf = parseCertificate(connection.own);
-  const key = connection.own.toString('latin1');
+  if (connection.leaf === undefined) return undefined;
+  const leaf = parseCertificate(connection.leaf);
+  const key = connection.leaf.toString('latin1');
   const purpose = host === undefined ? ({ usage: 'client auth' } as const) : ({ usage: 'server auth', host } as const);
   const role = host === undefined ? 'client' : 'server';
   const verify = (): readonly Certificate[] => {
@@ -77,13 +81,8 @@ export function verifyPeer(
     const isScreened = role === 'client' && sent.length > UNSCREENED_MAX;
     const intermediates = isScreened ? screenIntermediates(leaf, options) : sent;
     const chain = verifyCertificate(leaf, { ...options, intermediates });
-    if (chain.length > 2)
-      setNewest(
-        verifiedIntermediates,
-        key,
-        chain.slice(1, -1).map(({ raw }) => raw),
-        LEAVES_MAX,
-      );
+    const used = chain.slice(1, -1).map(({ raw }) => raw);
+    if (used.length > 0) setNewest(verifiedIntermediates, key, used, LEAVES_MAX);
     return chain;
   };
   try {
@@ -108,26 +107,23 @@ export function expiryOf(chain: readonly Certificate[]): number {
 /** The peer's certificate and, for each, the issuer that OpenSSL picks among those that were sent. It is nearly always Go's. */
 function linkedChain(socket: TLSSocket): readonly Buffer[] {
   const chain = new Set<DetailedPeerCertificate>();
+  let next = socket.getPeerCertificate(true);
   // A root is its own issuer.
-  for (
-    let next = socket.getPeerCertificate(true);
-    next?.raw !== undefined && !chain.has(next);
-    next = next.issuerCertificate
-  )
+  while (next?.raw !== undefined && !chain.has(next)) {
     chain.add(next);
+    next = next.issuerCertificate;
+  }
   return [...chain].map(({ raw }) => raw);
 }
 
 /** Node gives them only once for a connection. */
 function allIntermediates(socket: TLSSocket): readonly Buffer[] {
   const sent: Buffer[] = [];
-  for (
-    let next = socket.getPeerX509Certificate()?.issuerCertificate;
-    next !== undefined;
-    next = next.issuerCertificate
-  ) {
+  let next = socket.getPeerX509Certificate()?.issuerCertificate;
+  while (next !== undefined) {
     sent.push(next.raw);
     unfreedBytes += next.raw.length;
+    next = next.issuerCertificate;
   }
   return sent;
 }

@@ -18,7 +18,7 @@ export interface PeerWatchOptions {
   readonly slices: Informer<Stored<EndpointSlice>>;
   /** `namespace/name` of this server's own slices. */
   readonly ownKeys: readonly string[];
-  /** Over UDP. */
+  /** Sends a query over UDP. */
   readonly exchange: Exchange;
   /** A peer that is silent stays at least this long. One whose port is closed does not, as a kubelet would see its exit. */
   readonly silentMsMax: number;
@@ -72,11 +72,14 @@ export class PeerWatch {
       this.#failures.delete(key);
       return;
     }
-    const { count = 0, sinceMs = askedAtMs } = this.#failures.get(key) ?? {};
-    this.#failures.set(key, { count: count + 1, sinceMs });
+    const earlier = this.#failures.get(key);
+    const count = (earlier?.count ?? 0) + 1;
+    const sinceMs = earlier?.sinceMs ?? askedAtMs;
+    this.#failures.set(key, { count, sinceMs });
     const nowMs = clock.monotonicMs();
+    // A closed port fails the query long before its timeout.
     const isRefused = nowMs - askedAtMs < ANSWER_MS_MAX / 2;
-    const isGone = count + 1 >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
+    const isGone = count >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
     if (isGone && !signal.aborted) await this.#remove(slice, signal);
   }
 

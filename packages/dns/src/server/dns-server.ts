@@ -54,7 +54,7 @@ export async function startDnsServer(options: DnsServerOptions): Promise<DnsServ
   } catch (cause) {
     udp.close();
     await closeTcp();
-    // The kernel chose the port for TCP alone.
+    // The kernel chose a port that is free for TCP, but it may be in use for UDP.
     if (options.port === 0 && (cause as NodeJS.ErrnoException).code === 'EADDRINUSE') return startDnsServer(options);
     throw new Error(`Cannot listen on ${host}:${port} (UDP): ${messageOf(cause)}`, { cause });
   }

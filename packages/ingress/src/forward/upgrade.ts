@@ -38,6 +38,7 @@ export function forwardUpgrade(
       ...withoutRenegotiation(),
       timeout: ANSWER_MS_MAX,
     });
+    // 0 lifts Node's limit on the number of headers.
     outgoing.maxHeadersCount = 0;
     outgoing.once('timeout', () => outgoing.destroy(new Error(`no answer in ${ANSWER_MS_MAX} ms`)));
     outgoing.once('error', reject);

@@ -100,7 +100,7 @@ export class Listeners {
     server.keepAliveTimeout = KEEP_ALIVE_MS;
     // An upload has no time limit. The timeout for request headers still applies.
     server.requestTimeout = 0;
-    // Node's default drops the headers after the first thousand without a word.
+    // By default Node silently drops the headers after the first thousand.
     server.maxHeadersCount = 0;
     server.timeout = idleMsMax;
     server.on('connection', (socket) => {

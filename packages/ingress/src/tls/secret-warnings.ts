@@ -16,7 +16,8 @@ export class SecretWarnings {
   check(ingresses: readonly Ingress[]): void {
     const problems = new Set<string>();
     for (const ingress of ingresses) {
-      for (const secretName of new Set(ingress.spec?.tls?.map((entry) => entry.secretName))) {
+      const secretNames = new Set(ingress.spec?.tls?.map((entry) => entry.secretName));
+      for (const secretName of secretNames) {
         const secret = `${ingress.metadata?.namespace}/${secretName}`;
         if (!secretName || this.#isUsable(secret)) continue;
         const problem = `${ingress.metadata?.uid} ${secret}`;

@@ -31,7 +31,8 @@ export function planVolume({ volume, provisioner, folder }: VolumeInput): Volume
     return { kind: isProtected ? 'remove-finalizer' : 'none' };
   }
   if (hasClaimRef && (status?.phase === 'Released' || status?.phase === 'Failed')) return { kind: 'delete', path };
-  return { kind: status?.phase === 'Bound' && !isDeleted && !isProtected ? 'add-finalizer' : 'none' };
+  if (status?.phase === 'Bound' && !isDeleted && !isProtected) return { kind: 'add-finalizer' };
+  return { kind: 'none' };
 }
 
 function isDirectlyBelow(path: string, folder: string): boolean {

@@ -48,7 +48,7 @@ async function route(request: Request, { access, health, metrics, sources }: Ser
   if (!alwaysAllowedPaths.includes(pathname)) await authorize(request, pathname, target, access);
   const healthy = await health.answer(pathname, searchParams.has('verbose'));
   if (healthy !== undefined) return { ...healthy, contentType: 'text/plain; charset=utf-8' };
-  // Otherwise a right to delete would be a right to read.
+  // The request was authorized for its own verb. Without this check, the permission to delete would allow reading.
   if (target !== undefined && request.method !== 'GET') {
     throw methodNotSupported({ group: GROUP, resource: target.resource }, request.method.toLowerCase());
   }

@@ -40,7 +40,8 @@ export class Kubelets {
     this.#options = options;
     const { cert, key, authority } = options.credentials;
     const settings = { cert, key, ca: authority, insecureSkipTlsVerify: authority === undefined };
-    this.#agent = new TlsAgent(new TlsClient(settings, { ecdhCurve: CURVES }), { maxCachedSessions: SESSIONS_MAX });
+    const tls = new TlsClient(settings, { ecdhCurve: CURVES });
+    this.#agent = new TlsAgent(tls, { maxCachedSessions: SESSIONS_MAX });
   }
 
   /** @throws when the node has no address, times out, or responds with an error */

@@ -91,6 +91,6 @@ function resizeState({ status }: Stored<Pod>, nowMs: number): 'none' | 'in-progr
   if (condition?.status !== 'True') return 'none';
   const lastedMs = nowMs - Date.parse(condition.lastTransitionTime ?? '');
   if (pending !== undefined)
-    return pending.reason === 'Deferred' && !(lastedMs > DEFERRED_MS_MAX) ? 'in-progress' : 'failed';
+    return pending.reason !== 'Deferred' || lastedMs > DEFERRED_MS_MAX ? 'failed' : 'in-progress';
   return condition.reason === 'Error' || lastedMs > IN_PROGRESS_MS_MAX ? 'failed' : 'in-progress';
 }
