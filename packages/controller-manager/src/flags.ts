@@ -237,10 +237,12 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
     }
   }
   const { 'cloud-provider': provider = '', 'local-machines': machines = '' } = values;
-  if (!['', 'external'].includes(provider))
+  if (!['', 'external'].includes(provider)) {
     problems.push(`--cloud-provider is "${provider}", must be external or empty`);
-  if (machines !== '' && !['/', 'unix://', 'tcp://'].some((prefix) => machines.startsWith(prefix)))
+  }
+  if (machines !== '' && !['/', 'unix://', 'tcp://'].some((prefix) => machines.startsWith(prefix))) {
     problems.push(`--local-machines is "${machines}", must begin with /, unix:// or tcp://`);
+  }
   const isLocal = provider === '';
   const options: Options = {
     clusterCidr: values['cluster-cidr'],

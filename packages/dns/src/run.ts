@@ -172,8 +172,9 @@ async function serveHealth(flags: Flags, { metrics }: Host, platform: Platform, 
   const health = new Health();
   health.addReady('kubernetes', () => (view.isComplete ? undefined : 'services and endpoints are not known yet'));
   const port = flags['metrics-port'];
-  if (port !== undefined)
+  if (port !== undefined) {
     for (const host of flags['bind-address']) await platform.serveOps({ host, port, health, metrics });
+  }
   await platform.serveOps({
     ...address,
     health,

@@ -28,8 +28,9 @@ import { ServiceHealth } from './server/service-health.ts';
 runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigFormat, hasBuildInfo: true, check, start });
 
 function check(flags: Flags): readonly string[] {
-  if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler']))
+  if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler'])) {
     throw new Error(`--ipvs-scheduler is "${flags['ipvs-scheduler']}", which is not a name such as rr, lc or sh`);
+  }
   // This call throws if the request limit is not valid.
   failureChoices(flags, {});
   checkCidrs('cluster-cidr', flags['cluster-cidr']);
@@ -49,8 +50,9 @@ async function start(flags: Flags, host: Host): Promise<void> {
     host.exit(0, 'cleaned up');
     return;
   }
-  if (flags.kubeconfig === '' || flags['hostname-override'] === '')
+  if (flags.kubeconfig === '' || flags['hostname-override'] === '') {
     throw new Error('--kubeconfig and --hostname-override are required');
+  }
   const { clock, random, logger, scope } = host;
   // On a node that joined by token these are the node's credentials, which the kubelet rotates.
   const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });

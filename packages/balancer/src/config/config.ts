@@ -160,8 +160,9 @@ function problemsOf(config: Config, values: FlagValues<typeof flags>): string[] 
     problems.push('--health-check-cert-file and --health-check-key-file must be given together');
   if (values['backend-ca-file'] === undefined && values['health-check-tcp-port'] === 0)
     problems.push('--backend-ca-file is required without --health-check-tcp-port');
-  if (values.kubeconfig !== undefined && values['health-check-tcp-port'] === 0)
+  if (values.kubeconfig !== undefined && values['health-check-tcp-port'] === 0) {
     problems.push('--kubeconfig needs --health-check-tcp-port');
+  }
   if (config.backends.length > BACKENDS_MAX) {
     problems.push(`--backend is given ${config.backends.length} times, at most ${BACKENDS_MAX} are served`);
   }

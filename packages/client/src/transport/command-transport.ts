@@ -35,8 +35,9 @@ export function commandTransport(connection: ServerConnection): Transport {
   return {
     async request(request) {
       if (isClosed) throw new Error('The client is closed');
-      if (general === undefined && request.method === 'GET' && request.whole === true)
+      if (general === undefined && request.method === 'GET' && request.whole === true) {
         return getWhole(agent, connection, request);
+      }
       general ??= undiciTransport(connection);
       return general.request(request);
     },

@@ -28,8 +28,9 @@ function isCollection(value: unknown): value is object {
 function writeCollection(parts: string[], collection: object, indent: number, start: string): void {
   const newLine = `\n${spaces(indent)}`;
   if (Array.isArray(collection)) {
-    for (const [index, item] of collection.entries())
+    for (const [index, item] of collection.entries()) {
       writeItem(parts, `${index === 0 ? start : newLine}-`, item, indent);
+    }
     return;
   }
   const entries = Object.entries(collection).filter(([, child]) => child !== undefined);

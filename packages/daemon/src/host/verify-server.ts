@@ -69,8 +69,9 @@ export class TlsClient {
   ): (target: Target, done: Done) => void {
     return (target, done) => {
       const socket = connect(target, done);
-      if (!(socket instanceof Socket))
+      if (!(socket instanceof Socket)) {
         throw new Error(`Cannot verify ${target.hostname}: the connector gave no socket`);
+      }
       if (socket instanceof TLSSocket) this.verify(socket, target.hostname);
     };
   }

@@ -59,8 +59,9 @@ export class Handler {
   async #answer(query: Query): Promise<Buffer> {
     const { view, zone, isComplete, forwarder } = this.#options;
     const answer = answerQuestion({ name: query.name, type: typeName(query.type) }, view, zone);
-    if (!isComplete() && answer.kind !== 'records' && this.#mayBeInCluster(query))
+    if (!isComplete() && answer.kind !== 'records' && this.#mayBeInCluster(query)) {
       return failure(query, RCODE.SERVFAIL);
+    }
     if (answer.kind === 'alias') return this.#chase(query, answer);
     if (answer.kind !== 'elsewhere') return this.#local(query, answer);
     const forwarded = await forwarder.resolve(query);

@@ -65,8 +65,9 @@ export class EvictionManager {
     const help = 'Cumulative number of pod evictions by eviction signal';
     this.#evictions = options.metrics.counter('kubelet_evictions', help, ['eviction_signal']);
     // A rate misses the first eviction of a series that begins with it.
-    for (const signal of [...options.thresholds.map(signalName), ...limitSignals])
+    for (const signal of [...options.thresholds.map(signalName), ...limitSignals]) {
       this.#evictions.labels(signal).inc(0);
+    }
   }
 
   /** The current pressure conditions: `MemoryPressure`, … */

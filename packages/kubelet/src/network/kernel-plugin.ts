@@ -176,8 +176,9 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const farAddresses = far.map(({ via }) => via);
     this.#farNodes.set(own.family, farAddresses);
     const outdated = new Set(links.filter(({ mtu }) => mtu !== this.#podMtu).map(({ name }) => name));
-    for (const { id, pid } of pods.filter((pod) => outdated.has(vethName(pod.id))))
+    for (const { id, pid } of pods.filter((pod) => outdated.has(vethName(pod.id)))) {
       await this.#run('sh', ['-c', MTU_SCRIPT, 'mtu', vethName(id), String(pid), String(this.#podMtu)]);
+    }
   }
 
   #routes({ flag }: KernelFamily): Promise<string> {

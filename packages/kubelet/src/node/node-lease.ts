@@ -116,8 +116,9 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
       if (lease === undefined) waitMs = Math.min(periodMs, 200);
       else if (isFirst) waitMs = options.firstWaitMs ?? periodMs;
       if (lease !== undefined) isFirst = false;
-      if (lease !== undefined && options.alignMs !== undefined)
+      if (lease !== undefined && options.alignMs !== undefined) {
         waitMs = Math.max(0, waitMs - ((clock.monotonicMs() + waitMs) % options.alignMs));
+      }
     } catch (error) {
       options.logger.warn({ err: error }, 'cannot renew the node lease');
       failures++;

@@ -215,8 +215,9 @@ export class NodeStatusManager {
    */
   async #readImages(): Promise<readonly ImageInfo[]> {
     const { clock, runtime, logger } = this.#options;
-    if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= IMAGES_READ_MS)
+    if (this.#images !== undefined && clock.monotonicMs() - this.#images.atMs <= IMAGES_READ_MS) {
       return this.#images.list;
+    }
     const asked = runtime.images().catch((error: unknown) => {
       logger.warn({ err: error }, 'cannot list the images of this node');
     });

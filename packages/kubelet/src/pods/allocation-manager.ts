@@ -110,8 +110,9 @@ export class AllocationManager {
     const { generation } = pod.metadata;
     if (pending !== undefined) {
       const { reason, message: error, asked } = pending;
-      if (reason !== before?.reason || asked !== before.asked)
+      if (reason !== before?.reason || asked !== before.asked) {
         events.pod(pod, 'Warning', `Resize${reason}`, resizeMessage(reason, pod, { generation, error }));
+      }
       return false;
     }
     for (const [name, resources] of outcome.allocation) {

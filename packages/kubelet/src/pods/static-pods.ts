@@ -120,8 +120,9 @@ export class StaticPods {
     const names = entries
       .filter((entry) => !entry.name.startsWith('.') && (entry.isFile() || entry.isSymbolicLink()))
       .map(({ name }) => name);
-    if (names.length > MANIFESTS_MAX)
+    if (names.length > MANIFESTS_MAX) {
       logger.warn({ path, manifestsMax: MANIFESTS_MAX }, 'too many manifests, some are ignored');
+    }
     return names
       .sort()
       .slice(0, MANIFESTS_MAX)

@@ -322,8 +322,9 @@ async function resize(
     if (!isCurrent()) return 0;
     const known = state.resizeInProgress;
     state.resizeInProgress = { generation: known?.generation ?? pod.metadata.generation, error: error.message };
-    if (known?.error !== error.message)
+    if (known?.error !== error.message) {
       events.pod(pod, 'Warning', 'ResizeError', resizeMessage('error', pod, state.resizeInProgress));
+    }
     return RESIZE_RETRY_MS;
   }
   if (state.resizeInProgress !== undefined && isCurrent()) {

@@ -59,12 +59,14 @@ export function nodeStats(options: NodeStatsOptions): NodeStats {
   };
   return {
     async answer({ pathname, searchParams }) {
-      if (pathname === '/metrics/resource')
+      if (pathname === '/metrics/resource') {
         return scrape('resource_scrape_error', `[STABLE] ${ERROR_HELP}`, resourceMetrics);
-      if (pathname === '/metrics/cadvisor')
+      }
+      if (pathname === '/metrics/cadvisor') {
         return scrape('container_scrape_error', ERROR_HELP, (node) =>
           cadvisorMetrics(node, directory, cpuMillis / 1000, place?.machine.disks() ?? []),
         );
+      }
       if (pathname === '/metrics/probes') return asText(probes());
       if (pathname !== '/stats/summary') return undefined;
       const node = meter.measure();

@@ -80,8 +80,9 @@ export class MountMetrics {
         tracked.plugin = pluginOf(spec);
       });
     tracked.mounted = await timed(this.#clock, work, (seconds, failure) => {
-      if (isMount && !(failure?.error instanceof VolumePending))
+      if (isMount && !(failure?.error instanceof VolumePending)) {
         this.#observe('volume_mount', tracked, seconds, failure);
+      }
     });
     return tracked.mounted;
   }
@@ -89,8 +90,9 @@ export class MountMetrics {
   /** A pod's volumes are released together, so each is recorded with the time for all. */
   async unmount(podUid: string, release: () => Promise<void>): Promise<void> {
     await timed(this.#clock, release, (seconds, failure) => {
-      for (const tracked of this.#pods.get(podUid)?.values() ?? [])
+      for (const tracked of this.#pods.get(podUid)?.values() ?? []) {
         if (tracked.mounted) this.#observe('volume_unmount', tracked, seconds, failure);
+      }
     });
     this.#pods.delete(podUid);
   }

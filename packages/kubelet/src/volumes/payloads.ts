@@ -96,8 +96,9 @@ export async function volumePayload(
   if (configMap !== undefined)
     return fromConfigMap(context, configMap.name ?? '', keyed(configMap, configMap.defaultMode));
   if (secret !== undefined) return fromSecret(context, secret.secretName ?? '', keyed(secret, secret.defaultMode));
-  if (downwardAPI !== undefined)
+  if (downwardAPI !== undefined) {
     return fromDownward(context, downwardAPI.items ?? [], downwardAPI.defaultMode ?? DEFAULT_FILE_MODE);
+  }
   if (projected === undefined) return undefined;
   const mode = projected.defaultMode ?? DEFAULT_FILE_MODE;
   const parts = await Promise.allSettled(

@@ -69,11 +69,12 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
       ? withAffinity
       : await findIptables(run, families, CHAIN_PREFIX, sampleRules({ hasAffinity }));
     if (typeof found === 'string') {
-      if (!hasAffinity)
+      if (!hasAffinity) {
         options.logger.warn(
           { reason: withAffinity.reason },
           'session affinity has no effect: the kernel lacks xt_recent',
         );
+      }
       const dataplane = new KernelDataplane(new IptablesRules(options, found, hasAffinity), options);
       return { dataplane, iptables: found, passedOver };
     }

@@ -230,8 +230,9 @@ export class ServiceProxy {
       for (const slice of slices) {
         const triggerMs = Date.parse(slice.metadata.annotations?.[TRIGGER_TIME_ANNOTATION] ?? '');
         // As upstream, each change counts once, and none from before the start.
-        if (triggerMs >= this.#startedMs && !this.#measured.has(slice))
+        if (triggerMs >= this.#startedMs && !this.#measured.has(slice)) {
           metrics.programmed(slice.addressType, clock.now() - triggerMs);
+        }
         this.#measured.add(slice);
       }
     }

@@ -85,12 +85,13 @@ export function findCandidates(request: PreemptionRequest): readonly Candidate[]
 
 export function chooseCandidate(candidates: readonly Candidate[]): Preemption {
   const [first, ...others] = candidates;
-  if (first === undefined)
+  if (first === undefined) {
     return {
       kind: 'none',
       isEligible: true,
       message: `${DYNAMIC_RESOURCES_MESSAGE}, preemption: no candidate node for preemption`,
     };
+  }
   return { kind: 'evict', ...others.reduce((chosen, next) => (isBetter(next, chosen) ? next : chosen), first) };
 }
 

@@ -119,8 +119,9 @@ export class VolumeReserver {
     const seen = new Set<string>();
     for (;;) {
       const current = this.#options.node(nodeName);
-      if (current === undefined)
+      if (current === undefined) {
         throw new Error(`binding volumes: failed to get node "${nodeName}": node "${nodeName}" not found`);
+      }
       for (const { volume } of choice.bindings) checkClaimRef(volume.metadata.name, storage, seen);
       if (claims.every((claim) => isClaimReady(claim, current, storage, seen))) return;
       if (!isPlaced(pod)) throw new Error('binding volumes: pod does not exist any more');

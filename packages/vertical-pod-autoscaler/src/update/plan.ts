@@ -90,7 +90,8 @@ function resizeState({ status }: Stored<Pod>, nowMs: number): 'none' | 'in-progr
   const condition = pending ?? working;
   if (condition?.status !== 'True') return 'none';
   const lastedMs = nowMs - Date.parse(condition.lastTransitionTime ?? '');
-  if (pending !== undefined)
+  if (pending !== undefined) {
     return pending.reason !== 'Deferred' || lastedMs > DEFERRED_MS_MAX ? 'failed' : 'in-progress';
+  }
   return condition.reason === 'Error' || lastedMs > IN_PROGRESS_MS_MAX ? 'failed' : 'in-progress';
 }

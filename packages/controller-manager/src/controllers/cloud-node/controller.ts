@@ -36,8 +36,9 @@ export function startCloudNodeLifecycle(context: ControllerContext): void {
   startForNodes(context, name, needsMonitoring, async (node, listMachines, sync) => {
     const machines = isNodeReady(node) ? [] : await listMachines();
     const plan = planLifecycle(node, context.options.clusterName, machines);
-    if (plan?.kind === 'taint')
+    if (plan?.kind === 'taint') {
       await sync.patch(resources.nodes, node, 'taint', ifUnchanged(node, { spec: { taints: plan.taints } }));
+    }
     if (plan?.kind === 'delete') {
       const { uid, resourceVersion } = node.metadata;
       await sync.delete(resources.nodes, node, { preconditions: { uid, resourceVersion } });

@@ -90,8 +90,9 @@ export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: strin
   const cpu = folder('cpuacct');
   const memory = folder('memory');
   const unified = folder('');
-  if (cpu !== undefined && memory !== undefined)
+  if (cpu !== undefined && memory !== undefined) {
     return { version: 1, cpu, memory, quota: folder('cpu'), blkio: folder('blkio') };
+  }
   return unified === undefined ? undefined : { version: 2, path: unified };
 }
 

@@ -17,8 +17,9 @@ export function imageAdvice({ reference, policy, policyField, onNode, canLoad }:
   const { text, tag, digest } = reference;
   const why = tag === 'latest' ? ', the default for the tag "latest",' : '';
   const change = `set ${policyField} to IfNotPresent: Always${why} needs a registry that has the image`;
-  if (onNode === 'usable')
+  if (onNode === 'usable') {
     return policy === 'Always' ? `The node has image "${text}". To use it, ${change}` : undefined;
+  }
   // A loaded image has lost the digest that its registry gave it.
   if (onNode === 'forbidden' || !canLoad || digest !== undefined) return undefined;
   const load = `The node does not share the images of your Docker engine. If "${text}" is among them, run "wherry image load ${text}"`;

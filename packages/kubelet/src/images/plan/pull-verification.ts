@@ -50,8 +50,9 @@ function matchesPattern({ registry, repository }: ImageReference, pattern: strin
 /** Upstream's message for an invalid entry of the allowlist; undefined for a valid one. */
 export function allowlistProblem(pattern: string): string | undefined {
   const prefix = pattern.replace(/\/\*$/, '/');
-  if (prefix.includes('*'))
+  if (prefix.includes('*')) {
     return `not a valid wildcard pattern, only patterns ending with '/*' are allowed: ${pattern}`;
+  }
   if (prefix !== pattern) return prefix === '/' ? 'at least registry hostname is required' : undefined;
   const image = parseImageReference(pattern);
   if (image === undefined) return `failed to parse as an image name: ${pattern}`;

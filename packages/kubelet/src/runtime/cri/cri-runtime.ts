@@ -173,11 +173,12 @@ export class CriRuntime extends CriImages implements Runtime {
 
   async startSandbox(id: string): Promise<number> {
     const { pid, sandbox } = await this.#sandbox(id);
-    if (pid === 0 && !sandbox.hostNetwork)
+    if (pid === 0 && !sandbox.hostNetwork) {
       throw new RuntimeError(
         'refused',
         `cannot connect sandbox ${id}: ${this.name} reports neither an address nor a process`,
       );
+    }
     return pid;
   }
 
@@ -246,8 +247,9 @@ export class CriRuntime extends CriImages implements Runtime {
         // CRI would remove its containers too, which hold the restart counts and the last logs.
         if ((await this.client.call('ListContainers', { filter: { sandboxId: id } })).items.length > 0) return;
         await this.client.call('RemovePodSandbox', { id }).catch(unlessNotFound);
-        if ((await this.#statuses.list(ownedLabels(this.#options.owner, entry.pod.uid))).length === 0)
+        if ((await this.#statuses.list(ownedLabels(this.#options.owner, entry.pod.uid))).length === 0) {
           await rm(entry.config.logDirectory, { recursive: true, force: true });
+        }
       }
       await this.#forget(id);
       this.#hints.note(id, entry.pod.uid, 'destroy');

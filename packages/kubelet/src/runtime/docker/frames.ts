@@ -21,8 +21,9 @@ export async function* frames(chunks: AsyncIterable<Buffer>): AsyncGenerator<Fra
     while (pending.length - offset >= HEADER_BYTES) {
       const length = pending.readUInt32BE(offset + 4);
       const kind = pending[offset] ?? 0;
-      if (kind > 3 || length > FRAME_BYTES_MAX)
+      if (kind > 3 || length > FRAME_BYTES_MAX) {
         throw new RangeError(`Not a Docker stream header: ${kind}, ${length} bytes`);
+      }
       const end = offset + HEADER_BYTES + length;
       if (end > pending.length) break;
       yield { stream: kind === 2 ? 'stderr' : 'stdout', payload: pending.subarray(offset + HEADER_BYTES, end) };

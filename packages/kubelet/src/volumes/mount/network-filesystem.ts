@@ -22,7 +22,8 @@ export async function assertResponsive(run: RunCommand, paths: readonly string[]
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     // Any other failure is left to the next access, which reports it better.
-    if (error.timedOut)
+    if (error.timedOut) {
       throw new VolumeError(`the file system of ${paths.join(' or ')} does not answer`, { cause: error });
+    }
   }
 }

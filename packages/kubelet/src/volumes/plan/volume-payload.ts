@@ -64,8 +64,9 @@ export function cleanPath(path: string): string {
   const names = path.split('/').filter((name) => name !== '' && name !== '.');
   if (path.startsWith('/')) throw invalid(`must be relative path: ${path}`);
   if (names.length === 0) throw invalid(`must not be empty: "${path}"`);
-  if (asBytes(path).length > PATH_BYTES_MAX)
+  if (asBytes(path).length > PATH_BYTES_MAX) {
     throw invalid(`must be less than or equal to ${PATH_BYTES_MAX} characters`);
+  }
   if (names.includes('..')) throw invalid(`must not contain '..': ${path}`);
   if (names.some((name) => asBytes(name).length > NAME_BYTES_MAX)) {
     throw invalid(`filenames must be less than or equal to ${NAME_BYTES_MAX} characters`);

@@ -37,8 +37,9 @@ interface IpvsPlan {
 /** Tries the scheduler on a virtual server at an address for documentation, as upstream's CanUseIPVSProxier does. */
 export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Refusal | undefined> {
   const listed = await run(['ipvsadm', '--list', '--numeric']);
-  if (listed.stderr.includes("Can't initialize ipvs"))
+  if (listed.stderr.includes("Can't initialize ipvs")) {
     return { isInstalled: true, reason: 'this kernel has no IPVS, or its module ip_vs is not loaded' };
+  }
   if (listed.code !== 0) return refusalOf('ipvsadm', listed);
   const sample = ['--tcp-service', '198.51.100.0:20000'];
   const options = serverOptions({ scheduler, affinitySeconds: 0 });
@@ -73,8 +74,9 @@ export class IpvsRules implements KernelRules {
   async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
     const { run } = this.#options;
     // The device stays down, so that `localAddresses` does not list the addresses of Services.
-    if ((await readBoundAddresses(run)) === undefined)
+    if ((await readBoundAddresses(run)) === undefined) {
       await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
+    }
     await call(run, ['sh', '-c', `${ENABLE_SETTINGS} && ${ALLOW_PORT_REUSE}`, 'sh', ...SETTINGS]);
     this.#nodeAddresses = this.#currentAddresses();
     this.#rules.clear();
