@@ -15,7 +15,9 @@ export function detachedSignature(content: string, tokenId: string, tokenSecret:
   const secret = Buffer.from(tokenSecret);
   const key = Buffer.alloc(Math.max(KEY_BYTES_MIN, secret.length));
   secret.copy(key);
-  return `${header}..${base64url(hmac(sha256, key, Buffer.from(`${header}.${base64url(content)}`)))}`;
+  const signed = Buffer.from(`${header}.${base64url(content)}`);
+  const signature = base64url(hmac(sha256, key, signed));
+  return `${header}..${signature}`;
 }
 
 /** Whether `signature` is the signature of `content` with this bootstrap token. */

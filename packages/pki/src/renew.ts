@@ -71,9 +71,11 @@ function findSigner(
   certificate: Certificate,
   signers: ReadonlyMap<AuthorityName, Certificate>,
 ): AuthorityName | undefined {
-  return certificate.isSelfIssued
-    ? undefined
-    : [...signers].find(([, authority]) => isSignedBy(certificate, authority))?.[0];
+  if (certificate.isSelfIssued) return undefined;
+  for (const [name, authority] of signers) {
+    if (isSignedBy(certificate, authority)) return name;
+  }
+  return undefined;
 }
 
 function specFromCertificate(name: string, certificate: Certificate, signedBy: AuthorityName): CertificateSpec {

@@ -52,7 +52,9 @@ export function signToken(claims: object, privateKey: KeyObject): string {
   const encode = (part: object) => Buffer.from(JSON.stringify(part)).toString('base64url');
   const header = { alg: tokenAlgorithm(privateKey), kid: tokenKeyId(createPublicKey(privateKey)) };
   const signed = `${encode(header)}.${encode(claims)}`;
-  const signature = sign(`sha${header.alg.slice(2)}`, Buffer.from(signed), {
+  // The name of each algorithm ends with the size of its hash, as in ES256.
+  const hash = `sha${header.alg.slice(2)}`;
+  const signature = sign(hash, Buffer.from(signed), {
     key: privateKey,
     dsaEncoding: 'ieee-p1363',
   });

@@ -111,7 +111,7 @@ async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): P
   issued.push({ name: 'sa', reason: 'only its private key was there' });
 }
 
-/** @returns undefined for a text that is no key */
+/** @returns undefined if the text is not a key */
 function parsed(parse: () => KeyObject): KeyObject | undefined {
   try {
     return parse();

@@ -20,14 +20,16 @@ export function goJson(value: unknown, indent = 0): string {
 function sortedJson(value: unknown, step: string, newLine: string): string {
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
   const inner = newLine + step;
-  const [open, close] = Array.isArray(value) ? '[]' : '{}';
-  const parts = Array.isArray(value)
-    ? value.map((item) => sortedJson(item, step, inner))
-    : Object.entries(value)
-        .filter(([, item]) => item !== undefined)
-        .sort(([a], [b]) => byBytes(a, b))
-        .map(([key, item]) => `${JSON.stringify(key)}:${step && ' '}${sortedJson(item, step, inner)}`);
-  return parts.length === 0 ? `${open}${close}` : `${open}${inner}${parts.join(`,${inner}`)}${newLine}${close}`;
+  if (Array.isArray(value)) {
+    const items = value.map((item) => sortedJson(item, step, inner));
+    return items.length === 0 ? '[]' : `[${inner}${items.join(`,${inner}`)}${newLine}]`;
+  }
+  const colon = step === '' ? ':' : ': ';
+  const members = Object.entries(value)
+    .filter(([, item]) => item !== undefined)
+    .sort(([a], [b]) => byBytes(a, b))
+    .map(([key, item]) => `${JSON.stringify(key)}${colon}${sortedJson(item, step, inner)}`);
+  return members.length === 0 ? '{}' : `{${inner}${members.join(`,${inner}`)}${newLine}}`;
 }
 
 /**

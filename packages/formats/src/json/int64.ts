@@ -4,7 +4,13 @@
 /** TypeScript's library does not declare it yet. */
 const json = JSON as unknown as { rawJSON(text: string): unknown };
 
-// Without this JSON.stringify throws on a bigint. A replacer at each call would slow down every object.
+// This is the package's one side effect. Without it JSON.stringify throws on a bigint, and a replacer at each call
+// would slow down every object.
+//
+// It runs on import, and not by a call from each program, because whoever parses an object with `parseJson` or reads
+// YAML may hand it to any JSON.stringify later: the daemons, kubectl, the simulation and the tests. A program that
+// forgot the call would work until the first integer beyond 2^53. Here the module that makes such values also makes
+// them printable.
 Object.defineProperty(BigInt.prototype, 'toJSON', {
   configurable: true,
   writable: true,
@@ -56,30 +62,40 @@ export function parseJson(source: string): unknown {
 }
 
 const SURROGATE = /\\u[dD][89a-fA-F]/;
+/** Any escape sequence. A whole surrogate pair counts as one, and half of a pair is captured. */
 const ESCAPE = /\\(?:u[dD][89abAB]..\\u[dD][c-fC-F]..|(u[dD][89a-fA-F][\da-fA-F]{2})|.)/g;
 
 /** Go decodes half of a surrogate pair as U+FFFD. Kept, it would have no UTF-8, and some clients could not read it. */
 function withoutLoneSurrogates(text: string): string {
-  return SURROGATE.test(text) ? text.replace(ESCAPE, (found, lone) => (lone === undefined ? found : '\\ufffd')) : text;
+  if (!SURROGATE.test(text)) return text;
+  return text.replace(ESCAPE, (found, lone) => (lone === undefined ? found : '\\ufffd'));
 }
 
 type Container = Record<string | number, unknown>;
 
 /** This and `restoreDigits` do not recurse: the nesting of the text is not checked yet. */
 function hasRounded(root: object): boolean {
-  const waiting = [root];
-  const isRounded = (value: unknown): boolean => {
-    if (typeof value === 'object' && value !== null) waiting.push(value);
-    return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER;
-  };
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-    if (Array.isArray(next)) {
-      if (next.some(isRounded)) return true;
+  const waiting: unknown[] = [root];
+  while (waiting.length > 0) {
+    const container = waiting.pop() as Container;
+    if (Array.isArray(container)) {
+      for (const value of container) {
+        if (isRounded(value)) return true;
+        if (typeof value === 'object' && value !== null) waiting.push(value);
+      }
     } else {
-      for (const key in next) if (isRounded((next as Container)[key])) return true;
+      for (const key in container) {
+        const value = container[key];
+        if (isRounded(value)) return true;
+        if (typeof value === 'object' && value !== null) waiting.push(value);
+      }
     }
   }
   return false;
+}
+
+function isRounded(value: unknown): boolean {
+  return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER;
 }
 
 /** Where `root` has a number and `quotedRoot` a string, the string has the digits. */

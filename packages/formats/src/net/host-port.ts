@@ -19,3 +19,8 @@ export function parseHostPort(text: string, portMin = 1): HostPort | undefined {
 export function formatHostPort(host: string, port: number): string {
   return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }
+
+/** The host to connect to for a URL's `hostname`, which has brackets around an IPv6 address. */
+export function hostWithoutBrackets(hostname: string): string {
+  return hostname.replace(/^\[(.*)\]$/, '$1');
+}

@@ -48,8 +48,8 @@ export function parseAlternativeNames(der: Uint8Array | undefined): AlternativeN
 }
 
 /**
- * Undefined without any name.
- * @throws Error for an address that is none
+ * Undefined if there are no names.
+ * @throws Error for an invalid IP address
  */
 export function encodeAlternativeNames(names: Partial<AlternativeNames>): Uint8Array | undefined {
   const { dnsNames = [], emailAddresses = [], ipAddresses = [], uris = [] } = names;
@@ -66,13 +66,13 @@ export function encodeAlternativeNames(names: Partial<AlternativeNames>): Uint8A
   return all.length === 0 ? undefined : encodeAll(Tag.sequence, all);
 }
 
-/** With its port. */
+/** The host of a URI, with its port. */
 export function hostOfUri(uri: string): string {
   const [, authority = ''] = /^(?:[^:/?#]+:)?\/\/([^/?#]*)/.exec(uri) ?? [];
   return authority.slice(authority.lastIndexOf('@') + 1);
 }
 
-/** Whether the name is empty, or has only printable labels that are not. */
+/** Whether the name is empty, or each of its labels consists of one or more printable characters. */
 export function isDomain(name: string): boolean {
   return name === '' || name.split('.').every((label) => /^[!-~]+$/.test(label));
 }
@@ -88,8 +88,10 @@ interface Named {
 export function hostnameProblem({ names, hasNames, subject }: Named, host: string): string | undefined {
   const address = host.replace(/^\[(.+)\]$/, '$1');
   const isIp = parseIp(address) !== undefined;
-  const [valid, wanted] = isIp ? [names.ipAddresses, address] : [names.dnsNames, host];
-  if (isIp ? valid.includes(canonicalIp(address)) : valid.some((name) => isNameFor(name, host))) return undefined;
+  const valid = isIp ? names.ipAddresses : names.dnsNames;
+  const wanted = isIp ? address : host;
+  const isMatch = isIp ? valid.includes(canonicalIp(address)) : valid.some((name) => isNameFor(name, host));
+  if (isMatch) return undefined;
   if (!hasNames && matchesLabels(subject.commonName, wanted)) {
     return 'certificate relies on legacy Common Name field, use SANs instead';
   }
@@ -105,8 +107,8 @@ export function hostnameProblem({ names, hasNames, subject }: Named, host: strin
 /** Names that are no host names are compared as they are, without wildcards. */
 function isNameFor(pattern: string, host: string): boolean {
   const isHostname = (name: string): boolean => name.split('.').every((label) => /^\w[\w-]*$/.test(label));
-  if (isHostname(host.replace(/\.$/, '')) && isHostname(pattern.replace(/^\*\./, '')))
-    return matchesLabels(pattern, host);
+  const areHostnames = isHostname(host.replace(/\.$/, '')) && isHostname(pattern.replace(/^\*\./, ''));
+  if (areHostnames) return matchesLabels(pattern, host);
   return pattern !== '' && pattern !== '.' && lowerCase(pattern) === lowerCase(host);
 }
 

@@ -61,29 +61,27 @@ export function parseCertificate(raw: Uint8Array): Certificate {
   const outer = input.enter();
   const signed = outer.read(Tag.sequence, 'malformed tbs certificate');
   const fields = new DerReader(signed.contents, 'malformed version');
-  const version = 1 + (fields.has(Tag.explicit) ? Number(fields.enter(Tag.explicit).integer()) : 0);
-  if (version < 1 || version > 3) throw x509Error(version < 1 ? 'malformed version' : 'invalid version');
+  const version = readVersion(fields);
   const serialNumber = fields.integer('malformed serial number');
   if (serialNumber < 0n) throw x509Error('negative serial number');
   const { contents: identifier } = fields.read(Tag.sequence, 'malformed signature algorithm identifier');
-  if (latin1(identifier) !== latin1(outer.read(Tag.sequence, 'malformed algorithm identifier').contents)) {
+  const { contents: outerIdentifier } = outer.read(Tag.sequence, 'malformed algorithm identifier');
+  if (latin1(identifier) !== latin1(outerIdentifier)) {
     throw x509Error("inner and outer signature algorithm identifiers don't match");
   }
   const algorithm = readAlgorithm(new DerReader(identifier, 'malformed algorithm identifier'));
   const rawIssuer = fields.read(Tag.sequence, 'malformed issuer').raw;
+  // The issuer is compared only as bytes, but a malformed one must be refused.
   parseSubject(rawIssuer, 'certificate');
   const validity = fields.enter(Tag.sequence, 'malformed validity');
   const notBeforeMs = validity.time();
   const notAfterMs = validity.time();
+  // Go's message says "issuer" for the subject too.
   const rawSubject = fields.read(Tag.sequence, 'malformed issuer').raw;
   const subject = parseSubject(rawSubject, 'certificate');
   const publicKey = parsePublicKey(fields.read(Tag.sequence, 'malformed spki').raw);
-  // The unique identifiers of issuer and subject.
-  for (const tag of [Tag.implicit + 1, Tag.implicit + 2])
-    if (version > 1 && fields.has(tag)) fields.next('malformed unique identifier');
-  const list =
-    version === 3 && fields.has(Tag.explicit + 3) && fields.enter(Tag.explicit + 3, 'malformed extensions').enter();
-  const extensions = extensionFields(list ? list.all(readExtension) : []);
+  if (version > 1) skipUniqueIdentifiers(fields);
+  const extensions = extensionFields(version === 3 ? readExtensions(fields) : []);
   const signature = outer.bitString('malformed signature');
   if (!input.isEmpty) throw x509Error('trailing data');
   return {
@@ -102,6 +100,29 @@ export function parseCertificate(raw: Uint8Array): Certificate {
     isSelfIssued: latin1(rawIssuer) === latin1(rawSubject),
     ...extensions,
   };
+}
+
+/** The field is absent in version 1, and counts from 0. */
+function readVersion(fields: DerReader): number {
+  if (!fields.has(Tag.explicit)) return 1;
+  const version = Number(fields.enter(Tag.explicit).integer()) + 1;
+  if (version < 1) throw x509Error('malformed version');
+  if (version > 3) throw x509Error('invalid version');
+  return version;
+}
+
+/** The issuer and the subject may each have one. */
+function skipUniqueIdentifiers(fields: DerReader): void {
+  for (const tag of [Tag.implicit + 1, Tag.implicit + 2]) {
+    if (fields.has(tag)) fields.next('malformed unique identifier');
+  }
+}
+
+function readExtensions(fields: DerReader): readonly Extension[] {
+  const tag = Tag.explicit + 3;
+  if (!fields.has(tag)) return [];
+  const list = fields.enter(tag, 'malformed extensions').enter();
+  return list.all(readExtension);
 }
 
 function extensionFields(extensions: readonly Extension[]): ExtensionFields {
@@ -124,23 +145,15 @@ function extensionFields(extensions: readonly Extension[]): ExtensionFields {
   const names = parseAlternativeNames(bytesOf('subjectAltName'));
   const constraints = bytesOf('nameConstraints');
   const nameConstraints = constraints && parseNameConstraints(constraints);
-  const isHandled = (id: string): boolean => {
-    if (id === extensionIds.subjectAltName) return Object.values(names).some((ofType) => ofType.length > 0);
-    if (id !== extensionIds.nameConstraints) return Object.values<string>(extensionIds).includes(id);
-    return [nameConstraints?.permitted, nameConstraints?.excluded].flat().every((each) => each?.value !== undefined);
-  };
+  const usageList = readerOf('extendedKeyUsage', 'invalid extended key usages')?.enter();
+  const extendedUsages = usageList?.all((list) => list.objectIdentifier()) ?? [];
   return {
     names,
     hasNames: bytesOf('subjectAltName') !== undefined,
     isAuthority,
     intermediatesMax,
-    keyUsages: Object.entries(keyUsageBits).flatMap(([name, bit]) =>
-      (bits?.[bit >> 3] ?? 0) & (0x80 >> (bit & 7)) ? [name] : [],
-    ),
-    extendedUsages:
-      readerOf('extendedKeyUsage', 'invalid extended key usages')
-        ?.enter()
-        .all((list) => list.objectIdentifier()) ?? [],
+    keyUsages: bits === undefined ? [] : keyUsagesOf(bits),
+    extendedUsages,
     subjectKeyId: readerOf('subjectKeyIdentifier', 'invalid subject key identifier')?.read(Tag.octetString).contents,
     authorityKeyId: authority?.has(Tag.implicit) ? authority.next().contents : undefined,
     nameConstraints,
@@ -150,14 +163,34 @@ function extensionFields(extensions: readonly Extension[]): ExtensionFields {
       bytesOf('policyConstraints'),
       bytesOf('inhibitAnyPolicy'),
     ),
-    hasUnhandledCriticalExtension: !critical.every(isHandled),
+    hasUnhandledCriticalExtension: !critical.every((id) => isHandled(id, names, nameConstraints)),
   };
 }
 
+/** Bit 0 is the highest bit of the first byte. */
+function keyUsagesOf(bits: Uint8Array): readonly string[] {
+  const isSet = (bit: number): boolean => {
+    const byte = bits[Math.floor(bit / 8)] ?? 0;
+    return (byte & (0x80 >> (bit % 8))) !== 0;
+  };
+  return Object.entries(keyUsageBits)
+    .filter(([, bit]) => isSet(bit))
+    .map(([name]) => name);
+}
+
+/** Whether Go understands an extension. It does not if the extension has names that Go cannot check. */
+function isHandled(id: string, names: AlternativeNames, constraints: NameConstraints | undefined): boolean {
+  if (id === extensionIds.subjectAltName) return Object.values(names).some((ofType) => ofType.length > 0);
+  if (id === extensionIds.nameConstraints) {
+    if (constraints === undefined) return false;
+    return [...constraints.permitted, ...constraints.excluded].every(({ value }) => value !== undefined);
+  }
+  return Object.values<string>(extensionIds).includes(id);
+}
+
 function certificateBlocks(pem: string): readonly Uint8Array[] {
-  return decodePem(pem).flatMap(({ type, hasHeaders, bytes }) =>
-    type === 'CERTIFICATE' && !hasHeaders ? [bytes] : [],
-  );
+  const blocks = decodePem(pem).filter(({ type, hasHeaders }) => type === 'CERTIFICATE' && !hasHeaders);
+  return blocks.map(({ bytes }) => bytes);
 }
 
 /**
@@ -177,14 +210,14 @@ export function parseCertificates(pem: string): readonly [Certificate, ...Certif
  */
 export function parseBundle(pem: string): readonly Certificate[] {
   const problems: string[] = [];
-  const certificates = certificateBlocks(pem).flatMap((bytes) => {
+  const certificates: Certificate[] = [];
+  for (const bytes of certificateBlocks(pem)) {
     try {
-      return [parseCertificate(bytes)];
+      certificates.push(parseCertificate(bytes));
     } catch (error) {
       problems.push(`failed to parse certificate: ${(error as Error).message}`);
-      return [];
     }
-  });
+  }
   if (certificates.length > 0) return certificates;
   const absent =
     decodePem(pem).length === 0 ? 'unable to parse bytes as PEM block' : 'no valid certificate authority data seen';

@@ -30,25 +30,17 @@ export const SERIAL_BYTES = 16;
  * @returns PEM
  */
 export function createCertificate(template: CertificateTemplate, signer: Signer, issuer?: Certificate): string {
-  const { serialNumber, usages, subjectKeyId } = template;
+  const { serialNumber, usages, subjectKeyId, isAuthority } = template;
   const subject = encodeSubject(template.subject);
   const rawIssuer = issuer?.rawSubject ?? subject;
   const authorityKeyId = latin1(rawIssuer) === latin1(subject) ? undefined : issuer?.subjectKeyId;
-  const extended = new Set(
-    Object.entries(extendedUsageIds).flatMap(([name, id]) => (usages.includes(name) ? [id] : [])),
-  );
+  // An empty sequence is only a tag and a length.
   const hasNoSubject = subject.length === 2;
+  const basicConstraints = isAuthority ? sequence(encode(Tag.boolean, [0xff])) : sequence();
   const extensions = [
     ...encodeExtension('keyUsage', keyUsage(usages), true),
-    ...encodeExtension(
-      'extendedKeyUsage',
-      extended.size > 0 ? sequence(...[...extended].map(objectIdentifier)) : undefined,
-    ),
-    ...encodeExtension(
-      'basicConstraints',
-      template.isAuthority ? sequence(encode(Tag.boolean, [0xff])) : sequence(),
-      true,
-    ),
+    ...encodeExtension('extendedKeyUsage', extendedKeyUsage(usages)),
+    ...encodeExtension('basicConstraints', basicConstraints, true),
     ...encodeExtension('subjectKeyIdentifier', subjectKeyId && encode(Tag.octetString, subjectKeyId)),
     ...encodeExtension('authorityKeyIdentifier', authorityKeyId && sequence(encode(Tag.implicit, authorityKeyId))),
     ...encodeExtension('subjectAltName', encodeAlternativeNames(template.names), hasNoSubject),
@@ -56,8 +48,7 @@ export function createCertificate(template: CertificateTemplate, signer: Signer,
   const fields = sequence(
     // Version 3.
     encode(Tag.explicit, encode(Tag.integer, [2])),
-    // Positive, and in its shortest form.
-    encode(Tag.integer, serialNumber.with(0, ((serialNumber[0] ?? 0) & 0x7f) | 0x40)),
+    encode(Tag.integer, asPositiveInteger(serialNumber)),
     encodeAlgorithm(signer.algorithm),
     rawIssuer,
     sequence(time(template.notBeforeMs), time(template.notAfterMs)),
@@ -86,11 +77,31 @@ function withSignature(fields: Uint8Array, signer: Signer): Uint8Array {
   return sequence(fields, encodeAlgorithm(signer.algorithm), encode(Tag.bitString, [0], signer.sign(fields)));
 }
 
-/** Undefined without any, since an empty keyUsage is invalid (RFC 5280, section 4.2.1.3). */
+/** Clears the sign bit and sets the next one, so that the integer is positive and in its shortest form. */
+function asPositiveInteger(bytes: Uint8Array): Uint8Array {
+  const [first = 0] = bytes;
+  return bytes.with(0, (first & 0x7f) | 0x40);
+}
+
+/** Undefined if none of the usages is an extended one. */
+function extendedKeyUsage(usages: readonly string[]): Uint8Array | undefined {
+  // Two names can have the same identifier.
+  const ids = new Set<string>();
+  for (const [name, id] of Object.entries(extendedUsageIds)) {
+    if (usages.includes(name)) ids.add(id);
+  }
+  if (ids.size === 0) return undefined;
+  return sequence(...Array.from(ids, objectIdentifier));
+}
+
+/** Undefined if none of the usages is a key usage, since an empty keyUsage is invalid (RFC 5280, section 4.2.1.3). */
 function keyUsage(usages: readonly string[]): Uint8Array | undefined {
   const bits = usages.flatMap((usage) => keyUsageBits[usage] ?? []);
   if (bits.length === 0) return undefined;
   const last = Math.max(...bits);
   const flags = bits.reduce((all, bit) => all | (0x8000 >> bit), 0);
-  return encode(Tag.bitString, [7 - (last & 7), flags >> 8], last < 8 ? [] : [flags & 0xff]);
+  // DER leaves out the zero bits after the last one that is set.
+  const unusedBits = 7 - (last % 8);
+  const bytes = last < 8 ? [flags >> 8] : [flags >> 8, flags & 0xff];
+  return encode(Tag.bitString, [unusedBits], bytes);
 }

@@ -11,6 +11,13 @@ export interface Element {
 const LENGTH_BYTES_MAX = 4;
 const ARC_MAX = 2 ** 31 - 1;
 const CHARACTERS_PER_CALL = 8_192;
+/** A tag that ends in these bits goes on in further bytes. */
+const LONG_TAG = 0x1f;
+/** A first length byte below this is the length itself. From this value on, it counts the length bytes that follow. */
+const LONG_LENGTH = 0x80;
+/** An integer without bytes, or with a first byte that only repeats the sign. */
+const NOT_SHORTEST_INTEGER = /^(?:$|00[0-7]|ff[89a-f])/;
+const GENERALIZED_TIME = /^(\d{4})(\d\d)(\d\d)([01]\d|2[0-3])(\d\d)(\d\d)(Z|[+-](?!0000)\d{4})$/;
 
 /** An error in the words of Go's crypto/x509. */
 export function x509Error(problem: string): Error {
@@ -49,15 +56,22 @@ export class DerReader {
   }
 
   next(problem = this.#problem): Element {
-    const [tag = 0x1f, first = 0x80] = this.#rest;
-    const header = first < 0x80 ? 2 : 2 + first - 0x80;
-    const digits = this.#rest.subarray(2, header);
-    const size = first < 0x80 ? first : digits.reduce((sum, digit) => sum * 256 + digit, 0);
-    const isShortest = first < 0x80 || (size >= 0x80 && digits[0] !== 0 && digits.length <= LENGTH_BYTES_MAX);
-    if ((tag & 0x1f) === 0x1f || !isShortest || header + size > this.#rest.length) throw x509Error(problem);
-    const raw = this.#rest.subarray(0, header + size);
+    const [tag, firstLengthByte] = this.#rest;
+    if (tag === undefined || firstLengthByte === undefined) throw x509Error(problem);
+    if ((tag & LONG_TAG) === LONG_TAG) throw x509Error(problem);
+    let headerBytes = 2;
+    let sizeBytes = firstLengthByte;
+    if (firstLengthByte >= LONG_LENGTH) {
+      headerBytes += firstLengthByte - LONG_LENGTH;
+      const digits = this.#rest.subarray(2, headerBytes);
+      sizeBytes = digits.reduce((sum, digit) => sum * 256 + digit, 0);
+      const isShortest = sizeBytes >= LONG_LENGTH && digits[0] !== 0;
+      if (!isShortest || digits.length > LENGTH_BYTES_MAX) throw x509Error(problem);
+    }
+    if (headerBytes + sizeBytes > this.#rest.length) throw x509Error(problem);
+    const raw = this.#rest.subarray(0, headerBytes + sizeBytes);
     this.#rest = this.#rest.subarray(raw.length);
-    return { tag, contents: raw.subarray(header), raw };
+    return { tag, contents: raw.subarray(headerBytes), raw };
   }
 
   read(tag: number, problem = this.#problem): Element {
@@ -85,7 +99,7 @@ export class DerReader {
 
   integer(problem = this.#problem, tag: number = Tag.integer): bigint {
     const digits = hex(this.read(tag, problem).contents);
-    if (/^(?:$|00[0-7]|ff[89a-f])/.test(digits)) throw x509Error(problem);
+    if (NOT_SHORTEST_INTEGER.test(digits)) throw x509Error(problem);
     return BigInt.asIntN(digits.length * 4, BigInt(`0x${digits}`));
   }
 
@@ -101,6 +115,7 @@ export class DerReader {
       arcs.push(arc);
       arc = 0;
     }
+    // The first two arcs are encoded as one number: 40 times the first, plus the second.
     const [both, ...others] = arcs;
     if (both === undefined || arc !== 0) throw x509Error(problem);
     const first = Math.min(Math.floor(both / 40), 2);
@@ -112,7 +127,11 @@ export class DerReader {
     const { contents } = this.read(Tag.bitString, problem);
     const [unused = 8] = contents;
     const bytes = contents.subarray(1);
-    if (unused > 7 || ((bytes.at(-1) ?? 0xff) & ((1 << unused) - 1)) !== 0) throw x509Error(problem);
+    if (unused > 7) throw x509Error(problem);
+    // The unused bits must be zero, and an empty string has none.
+    const lastByte = bytes.at(-1) ?? 0xff;
+    const unusedMask = (1 << unused) - 1;
+    if ((lastByte & unusedMask) !== 0) throw x509Error(problem);
     return { bytes, unused };
   }
 
@@ -122,12 +141,21 @@ export class DerReader {
     if (!isUtc && !this.has(Tag.generalizedTime)) throw x509Error('unsupported time format');
     const problem = isUtc ? 'malformed UTCTime' : 'malformed GeneralizedTime';
     const digits = latin1(this.next(problem).contents);
-    const whole = isUtc ? `${digits < '5' ? 20 : 19}${digits.replace(/^\d{10}(?!\d)/, '$&00')}` : digits;
-    const [, year, month, day, hour, minute, second, zone = ''] =
-      /^(\d{4})(\d\d)(\d\d)([01]\d|2[0-3])(\d\d)(\d\d)(Z|[+-](?!0000)\d{4})$/.exec(whole) ?? [];
-    const ms = Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}${zone.replace(/\d\d$/, ':$&')}`);
+    const match = GENERALIZED_TIME.exec(isUtc ? asGeneralizedTime(digits) : digits);
+    if (match === null) throw x509Error(problem);
+    const [, year, month, day, hour, minute, second, zone = ''] = match;
+    const date = `${year}-${month}-${day}`;
+    const zoneWithColon = zone.replace(/\d\d$/, ':$&');
+    const ms = Date.parse(`${date}T${hour}:${minute}:${second}${zoneWithColon}`);
     // Date.parse takes 30 February for a day of March.
-    if (Number.isNaN(ms) || new Date(`${year}-${month}-${day}`).getUTCDate() !== Number(day)) throw x509Error(problem);
+    if (Number.isNaN(ms) || new Date(date).getUTCDate() !== Number(day)) throw x509Error(problem);
     return ms;
   }
+}
+
+/** A UTCTime may lack the seconds, and its two digits for the year mean 1950 to 2049 (RFC 5280, section 4.1.2.5.1). */
+function asGeneralizedTime(utcTime: string): string {
+  const century = Number(utcTime.slice(0, 2)) < 50 ? '20' : '19';
+  const withSeconds = utcTime.replace(/^\d{10}(?!\d)/, '$&00');
+  return `${century}${withSeconds}`;
 }

@@ -61,7 +61,8 @@ export function text(tag: number, value: string): Uint8Array {
 /** In whole seconds. Years before 2050 have two digits (RFC 5280, section 4.1.2.5). */
 export function time(ms: number): Uint8Array {
   const digits = new Date(ms).toISOString().replace(/[-T:]|\.\d+/g, '');
-  return digits < '2050' ? text(Tag.utcTime, digits.slice(2)) : text(Tag.generalizedTime, digits);
+  const hasShortYear = digits < '2050';
+  return hasShortYear ? text(Tag.utcTime, digits.slice(2)) : text(Tag.generalizedTime, digits);
 }
 
 function digitsOf(value: number, base: number): readonly number[] {

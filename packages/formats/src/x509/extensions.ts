@@ -71,15 +71,20 @@ export function readExtension(list: DerReader): Extension {
 /** The object identifier that occurs twice, if any does. */
 export function repeatedExtension(extensions: readonly Extension[]): string | undefined {
   const seen = new Set<string>();
-  return extensions.find(({ id }) => seen.size === seen.add(id).size)?.id;
+  for (const { id } of extensions) {
+    if (seen.has(id)) return id;
+    seen.add(id);
+  }
+  return undefined;
 }
 
-/** Nothing without a value. */
+/** A list with the encoded extension, or an empty list if it has no value. */
 export function encodeExtension(
   name: ExtensionName,
   value: Uint8Array | undefined,
   isCritical = false,
 ): readonly Uint8Array[] {
+  if (value === undefined) return [];
   const critical = isCritical ? [encode(Tag.boolean, [0xff])] : [];
-  return value ? [sequence(objectIdentifier(extensionIds[name]), ...critical, encode(Tag.octetString, value))] : [];
+  return [sequence(objectIdentifier(extensionIds[name]), ...critical, encode(Tag.octetString, value))];
 }

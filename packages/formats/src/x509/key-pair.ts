@@ -2,7 +2,7 @@
 import { type Certificate, parseCertificate } from './certificate.ts';
 import { DerReader, hex } from './der-reader.ts';
 import { Tag } from './der-writer.ts';
-import { type KeyType, keyTypes } from './keys.ts';
+import { type KeyType, keyTypes, UNCOMPRESSED_POINT } from './keys.ts';
 import { decodePem, encodePem } from './pem.ts';
 
 /** `cert` and `key` are PEM with nothing else in it, and the key has the label of its format. */
@@ -37,7 +37,7 @@ export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
   const { publicKey } = certificate;
   if (publicKey.type === undefined) throw new Error('tls: unknown public key algorithm');
   if (type !== publicKey.type) throw new Error('tls: private key type does not match public key type');
-  if ((publicValue ?? publicKey.value) !== publicKey.value)
+  if (publicValue !== undefined && publicValue !== publicKey.value)
     throw new Error('tls: private key does not match public key');
   const cert = chain.map(({ bytes }) => encodePem('CERTIFICATE', bytes)).join('');
   return { cert, key: encodePem(label, keyBlock.bytes), certificate };
@@ -52,7 +52,7 @@ function missingCertificate(types: readonly string[]): string {
 
 function missingKey(types: readonly string[]): string {
   if (types.length === 0) return 'failed to find any PEM data in key input';
-  return types.join() === 'CERTIFICATE'
+  return types.length === 1 && types[0] === 'CERTIFICATE'
     ? 'found a certificate rather than a key in the PEM for the private key'
     : `failed to find PEM block with type ending in "PRIVATE KEY" in key input after skipping PEM blocks of the following types: [${types.join(' ')}]`;
 }
@@ -76,11 +76,16 @@ function parsePrivateKey(der: Uint8Array): PrivateKey {
   }
 }
 
+/** Reads a key in PKCS#1 or SEC 1, from the field after its version. */
 function bareKey(fields: DerReader): PrivateKey {
   if (fields.has(Tag.integer))
     return { label: 'RSA PRIVATE KEY', type: 'RSA', publicValue: fields.integer().toString(16) };
   fields.read(Tag.octetString);
   if (fields.has(Tag.explicit)) fields.next();
   const point = fields.has(Tag.explicit + 1) ? fields.enter(Tag.explicit + 1).bitString().bytes : undefined;
-  return { label: 'EC PRIVATE KEY', type: 'ECDSA', publicValue: point?.[0] === 4 ? hex(point) : undefined };
+  return {
+    label: 'EC PRIVATE KEY',
+    type: 'ECDSA',
+    publicValue: point?.[0] === UNCOMPRESSED_POINT ? hex(point) : undefined,
+  };
 }

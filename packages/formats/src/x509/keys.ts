@@ -50,7 +50,12 @@ export interface Signer {
   sign(bytes: Uint8Array): Uint8Array;
 }
 
+/** The first byte of an elliptic curve point that has both coordinates (SEC 1, section 2.3.3). */
+export const UNCOMPRESSED_POINT = 4;
+
+/** DER's NULL, in hexadecimal. */
 const NULL = '0500';
+const ED25519_KEY_BYTES = 32;
 const RSA_BITS_MIN = 1024;
 const RSA_EXPONENT_MAX = 2n ** 31n - 1n;
 const algorithms: Readonly<Record<string, SignatureAlgorithm>> = {
@@ -110,10 +115,13 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
   if (type === 'ECDSA') {
     const size = curves[new DerReader(parameters, 'invalid ECDSA parameters').objectIdentifier()];
     if (size === undefined) throw x509Error('unsupported elliptic curve');
-    if (bytes[0] !== 4 || bytes.length !== 1 + 2 * size) throw x509Error('failed to unmarshal elliptic curve point');
+    const isPoint = bytes[0] === UNCOMPRESSED_POINT && bytes.length === 1 + 2 * size;
+    if (!isPoint) throw x509Error('failed to unmarshal elliptic curve point');
   }
-  if (type === 'Ed25519' && parameters.length > 0) throw x509Error('Ed25519 key encoded with illegal parameters');
-  if (type === 'Ed25519' && bytes.length !== 32) throw x509Error('wrong Ed25519 public key size');
+  if (type === 'Ed25519') {
+    if (parameters.length > 0) throw x509Error('Ed25519 key encoded with illegal parameters');
+    if (bytes.length !== ED25519_KEY_BYTES) throw x509Error('wrong Ed25519 public key size');
+  }
   return { type, raw, value: hex(bytes) };
 }
 
@@ -121,7 +129,9 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
 export function readAlgorithm(fields: DerReader): SignatureAlgorithm | undefined {
   const { id, parameters } = readIdentifier(fields);
   if (id === PSS) return pssAlgorithm(parameters);
-  return algorithms[id]?.keyType === 'Ed25519' && parameters.length > 0 ? undefined : algorithms[id];
+  const algorithm = algorithms[id];
+  if (algorithm?.keyType === 'Ed25519' && parameters.length > 0) return undefined;
+  return algorithm;
 }
 
 function pssAlgorithm(parameters: Uint8Array): SignatureAlgorithm | undefined {
@@ -145,9 +155,9 @@ function pssAlgorithm(parameters: Uint8Array): SignatureAlgorithm | undefined {
 }
 
 export function encodeAlgorithm({ keyType, hash }: SignatureAlgorithm): Uint8Array {
-  const [id = ''] =
-    Object.entries(algorithms).find(([, known]) => known.keyType === keyType && known.hash === hash) ?? [];
-  return sequence(objectIdentifier(id), ...(keyType === 'RSA' ? [encode(Tag.null)] : []));
+  const found = Object.entries(algorithms).find(([, known]) => known.keyType === keyType && known.hash === hash);
+  const id = objectIdentifier(found?.[0] ?? '');
+  return keyType === 'RSA' ? sequence(id, encode(Tag.null)) : sequence(id);
 }
 
 /** Go's error unless `key` made the signature. It allows SHA-1 in requests, but not in certificates. */
@@ -162,7 +172,8 @@ export function signatureProblem(
     return 'x509: cannot verify signature: algorithm unimplemented';
   const { keyType, hash } = algorithm;
   if (hash === 'MD5' || (hash === 'SHA1' && !allowsSha1)) {
-    return `x509: cannot verify signature: insecure algorithm ${keyType === 'RSA' ? `${hash}-RSA` : `ECDSA-${hash}`}`;
+    const name = keyType === 'RSA' ? `${hash}-RSA` : `ECDSA-${hash}`;
+    return `x509: cannot verify signature: insecure algorithm ${name}`;
   }
   if (keyType !== key.type) {
     const goType = `${key.type === 'Ed25519' ? '' : '*'}${key.type.toLowerCase()}.PublicKey`;

@@ -35,23 +35,29 @@ export function parseNameConstraints(der: Uint8Array): NameConstraints {
   return { permitted, excluded };
 }
 
-function constraintOf({ tag, contents }: Element): Constraint {
-  if (tag === NameTag.ip) {
-    if (contents.length !== 8 && contents.length !== 32)
-      throw x509Error(`IP constraint contained value of length ${contents.length}`);
-    const mask = contents.subarray(contents.length / 2);
-    const [, ones] = /^(1*)0*$/.exec(Array.from(mask, (byte) => byte.toString(2).padStart(8, '0')).join('')) ?? [];
-    if (ones === undefined) throw x509Error(`IP constraint contained invalid mask ${hex(mask)}`);
-    return { tag, value: `${formatIp([...contents.subarray(0, mask.length)])}/${ones.length}` };
+/** An IP constraint is an address followed by a mask of the same length. */
+function cidrOf(contents: Uint8Array): string {
+  if (contents.length !== 8 && contents.length !== 32) {
+    throw x509Error(`IP constraint contained value of length ${contents.length}`);
   }
+  const address = contents.subarray(0, contents.length / 2);
+  const mask = contents.subarray(address.length);
+  const maskBits = Array.from(mask, (byte) => byte.toString(2).padStart(8, '0')).join('');
+  const ones = /^(1*)0*$/.exec(maskBits)?.[1];
+  if (ones === undefined) throw x509Error(`IP constraint contained invalid mask ${hex(mask)}`);
+  return `${formatIp([...address])}/${ones.length}`;
+}
+
+function constraintOf({ tag, contents }: Element): Constraint {
+  if (tag === NameTag.ip) return { tag, value: cidrOf(contents) };
   const type = { [NameTag.dns]: 'dnsName', [NameTag.email]: 'rfc822Name', [NameTag.uri]: 'URI' }[tag];
   if (type === undefined) return { tag, value: undefined };
   const value = latin1(contents);
   const problem = `failed to parse ${type} constraint ${JSON.stringify(value)}`;
   if (tag === NameTag.uri && parseIp(value) !== undefined) throw x509Error(`${problem}: cannot be IP address`);
   const isMailbox = tag === NameTag.email && value.includes('@');
-  if (isMailbox ? domainOfMailbox(value) === undefined : !isDomain(value.replace(/^\.(?=.)/, '')))
-    throw x509Error(problem);
+  const isValid = isMailbox ? domainOfMailbox(value) !== undefined : isDomain(value.replace(/^\.(?=.)/, ''));
+  if (!isValid) throw x509Error(problem);
   return { tag, value };
 }
 
@@ -72,32 +78,59 @@ export function constraintProblem(
     ...uris.map((name) => ({ tag: NameTag.uri, type: 'URI', name })),
   ]);
   if (names.length * (permitted.length + excluded.length) > COMPARISONS_MAX) return 'too many name constraints';
-  for (const { tag, type, name } of names) {
-    const valuesOf = (list: readonly Constraint[]) =>
-      list.flatMap((each) => (each.tag === tag ? (each.value ?? []) : []));
-    const allowed = valuesOf(permitted);
-    const forbidden = valuesOf(excluded);
-    const quoted = JSON.stringify(name);
-    const host =
-      tag === NameTag.uri ? hostOfUri(name).replace(/:\d*$/, '') : tag === NameTag.email ? domainOfMailbox(name) : name;
-    if (host === undefined) return `cannot parse rfc822Name ${quoted}`;
-    if (tag === NameTag.dns && !isDomain(name)) return `cannot parse dnsName ${quoted}`;
-    if (allowed.length + forbidden.length === 0) continue;
-    if (tag === NameTag.uri && (host === '' || host.startsWith('[') || parseIp(host) !== undefined)) {
-      return `${NOT_AUTHORIZED}: URI with ${host === '' ? 'empty host' : 'IP'} (${quoted}) cannot be matched against constraints`;
-    }
-    const matches = (constraint: string, isExcluded: boolean): boolean => {
-      if (tag === NameTag.ip) return isInCidr(name, constraint);
-      if (tag !== NameTag.email || !constraint.includes('@')) return isBelow(host, constraint, isExcluded);
-      const normal = (mailbox: string): string => mailbox.replace(/[^@]*$/, (domain) => domain.toLowerCase());
-      return normal(name) === normal(constraint);
-    };
-    const excluding = forbidden.find((constraint) => matches(constraint, true));
-    if (excluding !== undefined)
-      return `${NOT_AUTHORIZED}: ${type} ${quoted} is excluded by constraint ${JSON.stringify(excluding)}`;
-    if (allowed.length > 0 && !allowed.some((constraint) => matches(constraint, false))) {
-      return `${NOT_AUTHORIZED}: ${type} ${quoted} is not permitted by any constraint`;
-    }
+  for (const name of names) {
+    const problem = nameProblem(name, valuesOf(permitted, name.tag), valuesOf(excluded, name.tag));
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
+
+/** One alternative name of a certificate. */
+interface Name {
+  readonly tag: number;
+  /** What Go's messages call this kind of name. */
+  readonly type: string;
+  readonly name: string;
+}
+
+function valuesOf(constraints: readonly Constraint[], tag: number): readonly string[] {
+  return constraints.filter((constraint) => constraint.tag === tag).flatMap(({ value }) => value ?? []);
+}
+
+/** The part of a name that is compared with domains; undefined for a malformed email address. */
+function hostOf({ tag, name }: Name): string | undefined {
+  if (tag === NameTag.uri) return hostOfUri(name).replace(/:\d*$/, '');
+  return tag === NameTag.email ? domainOfMailbox(name) : name;
+}
+
+function withLowerCaseDomain(mailbox: string): string {
+  return mailbox.replace(/[^@]*$/, (domain) => domain.toLowerCase());
+}
+
+/** Checks one name against the constraints for its kind. */
+function nameProblem(checked: Name, permitted: readonly string[], excluded: readonly string[]): string | undefined {
+  const { tag, type, name } = checked;
+  const quoted = JSON.stringify(name);
+  const host = hostOf(checked);
+  if (host === undefined) return `cannot parse rfc822Name ${quoted}`;
+  if (tag === NameTag.dns && !isDomain(name)) return `cannot parse dnsName ${quoted}`;
+  if (permitted.length + excluded.length === 0) return undefined;
+  if (tag === NameTag.uri && (host === '' || host.startsWith('[') || parseIp(host) !== undefined)) {
+    const found = host === '' ? 'empty host' : 'IP';
+    return `${NOT_AUTHORIZED}: URI with ${found} (${quoted}) cannot be matched against constraints`;
+  }
+  const matches = (constraint: string, isExcluded: boolean): boolean => {
+    if (tag === NameTag.ip) return isInCidr(name, constraint);
+    const isMailbox = tag === NameTag.email && constraint.includes('@');
+    if (isMailbox) return withLowerCaseDomain(name) === withLowerCaseDomain(constraint);
+    return isBelow(host, constraint, isExcluded);
+  };
+  const excluding = excluded.find((constraint) => matches(constraint, true));
+  if (excluding !== undefined) {
+    return `${NOT_AUTHORIZED}: ${type} ${quoted} is excluded by constraint ${JSON.stringify(excluding)}`;
+  }
+  if (permitted.length > 0 && !permitted.some((constraint) => matches(constraint, false))) {
+    return `${NOT_AUTHORIZED}: ${type} ${quoted} is not permitted by any constraint`;
   }
   return undefined;
 }

@@ -18,8 +18,10 @@ export function decodePem(text: string): readonly PemBlock[] {
   for (const whole of text.split(/\r?\n/)) {
     const line = withoutTrailingBlanks(whole);
     if (line.startsWith(END)) {
-      const block = open && line === `${END}${open.type}${DASHES}` && blockOf(open.type, open.lines);
-      if (block) blocks.push(block);
+      if (open !== undefined && line === `${END}${open.type}${DASHES}`) {
+        const block = blockOf(open.type, open.lines);
+        if (block !== undefined) blocks.push(block);
+      }
       open = undefined;
     } else if (line.includes(BEGIN)) {
       const isBegin = line.lastIndexOf(BEGIN) === 0 && line.endsWith(DASHES);
@@ -49,5 +51,6 @@ function blockOf(type: string, lines: readonly string[]): PemBlock | undefined {
 }
 
 export function encodePem(type: string, bytes: Uint8Array): string {
-  return `${BEGIN}${type}${DASHES}\n${btoa(latin1(bytes)).replace(/.{1,64}/g, '$&\n')}${END}${type}${DASHES}\n`;
+  const lines = btoa(latin1(bytes)).replace(/.{1,64}/g, '$&\n');
+  return `${BEGIN}${type}${DASHES}\n${lines}${END}${type}${DASHES}\n`;
 }

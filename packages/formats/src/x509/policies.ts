@@ -13,7 +13,7 @@ export interface Policies {
   readonly inhibitAny: number;
 }
 
-/** 2.5.29.32.0 */
+/** The identifier of anyPolicy, 2.5.29.32.0. */
 const ANY = '551d2000';
 
 type Extension = Uint8Array | undefined;
@@ -30,9 +30,9 @@ export function parsePolicies(
   const identifiers = entries(policies, 'invalid certificate policies').map(identifier);
   if (new Set(identifiers).size < identifiers.length) throw x509Error('invalid certificate policies');
   const limits = constraints && new DerReader(constraints, 'invalid policy constraints extension').enter();
-  const count = (value: bigint | false | undefined): number =>
-    typeof value === 'bigint' && value >= 0n ? Number(value) : Infinity;
-  const limit = (tag: number): number => count(limits?.has(tag) && limits.integer(undefined, tag));
+  const count = (value: bigint): number => (value >= 0n ? Number(value) : Infinity);
+  const limit = (tag: number): number => (limits?.has(tag) ? count(limits.integer(undefined, tag)) : Infinity);
+  const anyLimit = inhibitAny && new DerReader(inhibitAny, 'invalid inhibit any policy extension');
   return {
     identifiers,
     mappings: entries(mappings, 'invalid policy mappings extension').map((pair) => [
@@ -41,7 +41,7 @@ export function parsePolicies(
     ]),
     requireExplicit: limit(Tag.implicit),
     inhibitMapping: limit(Tag.implicit + 1),
-    inhibitAny: count(inhibitAny && new DerReader(inhibitAny, 'invalid inhibit any policy extension').integer()),
+    inhibitAny: anyLimit === undefined ? Infinity : count(anyLimit.integer()),
   };
 }
 
@@ -49,12 +49,16 @@ export function parsePolicies(
 export function arePoliciesValid(
   chain: readonly { readonly policies: Policies; readonly isSelfIssued: boolean }[],
 ): boolean {
+  // The RFC's counters explicit_policy, policy_mapping and inhibit_anyPolicy: how many more certificates may follow
+  // before a policy is required, before mappings are ignored, and before anyPolicy is ignored.
   let explicit = Infinity;
   let mapping = Infinity;
   let any = Infinity;
   // The policies that the next certificate may name: the last level of the RFC's tree.
   let expected: ReadonlySet<string> = new Set([ANY]);
-  for (const [depth, { policies, isSelfIssued }] of [...chain.slice(0, -1).entries()].reverse()) {
+  // The root's own policies do not count. The leaf has the depth 0.
+  const downToLeaf = [...chain.slice(0, -1).entries()].reverse();
+  for (const [depth, { policies, isSelfIssued }] of downToLeaf) {
     const { identifiers, mappings } = policies;
     const mayBeAny = identifiers.includes(ANY) && (any > 0 || (depth > 0 && isSelfIssued));
     const named = identifiers.filter((policy) => policy !== ANY && (expected.has(policy) || expected.has(ANY)));

@@ -35,7 +35,8 @@ export function parseSubject(der: Uint8Array, of: 'certificate' | 'request'): Su
   const values = new Map<string, string[]>();
   const names = new DerReader(der, INVALID).enter();
   while (!names.isEmpty) {
-    for (const set = names.enter(Tag.set); !set.isEmpty; ) {
+    const set = names.enter(Tag.set);
+    while (!set.isEmpty) {
       const attribute = set.enter(Tag.sequence, `${INVALID}: invalid attribute`);
       const type = attribute.objectIdentifier(`${INVALID}: invalid attribute type`);
       const element = attribute.next(INVALID_VALUE);
@@ -43,7 +44,10 @@ export function parseSubject(der: Uint8Array, of: 'certificate' | 'request'): Su
       if (value === undefined && of === 'certificate') {
         throw x509Error(`${INVALID_VALUE}: unsupported string type: ${element.tag}`);
       }
-      if (value !== undefined) (values.get(type) ?? values.set(type, []).get(type))?.push(value);
+      if (value === undefined) continue;
+      const ofType = values.get(type) ?? [];
+      ofType.push(value);
+      values.set(type, ofType);
     }
   }
   const commonName = values.get(COMMON_NAME)?.at(-1) ?? '';
@@ -104,14 +108,8 @@ export function encodeSubject({ commonName, organizations, others }: Subject): U
     });
     // DER orders a set by its members' bytes.
     const sorted = attributes.map((bytes) => ({ bytes, key: latin1(bytes) })).sort((a, b) => (a.key < b.key ? -1 : 1));
-    return sorted.length === 0
-      ? []
-      : [
-          encodeAll(
-            Tag.set,
-            sorted.map(({ bytes }) => bytes),
-          ),
-        ];
+    const members = sorted.map(({ bytes }) => bytes);
+    return members.length === 0 ? [] : [encodeAll(Tag.set, members)];
   });
   return encodeAll(Tag.sequence, sets);
 }

@@ -30,8 +30,11 @@ export class CertificatePool {
   issuersOf({ rawIssuer, authorityKeyId }: Certificate): readonly Certificate[] {
     const idOf = (id: Uint8Array | undefined): string => (id ? latin1(id) : '');
     const wanted = idOf(authorityKeyId);
-    const rank = ({ subjectKeyId }: Certificate): number =>
-      idOf(subjectKeyId) === wanted ? 0 : wanted && subjectKeyId ? 2 : 1;
+    const rank = ({ subjectKeyId }: Certificate): number => {
+      if (idOf(subjectKeyId) === wanted) return 0;
+      const bothHaveIds = wanted !== '' && subjectKeyId !== undefined;
+      return bothHaveIds ? 2 : 1;
+    };
     return this.#bySubject.get(latin1(rawIssuer))?.toSorted((a, b) => rank(a) - rank(b)) ?? [];
   }
 }
@@ -121,24 +124,30 @@ class ChainSearch {
     let hint = '';
     for (const { issuer, isRoot } of candidates) {
       if (chain.some((certificate) => isSameAuthority(certificate, issuer))) continue;
-      if (++this.#signatureChecks > SIGNATURE_CHECKS_MAX) {
+      this.#signatureChecks++;
+      if (this.#signatureChecks > SIGNATURE_CHECKS_MAX) {
         problem = TOO_MANY_CHECKS;
         break;
       }
-      const unsigned = maySign(issuer)
+      const signatureError = maySign(issuer)
         ? signatureProblem(last, issuer.publicKey, checkSignature, false)
         : 'x509: invalid signature: parent certificate cannot sign this kind of certificate';
-      if (unsigned === undefined) problem = validityProblem(issuer, nowMs) ?? authorityProblem(issuer, isRoot, chain);
-      const cause = unsigned ?? (problem && `x509: ${problem}`);
+      if (signatureError === undefined) {
+        problem = validityProblem(issuer, nowMs) ?? authorityProblem(issuer, isRoot, chain);
+      }
+      const cause = signatureError ?? (problem && `x509: ${problem}`);
       if (cause !== undefined) {
-        hint ||= ` (possibly because of "${cause}" while trying to verify candidate authority certificate ${JSON.stringify(nameOf(issuer))})`;
+        // The message names only the first candidate that failed.
+        const name = JSON.stringify(nameOf(issuer));
+        hint ||= ` (possibly because of "${cause}" while trying to verify candidate authority certificate ${name})`;
         continue;
       }
       const found = isRoot ? [[...chain, issuer]] : this.above([...chain, issuer]);
       if (typeof found === 'string') problem = found;
       else chains.push(...found);
     }
-    return chains.length > 0 ? chains : (problem ?? `certificate signed by unknown authority${hint}`);
+    if (chains.length > 0) return chains;
+    return problem ?? `certificate signed by unknown authority${hint}`;
   }
 }
 
@@ -156,13 +165,11 @@ function maySign({ version, isAuthority, keyUsages }: Certificate): boolean {
 }
 
 function authorityProblem(issuer: Certificate, isRoot: boolean, below: Chain): string | undefined {
-  const unnamed =
-    issuer.nameConstraints &&
-    constraintProblem(
-      issuer.nameConstraints,
-      below.map(({ names }) => names),
-    );
-  if (unnamed !== undefined) return unnamed;
+  if (issuer.nameConstraints !== undefined) {
+    const namesBelow = below.map(({ names }) => names);
+    const problem = constraintProblem(issuer.nameConstraints, namesBelow);
+    if (problem !== undefined) return problem;
+  }
   if (!isRoot && !issuer.isAuthority) return 'certificate is not authorized to sign other certificates';
   return below.length - 1 > issuer.intermediatesMax ? 'too many intermediates for path length constraint' : undefined;
 }
