@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { type Host, runDaemon, startOpsServer } from '@wherry/daemon';
+import { hostWithoutBrackets } from '@wherry/formats';
 import { checkTlsFlags, flags, type StoreFlags } from './server/flags.ts';
 import { nodePlatform, platformWithoutTls } from './server/node-platform.ts';
 import type { StorePlatform } from './server/platform.ts';
@@ -19,7 +20,7 @@ async function start(values: StoreFlags, host: Host): Promise<void> {
   for (const url of values['listen-metrics-urls']) {
     const { hostname, port } = new URL(url);
     const ops = await startOpsServer({
-      host: hostname.replace(/^\[|\]$/g, ''),
+      host: hostWithoutBrackets(hostname),
       port: Number(port),
       health: server.health,
       metrics: host.metrics,
@@ -70,5 +71,8 @@ if (process.argv[2] === 'operate') {
     import('./operator/operate.ts'),
     import('./operator/node-machine.ts'),
   ]);
-  process.stdout.write(`${JSON.stringify(await operate(nodeMachine, JSON.parse(process.argv[3] ?? '')))}\n`);
-} else runDaemon({ name: 'store', flags, faultKinds: ['disk'], check, start });
+  const result = await operate(nodeMachine, JSON.parse(process.argv[3] ?? ''));
+  process.stdout.write(`${JSON.stringify(result)}\n`);
+} else {
+  runDaemon({ name: 'store', flags, faultKinds: ['disk'], check, start });
+}

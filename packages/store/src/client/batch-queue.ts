@@ -13,8 +13,8 @@ export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
   #failure: unknown;
 
   /**
-   * @param onTaken after the reader took a batch;
-   * @param onReturn when the reader leaves its loop
+   * @param onTaken called after the reader has taken a batch
+   * @param onReturn called when the reader leaves its loop
    */
   constructor(onTaken: () => void, onReturn: () => void) {
     this.#onTaken = onTaken;

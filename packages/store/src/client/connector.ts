@@ -1,7 +1,7 @@
 import { connect as connectPlain } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
-import { hasCode } from '@wherry/formats';
+import { hasCode, hostWithoutBrackets } from '@wherry/formats';
 import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
@@ -11,11 +11,11 @@ export type Dialed =
   | { readonly protocol: 'frames'; readonly stream: ByteStream }
   | { readonly protocol: 'grpc'; readonly stream: Duplex; readonly Connection: typeof EtcdConnection };
 
-/** Tests inject their own. */
+/** Opens connections to members. Tests and the simulation pass their own. */
 export interface StoreConnector {
   /** Opens a connection to an endpoint; rejects on failure or abort. */
   (endpoint: string, signal: AbortSignal): Promise<Dialed>;
-  /** Whether the endpoint's kernel answers before the signal aborts. That of a paused or dead member does. */
+  /** Whether the endpoint's kernel answers before the signal aborts. It does even if the member is paused or dead. */
   probeHost?: (endpoint: string, signal: AbortSignal) => Promise<boolean>;
 }
 
@@ -78,7 +78,7 @@ interface Address {
 
 function addressOf(endpoint: string): Address {
   const { hostname, port } = new URL(endpoint);
-  return { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? DEFAULT_PORT : Number(port) };
+  return { host: hostWithoutBrackets(hostname), port: port === '' ? DEFAULT_PORT : Number(port) };
 }
 
 /** Opens a TCP connection and closes it again. A refusal is an answer too. */

@@ -68,7 +68,8 @@ export class Liveness {
   #checkKernel(): void {
     const { probeHost } = this.#parts.connector;
     if (probeHost === undefined) return;
-    if (++this.#unacknowledgedTicks >= TIMEOUT_TICKS) {
+    this.#unacknowledgedTicks++;
+    if (this.#unacknowledgedTicks >= TIMEOUT_TICKS) {
       this.#giveUp('error reading from server: read: connection timed out');
       return;
     }

@@ -38,7 +38,9 @@ export class RoundRobin implements Endpoints {
       this.#stop.signal.throwIfAborted();
       signal.throwIfAborted();
       const ready = this.#subchannels.filter(({ isReady }) => isReady);
-      const next = ready[this.#turn++ % ready.length]?.use();
+      const subchannel = ready[this.#turn % ready.length];
+      this.#turn++;
+      const next = subchannel?.use();
       if (next !== undefined) return next;
       await this.#change(signal);
     }
@@ -50,7 +52,10 @@ export class RoundRobin implements Endpoints {
     if (attempt + 1 >= ATTEMPTS_MAX || !mayRepeat(method, error)) return undefined;
     const { endpoints, random } = this.#parts;
     const quorum = Math.floor(endpoints.length / 2) + 1;
-    return (attempt + 1) % quorum === 0 ? RETRY_MS * (1 + RETRY_JITTER * (2 * random.next() - 1)) : 0;
+    const hasTriedQuorum = (attempt + 1) % quorum === 0;
+    if (!hasTriedQuorum) return 0;
+    const jitter = RETRY_JITTER * (2 * random.next() - 1);
+    return RETRY_MS * (1 + jitter);
   }
 
   close(): void {

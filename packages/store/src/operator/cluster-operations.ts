@@ -136,7 +136,7 @@ export async function hashOfAll(clients: readonly Channel[]): Promise<object> {
   return { members };
 }
 
-/** One member after the other, because each blocks meanwhile. */
+/** Defragments one member after the other, because a member serves no clients meanwhile. */
 export async function defragmentAll(clients: readonly Channel[]): Promise<object> {
   const defragment = async (client: Channel) => {
     const status = () => client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse);

@@ -1,6 +1,7 @@
 import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { renameDurably, silentLogger, systemClock, systemRandom, writeAtomically } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 import { networkConnector, type StoreTls } from '../client/connector.ts';
 import { createStoreClient } from '../client/store-client.ts';
 import { GrpcChannel } from '../etcd/client/channel.ts';
@@ -75,7 +76,7 @@ async function listDirectory(path: string): Promise<readonly string[]> {
   try {
     return await readdir(path);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    if (hasCode(error, 'ENOENT')) return [];
     throw error;
   }
 }

@@ -84,12 +84,10 @@ async function execute(machine: OperatorMachine, operation: Operation): Promise<
 async function history(machine: OperatorMachine, operation: OperationOf<'readHistory'>): Promise<object> {
   const { connection, root, prefixes, afterRevision } = operation;
   await using client = await machine.client(connection);
-  const found = await readHistory(
-    client,
-    prefixes.map((prefix) => root + prefix),
-    afterRevision,
-  );
-  return { ...found, changes: found.changes.map((change) => ({ ...change, key: change.key.slice(root.length) })) };
+  const fullPrefixes = prefixes.map((prefix) => root + prefix);
+  const found = await readHistory(client, fullPrefixes, afterRevision);
+  const changes = found.changes.map((change) => ({ ...change, key: change.key.slice(root.length) }));
+  return { ...found, changes };
 }
 
 async function withClients(

@@ -34,8 +34,10 @@ function tick(state: RaftState): void {
   // Learners never campaign.
   if (!isVoter(state)) return;
   const { deferredPreVote: deferred } = state;
-  if (++state.deferredTicks > DEFERRED_TICKS_MAX) state.deferredPreVote = undefined;
-  else if (deferred !== undefined && !hasLiveLeader(state)) {
+  state.deferredTicks++;
+  if (state.deferredTicks > DEFERRED_TICKS_MAX) {
+    state.deferredPreVote = undefined;
+  } else if (deferred !== undefined && !hasLiveLeader(state)) {
     // The leader has timed out here too, and the other member's timer was slightly faster. Answering its PreVote avoids
     // a competing campaign.
     state.deferredPreVote = undefined;
@@ -43,15 +45,11 @@ function tick(state: RaftState): void {
   }
   // A follower that knows there is no leader waits only for its place in the stagger. A candidate waits the full
   // timeout before it starts over, and meanwhile repeats its requests, so a lost one costs only a tick.
-  const followerTimeout =
-    state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state) ? staggerTicks(state) : state.electionTimeout;
-  if (
-    state.role === 'follower'
-      ? state.electionElapsed >= followerTimeout
-      : state.electionElapsed >= state.electionTimeout
-  ) {
-    campaign(state, state.config.preVote ? 'preVote' : 'election');
-  } else if (state.role !== 'follower') sendVoteRequests(state);
+  const isFollower = state.role === 'follower';
+  const knowsOfNoLeader = state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state);
+  const timeoutTicks = isFollower && knowsOfNoLeader ? staggerTicks(state) : state.electionTimeout;
+  if (state.electionElapsed >= timeoutTicks) campaign(state, state.config.preVote ? 'preVote' : 'election');
+  else if (!isFollower) sendVoteRequests(state);
 }
 
 function connectionChanged(state: RaftState, peer: NodeId, up: boolean): void {

@@ -73,10 +73,9 @@ interface UnpersistedOutput {
  * again before the last output is persisted, but it must persist outputs in order.
  */
 export class Raft {
-  /** While this is above zero, committed entries stay in the log and are not handed out for applying. */
-  applyPauses = 0;
   readonly #state: RaftState;
   readonly #elections: Elections;
+  #applyPauses = 0;
   #sequence = 0;
   /** Outputs that were taken and are not yet reported durable. */
   readonly #unpersisted: UnpersistedOutput[] = [];
@@ -237,8 +236,17 @@ export class Raft {
     );
   }
 
+  /** Until a matching `resumeApplying`, committed entries stay in the log and are not handed out for applying. */
+  pauseApplying(): void {
+    this.#applyPauses++;
+  }
+
+  resumeApplying(): void {
+    this.#applyPauses--;
+  }
+
   get #mayApply(): boolean {
-    return this.#state.configuring === undefined && this.applyPauses === 0;
+    return this.#state.configuring === undefined && this.#applyPauses === 0;
   }
 
   /**

@@ -45,7 +45,7 @@ export class Admission {
     if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';
     // Checked here rather than on apply, where members with different limits would diverge.
     if (command.kind === 'leaseGrant' && mvcc.leases.size >= LEASES_MAX) return 'tooManyRequests';
-    if (grows(command) && (this.#refusesForDisk || database.refuses(command))) {
+    if (grows(command) && (this.#refusesForDisk || database.checkQuota(command) === 'exceeded')) {
       this.#raiseNoSpace();
       return 'noSpace';
     }

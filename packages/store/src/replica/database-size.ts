@@ -7,8 +7,8 @@ import type { Command } from './command.ts';
 
 export interface DatabaseSize {
   readonly bytes: number;
-  /** Whether the quota refuses a command that adds data. */
-  refuses(command: Command): boolean;
+  /** Checks a command that adds data against the quota. Like `measure`, it notes how large the database has become. */
+  checkQuota(command: Command): 'fits' | 'exceeded';
   /** Called on each tick once the member has replayed its log, and no compaction is under way. */
   measure(): void;
   defragment(): Promise<void>;
@@ -60,9 +60,9 @@ export class FileSize implements DatabaseSize {
     return this.#isMeasuring ? Math.max(this.#bytes, this.#parts.mvcc().sizeBytes) : this.#bytes;
   }
 
-  refuses(command: Command): boolean {
+  checkQuota(command: Command): 'fits' | 'exceeded' {
     this.#bytes = this.bytes;
-    return this.#bytes + costBytes(command) >= this.#parts.quotaBytes;
+    return this.#bytes + costBytes(command) >= this.#parts.quotaBytes ? 'exceeded' : 'fits';
   }
 
   measure(): void {
@@ -114,8 +114,8 @@ export class LiveDataSize implements DatabaseSize {
     return this.#parts.mvcc().sizeBytes;
   }
 
-  refuses(): boolean {
-    return this.bytes >= this.#parts.quotaBytes;
+  checkQuota(): 'fits' | 'exceeded' {
+    return this.bytes >= this.#parts.quotaBytes ? 'exceeded' : 'fits';
   }
 
   measure(): void {}
@@ -127,7 +127,7 @@ export class LiveDataSize implements DatabaseSize {
   async close(): Promise<void> {}
 }
 
-/** 0 if none was saved. So is an unreadable one, since the size is measured again anyway. */
+/** Returns 0 if no size was saved or the file is malformed, since the size is measured again anyway. */
 export async function readSavedSize(disk: Disk): Promise<number> {
   if (!(await disk.list()).includes(SIZE_FILE)) return 0;
   const text = (await disk.read(SIZE_FILE)).toString();

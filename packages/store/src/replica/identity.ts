@@ -1,3 +1,4 @@
+import { hostWithoutBrackets } from '@wherry/formats';
 import type { NodeId } from '../raft/types.ts';
 import { sha256 } from '../wal/checksums.ts';
 import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
@@ -119,7 +120,7 @@ export function addressOf(url: string, scheme: 'http' | 'https' = 'https'): Addr
   const { protocol, hostname, port } = new URL(url);
   if (protocol !== `${scheme}:`) throw new Error(`Cannot use ${url}: the store supports only ${scheme}`);
   if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
-  return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) };
+  return { host: hostWithoutBrackets(hostname), port: Number(port) };
 }
 
 /** Whether `addressOf` accepts the URL. */

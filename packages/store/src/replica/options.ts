@@ -1,6 +1,6 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { Raft } from '../raft/raft.ts';
-import type { NodeId, RaftConfig } from '../raft/types.ts';
+import { type NodeId, type RaftConfig, raftDefaults } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import type { Disk } from '../wal/disk.ts';
 import type { DatabaseSize, DatabaseSizeParts } from './database-size.ts';
@@ -73,4 +73,22 @@ export interface ReplicaParts {
   readonly logger: Logger;
   /** Called on a broken invariant or disk failure. The process must exit and restart from durable state. */
   readonly onFatal: (error: unknown) => void;
+}
+
+/** Entry bytes that the Raft core hands out for applying per output. */
+const APPLY_BYTES_MAX = 32 << 10;
+
+/** The configuration of a member's Raft core, which counts time in ticks. */
+export function raftConfigOf(options: ReplicaOptions, { random, files }: ReplicaParts): RaftConfig {
+  return {
+    ...raftDefaults,
+    applyBytesMax: APPLY_BYTES_MAX,
+    id: options.memberId,
+    electionTicks: Math.max(2, Math.round(options.electionMs / options.heartbeatMs)),
+    preVote: options.preVote,
+    checkQuorum: options.checkQuorum,
+    earlyElection: options.earlyElection,
+    random: () => random.next(),
+    files,
+  };
 }

@@ -7,7 +7,6 @@ import {
   NO_MEMBER,
   type NodeId,
   type Output,
-  raftDefaults,
   type SnapshotMeta,
   type Term,
 } from '../raft/types.ts';
@@ -20,32 +19,26 @@ import type { ClusterState } from './cluster-state.ts';
 import { type Command, type CommandResponse, encodeCommand } from './command.ts';
 import { ConsistentReads } from './consistent-reads.ts';
 import { type DatabaseSize, type DatabaseSizeParts, LiveDataSize } from './database-size.ts';
+import { firstEntryToKeep } from './kept-entries.ts';
 import { type LeaderLoss, RefuseAtOnce } from './leader-loss.ts';
 import { LeaderWaiters } from './leader-waiters.ts';
 import { LeaseTimer } from './lease-timer.ts';
 import { LogWriter } from './log-writer.ts';
+import { RaftLoop } from './loop/raft-loop.ts';
+import { TaskQueue } from './loop/task-queue.ts';
+import { Ticker } from './loop/ticker.ts';
 import { Maintenance } from './maintenance.ts';
-import type { ReplicaOptions, ReplicaParts } from './options.ts';
+import { type ReplicaOptions, type ReplicaParts, raftConfigOf } from './options.ts';
 import { encodeReconfiguration, type Reconfiguration } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
 import { exitAfterRemoval } from './removal.ts';
 import { SnapshotTransfers } from './snapshot-transfers.ts';
 import { Snapshots } from './snapshots.ts';
-import { TaskQueue } from './task-queue.ts';
-import { Ticker } from './ticker.ts';
 import { type Answer, Waiters } from './waiters.ts';
 
-/** Size limit of the entries kept before a snapshot. */
-const KEPT_BYTES_MAX = 64 << 20;
-/** Limits per event loop iteration, so that a long backlog after a start or pause does not block other work. */
-const APPLIED_ENTRIES_PER_TURN = 500;
-const APPLIED_BYTES_PER_TURN = 2 << 20;
-/** Entry bytes that the Raft core hands out for applying per output. */
-const APPLY_BYTES_MAX = 32 << 10;
-
 /**
- * One member: drives the Raft core and connects it to the WAL, the state and the peers. It exceeds 400 lines because
- * the order of these steps is its subject. Upstream's counterpart: etcd, server/etcdserver/raft.go and server.go.
+ * One member: connects the Raft core to the WAL, the state and the peers. `RaftLoop` decides when the core runs, and
+ * `#handleOutput` does what the core asks for. Upstream: etcd, server/etcdserver/raft.go and server.go.
  */
 export class Replica {
   readonly options: ReplicaOptions;
@@ -69,30 +62,26 @@ export class Replica {
   readonly #snapshotTransfers: SnapshotTransfers;
   readonly #admission: Admission;
   readonly #maintenance: Maintenance;
-  /** Proposals of the current event loop iteration. */
-  #toPropose: Buffer[] = [];
-  #flushDue = false;
-  #pumping = false;
+  readonly #loop: RaftLoop;
   readonly #ticker: Ticker;
   #known: { leader: NodeId; term: Term; leading: boolean };
   readonly #leaderWaiters: LeaderWaiters;
-  #pumpLater = false;
 
   /** Starts a member from its recovered state. */
   static resume(options: ReplicaOptions, parts: ReplicaParts, recovered: RecoveredMember): Replica {
     const replica = new Replica(options, parts, recovered);
     parts.peers.setMembers(recovered.cluster);
     parts.peers.start({
-      message: (message) => replica.#guard(() => replica.#step({ kind: 'message', message })),
+      message: (message) => replica.#step({ kind: 'message', message }),
       connection: (peer, up) => {
         replica.#leaderLoss.connectionChanged(peer, up);
-        replica.#guard(() => replica.#step({ kind: 'connection', peer, up }));
+        replica.#step({ kind: 'connection', peer, up });
       },
       snapshot: (message, chunks) => replica.#snapshotTransfers.receive(message, chunks),
       isEmpty: () => replica.#raft.lastIndex === 0,
       rejected: (reason) => replica.#fatal(new Error(reason)),
     });
-    replica.#guard(() => replica.#pump());
+    replica.#guard(() => replica.#loop.takeOutputs());
     replica.#ticker.start();
     return replica;
   }
@@ -116,28 +105,28 @@ export class Replica {
     // Sequence numbers start at random, so that an entry proposed before a restart does not complete a new request.
     this.#proposals = new Waiters(clock, timeoutMs, random.integer(2 ** 48));
     this.#reads = new ConsistentReads(clock, timeoutMs, random.integer(2 ** 48));
-    const electionTicks = Math.max(2, Math.round(electionMs / heartbeatMs));
-    const config = {
-      ...raftDefaults,
-      applyBytesMax: APPLY_BYTES_MAX,
-      id: memberId,
-      electionTicks,
-      preVote: options.preVote,
-      checkQuorum: options.checkQuorum,
-      earlyElection: options.earlyElection,
-      random: () => random.next(),
-      files,
-    };
-    this.#raft = new (parts.Raft ?? Raft)(config, recovered.persisted);
+    const RaftClass = parts.Raft ?? Raft;
+    this.#raft = new RaftClass(raftConfigOf(options, parts), recovered.persisted);
+    this.#loop = new RaftLoop({
+      raft: this.#raft,
+      clock,
+      stop: this.#stop.signal,
+      guard: (work) => this.#guard(work),
+      startReadBatch: () => this.#reads.startBatch(),
+      isHeldUp: () => options.waitsForDisk && this.#writer.isWriting,
+      handleOutput: (output) => this.#handleOutput(output),
+      afterOutputs: () => this.#afterOutputs(),
+    });
     this.#known = { leader: NO_MEMBER, term: this.#raft.term, leading: false };
-    this.#leaderLoss = new (parts.LeaderLoss ?? RefuseAtOnce)({
+    const LeaderLossClass = parts.LeaderLoss ?? RefuseAtOnce;
+    this.#leaderLoss = new LeaderLossClass({
       raft: this.#raft,
       proposals: this.#proposals,
       reads: this.#reads,
       clock,
       electionMs,
       counts: this.counts,
-      proposeAgain: (data) => this.#enqueue(data),
+      proposeAgain: (data) => this.#loop.propose(data),
     });
     this.#applier = new Applier(
       {
@@ -156,7 +145,7 @@ export class Replica {
     this.#writer = new LogWriter(
       recovered.wal,
       {
-        durable: (sequence) => this.#guard(() => this.#step({ kind: 'persisted', sequence })),
+        durable: (sequence) => this.#step({ kind: 'persisted', sequence }),
         send: (message) => this.#send(message),
         failed: (error) => this.#fatal(error),
       },
@@ -173,7 +162,7 @@ export class Replica {
       peers: parts.peers,
       logger,
       stop: this.#stop.signal,
-      step: (input) => this.#guard(() => this.#step(input)),
+      step: (input) => this.#step(input),
       fatal: (error) => this.#fatal(error),
       full: () => this.#admission.diskIsFull(),
     });
@@ -183,7 +172,7 @@ export class Replica {
       mvcc: () => this.mvcc,
       disk,
       clock,
-      pauseApplying: () => this.#pauseApplying(),
+      pauseApplying: () => this.#loop.pauseApplying(),
       saveFailed: (error) => logger.warn({ err: error }, 'cannot save the size of the database'),
     };
     this.database = parts.databaseSize?.(sizeParts) ?? new LiveDataSize(sizeParts);
@@ -277,30 +266,33 @@ export class Replica {
     const sequence = this.#proposals.add(answered, command);
     const data = encodeCommand({ memberId: this.options.memberId, sequence }, command, encoded);
     release = this.#admission.enter(data.length);
-    this.#enqueue(data);
+    this.#loop.propose(data);
   }
 
   /** Leader: proposes a validated membership change. `answer` is called as for `propose`. */
   reconfigure(reconfiguration: Reconfiguration, answer: Answer<CommandResponse>): void {
-    const refused = this.#stop.signal.aborted ? 'stopped' : this.isLeader ? undefined : 'notLeader';
-    if (refused !== undefined) {
-      answer({ refused });
+    if (this.#stop.signal.aborted) {
+      answer({ refused: 'stopped' });
+      return;
+    }
+    if (!this.isLeader) {
+      answer({ refused: 'notLeader' });
       return;
     }
     const proposalId = { memberId: this.options.memberId, sequence: this.#proposals.add(answer, undefined) };
     const data = encodeReconfiguration(proposalId, reconfiguration);
-    this.#guard(() => this.#step({ kind: 'proposeConfiguration', change: reconfiguration.change, data }));
+    this.#step({ kind: 'proposeConfiguration', change: reconfiguration.change, data });
   }
 
   /** Linearizable read: calls `answer` once this member has applied everything committed before the call. */
   read(answer: Answer<undefined>): void {
     if (this.#stop.signal.aborted) answer({ refused: 'stopped' });
-    else if (this.#reads.add(answer)) this.#scheduleFlush();
+    else if (this.#reads.add(answer)) this.#loop.scheduleFlush();
   }
 
   /** Transfers leadership to another member. */
   transfer(to: NodeId): void {
-    this.#guard(() => this.#step({ kind: 'transfer', to }));
+    this.#step({ kind: 'transfer', to });
   }
 
   async close(): Promise<void> {
@@ -314,73 +306,8 @@ export class Replica {
     await this.#wal.close();
   }
 
-  #pauseApplying(): () => void {
-    this.#raft.applyPauses++;
-    return () => {
-      this.#raft.applyPauses--;
-      this.#guard(() => this.#pump());
-    };
-  }
-
-  #enqueue(data: Buffer): void {
-    this.#toPropose.push(data);
-    this.#scheduleFlush();
-  }
-
-  #scheduleFlush(): void {
-    if (this.#flushDue) return;
-    this.#flushDue = true;
-    // Batch the requests of one socket read, so that they share one WAL write and one ReadIndex round.
-    queueMicrotask(() => this.#guard(() => this.#flush()));
-  }
-
-  #flush(): void {
-    this.#flushDue = false;
-    const data = this.#toPropose;
-    this.#toPropose = [];
-    if (data.length > 0) this.#raft.step({ kind: 'propose', data });
-    const context = this.#reads.startBatch();
-    if (context !== undefined) this.#raft.step({ kind: 'read', context });
-    this.#pump();
-  }
-
   #step(input: Parameters<Raft['step']>[0]): void {
-    this.#raft.step(input);
-    this.#pump();
-  }
-
-  /** Processes the core's outputs. Work beyond the per-iteration limits continues in the next event loop iteration. */
-  #pump(): void {
-    if (this.#pumping || this.#stop.signal.aborted) return;
-    this.#pumping = true;
-    try {
-      let entries = 0;
-      let bytes = 0;
-      while (this.#hasOutput && entries < APPLIED_ENTRIES_PER_TURN && bytes < APPLIED_BYTES_PER_TURN) {
-        const output = this.#raft.take();
-        this.#handleOutput(output);
-        entries += output.apply.length;
-        for (const { data } of output.apply) bytes += data.length;
-      }
-      if (this.#hasOutput) this.#schedulePump();
-      this.#checkLeaderChange();
-      this.#reads.applied(this.applied);
-    } finally {
-      this.#pumping = false;
-    }
-  }
-
-  get #hasOutput(): boolean {
-    return this.#raft.ready && !(this.options.waitsForDisk && this.#writer.isWriting);
-  }
-
-  #schedulePump(): void {
-    if (this.#pumpLater) return;
-    this.#pumpLater = true;
-    this.#parts.clock.setTimer(0, () => {
-      this.#pumpLater = false;
-      this.#guard(() => this.#pump());
-    });
+    this.#guard(() => this.#loop.step(input));
   }
 
   #handleOutput(output: Output): void {
@@ -391,6 +318,11 @@ export class Replica {
     this.#reads.confirm(output.reads);
     for (const { data, reason } of output.refused) this.#leaderLoss.proposalRefused(data, reason);
     for (const { context, reason } of output.refusedReads) this.#leaderLoss.readRefused(context, reason);
+  }
+
+  #afterOutputs(): void {
+    this.#checkLeaderChange();
+    this.#reads.applied(this.applied);
   }
 
   #checkLeaderChange(): void {
@@ -414,7 +346,7 @@ export class Replica {
   }
 
   #tick(): void {
-    this.#step({ kind: 'tick' });
+    this.#loop.step({ kind: 'tick' });
     this.#proposals.refuseOverdue((sequence, startedMs) => this.#leaderLoss.timedOut(sequence, startedMs));
     this.#reads.refuseOverdue();
     if (this.isLeader) {
@@ -423,29 +355,16 @@ export class Replica {
       }
       // Flush while still the leader. Later, the revocations would be forwarded to a new leader that may have renewed
       // the leases.
-      this.#flush();
+      this.#loop.flush();
     }
     this.#maintenance.tick();
   }
 
   #takeSnapshot(): void {
-    const { configuration } = this.#raft.inspect;
+    const { configuration, log } = this.#raft.inspect;
     const meta = { index: this.applied, term: this.#applier.term, configuration };
-    this.#snapshotTransfers.take(this.#applier.state, meta, this.#keepFrom());
-  }
-
-  /** The first entry to keep for slightly slow followers. */
-  #keepFrom(): LogIndex {
-    const { log } = this.#raft.inspect;
-    const first = Math.max(log.firstIndex, this.applied - this.options.keptEntries + 1) as LogIndex;
-    let keepFrom = (this.applied + 1) as LogIndex;
-    let sizeBytes = 0;
-    while (keepFrom > first) {
-      sizeBytes += log.sizeAt(keepFrom - 1) ?? 0;
-      if (sizeBytes > KEPT_BYTES_MAX) break;
-      keepFrom--;
-    }
-    return keepFrom;
+    const keepFrom = firstEntryToKeep(log, this.applied, this.options.keptEntries);
+    this.#snapshotTransfers.take(this.#applier.state, meta, keepFrom);
   }
 
   #send(message: Message): void {

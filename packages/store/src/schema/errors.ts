@@ -109,7 +109,8 @@ export class StoreError extends Error {
   constructor(kind: StoreErrorKind, details: StoreErrorDetails = {}) {
     const { message = storeErrors[kind].message } = details;
     const { detail, cause } = details;
-    super(detail === undefined ? message : (timeoutMessage(kind, detail) ?? `${message}: ${detail}`), { cause });
+    const detailed = detail === undefined ? message : `${message}: ${detail}`;
+    super(timeoutMessage(kind, detail) ?? detailed, { cause });
     this.kind = kind;
     this.outcome = storeErrors[kind].outcome;
     this.compactRevision = details.compactRevision;

@@ -38,8 +38,7 @@ const NO_LEASE = 0 as LeaseId;
 /** A message without fields, or one whose fields are ignored. */
 export const nothing = message<object>({}, {});
 
-/** etcd's WatchCreateRequest. */
-/** etcd ignores `requireLeader` (field 100), and takes it from the metadata of the call. */
+/** etcd's WatchCreateRequest. etcd ignores `requireLeader` (field 100), and takes it from the call's metadata. */
 export const watchRequest = message<WatchRequest>(
   {
     key: [1, bytes()],

@@ -65,11 +65,14 @@ function peek(socket: Socket, sizeBytes: number, then: (start: string) => void):
   const read = (): void => {
     const start: Buffer | null = socket.read(sizeBytes);
     if (start === null) return;
-    socket.off('readable', read).off('timeout', drop).setTimeout(0);
+    socket.off('readable', read);
+    socket.off('timeout', drop);
+    socket.setTimeout(0);
     socket.unshift(start);
     then(start.toString('latin1'));
   };
-  socket.on('readable', read).setTimeout(HANDSHAKE_MS_MAX, drop);
+  socket.on('readable', read);
+  socket.setTimeout(HANDSHAKE_MS_MAX, drop);
 }
 
 /** Serves clients that negotiate HTTP/1.1 or nothing. It does not listen; sockets are handed to it. */

@@ -81,7 +81,8 @@ function peerNetwork({ peerTls, peerCommonName: allowedCommonName, logger, fault
             socket.destroy();
             return;
           }
-          accept(socket.setNoDelay(true), `${socket.remoteAddress}:${socket.remotePort}`);
+          socket.setNoDelay(true);
+          accept(socket, `${socket.remoteAddress}:${socket.remotePort}`);
         },
         (fields) => logger.warn(fields, 'peer refused'),
       );

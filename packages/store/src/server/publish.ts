@@ -3,7 +3,7 @@ import { isRefusal } from '../mvcc/refusal.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { Member } from '../replica/cluster-state.ts';
 import type { Replica } from '../replica/replica.ts';
-import { Ticker } from '../replica/ticker.ts';
+import { Ticker } from '../replica/loop/ticker.ts';
 
 export interface OwnAttributes {
   readonly name: string;

@@ -15,7 +15,7 @@ import { addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from
 import { type ReplicaOptions, replicaDefaults } from '../replica/options.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
-import { Ticker } from '../replica/ticker.ts';
+import { Ticker } from '../replica/loop/ticker.ts';
 import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';

@@ -44,5 +44,6 @@ export function mutualTlsServer(
     refused({ certificateError, remote: socket.remoteAddress });
     socket.destroy();
   });
-  return server.on('tlsClientError', (error, socket) => refused({ err: error, remote: socket.remoteAddress }));
+  server.on('tlsClientError', (error, socket) => refused({ err: error, remote: socket.remoteAddress }));
+  return server;
 }

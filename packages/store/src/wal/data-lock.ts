@@ -1,6 +1,7 @@
 import { link, mkdir, readFile, readlink, rename, symlink, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readProcess } from '@wherry/daemon';
+import { hasCode } from '@wherry/formats';
 
 const ATTEMPTS_MAX = 5;
 
@@ -47,7 +48,7 @@ async function removeStaleLock(lock: string, expected: string, aside: string): P
     await rename(lock, aside);
   } catch (error) {
     // Another process removed it first.
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return;
+    if (hasCode(error, 'ENOENT')) return;
     throw error;
   }
   if ((await readHolder(aside)) !== expected) await link(aside, lock);
@@ -70,7 +71,7 @@ async function readIfExists(path: string): Promise<string | undefined> {
   try {
     return await readFile(path, 'utf8');
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
+    if (hasCode(error, 'ENOENT')) return undefined;
     throw error;
   }
 }

@@ -140,8 +140,11 @@ export function laterBatchExists(bytes: Buffer, offset: number, before: BatchMar
   const aheadMax = bytes.length / HEADER_BYTES;
   // Most of a preallocated segment is zeros, in which no record starts.
   let end = bytes.length;
-  while (end - EMPTY_BLOCK.length > offset && bytes.subarray(end - EMPTY_BLOCK.length, end).equals(EMPTY_BLOCK))
+  while (end - EMPTY_BLOCK.length > offset) {
+    const lastBlock = bytes.subarray(end - EMPTY_BLOCK.length, end);
+    if (!lastBlock.equals(EMPTY_BLOCK)) break;
     end -= EMPTY_BLOCK.length;
+  }
   for (let at = offset + 1; at < end && at + HEADER_BYTES <= bytes.length; at++) {
     // Cheap checks before the checksum: a known type, a plausible length and a plausible batch number.
     const type = (bytes[at + 12] ?? 0) & ~LAST_OF_BATCH;

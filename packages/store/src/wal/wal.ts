@@ -74,10 +74,10 @@ export class Wal {
       return wal;
     }
     const file = await preallocate(disk, 'new.tmp', FIRST_SEGMENT_BYTES);
-    if (file === undefined)
-      throw Object.assign(new Error(`Cannot create a log in ${disk.path}: no space left on device`), {
-        code: 'ENOSPC',
-      });
+    if (file === undefined) {
+      const error = new Error(`Cannot create a log in ${disk.path}: no space left on device`);
+      throw Object.assign(error, { code: 'ENOSPC' });
+    }
     const wal = new Wal(disk, identity, recovered, file);
     await wal.#begin('new.tmp', FIRST_SEGMENT_BYTES, records);
     return wal;

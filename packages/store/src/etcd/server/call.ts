@@ -17,6 +17,8 @@ const RESPONSE_HEADERS = { ':status': 200, 'content-type': 'application/grpc' };
 const NO_DATE = { sendDate: false };
 /** Limit on the buffered bytes of a connection's incomplete messages. */
 const HELD_BYTES_MAX = 128 << 20;
+/** The buffer of a unary response starts at this size, and grows if needed. */
+const REPLY_SIZE_HINT_BYTES = 128;
 /** Longer timers would fire at once. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
@@ -106,7 +108,9 @@ export class GrpcCall {
       if (reader.heldBytes === 0) handler.halfClosed?.();
       else this.finish({ code: grpcCodes.internal, message: 'the call ended inside a message' });
     });
-    this.#stream.on('drain', () => this.open && handler.drained?.());
+    this.#stream.on('drain', () => {
+      if (this.open) handler.drained?.();
+    });
     this.#stream.on('close', () => this.#end());
     this.#armDeadline(clock);
   }
@@ -126,7 +130,7 @@ export class GrpcCall {
 
   /** Sends a unary response and the OK status. */
   reply(write: (writer: ByteWriter) => void): void {
-    this.send(write, 128);
+    this.send(write, REPLY_SIZE_HINT_BYTES);
     this.finish(OK);
   }
 
@@ -138,9 +142,12 @@ export class GrpcCall {
     const stream = this.#stream;
     // A client that is still sending gets RST_STREAM with NO_ERROR after the status (RFC 9113 §8.1).
     // Node submits trailers in an immediate, and an earlier reset would discard them.
-    const stopClient = () => stream.readableEnded || setImmediate(() => stream.close());
+    const stopClient = (): void => {
+      if (!stream.readableEnded) setImmediate(() => stream.close());
+    };
     if (stream.headersSent) {
-      stream.end().once('wantTrailers', () => {
+      stream.end();
+      stream.once('wantTrailers', () => {
         stream.sendTrailers(statusHeaders(status));
         stopClient();
       });
@@ -197,5 +204,6 @@ export class GrpcCall {
 }
 
 function statusHeaders({ code, message }: GrpcStatus): OutgoingHttpHeaders {
-  return { 'grpc-status': code, ...(message !== '' && { 'grpc-message': encodeGrpcStatusText(message) }) };
+  if (message === '') return { 'grpc-status': code };
+  return { 'grpc-status': code, 'grpc-message': encodeGrpcStatusText(message) };
 }

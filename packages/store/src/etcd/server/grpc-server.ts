@@ -47,7 +47,8 @@ export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
   session.on('error', onError);
   session.on('stream', (stream, headers) => {
     streams.add(stream);
-    stream.on('close', () => streams.delete(stream)).on('error', onError);
+    stream.on('close', () => streams.delete(stream));
+    stream.on('error', onError);
     serveStream(stream, headers, connection, parts);
   });
   session.on('ping', () => {
