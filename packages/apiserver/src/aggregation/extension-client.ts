@@ -30,22 +30,32 @@ export function callerHeaders({ name, uid, groups, extra }: UserInfo): CallerHea
   if (uid !== '') headers['X-Remote-Uid'] = [uid];
   if (groups.length > 0) headers['X-Remote-Group'] = groups;
   for (const [key, values] of Object.entries(extra)) headers[`X-Remote-Extra-${escapedKey(key)}`] = values;
-  return Object.fromEntries(
-    Object.entries(headers).map(([header, texts]) => {
-      const values = texts.map(headerOfText);
-      if (values.some((value) => /^[ \t]|[ \t]$|[^\t -~\x80-\xff]/.test(value))) {
-        throw new Error(`net/http: invalid header field value for "${header}"`);
-      }
-      return [header, values];
-    }),
-  );
+  const encoded: Record<string, readonly string[]> = {};
+  for (const [header, texts] of Object.entries(headers)) {
+    const values = texts.map(headerOfText);
+    if (values.some((value) => INVALID_HEADER_VALUE.test(value))) {
+      throw new Error(`net/http: invalid header field value for "${header}"`);
+    }
+    encoded[header] = values;
+  }
+  return encoded;
 }
 
-/** Parentheses cannot stand in a header's name. */
+/** A blank at either end, or a control character. */
+const INVALID_HEADER_VALUE = /^[ \t]|[ \t]$|[^\t -~\x80-\xff]/;
+
+/** `encodeURIComponent` leaves parentheses, which a header's name must not have. */
 function escapedKey(key: string): string {
-  return encodeURIComponent(key.toWellFormed()).replace(
-    /[()]/g,
-    (character) => `%${character.charCodeAt(0).toString(16)}`,
+  const encoded = encodeURIComponent(key.toWellFormed());
+  return encoded.replaceAll('(', '%28').replaceAll(')', '%29');
+}
+
+function hasSameTls(left: ExtensionServer, right: ExtensionServer): boolean {
+  return (
+    left.service === right.service &&
+    left.namespace === right.namespace &&
+    left.authority === right.authority &&
+    left.skipsTlsVerify === right.skipsTlsVerify
   );
 }
 
@@ -75,10 +85,7 @@ export class ExtensionClient {
   /** @throws Error for a caBundle without certificates */
   connectionsTo(server: ExtensionServer): Connections {
     const cached = this.#pools.get(server.name);
-    const isSame = (['service', 'namespace', 'authority', 'skipsTlsVerify'] as const).every(
-      (field) => cached?.server[field] === server[field],
-    );
-    if (cached !== undefined && isSame) return cached.connections;
+    if (cached !== undefined && hasSameTls(cached.server, server)) return cached.connections;
     cached?.connections.close();
     const connections = this.#outbound.pooled({
       cert: this.#credentials?.certificate,

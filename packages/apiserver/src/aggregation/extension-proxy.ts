@@ -9,13 +9,12 @@ import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
 import { serverAddresses } from '../proxying/service-endpoints.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
+import { REQUEST_MS_MAX } from '../request/timeouts.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
 
 /** A shorter timeout for `/apis/group/version`, because kubectl waits for all of discovery. */
 const DISCOVERY_MS_MAX = 5_000;
-/** Upstream's --request-timeout. */
-const RESPONSE_MS_MAX = 60_000;
 
 export interface ExtensionProxyOptions {
   readonly servers: ExtensionServers;
@@ -47,16 +46,13 @@ export class ExtensionProxy {
     const claimed = [...request.headerNames()].filter((name) => frontProxy && isIdentityHeader(name, frontProxy));
     const isDiscovery = request.path.split('/').filter((part) => part !== '').length === 3;
     try {
-      const caller = { ...Object.fromEntries(claimed.map((name) => [name, []])), ...callerHeaders(user) };
+      const omitted = Object.fromEntries(claimed.map((name) => [name, []]));
+      const caller = { ...omitted, ...callerHeaders(user) };
       if (request.header('upgrade') !== undefined) {
-        return client
-          .connectionsTo(server)
-          .upgrade(request, { ...address, path, headers: caller }, (error) =>
-            logger.warn(
-              { err: error, apiService: server.name },
-              'upgraded connection to an extension API server failed',
-            ),
-          );
+        const onFailure = (error: unknown): void => {
+          logger.warn({ err: error, apiService: server.name }, 'upgraded connection to an extension API server failed');
+        };
+        return client.connectionsTo(server).upgrade(request, { ...address, path, headers: caller }, onFailure);
       }
       const headers = { ...forwardedHeaders(request), ...caller };
       const response = await client.request(server, {
@@ -66,7 +62,7 @@ export class ExtensionProxy {
         headers,
         body: request.bodyStream(),
         signal,
-        responseTimeoutMs: isDiscovery ? DISCOVERY_MS_MAX : RESPONSE_MS_MAX,
+        responseTimeoutMs: isDiscovery ? DISCOVERY_MS_MAX : REQUEST_MS_MAX,
       });
       return proxiedResponse(response, {});
     } catch (error) {

@@ -56,16 +56,17 @@ export class Authenticator {
       this.#frontProxy &&
       proxyCertificate &&
       proxiedUser(request, this.#checkExpiry(proxyCertificate), this.#frontProxy);
-    const user = proxied ?? certificateUser(this.#checkExpiry(certificate));
-    if (typeof user === 'object') return user;
+    const userOrProblem = proxied ?? certificateUser(this.#checkExpiry(certificate));
+    if (typeof userOrProblem === 'object') return userOrProblem;
+    // An invalid certificate is reported only if there is no token either.
     const token = bearerToken(request);
     const sent = token === undefined ? webSocketToken(request) : { token };
     if (sent !== undefined) {
       if ('problem' in sent) throw this.#unauthorized(sent.problem);
       return this.#fromToken(sent.token);
     }
-    if (user !== undefined) {
-      throw this.#unauthorized(`client certificate: ${user}`);
+    if (userOrProblem !== undefined) {
+      throw this.#unauthorized(`client certificate: ${userOrProblem}`);
     }
     if (this.#isOpen(request.path)) {
       return anonymous;
@@ -78,7 +79,7 @@ export class Authenticator {
     return this.#configured === 'all' || this.#configured.includes(path);
   }
 
-  /** By this server's clock, which a fault may have set apart from the machine's. */
+  /** Expiry is judged by this server's clock, which a fault may have set apart from the machine's. */
   #checkExpiry(certificate: ClientCertificate): ClientCertificate {
     if (certificate.kind !== 'trusted' || this.#clock.now() <= certificate.expiresAtMs) return certificate;
     return { kind: 'untrusted', reason: `expired on ${new Date(certificate.expiresAtMs).toISOString()}` };

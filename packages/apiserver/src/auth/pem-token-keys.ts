@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey } from 'node:crypto';
+import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { signToken, tokenAlgorithm, tokenKeyId, tokenPublicKeys } from '@wherry/pki';
 import { jwtVerify } from 'jose';
 import type { TokenKeys } from './service-account-tokens.ts';
@@ -11,17 +11,22 @@ import { checkTokenKey } from './token-key.ts';
 export function pemTokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys {
   const signing = createPrivateKey(signingKey);
   const all = [createPublicKey(signing), ...verifyingKeys.flatMap(tokenPublicKeys)];
+  // A key that is in several files counts once.
+  const byKeyId = new Map(all.map((key) => [tokenKeyId(key), key]));
   return {
     sign: (claims) => signToken(claims, signing),
-    verifying: [...new Map(all.map((key) => [tokenKeyId(key), key]))].map(([kid, key]) => {
-      const alg = tokenAlgorithm(key);
-      return {
-        jwk: { ...key.export({ format: 'jwk' }), kid, use: 'sig', alg },
-        async verify(token) {
-          checkTokenKey(key);
-          await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Infinity });
-        },
-      };
-    }),
+    verifying: Array.from(byKeyId, ([kid, key]) => verifyingKey(kid, key)),
+  };
+}
+
+function verifyingKey(kid: string, key: KeyObject): TokenKeys['verifying'][number] {
+  const alg = tokenAlgorithm(key);
+  return {
+    jwk: { ...key.export({ format: 'jwk' }), kid, use: 'sig', alg },
+    async verify(token) {
+      checkTokenKey(key);
+      // The caller checks the token's times, by the server's own clock.
+      await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Infinity });
+    },
   };
 }

@@ -56,9 +56,8 @@ export class SecretTokens {
       serviceAccountName: name,
       serviceAccountUID: uid,
     };
-    const [missing] = Object.entries(required).find(([, value]) => !value) ?? [];
-    if (missing !== undefined) {
-      return invalidToken(`${missing} claim is missing`);
+    for (const [claimName, value] of Object.entries(required)) {
+      if (!value) return invalidToken(`${claimName} claim is missing`);
     }
     if (claims.sub !== serviceAccountUser(namespace, name)) {
       return invalidToken('sub claim is invalid');

@@ -134,7 +134,7 @@ export class ServiceAccountTokens {
     let keyId: string | undefined;
     let claims: JWTPayload;
     try {
-      // With a `kind`, the claims would pass for a result.
+      // A claim named `kind` would make the caller take the claims for a `TokenResult`.
       claims = omit(decodeJwt(token), 'kind');
       if (!issuers.includes(claims.iss ?? '')) {
         return { kind: 'foreign' };
@@ -176,7 +176,7 @@ export class ServiceAccountTokens {
     }
     const ofSecret = secret ? await this.#checkBoundObject(resources.secrets, namespace, secret) : undefined;
     if (ofSecret !== undefined) return ofSecret;
-    // Beside a pod, the node is only information.
+    // A token that is bound to a pod names its node only for information.
     if (pod) return this.#checkBoundObject(resources.pods, namespace, pod);
     return node ? this.#checkBoundObject(resources.nodes, '', node) : undefined;
   }

@@ -17,9 +17,10 @@ export function webSocketToken(
   const encoded = first.slice(BEARER_PROTOCOL.length);
   if (others.length > 0) return { problem: 'multiple base64.bearer.authorization tokens specified' };
   if (encoded === '') return undefined;
-  if (/[^\w-]/.test(encoded) || encoded.length % 4 === 1)
-    return { problem: 'invalid base64.bearer.authorization token encoding' };
+  const isBase64url = /^[\w-]*$/.test(encoded) && encoded.length % 4 !== 1;
+  if (!isBase64url) return { problem: 'invalid base64.bearer.authorization token encoding' };
   // The response must name a subprotocol, and must not repeat the token.
   if (protocols.length === 1) return { problem: 'missing additional subprotocol' };
-  return { token: textOfHeader(atob(encoded.replaceAll('-', '+').replaceAll('_', '/'))) };
+  const base64 = encoded.replaceAll('-', '+').replaceAll('_', '/');
+  return { token: textOfHeader(atob(base64)) };
 }

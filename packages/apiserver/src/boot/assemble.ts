@@ -132,7 +132,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const rbac = new RbacAuthorizer(reader);
   const authorizer = authorizers(options, reader, rbac);
   const { kubelets } = options;
-  const outbound = platform.outbound(clock, options.podsByKubelet ? kubelets && { kubelets, reader } : undefined);
+  const tunnels = options.podsByKubelet && kubelets !== undefined ? { kubelets, reader } : undefined;
+  const outbound = platform.outbound(clock, tunnels);
   const webhooks = new WebhookClient({ outbound, reader, clock, random });
   const conversion = { client: webhooks, random };
   const customKinds = new CustomKinds({ kinds, watchCache, reader, clock, logger, conversion });
@@ -242,11 +243,15 @@ export async function loadFromStore({ watchCache, customKinds }: Apiserver, scop
 }
 
 function cachedSize(kinds: KindTable): DataSize {
-  const caches = [...new Set([...kinds.all()].flatMap(({ storedKind }) => storedKind?.cache ?? []))];
-  return {
-    objects: caches.reduce((sum, { count }) => sum + count, 0),
-    sizeBytes: caches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),
-  };
+  // The versions of a resource share one cache.
+  const caches = new Set([...kinds.all()].flatMap(({ storedKind }) => storedKind?.cache ?? []));
+  let objects = 0;
+  let sizeBytes = 0;
+  for (const cache of caches) {
+    objects += cache.count;
+    sizeBytes += cache.sizeBytes;
+  }
+  return { objects, sizeBytes };
 }
 
 function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer): Authorizer {

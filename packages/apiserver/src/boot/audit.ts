@@ -4,7 +4,7 @@ import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
-/** What lumberjack, which rotates upstream's log, makes of a size of 0. */
+/** The size that 0 stands for in lumberjack, the library that rotates upstream's log. */
 const LOG_MEBIBYTES_DEFAULT = 100;
 
 /** @returns undefined when auditing is off; as upstream, it needs both a policy and a backend */

@@ -1,5 +1,5 @@
 import type { Clock } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { hostWithoutBrackets, messageOf } from '@wherry/formats';
 import { type Outbound, readBodyText } from '../proxying/outbound.ts';
 import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -30,7 +30,8 @@ async function probeHttp(url: string, outbound: Outbound, clock: Clock): ReturnT
   try {
     const { protocol, hostname, port, pathname: path } = new URL(url);
     const isSecure = protocol === 'https:';
-    const address = { host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || (isSecure ? 443 : 80)) };
+    const defaultPort = isSecure ? 443 : 80;
+    const address = { host: hostWithoutBrackets(hostname), port: Number(port || defaultPort) };
     const request = { ...address, method: 'GET', path, headers: {}, signal: late.signal };
     const response = await outbound.unpooled(isSecure).send(request);
     const text = (await readBodyText(response, BODY_BYTES_MAX)).trim();

@@ -125,7 +125,7 @@ function checkLists(flags: ApiserverFlags): void {
   }
 }
 
-/** Each in one spelling, whatever the line ends of its file. */
+/** The certificates of a file, encoded again so that they can be compared whatever the file's line ends are. */
 function certificatesOf(pem: string): readonly string[] {
   const blocks = decodePem(pem).filter(({ type }) => type === 'CERTIFICATE');
   return blocks.map(({ type, bytes }) => encodePem(type, bytes));

@@ -36,13 +36,20 @@ export async function loginFromFlags(
         ? "authorization-mode Webhook's authorization config file not passed"
         : 'cannot specify --authorization-webhook-config-file without mode Webhook',
     );
-  const allowed = flags['anonymous-auth'];
-  return {
-    anonymous: allowed === undefined ? undefined : allowed ? 'all' : [],
-    authorizationModes: modes,
-    ...((isSet('oidc-') || isSet('authentication-')) &&
-      (await (await load.authentication()).startAuthentication(flags, host))),
-    ...((isSet('authorization-config') || modes.includes('Webhook')) &&
-      (await (await load.authorization()).startAuthorization(flags, host))),
-  };
+  let login: Login = { anonymous: anonymousPaths(flags['anonymous-auth']), authorizationModes: modes };
+  if (isSet('oidc-') || isSet('authentication-')) {
+    const { startAuthentication } = await load.authentication();
+    login = { ...login, ...(await startAuthentication(flags, host)) };
+  }
+  if (isSet('authorization-config') || modes.includes('Webhook')) {
+    const { startAuthorization } = await load.authorization();
+    login = { ...login, ...(await startAuthorization(flags, host)) };
+  }
+  return login;
+}
+
+/** @param isAllowed --anonymous-auth, if it is given */
+function anonymousPaths(isAllowed: boolean | undefined): Login['anonymous'] {
+  if (isAllowed === undefined) return undefined;
+  return isAllowed ? 'all' : [];
 }

@@ -54,6 +54,7 @@ const METADATA_KEY = Buffer.from('"metadata":');
 
 /** Served bytes without `kind` and `apiVersion`, which come before `metadata`. */
 export function bytesWithoutTypeMeta(served: Buffer): Buffer {
+  // The copy starts at the comma before `metadata`, which becomes the opening brace.
   const rest = Buffer.from(served.subarray(served.indexOf(METADATA_KEY) - 1));
   rest.write('{');
   return rest;

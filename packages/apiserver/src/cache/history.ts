@@ -46,7 +46,8 @@ export class History {
     this.#kept.timesMs.push(nowMs);
     this.#kept.sizeBytes += event.sizeBytes;
     this.#unpackedBytes += event.sizeBytes;
-    if (this.#compression && this.#unpackedBytes - event.sizeBytes > UNPACKED_BYTES_MAX) this.#pack(this.#compression);
+    const olderUnpackedBytes = this.#unpackedBytes - event.sizeBytes;
+    if (this.#compression && olderUnpackedBytes > UNPACKED_BYTES_MAX) this.#pack(this.#compression);
     this.#drop(this.#retention.afterAppend(this.#kept, nowMs, pinnedAfter));
   }
 

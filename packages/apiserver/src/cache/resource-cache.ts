@@ -51,8 +51,8 @@ export interface WatchScope {
 /** A watcher, as the cache sees it: `advance` is called when the history has new events. */
 export interface CacheWatcher {
   readonly scope: WatchScope;
-  /** Whether more events wait for it than its channels would hold; see slow-watchers.ts. */
-  readonly isOverflowing: boolean;
+  /** Counts the events that wait for it, and compares them with what its channels would hold; see slow-watchers.ts. */
+  checkBacklog(): 'fits' | 'overflows';
   advance(): void;
   /** Called when the cache is reset, after which the watcher cannot continue from its position. */
   cutOff(): void;

@@ -43,8 +43,9 @@ export class RingRetention implements Retention {
     if (events.length > this.capacity) this.#resize(timesMs, nowMs);
     let drop = 0;
     let bytes = sizeBytes;
-    for (; events.length - drop > this.capacity || bytes > HISTORY_MAX.bytes; drop += 1) {
+    while (events.length - drop > this.capacity || bytes > HISTORY_MAX.bytes) {
       bytes -= events[drop]?.sizeBytes ?? 0;
+      drop += 1;
     }
     return drop;
   }
@@ -68,6 +69,8 @@ export const HISTORY_KEPT_MS = 300_000;
 export const HISTORY_KEPT: Capacity = { events: 10_000, bytes: 64 << 20 };
 /** Old events are dropped in batches, because each drop moves the others. */
 const TRIM_STEP = 512;
+/** A trim goes down to this fraction of the byte limit, so that the next event does not need another. */
+const TRIMMED_BYTES_FRACTION = 0.9;
 
 /** The mitigation `patient-watchers`: events are kept for five minutes, and pinned ones count as fresh. */
 export const retentionByAge: Retention = {
@@ -92,7 +95,8 @@ function surplusByAge(kept: Kept, nowMs: number, pinnedAfter: number): number {
   const { events } = kept;
   let drop = 0;
   let bytes = kept.sizeBytes;
-  const isOver = (capacity: Capacity) => events.length - drop > capacity.events || bytes > capacity.bytes * 0.9;
+  const isOver = (capacity: Capacity) =>
+    events.length - drop > capacity.events || bytes > capacity.bytes * TRIMMED_BYTES_FRACTION;
   while (events.length - drop > 1 && isOver(capacityFor(kept, drop, nowMs, pinnedAfter))) {
     bytes -= events[drop]?.sizeBytes ?? 0;
     drop += 1;

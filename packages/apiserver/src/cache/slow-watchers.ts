@@ -47,7 +47,7 @@ export class CloseSlowWatchers implements SlowWatchers {
 
   check(cache: ResourceCache): void {
     if (this.#budgets.get(cache)?.isWaiting) return;
-    const slow = [...cache.watchers].filter(({ isOverflowing }) => isOverflowing);
+    const slow = [...cache.watchers].filter((watcher) => watcher.checkBacklog() === 'overflows');
     if (slow.length > 0) this.#awaitOrClose(cache, slow);
   }
 
@@ -59,7 +59,7 @@ export class CloseSlowWatchers implements SlowWatchers {
     this.#budgets.set(cache, budget);
     this.#clock.setTimer(waitMs, () => {
       budget.isWaiting = false;
-      const tooSlow = slow.filter(({ isOverflowing }) => isOverflowing);
+      const tooSlow = slow.filter((watcher) => watcher.checkBacklog() === 'overflows');
       for (const watcher of tooSlow) watcher.terminate('tooSlow');
       // A watcher that catches up does so with the next drain of its connection, which has used little of the time.
       if (tooSlow.length === 0) budget.leftMs = waitMs;

@@ -112,12 +112,8 @@ export class WatchCache {
 
   #newCache(resource: CachedResource): ResourceCache {
     const { clock, compression, rules } = this.#options;
-    return new ResourceCache(
-      resource,
-      clock,
-      this.protobuf,
-      (start) => new History(start, rules.newRetention(), compression),
-    );
+    const newHistory = (startRevision: number) => new History(startRevision, rules.newRetention(), compression);
+    return new ResourceCache(resource, clock, this.protobuf, newHistory);
   }
 
   get slowWatchers(): SlowWatchers {
@@ -228,7 +224,8 @@ export class WatchCache {
 
   async #loadPast(current: number, signal: AbortSignal): Promise<void> {
     try {
-      await this.#load(signal, Math.min(current, Math.max(1, current - this.#options.rules.pastRevisions)));
+      const past = Math.max(1, current - this.#options.rules.pastRevisions);
+      await this.#load(signal, Math.min(current, past));
     } catch (error) {
       if (!isStorageError(error, 'compacted')) throw error;
       await this.#load(signal, 0);
@@ -240,7 +237,9 @@ export class WatchCache {
     let step: RecoveryStep = 'resume';
     while (!signal.aborted) {
       try {
-        if (step === 'reinitialize') for (const cache of this.caches()) cache.terminateWatchers();
+        if (step === 'reinitialize') {
+          for (const cache of this.caches()) cache.terminateWatchers();
+        }
         // Inside the try, because the store may be unreachable for the list too.
         if (step !== 'resume') await this.#load(signal, 0);
         if (step === 'reinitialize') this.#reinitializingSinceMs = undefined;

@@ -91,19 +91,25 @@ export class Watcher implements CacheWatcher {
     return this.#selection;
   }
 
-  get isOverflowing(): boolean {
-    if (this.#canWrite || this.#ended) return false;
+  checkBacklog(): 'fits' | 'overflows' {
+    if (this.#canWrite || this.#ended) return 'fits';
+    this.#updateBacklog();
+    return this.#backlog.length > this.#backlogMax ? 'overflows' : 'fits';
+  }
+
+  /** Forgets the events that were sent, and adds those that have arrived, until there is one too many. */
+  #updateBacklog(): void {
     const { history } = this.#cache;
     this.#backlog = this.#backlog.filter((position) => position >= this.#position);
     this.#countedUpTo = Math.max(this.#countedUpTo, this.#position);
-    for (; this.#countedUpTo < history.end && this.#backlog.length <= this.#backlogMax; this.#countedUpTo += 1) {
+    while (this.#countedUpTo < history.end && this.#backlog.length <= this.#backlogMax) {
       const event = history.at(this.#countedUpTo);
       if (event === undefined || this.#mayWant(event)) this.#backlog.push(this.#countedUpTo);
+      this.#countedUpTo += 1;
     }
-    return this.#backlog.length > this.#backlogMax;
   }
 
-  /** Without a conversion, which some selections need in order to decide. */
+  /** A selection that needs a conversion in order to decide is taken to want every event in its scope. */
   #mayWant(event: ChangeEvent): boolean {
     return this.#isInScope(event) && (this.#selection.prepare !== undefined || this.#typeOf(event) !== undefined);
   }

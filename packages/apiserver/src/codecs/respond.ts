@@ -75,9 +75,10 @@ const TRUNCATED_WARNING_LENGTH = 256;
 /** Deduplicated Warning headers. If they are too long in total, each is truncated and the last ones are dropped. */
 export function warningHeaders(warnings: readonly string[]): readonly string[] {
   const texts = reportable(distinct(warnings), ({ length }) => length);
-  // Upstream counts code points, of which a text has at least half its length.
+  // Upstream counts code points. Each has at most two code units, so a much longer text need not be counted.
   const all = texts.join('');
-  if (all.length <= 2 * WARNINGS_LENGTH_MAX && [...all].length <= WARNINGS_LENGTH_MAX) return texts.map(warningHeader);
+  const fits = all.length <= 2 * WARNINGS_LENGTH_MAX && [...all].length <= WARNINGS_LENGTH_MAX;
+  if (fits) return texts.map(warningHeader);
   const headers: string[] = [];
   let length = 0;
   for (const text of texts) {
@@ -89,6 +90,7 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
   return headers;
 }
 
+/** Leaves out empty and repeated texts. */
 function* distinct(texts: readonly string[]): Generator<string> {
   const seen = new Set(['']);
   for (const text of texts) {

@@ -42,7 +42,8 @@ export async function runCrdController(
     let isDone = true;
     for (const definition of [...reader.all(resources.customresourcedefinitions)]) {
       try {
-        isDone = (await reconcile(server, definition, rfc3339(clock.now()))) && isDone;
+        const isSettled = await reconcile(server, definition, rfc3339(clock.now()));
+        if (!isSettled) isDone = false;
       } catch (error) {
         if (signal.aborted) return;
         isDone = false;

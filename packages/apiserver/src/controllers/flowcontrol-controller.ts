@@ -41,7 +41,8 @@ export async function runFlowControlController(
       waitMs = retryMs;
       retryMs *= 2;
     }
-    await wakeups.next(Math.max(0, Math.min(waitMs, maintainAtMs - clock.monotonicMs())), signal);
+    const untilMaintenanceMs = Math.max(0, maintainAtMs - clock.monotonicMs());
+    await wakeups.next(Math.min(waitMs, untilMaintenanceMs), signal);
   } while (!signal.aborted);
 }
 

@@ -89,10 +89,12 @@ export async function changeExisting(
     const old = current.object();
     const next = change(old);
     if (next === undefined) return { kind: 'keep' };
-    if (next !== 'remove')
-      return { kind: 'write', object: await registry.ownWrites.update(registry, write, old, next) };
-    await registry.ownWrites.remove(registry, write, old);
-    return { kind: 'remove' };
+    if (next === 'remove') {
+      await registry.ownWrites.remove(registry, write, old);
+      return { kind: 'remove' };
+    }
+    const object = await registry.ownWrites.update(registry, write, old, next);
+    return { kind: 'write', object };
   });
 }
 

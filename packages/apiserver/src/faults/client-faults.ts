@@ -109,11 +109,13 @@ export class ClientFaults {
       if (isWritten) this.#loseResponse(faults, client, info);
       return response;
     } finally {
-      if (!isWritten) for (const fault of counting) this.#count(fault, -1);
+      if (!isWritten) {
+        for (const fault of counting) this.#count(fault, -1);
+      }
     }
   }
 
-  /** @throws StatusError if one of the faults does */
+  /** @throws StatusError if one of the faults loses this response */
   #loseResponse(faults: readonly ClientFault[], client: Client, info: RequestInfo): void {
     for (const fault of faults) {
       if (fault.effect !== 'lose-response' || !this.#hasTimesLeft(fault.times, fault)) continue;

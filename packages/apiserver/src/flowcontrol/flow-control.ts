@@ -96,7 +96,8 @@ export class FlowControl implements RequestLimiter {
       count.rejected(reason, this.#now() - nowSeconds);
       const retryAfter = this.#retryAfters.get(queues) ?? new RetryAfter();
       this.#retryAfters.set(queues, retryAfter);
-      return { ...unlimited, headers, admitted: false, retryAfterSeconds: retryAfter.reject(this.#now()) };
+      const retryAfterSeconds = retryAfter.reject(this.#now());
+      return { ...unlimited, headers, admitted: false, retryAfterSeconds };
     };
     if (outcome === 'refused') return reject(hasQueues(level) ? 'queue-full' : 'concurrency-limit');
     if (outcome === 'runs') {

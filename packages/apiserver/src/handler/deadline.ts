@@ -3,11 +3,7 @@ import { badRequest, timeout } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import { isMutating } from '../request/request-info.ts';
-
-/** Upstream's --request-timeout. */
-const REQUEST_MS_MAX = 60_000;
-/** Upstream's timeout for writes, which bounds the wait for webhooks. A deletecollection gets the longer one. */
-const WRITE_MS_MAX = 34_000;
+import { REQUEST_MS_MAX, WRITE_MS_MAX } from '../request/timeouts.ts';
 
 /**
  * The request's timeout: `?timeout=` if that is shorter than the server's limit.
@@ -26,7 +22,7 @@ export function deadlineMs(query: URLSearchParams, verb: string): number {
   return requestedMs > 0 ? Math.min(requestedMs, allowedMs) : allowedMs;
 }
 
-/** The timeout by which flow control limits a request's wait. It knows nothing of the shorter one of writes. */
+/** The timeout by which flow control limits a request's wait. The shorter timeout of writes does not apply to it. */
 export function queueTimeoutMs(query: URLSearchParams, verb: string): number {
   return verb === 'watch' ? REQUEST_MS_MAX : deadlineMs(query, 'get');
 }

@@ -4,7 +4,7 @@
 // needs get, list, watch, create, update, patch and delete, with the same options, conflicts and errors.
 //
 // The idea. Each verb is written once, in registry/verbs, and gets the kind as a parameter. So routing is a lookup in
-// the table of kinds and a switch on the verb. The exceptions are the subresources that are no plain write (scale,
+// the table of kinds and a switch on the verb. The exceptions are the subresources that are not a plain write (scale,
 // binding, eviction, token, exec), and the kinds that are never stored, such as SubjectAccessReview.
 //
 // The invariant. A request runs the verb that it was authorized for, and only if discovery lists that verb for the

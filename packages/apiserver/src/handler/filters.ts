@@ -30,9 +30,8 @@ export const withMetrics: Filter = async ({ clock, metrics, kinds }, { request, 
 
 export const withCompression: Filter = async ({ compress, disabledGates }, { request }, next) => {
   const response = await next();
-  return compress === undefined || disabledGates?.has('APIResponseCompression')
-    ? response
-    : compress(request, response);
+  if (compress === undefined || disabledGates?.has('APIResponseCompression')) return response;
+  return compress(request, response);
 };
 
 /** Upstream's WithAuditInit, WithCacheControl and WithWarningRecorder. */
@@ -44,7 +43,7 @@ export const withResponseHeaders: Filter = async (_server, { headers, warnings }
   return response;
 };
 
-/** Stands before authentication, so that a request which fails it is recorded too. */
+/** It comes before authentication, so that a request which fails it is recorded too. */
 export const withAuditOfResponse: Filter = async (_server, { audit }, next) => {
   const response = await next();
   audit?.finish(response);
@@ -86,10 +85,16 @@ export const withImpersonation: Filter = async ({ authorizer }, call, next) => {
 };
 
 /** Does nothing without --enable-fault-injection. */
-export const withClientFaults: Filter = ({ registry: { clientFaults } }, { request, user, info, signal }, next) =>
-  clientFaults === undefined ? next() : clientFaults.serve(clientOf(request, user.name), info, signal, next);
+export const withClientFaults: Filter = ({ registry }, { request, user, info, signal }, next) => {
+  const { clientFaults } = registry;
+  if (clientFaults === undefined) return next();
+  return clientFaults.serve(clientOf(request, user.name), info, signal, next);
+};
 
-/** A list holds its seats until it is sent, and a watch only until it is established. Other long-running requests take none. */
+/**
+ * A list holds its seats until it is sent, and a watch only until it is established. Other long-running requests take
+ * no seats.
+ */
 export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock }, call, next) => {
   const { user, info, query, signal } = call;
   const takesSeats = info.verb === 'watch' || !isLongRunning(info.verb, info.subresource);
@@ -105,9 +110,9 @@ export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock },
       'retry-after': String(permit.retryAfterSeconds ?? 1),
     });
   }
-  const ended = metrics.begin(isMutating(info.verb));
+  const endInFlight = metrics.begin(isMutating(info.verb));
   const onEnd = (): void => {
-    ended();
+    endInFlight();
     permit.leave();
   };
   let response: ApiResponse;
@@ -117,14 +122,19 @@ export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock },
     onEnd();
     throw error;
   }
-  if (isStreamedList(response))
-    return untilSent(response, { clock, endsAtMs: arrivedMs + call.timeoutMs, signal, onEnd });
+  if (isStreamedList(response)) {
+    const endsAtMs = arrivedMs + call.timeoutMs;
+    return untilSent(response, { clock, endsAtMs, signal, onEnd });
+  }
   onEnd();
   return response;
 };
 
-export const withMeter: Filter = ({ meter, clock }, call, next) =>
-  meter?.isLimited ? metered(meter, clock, call, next) : next();
+/** Does nothing outside a simulation, where it makes a request take the time that its work would take. */
+export const withMeter: Filter = ({ meter, clock }, call, next) => {
+  if (!meter?.isLimited) return next();
+  return metered(meter, clock, call, next);
+};
 
 export const withAuthorization: Filter = async ({ authorizer, authMetrics }, { user, info, query }, next) => {
   const labelSelector = query.get('labelSelector');

@@ -26,9 +26,8 @@ const objectOnly: readonly ObjectForm[] = ['object'];
 
 export function route(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   const { watchCache } = server.registry;
-  return watchCache.hasLoaded
-    ? serve(server, call)
-    : serveWhileLoading(watchCache, call.info, () => serve(server, call));
+  if (watchCache.hasLoaded) return serve(server, call);
+  return serveWhileLoading(watchCache, call.info, () => serve(server, call));
 }
 
 async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
@@ -36,11 +35,23 @@ async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   const { request, info, timeoutMs } = call;
   const extensionServer = extensions.serverOf(info.path);
   if (extensionServer !== undefined) return extensions.serve(extensionServer, request, call.user, call.signal);
-  if (!info.isResourceRequest)
-    return (await routes.answer(request, call.query)) ?? textResponse(404, '404 page not found\n');
+  if (!info.isResourceRequest) {
+    const answer = await routes.answer(request, call.query);
+    return answer ?? plainNotFound();
+  }
   const response = serveResource(server, call);
   if (timeoutMs === Number.POSITIVE_INFINITY) return response;
-  return withDeadline(response, clock, timeoutMs, () => metrics.terminated(forMetrics(info, kinds).info, request, 504));
+  const onTimeout = () => metrics.terminated(forMetrics(info, kinds).info, request, 504);
+  return withDeadline(response, clock, timeoutMs, onTimeout);
+}
+
+function plainNotFound(): ApiResponse {
+  return textResponse(404, '404 page not found\n');
+}
+
+/** As upstream, only the paths of built-in groups answer with a Status. */
+function unknownPath({ request, query }: Call, isBuiltIn: boolean): ApiResponse {
+  return isBuiltIn ? statusResponse(pageNotFound(), errorRepresentation(request, query)) : plainNotFound();
 }
 
 async function serveResource(server: HandlerOptions, call: Call): Promise<ApiResponse> {
@@ -49,17 +60,8 @@ async function serveResource(server: HandlerOptions, call: Call): Promise<ApiRes
   const { group, version, resource } = info;
   const endsAtMs = server.clock.monotonicMs() + call.timeoutMs;
   const kind = kinds.find(group, version, resource) ?? (await customKinds.find(group, version, resource));
-  if (kind === undefined) {
-    // As upstream, only built-in groups answer with a Status.
-    return kinds.hasGroup(group) && !kinds.isCustomGroup(group)
-      ? statusResponse(pageNotFound(), errorRepresentation(request, query))
-      : textResponse(404, '404 page not found\n');
-  }
-  if (!isPathOf(kind, info)) {
-    return kind.custom === undefined
-      ? statusResponse(pageNotFound(), errorRepresentation(request, query))
-      : textResponse(404, '404 page not found\n');
-  }
+  if (kind === undefined) return unknownPath(call, kinds.hasGroup(group) && !kinds.isCustomGroup(group));
+  if (!isPathOf(kind, info)) return unknownPath(call, kind.custom === undefined);
   if (info.verb === 'watch' && server.disabledGates?.has('WatchList')) refuseWatchList(query);
   const representation = negotiateRepresentation(request, info, query, kind);
   return server.dispatcher.dispatch({

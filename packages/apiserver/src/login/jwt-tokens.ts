@@ -46,7 +46,8 @@ export class JwtTokens {
 
   async authenticate(token: string, wanted: readonly string[]): Promise<TokenResult> {
     const claims = unverifiedClaims(token);
-    const found = this.#issuers.get(claims['iss'] === GOOGLE ? `https://${GOOGLE}` : claims['iss']);
+    const issuerUrl = claims['iss'] === GOOGLE ? `https://${GOOGLE}` : claims['iss'];
+    const found = this.#issuers.get(issuerUrl);
     // The user is valid for this API server only, whatever the token's own audience.
     const audiences = wanted.filter((audience) => this.#apiAudiences.includes(audience));
     if (found === undefined || audiences.length === 0) return { kind: 'foreign' };

@@ -19,12 +19,8 @@ export class ApplyConflicts extends Error {
 
   constructor(taken: readonly Taken[]) {
     const conflicts = reportable(conflictsOf(taken), ({ path }) => path.reduce((sum, { length }) => sum + length, 0));
-    super(
-      conflictText(
-        conflicts,
-        taken.reduce((sum, { fields }) => sum + memberCount(fields), 0),
-      ),
-    );
+    const count = taken.reduce((sum, { fields }) => sum + memberCount(fields), 0);
+    super(conflictText(conflicts, count));
     this.taken = taken;
     this.conflicts = conflicts;
   }
@@ -41,7 +37,9 @@ export class ApplyConflicts extends Error {
 
 function* conflictsOf(taken: readonly Taken[]): Generator<Conflict> {
   const sorted = taken.toSorted((left, right) => compareText(managerId(left.manager), managerId(right.manager)));
-  for (const { manager, fields } of sorted) for (const path of pathsOf(fields)) yield { manager, path };
+  for (const { manager, fields } of sorted) {
+    for (const path of pathsOf(fields)) yield { manager, path };
+  }
 }
 
 function conflictText(conflicts: readonly Conflict[], count: number): string {

@@ -164,7 +164,9 @@ function intersectNodes(left: FieldSet, right: FieldSet): FieldSet | undefined {
 export function memberCount(set: FieldSet): number {
   let count = 0;
   for (const [element, child] of Object.entries(set)) {
-    if (element !== SELF) count += Number(isMember(child)) + memberCount(child);
+    if (element === SELF) continue;
+    if (isMember(child)) count += 1;
+    count += memberCount(child);
   }
   return count;
 }

@@ -42,7 +42,10 @@ export function fieldsIn(shape: StructShape, value: Fields): readonly StructFiel
     if (field === undefined) continue;
     let at = found.length;
     if (at < INSERTED_MAX) {
-      for (; at > 0 && byName(found[at - 1] as StructField, field) > 0; at--) found[at] = found[at - 1] as StructField;
+      while (at > 0 && byName(found[at - 1] as StructField, field) > 0) {
+        found[at] = found[at - 1] as StructField;
+        at--;
+      }
     }
     found[at] = field;
   }

@@ -19,7 +19,7 @@ const known: Readonly<Record<number, readonly [reason: string, message?: string]
   ],
 };
 
-/** What Go's clients make of an error response that is no Status. */
+/** What Go's clients make of an error response that is not a Status. */
 export function genericStatus(code: number, serverText: string): { readonly reason: string; readonly message: string } {
   const found = known[code];
   if (found !== undefined) return { reason: found[0], message: found[1] ?? serverText };

@@ -15,14 +15,17 @@ export function sendRequest(
     const options = { ...target, ...connection, headers: headers as OutgoingHttpHeaders };
     // A stream cannot be sent a second time.
     let canRetry = body === undefined ? target.method === 'GET' : typeof body === 'string';
-    const outgoing = openRequest(scheme, options).once('response', (response) => {
+    const outgoing = openRequest(scheme, options);
+    outgoing.once('response', (response) => {
       canRetry = false;
       resolve(response);
     });
-    if (onConnect !== undefined)
-      outgoing.once('socket', (socket) =>
-        outgoing.reusedSocket ? onConnect() : socket.once('secureConnect', onConnect),
-      );
+    if (onConnect !== undefined) {
+      outgoing.once('socket', (socket) => {
+        if (outgoing.reusedSocket) onConnect();
+        else socket.once('secureConnect', onConnect);
+      });
+    }
     outgoing.on('error', (error: NodeJS.ErrnoException) => {
       // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
       const isStale = outgoing.reusedSocket && error.code === 'ECONNRESET';
@@ -38,7 +41,10 @@ export function sendRequest(
 export function openRequest(scheme: 'http' | 'https', options: RequestOptions): ClientRequest {
   const headers = withLengthLast({ ...options.headers } as OutgoingHttpHeaders);
   const send = scheme === 'http' ? httpRequest : httpsRequest;
-  return Object.assign(send({ ...options, headers, maxHeaderSize: HEADER_BYTES_MAX }), { maxHeadersCount: 0 });
+  const outgoing = send({ ...options, headers, maxHeaderSize: HEADER_BYTES_MAX });
+  // Node has no option for this. 0 lifts the limit.
+  outgoing.maxHeadersCount = 0;
+  return outgoing;
 }
 
 /** Streams a body to a request and ends it. */

@@ -17,7 +17,7 @@ export function checkCacheIsReady({ registry }: StoredContext): void {
 }
 
 /** Waits until the cache has every write acknowledged so far. Returns false if it lags by more than 3 s. */
-export function catchesUp({ registry, signal }: StoredContext): Promise<boolean> {
+export function catchUp({ registry, signal }: StoredContext): Promise<boolean> {
   return withStatusErrors(registry.watchCache.fresh(REVISION_WAIT_MS_MAX, signal));
 }
 
@@ -26,8 +26,8 @@ export function catchesUp({ registry, signal }: StoredContext): Promise<boolean>
  * @throws StatusError Timeout after 3 s
  */
 export async function awaitRevision({ registry: { watchCache } }: StoredContext, revision: number): Promise<void> {
-  if (!(await watchCache.reached(revision, REVISION_WAIT_MS_MAX)))
-    throw revisionTooLarge(revision, watchCache.revision);
+  const isReached = await watchCache.reached(revision, REVISION_WAIT_MS_MAX);
+  if (!isReached) throw revisionTooLarge(revision, watchCache.revision);
 }
 
 export function revisionTooLarge(revision: number, current: number): StatusError {

@@ -5,11 +5,9 @@ import type { AdmissionContext } from '../admission/chain.ts';
 import { groups, type UserInfo } from '../auth/user.ts';
 import { LatencyTracker } from '../request/latency-tracker.ts';
 import type { RequestInfo } from '../request/request-info.ts';
+import { WRITE_MS_MAX } from '../request/timeouts.ts';
 import { type OwnWrite, type OwnWriteAdmission, type Registry, strategyContext } from './context.ts';
 import { metadataUpdateErrors } from './metadata.ts';
-
-/** Upstream's timeout for writes. */
-const WRITE_MS_MAX = 34_000;
 
 export const loopbackUser: UserInfo = { name: 'system:apiserver', uid: '', groups: [groups.masters], extra: {} };
 

@@ -36,6 +36,7 @@ export function preconditionFailed(
 
 /** The message of upstream's StorageError. In a dry run, its key lacks the prefix. */
 function storageErrorText(storedKind: StoredKind, { name, namespace }: Named, dryRun: boolean, detail: string): string {
-  const key = storedKind.cache.key(namespace, name).replace(dryRun ? /^\/registry(?=\/)/ : '', '');
+  const fullKey = storedKind.cache.key(namespace, name);
+  const key = dryRun ? fullKey.replace(/^\/registry(?=\/)/, '') : fullKey;
   return `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`;
 }

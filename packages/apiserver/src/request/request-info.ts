@@ -147,7 +147,9 @@ function decode(path: string): string {
   if (!path.includes('%')) return path;
   const invalid = /%(?![0-9a-f]{2}).{0,2}/is.exec(path);
   if (invalid !== null) throw new MalformedPath(`invalid URL escape "${invalid[0]}"`);
-  return textOfHeader(path.replace(/%(..)/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16))));
+  // Each escape is one byte, and the bytes together are UTF-8, as those of a header are.
+  const bytes = path.replace(/%(..)/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16)));
+  return textOfHeader(bytes);
 }
 
 const mutatingVerbs = new Set(['create', 'update', 'patch', 'delete', 'deletecollection', 'post', 'put']);

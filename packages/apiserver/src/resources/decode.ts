@@ -88,7 +88,8 @@ export async function readObject(
 
 /**
  * Decodes a parsed value as the expected kind. It may mutate the value.
- * @param toError wraps the message of a decoding or strict decoding error; for a wrong type it gets both of Go's
+ * @param toError wraps the message of a decoding or strict decoding error; for a wrong type it gets the messages of
+ *   Go's JSON decoder and of its unstructured converter
  * @param strictProblems adds the body's own strict errors, such as duplicate keys, to the unknown fields
  * @throws the result of `toError`
  */
@@ -148,10 +149,11 @@ function allProblems(
 ): readonly string[] {
   const unknownFields = reportable(allUnknown, ({ length }) => length);
   const all = decoder === undefined ? strictProblems(unknownFields) : [...strictProblems([]), ...unknownFields];
-  return all.map((problem) =>
-    problem.replace(/(?<=^(?:json patch )?(?:unknown|duplicate) field )"(.*)"$/s, (_, path) => quote(path)),
-  );
+  return all.map((problem) => problem.replace(QUOTED_PATH, (_, path) => quote(path)));
 }
+
+/** The path at the end of a strict decoding error. It is not escaped yet, and Go prints it with `%q`. */
+const QUOTED_PATH = /(?<=^(?:json patch )?(?:unknown|duplicate) field )"(.*)"$/s;
 
 /**
  * A custom resource must state its kind and apiVersion.

@@ -57,7 +57,7 @@ export type Updated =
 
 export interface UpdateOptions {
   readonly dryRun: boolean;
-  /** That of the client's request. */
+  /** The signal of the client's request. */
   readonly signal?: AbortSignal | undefined;
   /** Creates the object if it does not exist. Without it, the update fails with 404. */
   readonly createMissing?: (() => Promise<Entry>) | undefined;
@@ -158,8 +158,10 @@ export class ObjectStore {
         case 'notWritten': {
           // The cache may lag. If it did not, the decision stands, and webhooks are not called a second time.
           const stored: Entry | undefined = isFromStore ? entry : await this.#read(storedKind, key, signal, entry);
-          if (stored === entry && attempt.rejection !== undefined) throw attempt.rejection;
-          if (stored === entry) return { kind: 'unchanged', entry };
+          if (stored === entry) {
+            if (attempt.rejection !== undefined) throw attempt.rejection;
+            return { kind: 'unchanged', entry };
+          }
           entry = stored;
         }
       }

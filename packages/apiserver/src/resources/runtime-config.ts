@@ -9,7 +9,7 @@ export interface RuntimeConfig {
 
 /**
  * Reads --runtime-config. A resource takes precedence over its version, and that over a stage such as `api/beta`.
- * @throws Error for a value that is no boolean
+ * @throws Error for a value that is not a boolean
  */
 export function readRuntimeConfig(entries: readonly string[]): RuntimeConfig {
   const given = new Map(entries.map(readEntry));

@@ -1,8 +1,8 @@
 import type { Clock, Health } from '@wherry/daemon';
 
 /**
- * The post-start hooks that upstream lists in its health checks, where scripts look for them, and for which loading the
- * watch cache stands here. Some hooks were renamed between releases, so both names are listed.
+ * The post-start hooks that upstream lists in its health checks, where scripts look for them. Here they finish when
+ * the watch cache is loaded. Some hooks were renamed between releases, so both names are listed.
  */
 const loadingHooks = [
   'poststarthook/start-apiserver-admission-initializer',

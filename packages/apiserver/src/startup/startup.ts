@@ -37,12 +37,8 @@ export const exitOnFailure: Startup = {
   // Any member will do, also one without a leader.
   beforeListening(storage, host) {
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
-    return within(
-      dialed,
-      DIAL_MS_MAX,
-      'Error creating leases: error creating storage factory: context deadline exceeded',
-      host,
-    );
+    const message = 'Error creating leases: error creating storage factory: context deadline exceeded';
+    return within(dialed, DIAL_MS_MAX, message, host);
   },
 
   async afterListening(work, host) {

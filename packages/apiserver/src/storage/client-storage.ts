@@ -262,9 +262,8 @@ export class ClientStorage implements Storage {
     let shared = this.#leases.get(ttlSeconds);
     if (shared === undefined || shared.keys >= LEASE_KEYS_MAX || nowMs - shared.grantedAtMs > sharedSeconds * 1000) {
       // The extra time ensures that keys that join the lease late still get their full TTL.
-      const id = this.#translated(this.#client.leaseGrant({ ttlSeconds: Math.ceil(ttlSeconds + sharedSeconds) })).then(
-        (grant) => grant.id,
-      );
+      const granting = this.#client.leaseGrant({ ttlSeconds: Math.ceil(ttlSeconds + sharedSeconds) });
+      const id = this.#translated(granting).then((grant) => grant.id);
       const granted = { id, keys: 0, grantedAtMs: nowMs };
       shared = granted;
       this.#leases.set(ttlSeconds, granted);

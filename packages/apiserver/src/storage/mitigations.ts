@@ -11,7 +11,10 @@ export interface StoreFailureParts extends Required<Pick<StoreClientOptions, 'ba
   readonly translate: TranslateError;
   /** Whether a call is given up with the request that it belongs to. A write that was not sent by then never is. */
   readonly endsWithRequest: boolean;
-  /** Whether concurrent reads share one request for the revision. Among members in turn, a silent one would stall them all. */
+  /**
+   * Whether concurrent reads share one request for the revision. If requests go to all members in turn, one silent
+   * member would stall all of those reads.
+   */
   readonly sharesRevisionReads: boolean;
 }
 

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
-import type { FaultRegistry, Mitigation } from '@wherry/daemon';
+import type { ClientCertificate, FaultRegistry, Mitigation } from '@wherry/daemon';
 import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
@@ -18,7 +18,7 @@ import type { Login } from '../boot/login-flags.ts';
 import { failurePartsOf } from '../boot/mitigations.ts';
 import { nodePlatform } from '../boot/node-platform.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
-import type { ApiRequest, ApiResponse, PeerCertificate, StreamOutput } from '../request/exchange.ts';
+import type { ApiRequest, ApiResponse, StreamOutput } from '../request/exchange.ts';
 import { ClientStorage } from '../storage/client-storage.ts';
 
 const issuer = 'https://kubernetes.default.svc.cluster.local';
@@ -147,7 +147,9 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
       ...nodePlatform({}),
       name: 'linux/amd64',
       nodeVersion: 'v24',
-      defer: (fn) => void stallFreeClock.setTimer(0, fn),
+      defer: (fn) => {
+        stallFreeClock.setTimer(0, fn);
+      },
     },
   });
   await loadFromStore(server, scope);
@@ -199,7 +201,7 @@ function makeRequest(method: string, target: string, options: RequestOptions): A
     headers.set(name, typeof value === 'string' ? [value] : value);
   }
   const user = options.user === undefined ? admin : options.user;
-  const certificate: PeerCertificate =
+  const certificate: ClientCertificate =
     user === null
       ? { kind: 'none' }
       : {

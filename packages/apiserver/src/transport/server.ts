@@ -66,7 +66,7 @@ export class HttpServer {
     const http1 = {
       shouldUpgradeCallback: isUpgrade,
       maxHeaderSize: HEADER_BYTES_MAX,
-      // Node's default drops the headers after the first thousand without a word.
+      // Node's default drops the headers after the first thousand, and reports nothing.
       maxHeadersCount: 0,
       // A proxied upload may take any time. Other requests have their deadline.
       requestTimeout: 0,
@@ -98,7 +98,8 @@ export class HttpServer {
     return new HttpServer(server.address() as AddressInfo, async (shutdown = quickShutdown) => {
       drain.abort(new Error('the server is shutting down'));
       sender.endStreams(shutdown);
-      await awaitConnections(Promise.all([app.close(), closeOthers()]), server, destroy, shutdown.graceMs, options);
+      const closed = Promise.all([app.close(), closeOthers()]);
+      await awaitConnections(closed, server, destroy, shutdown.graceMs, options);
     });
   }
 }

@@ -1,6 +1,7 @@
 // Resolves a webhook's clientConfig to a URL and to the endpoints behind it.
 
 import type { WebhookClientConfig } from '@wherry/api';
+import { hostWithoutBrackets } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Destination } from '../proxying/outbound.ts';
 import { DEFAULT_SERVICE_PORT, serverAddresses, serviceEndpoints } from '../proxying/service-endpoints.ts';
@@ -25,7 +26,7 @@ export function addressOf({ url, service }: WebhookClientConfig): WebhookAddress
   }
   if (url === undefined) throw new Error('webhook configuration must have either service or URL');
   const { origin, pathname, hostname, port } = new URL(url);
-  const host = hostname.replace(/^\[(.*)\]$/, '$1');
+  const host = hostWithoutBrackets(hostname);
   return { origin, path: cleanPath(pathname), host, port: Number(port || DEFAULT_SERVICE_PORT), service: undefined };
 }
 

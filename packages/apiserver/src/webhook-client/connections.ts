@@ -29,7 +29,8 @@ export class WebhookConnections {
   ): Connections {
     const key = `${host} ${caBundle ?? ''} ${certificate ?? ''}`;
     const open = (): Connections => {
-      const pair = certificate !== undefined && privateKey !== undefined && { cert: certificate, key: privateKey };
+      const hasPair = certificate !== undefined && privateKey !== undefined;
+      const pair = hasPair ? { cert: certificate, key: privateKey } : {};
       const tls = { ...pair, ca: atob(caBundle ?? ''), tlsServerName: host };
       return this.#outbound.pooled(tls, { maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX });
     };

@@ -26,7 +26,7 @@ export interface AdmissionRequest {
   readonly view: SubresourceView | undefined;
 }
 
-const ADMISSION_GROUP = 'admissionregistration.k8s.io';
+export const ADMISSION_GROUP = 'admissionregistration.k8s.io';
 
 /**
  * Undefined for requests that webhooks and policies do not see: those on their own configuration, and those without a context.
@@ -34,8 +34,8 @@ const ADMISSION_GROUP = 'admissionregistration.k8s.io';
  */
 export function admissionRequestOf(attributes: RequestAttributes, exempt = /^/): AdmissionRequest | undefined {
   const { context } = attributes;
-  if (context === undefined || (context.info.group === ADMISSION_GROUP && exempt.test(context.info.resource)))
-    return undefined;
+  if (context === undefined) return undefined;
+  if (context.info.group === ADMISSION_GROUP && exempt.test(context.info.resource)) return undefined;
   const { kind: served, info, view } = context;
   const subresource = view?.subresource ?? info.subresource;
   const isNamespace = info.group === '' && info.resource === 'namespaces';

@@ -21,7 +21,7 @@ const requests = [`${GROUP}/certificatesigningrequests`];
 
 /** Approving or denying a CertificateSigningRequest needs the `approve` permission on its signer. */
 export function certificateApproval(authorizer: Authorizer): AdmissionPlugin {
-  return settling(authorizer, {
+  return waitingForWebhooks(authorizer, {
     name: 'CertificateApproval',
     resources: requests,
     validate(attributes) {
@@ -40,7 +40,7 @@ export function certificateApproval(authorizer: Authorizer): AdmissionPlugin {
 
 /** Signing a CertificateSigningRequest needs the `sign` permission on its signer. */
 export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
-  return settling(authorizer, {
+  return waitingForWebhooks(authorizer, {
     name: 'CertificateSigning',
     resources: requests,
     validate(attributes) {
@@ -66,7 +66,7 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
  * Upstream: pkg/registry/certificates/podcertificaterequest/strategy.go.
  */
 export function podCertificateSigning(authorizer: Authorizer): AdmissionPlugin {
-  return settling(authorizer, {
+  return waitingForWebhooks(authorizer, {
     name: 'PodCertificateSigning',
     resources: [`${GROUP}/podcertificaterequests`],
     validate(attributes) {
@@ -110,7 +110,7 @@ function organizationsOf(attributes: AdmissionAttributes, request: string): read
 
 /** Writing a ClusterTrustBundle for a signer needs the `attest` permission on that signer. */
 export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugin {
-  return settling(authorizer, {
+  return waitingForWebhooks(authorizer, {
     name: 'ClusterTrustBundleAttest',
     resources: [`${GROUP}/clustertrustbundles`],
     validate(attributes) {
@@ -132,7 +132,7 @@ export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugi
 }
 
 /** Lets the plugin wait for authorization webhooks. */
-function settling(authorizer: Authorizer, plugin: AdmissionPlugin): AdmissionPlugin {
+function waitingForWebhooks(authorizer: Authorizer, plugin: AdmissionPlugin): AdmissionPlugin {
   return {
     ...plugin,
     validate: (attributes) => retryUntilWebhooksAnswer(authorizer, () => plugin.validate?.(attributes)),

@@ -20,8 +20,7 @@ import { groups, type UserInfo } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { KindTable } from '../../resources/served-kind.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, objectName } from '../chain.ts';
-
-const GROUP = 'admissionregistration.k8s.io';
+import { ADMISSION_GROUP } from '../matching/admission-request.ts';
 
 export interface ParameterAccessDependencies {
   readonly reader: ObjectReader;
@@ -42,10 +41,10 @@ export function parameterAccess(dependencies: ParameterAccessDependencies): Admi
   return {
     name: 'ParameterAccess',
     resources: [
-      `${GROUP}/validatingadmissionpolicies`,
-      `${GROUP}/validatingadmissionpolicybindings`,
-      `${GROUP}/mutatingadmissionpolicies`,
-      `${GROUP}/mutatingadmissionpolicybindings`,
+      `${ADMISSION_GROUP}/validatingadmissionpolicies`,
+      `${ADMISSION_GROUP}/validatingadmissionpolicybindings`,
+      `${ADMISSION_GROUP}/mutatingadmissionpolicies`,
+      `${ADMISSION_GROUP}/mutatingadmissionpolicybindings`,
     ],
     async validate(attributes) {
       const { operation, user, storedKind } = attributes;

@@ -73,7 +73,7 @@ async function checkBinding(
   confirmNoEscalation(attributes, rbac.rulesOfRole(roleRef, namespace) ?? [], rbac);
 }
 
-/** Each is compared with the user's rules. */
+/** The limit on the single permissions in a role, each of which is compared with the user's rules. */
 const PERMISSIONS_MAX = 100_000;
 
 function confirmNoEscalation(

@@ -23,7 +23,8 @@ export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
     validate(attributes) {
       const { spec } = (attributes.object ?? {}) as Pod;
       const hasNeither = spec?.overhead === undefined && spec?.runtimeClassName === undefined;
-      return !isCreate(attributes) || hasNeither ? undefined : checkOverhead(attributes, spec, reader);
+      if (!isCreate(attributes) || hasNeither) return undefined;
+      return checkOverhead(attributes, spec, reader);
     },
   };
 }

@@ -25,7 +25,7 @@ export class RetryAfter {
     return this.#seconds;
   }
 
-  /** Goes by the rejections within the last wait. */
+  /** Doubles or shortens the wait, depending on how many requests were rejected during the last one. */
   #adjust(second: number): void {
     const recent = this.#history.filter((each) => second - each.second <= this.#seconds);
     const rejected = recent.reduce((sum, { count }) => sum + count, 0);

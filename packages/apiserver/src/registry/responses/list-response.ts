@@ -72,7 +72,8 @@ function listText({ representation, kind }: StoredContext, head: { readonly apiV
     return { start: `${yamlOf({ apiVersion })}items:\n`, item, separator: '', end: yamlOf(rest) };
   }
   if (representation.pretty) {
-    const start = `${indentedJson(head).slice(0, -2)},\n  "items": [\n    `;
+    const openHead = indentedJson(head).slice(0, -'\n}'.length);
+    const start = `${openHead},\n  "items": [\n    `;
     const item = (entry: Entry) => Buffer.from(indentedJson(objectOf(entry), '    '));
     return { start, item, separator: ',\n    ', end: '\n  ]\n}' };
   }
@@ -80,7 +81,8 @@ function listText({ representation, kind }: StoredContext, head: { readonly apiV
     if (isPartial || kind.conversion !== undefined) return Buffer.from(JSON.stringify(objectOf(entry)));
     return kind.custom === undefined ? bytesWithoutTypeMeta(entry.bytes) : servedBytes(kind, entry);
   };
-  return { start: `${JSON.stringify(head).slice(0, -1)},"items":[`, item, separator: ',', end: ']}\n' };
+  const openHead = JSON.stringify(head).slice(0, -'}'.length);
+  return { start: `${openHead},"items":[`, item, separator: ',', end: ']}\n' };
 }
 
 /** Go's typed lists leave out the kind and apiVersion of their items. Those of custom resources have them. */
@@ -90,7 +92,9 @@ function withoutTypeMeta({ kind: _kind, apiVersion: _apiVersion, ...rest }: ApiO
 
 function yamlItem(object: object): string {
   const text = yamlOf([object]);
-  return text.startsWith('[') ? `- ${text.slice(1, -2)}\n` : text;
+  // A very deeply nested object comes as JSON on one line, whose brackets must give way to a dash.
+  const isJson = text.startsWith('[');
+  return isJson ? `- ${text.slice('['.length, -']\n'.length)}\n` : text;
 }
 
 function sizeWithin(entries: readonly Entry[], limit: number): boolean {

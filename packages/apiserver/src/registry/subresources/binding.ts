@@ -77,12 +77,8 @@ function checkPreconditions(pods: StoredKind, current: Entry, { metadata }: Bind
   checkStoredUid(pods, current, metadata?.uid, dryRun);
   const revision = metadata?.resourceVersion ?? '';
   if (revision !== '' && revision !== String(current.revision)) {
-    throw preconditionFailed(
-      pods,
-      current,
-      { field: 'ResourceVersion', wanted: revision, found: String(current.revision) },
-      dryRun,
-    );
+    const mismatch = { field: 'ResourceVersion', wanted: revision, found: String(current.revision) } as const;
+    throw preconditionFailed(pods, current, mismatch, dryRun);
   }
 }
 

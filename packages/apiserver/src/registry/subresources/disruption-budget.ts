@@ -12,6 +12,8 @@ import {
 
 /** Limit on evictions that the disruption controller has not yet observed, per budget. */
 const DISRUPTED_PODS_MAX = 2_000;
+/** The wait that a client is asked for while the controller has not seen the budget's newest spec. */
+const UNPROCESSED_RETRY_SECONDS = 10;
 
 export function mayEvictUnready(budget: PodDisruptionBudget): boolean {
   return (
@@ -36,7 +38,7 @@ export function decremented(budget: PodDisruptionBudget, podName: string, now: s
   const name = budget.metadata?.name ?? '';
   const { status } = budget;
   if (status === undefined || (status.observedGeneration ?? 0) < (budget.metadata?.generation ?? 0)) {
-    throw violation(`The disruption budget ${name} is still being processed by the server.`, 10);
+    throw violation(`The disruption budget ${name} is still being processed by the server.`, UNPROCESSED_RETRY_SECONDS);
   }
   if (Object.keys(status.disruptedPods ?? {}).length > DISRUPTED_PODS_MAX) {
     const detail = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller';

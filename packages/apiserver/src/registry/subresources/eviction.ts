@@ -116,9 +116,9 @@ async function markDisrupted(
       throw conflict(storedKind, info.name, 'the pod has changed since its eviction was allowed');
     }
     const pod = current.object() as Pod;
-    const revision = String(current.revision);
-    matchesPreconditions =
-      (uid ?? pod.metadata?.uid) === pod.metadata?.uid && (resourceVersion ?? revision) === revision;
+    const matchesUid = uid === undefined || uid === pod.metadata?.uid;
+    const matchesRevision = resourceVersion === undefined || resourceVersion === String(current.revision);
+    matchesPreconditions = matchesUid && matchesRevision;
     if (!matchesPreconditions) return { kind: 'keep' };
     const conditions = setCondition(pod.status?.conditions, { ...DISRUPTED, lastTransitionTime: now });
     return { kind: 'write', object: { ...pod, status: { ...pod.status, conditions } } };

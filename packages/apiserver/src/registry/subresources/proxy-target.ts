@@ -42,6 +42,7 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
  * @throws StatusError BadRequest
  */
 export function splitName({ resource, name: text }: RequestInfo): { scheme: string; name: string; port: string } {
+  // The part before the first colon is a scheme only if another colon follows.
   const [, scheme = '', name, port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/s.exec(text) ?? [];
   if (name === undefined) throw badRequest(`invalid ${resource.slice(0, -1)} request ${JSON.stringify(text)}`);
   return { scheme, name, port };

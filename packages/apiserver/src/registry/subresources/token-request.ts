@@ -94,12 +94,8 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
 async function readRequest(context: StoredContext, validation: FieldValidation): Promise<TokenRequest> {
   const expected = builtInKind(GROUP, 'v1', 'TokenRequest');
   const body = await readObject(context.request, expected, validation);
-  return applyDefaults(
-    expected.group,
-    expected.version,
-    expected.kind,
-    inNamespace(body.object, context.info.namespace) as TokenRequest,
-  );
+  const request = inNamespace(body.object, context.info.namespace) as TokenRequest;
+  return applyDefaults(expected.group, expected.version, expected.kind, request);
 }
 
 function throwInvalid(name: string, errors: readonly FieldError[]): never {

@@ -82,7 +82,7 @@ export interface Creation {
   readonly managed: FieldManager | KnownManagers;
   /** Absent for the API server's own writes. */
   readonly context?: RequestContext;
-  /** Stands for it in the admission of such a write. */
+  /** What admission gets in place of `context` for the API server's own writes. */
   readonly ownContext?: AdmissionContext | undefined;
 }
 

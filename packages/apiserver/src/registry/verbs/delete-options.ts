@@ -54,8 +54,9 @@ export function deletionOf(options: DeleteOptions, isDryRun: boolean): Deletion 
 function decodeDeleteOptions(value: Json): DeleteOptions {
   // DeleteOptions is the same in every group, so any apiVersion is accepted.
   const plain = isObject(value) ? { ...value, apiVersion: 'v1' } : value;
-  return decodeValue(plain, builtInKind('', 'v1', 'DeleteOptions'), 'Ignore', (reason) => badRequest(reason))
-    .object as DeleteOptions;
+  const expected = builtInKind('', 'v1', 'DeleteOptions');
+  const { object } = decodeValue(plain, expected, 'Ignore', (reason) => badRequest(reason));
+  return object as DeleteOptions;
 }
 
 function fromQuery(query: URLSearchParams): DeleteOptions {
@@ -95,7 +96,8 @@ function propagationOf({ propagationPolicy, orphanDependents }: DeleteOptions): 
   if (propagationPolicy !== undefined && isPropagation(propagationPolicy)) {
     return propagationPolicy;
   }
-  return orphanDependents === undefined ? undefined : orphanDependents ? 'Orphan' : 'Background';
+  if (orphanDependents === undefined) return undefined;
+  return orphanDependents ? 'Orphan' : 'Background';
 }
 
 function isPropagation(text: string): text is Propagation {

@@ -113,13 +113,13 @@ function finalizersAfter(
   { defaultDeletion }: Strategy,
   propagation: Propagation | undefined,
 ): readonly string[] {
-  const isCollectors = (finalizer: string): boolean => finalizer === ORPHAN || finalizer === FOREGROUND;
-  const earlier = present.find(isCollectors);
+  const isForGarbageCollector = (finalizer: string): boolean => finalizer === ORPHAN || finalizer === FOREGROUND;
+  const earlier = present.find(isForGarbageCollector);
   const byDefault = earlier ?? (defaultDeletion === 'orphan' ? ORPHAN : undefined);
   const requested = propagation === undefined ? byDefault : finalizerOf[propagation];
   const wanted = defaultDeletion === 'always background' ? undefined : requested;
   if (wanted === earlier) return present;
-  const others = present.filter((finalizer) => !isCollectors(finalizer));
+  const others = present.filter((finalizer) => !isForGarbageCollector(finalizer));
   return wanted === undefined ? others : [...others, wanted];
 }
 

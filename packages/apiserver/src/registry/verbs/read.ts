@@ -10,7 +10,7 @@ import { isTrue } from '../../request/request-info.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { withStatusErrors } from '../../resources/object-store.ts';
 import { isStorageError } from '../../storage/storage.ts';
-import { awaitRevision, catchesUp, checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
+import { awaitRevision, catchUp, checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
 import type { StoredContext } from '../context.ts';
 import { type ContinueToken, continueExpired, decodeContinue, encodeContinue } from '../continue-token.ts';
 import { type ListOptions, parseListOptions, parseResourceVersion } from '../options.ts';
@@ -96,9 +96,12 @@ export async function findEntries(context: StoredContext, options: ListOptions):
     return findInCache(context, selection, options.resourceVersion, '', options.limit);
   }
   const revision = context.registry.consistency.listRevision(options.resourceVersion);
-  if (revision !== undefined) await awaitRevision(context, revision);
-  else if (!(await catchesUp(context)))
-    return findInStore(context, selection, { revision: 0, start: '' }, options.limit);
+  if (revision !== undefined) {
+    await awaitRevision(context, revision);
+  } else {
+    const isFresh = await catchUp(context);
+    if (!isFresh) return findInStore(context, selection, { revision: 0, start: '' }, options.limit);
+  }
   // With resourceVersion=0, upstream serves the whole list from its cache and ignores the limit.
   const limit = options.resourceVersion === 0 ? 0 : options.limit;
   return findInCache(context, selection, watchCache.revision, '', limit);
@@ -113,8 +116,12 @@ async function findNextPage(
 ): Promise<Page> {
   const { cache } = context.storedKind;
   const { watchCache } = context.registry;
-  if (token.revision > 0) await checkNotCompacted(context, token);
-  else if (!(await catchesUp(context))) return findInStore(context, selection, token, limit);
+  if (token.revision > 0) {
+    await checkNotCompacted(context, token);
+  } else {
+    const isFresh = await catchUp(context);
+    if (!isFresh) return findInStore(context, selection, token, limit);
+  }
   const revision = token.revision > 0 ? token.revision : watchCache.revision;
   if (cache.changedAt <= revision && revision <= watchCache.revision) {
     return findInCache(context, selection, revision, token.start, limit);

@@ -112,15 +112,8 @@ function run(
     }
   };
   const backlogMax = watchCache.slowWatchers.backlogMax(cache, selection);
-  const watcher = new Watcher(
-    cache,
-    selection,
-    encoder,
-    output,
-    { ...start, backlogMax },
-    end,
-    watchMetrics.of(context.kind.resource),
-  );
+  const onSent = watchMetrics.of(context.kind.resource);
+  const watcher = new Watcher(cache, selection, encoder, output, { ...start, backlogMax }, end, onSent);
   const timer = routineClock(clock).setTimer(seconds * 1000, () => {
     if (options.allowWatchBookmarks) {
       watcher.bookmark(watchCache.revision);

@@ -40,9 +40,11 @@ export function validatingAdmissionPolicy(dependencies: PolicyDependencies, metr
       decisions.add(policy, binding, result, (clock.monotonicMs() - startedMs) / 1000);
     };
     for (const item of found) {
-      if ('problem' in item) decisions.misconfigured(item);
-      else
-        await variables.in(item.target).then((base) => retryUntilWebhooksAnswer(authorizer, () => invoke(item, base)));
+      if ('problem' in item) {
+        decisions.misconfigured(item);
+        continue;
+      }
+      await variables.in(item.target).then((base) => retryUntilWebhooksAnswer(authorizer, () => invoke(item, base)));
     }
     decisions.conclude();
   }
