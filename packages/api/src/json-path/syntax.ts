@@ -112,9 +112,14 @@ function parseStep(scanner: Scanner): JsonPathStep {
   if (['', '\r', '\n'].includes(next)) throw new JsonPathSyntaxError('unclosed action');
   if (scanner.take(/\./y) !== undefined) return parseField(scanner);
   if (scanner.take(/\[\?\(/y) !== undefined) return parseFilter(scanner);
-  if (next === '[') return parseBrackets(scanner.expect(/\[[^\]\n]*\]/y, 'unterminated array').slice(1, -1));
-  if (next === '"' || next === "'")
-    return { kind: 'text', text: unquoted(scanner.expect(QUOTED, 'unterminated quoted string')) };
+  if (next === '[') {
+    const bracketed = scanner.expect(/\[[^\]\n]*\]/y, 'unterminated array');
+    return parseBrackets(bracketed.slice(1, -1));
+  }
+  if (next === '"' || next === "'") {
+    const quoted = scanner.expect(QUOTED, 'unterminated quoted string');
+    return { kind: 'text', text: unquoted(quoted) };
+  }
   const number = scanner.take(/[-+\d][\d.]*/y);
   if (number !== undefined) return { kind: 'constant', value: parseNumber(number) };
   const codePoint = (next.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
@@ -136,8 +141,10 @@ function parseNumber(text: string): number | bigint {
 
 /** @param text between the brackets; if empty, it selects the first item */
 function parseBrackets(text: string): JsonPathStep {
-  if (text.includes(','))
-    return { kind: 'union', paths: text.split(',').map((part) => parseJsonPath(`[${part.trim()}]`)) };
+  if (text.includes(',')) {
+    const paths = text.split(',').map((part) => parseJsonPath(`[${part.trim()}]`));
+    return { kind: 'union', paths };
+  }
   if (/^('[^']*'|"[^"]*")$/.test(text)) {
     const key = text.slice(1, -1);
     return { kind: 'key', name: key.replaceAll('\\', ''), path: parseJsonPath(`.${key}`) };
@@ -168,7 +175,12 @@ export function unquoted(text: string): string {
   return text.slice(1, -1).replace(ESCAPE, (_, bytes?: string, codePoint?: string, character = '') => {
     if (codePoint !== undefined) return String.fromCodePoint(Number.parseInt(codePoint, 16));
     if (bytes === undefined) return CONTROLS[character] ?? character;
-    const values = bytes.split('\\').slice(1);
-    return new TextDecoder().decode(Uint8Array.from(values, (one) => Number(one[0] === 'x' ? `0${one}` : `0o${one}`)));
+    const escapes = bytes.split('\\').slice(1);
+    return new TextDecoder().decode(Uint8Array.from(escapes, byteOfEscape));
   });
+}
+
+/** @param digits what follows the backslash: `x41` or `101` */
+function byteOfEscape(digits: string): number {
+  return digits.startsWith('x') ? Number.parseInt(digits.slice(1), 16) : Number.parseInt(digits, 8);
 }

@@ -141,9 +141,14 @@ class Draft {
       return;
     }
     const parent = this.#parentOf(path, op, text);
-    if (!Array.isArray(parent)) setOwn(parent, name, value);
-    else if (op === 'replace') parent[listIndex(name, parent.length, text)] = value;
-    else this.#splice(parent, name === '-' ? parent.length : listIndex(name, parent.length + 1, text), 0, value);
+    if (!Array.isArray(parent)) {
+      setOwn(parent, name, value);
+    } else if (op === 'replace') {
+      parent[listIndex(name, parent.length, text)] = value;
+    } else {
+      const index = name === '-' ? parent.length : listIndex(name, parent.length + 1, text);
+      this.#splice(parent, index, 0, value);
+    }
   }
 
   #remove(path: readonly string[], text: string): void {

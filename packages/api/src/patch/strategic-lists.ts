@@ -24,13 +24,21 @@ function sorted(items: readonly Json[], order: Positions): readonly Json[] {
   return ranked.sort((left, right) => left.rank - right.rank).map(({ item }) => item);
 }
 
+/** Whether the server had an item before another. The rank of an item that it did not have is -1. */
+function isBefore(rank: number | undefined, otherRank: number): boolean {
+  return rank !== undefined && rank >= 0 && rank < otherRank;
+}
+
 function interleave(left: readonly Json[], right: readonly Json[], onServer: Positions): readonly Json[] {
   const result: Json[] = [];
   const leftRanks = left.map((item) => onServer.of(item));
   let next = 0;
   for (const item of right) {
     const rank = onServer.of(item);
-    for (; (leftRanks[next] ?? -1) >= 0 && (leftRanks[next] ?? rank) < rank; next += 1) result.push(left[next] as Json);
+    while (isBefore(leftRanks[next], rank)) {
+      result.push(left[next] as Json);
+      next += 1;
+    }
     result.push(item);
   }
   return result.concat(left.slice(next));

@@ -74,7 +74,8 @@ function applyListDirectives(
     if (key.startsWith(ORDER)) {
       const name = key.slice(ORDER.length);
       mergeOrdered(result, name, patch, patch[key], meta?.field(name));
-      handled.add(key).add(name);
+      handled.add(key);
+      handled.add(name);
     }
   }
   return handled;
@@ -132,11 +133,10 @@ function mergeOrdered(
     return;
   }
   const server = isList(original) ? original : [];
-  const merged = isList(items)
-    ? isList(original)
-      ? mergeList(original, items, field)
-      : (dropDirectives(items) as readonly Json[])
-    : server;
+  let merged = server;
+  if (isList(items)) {
+    merged = isList(original) ? mergeList(original, items, field) : (dropDirectives(items) as readonly Json[]);
+  }
   setOwn(result, name, orderList(merged, order, server, mergeKey));
 }
 
@@ -167,11 +167,9 @@ function mergeField(result: Record<string, Json>, key: string, value: Json, fiel
   const current = Object.hasOwn(result, key) ? result[key] : undefined;
   if (isObject(value)) {
     const replaces = field?.replace === true && !field.merge;
-    setOwn(
-      result,
-      key,
-      isObject(current) && !replaces ? mergeMap(current, value, field?.meta) : (dropDirectives(value) as JsonObject),
-    );
+    const merged =
+      isObject(current) && !replaces ? mergeMap(current, value, field?.meta) : (dropDirectives(value) as JsonObject);
+    setOwn(result, key, merged);
   } else if (isList(value) && isList(current) && field?.merge) {
     setOwn(result, key, mergeList(current, value, field));
   } else {

@@ -9,7 +9,7 @@ export function conversionErrorText(node: SchemaNode, value: unknown): string {
   if (node.type === 'array') return `cannot restore slice from ${source}`;
   if (node.type === 'object') return `cannot restore struct from: ${source}`;
   const isConvertibleInGo =
-    node.type === 'string' ? source === 'int64' : node.type === 'integer' && source === 'float64';
+    (node.type === 'string' && source === 'int64') || (node.type === 'integer' && source === 'float64');
   return isConvertibleInGo ? `cannot convert ${source} to ${goType(node)}` : `unrecognized type: ${goType(node)}`;
 }
 

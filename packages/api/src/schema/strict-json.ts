@@ -2,7 +2,7 @@
 // with the unknown fields in the order in which upstream's decoder meets them.
 
 const PROBLEMS_MAX = 100;
-/** Characters of all paths that are compared: each of many keys can be below a long one. */
+/** The limit on the characters of all paths that are compared. Many keys can lie below one long key, and each repeats it. */
 const PATHS_LENGTH_MAX = 16 << 20;
 
 interface Level {
@@ -146,7 +146,9 @@ function recordKey(
   level.step = key;
   const isNew = !keys.has(key);
   keys.add(key);
-  if (isNew ? unknown.size === 0 : level.reported?.has(key)) return 0;
+  // A new key can only be unknown, and a repeated one is reported once.
+  const mayBeProblem = isNew ? unknown.size > 0 : !level.reported?.has(key);
+  if (!mayBeProblem) return 0;
   const path = formatPath(levels);
   if (unknown.has(`unknown field "${path}"`)) {
     if (isNew) problems.push(`unknown field "${path}"`);

@@ -71,20 +71,13 @@ export function notFoundValue(path: string, value: unknown): FieldError {
 }
 
 export function tooLong(path: string, lengthMax: number): FieldError {
-  return withoutValue(
-    'FieldValueTooLong',
-    path,
-    `may not be more than ${lengthMax} ${lengthMax === 1 ? 'byte' : 'bytes'}`,
-  );
+  const unit = lengthMax === 1 ? 'byte' : 'bytes';
+  return withoutValue('FieldValueTooLong', path, `may not be more than ${lengthMax} ${unit}`);
 }
 
 export function tooMany(path: string, count: number, countMax: number): FieldError {
-  return withValue(
-    'FieldValueTooMany',
-    path,
-    count,
-    `must have at most ${countMax} ${countMax === 1 ? 'item' : 'items'}`,
-  );
+  const unit = countMax === 1 ? 'item' : 'items';
+  return withValue('FieldValueTooMany', path, count, `must have at most ${countMax} ${unit}`);
 }
 
 /** `spec.replicas: Invalid value: -1: must be greater than or equal to 0`. */

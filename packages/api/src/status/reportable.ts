@@ -8,7 +8,8 @@ export function reportable<T>(problems: Iterable<T>, lengthOf: (problem: T) => n
   let length = 0;
   for (const problem of problems) {
     length += lengthOf(problem);
-    if (kept.push(problem) >= PROBLEMS_MAX || length > PROBLEMS_LENGTH_MAX) break;
+    kept.push(problem);
+    if (kept.length >= PROBLEMS_MAX || length > PROBLEMS_LENGTH_MAX) break;
   }
   return kept;
 }

@@ -150,6 +150,11 @@ const slicing: Estimate = ({ receiver, args: [start, end] }) => {
   return makingList(exactly(length < 0 ? UNKNOWN.max : length));
 };
 
+const flattening: Estimate = ({ receiver, args }) => {
+  const depth = args.length === 0 ? 1 : literalCount(args[0], UNKNOWN.max);
+  return makingList(size(receiver), depth);
+};
+
 /** As upstream, the number of comparisons also stands for the length of the result. */
 const sorting: Estimate = ({ overload, receiver, args }) => {
   const count = size(args[0] ?? receiver);
@@ -200,10 +205,7 @@ const ESTIMATES: ReadonlyMap<string, Estimate> = new Map<string, Estimate>([
   ['slice', slicing],
   ['lists.range', ({ args }) => makingList(exactly(literalCount(args[0], UNKNOWN.max)))],
   ['reverse', ({ receiver }) => makingList(size(receiver))],
-  [
-    'flatten',
-    ({ receiver, args }) => makingList(size(receiver), args.length === 0 ? 1 : literalCount(args[0], UNKNOWN.max)),
-  ],
+  ['flatten', flattening],
   ['distinct', ({ receiver }) => makingList(multiply(size(receiver), size(receiver)), 2)],
   ['sort', sorting],
   ['@sortByAssociatedKeys', sorting],

@@ -61,7 +61,8 @@ const escapedPath = (path: string): string =>
 function parseQuery({ parts }: UrlValue): Value {
   // Go drops a parameter that contains a semicolon.
   const kept = parts.query.split('&').filter((parameter) => !parameter.includes(';'));
-  const byKey = Map.groupBy(new URLSearchParams(kept.join('&')), ([key]) => key);
+  const parameters = new URLSearchParams(kept.join('&'));
+  const byKey = Map.groupBy(parameters, ([key]) => key);
   return new EntryMap([...byKey].map(([key, pairs]) => [key, new ArrayList(pairs.map(([, value]) => value))] as const));
 }
 

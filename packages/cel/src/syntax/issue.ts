@@ -24,7 +24,9 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
       const heading = `ERROR: <input>:${line}:${column + 1}: ${issue.message}`;
       if (line < 0 || utf8Length(text) > SHOWN_LINE_BYTES_MAX) return heading;
       // Upstream treats every non-ASCII character as wide, and underlines it with full-width marks.
-      const dots = before.replace(/(\p{ASCII}+)|./gsu, (_, narrow?: string) => '.'.repeat(narrow?.length ?? 0) || '．');
+      const dots = before.replace(/(\p{ASCII}+)|./gsu, (_, narrow?: string) =>
+        narrow === undefined ? '．' : '.'.repeat(narrow.length),
+      );
       const mark = (text[before.length] ?? '') > '\u007f' ? '＾' : '^';
       return `${heading}\n | ${text.replaceAll('\t', ' ')}\n | ${dots}${mark}`;
     });

@@ -87,8 +87,9 @@ class Parser {
     const nodesMax = NODES_PER_TOKEN_MAX * this.#tokens.length;
     let nodes = 0;
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      if (++nodes > nodesMax) this.#tooLarge(`the expression has more than ${nodesMax} parts with its macros expanded`);
-      const counted = next.countedAbove + Number(this.#counted.has(next.expression));
+      nodes += 1;
+      if (nodes > nodesMax) this.#tooLarge(`the expression has more than ${nodesMax} parts with its macros expanded`);
+      const counted = next.countedAbove + (this.#counted.has(next.expression) ? 1 : 0);
       if (counted > DEPTH_MAX || next.depth > TREE_DEPTH_MAX) this.#tooLarge('max recursion depth exceeded');
       for (const expression of children(next.expression)) {
         waiting.push({ expression, depth: next.depth + 1, countedAbove: counted });
@@ -179,7 +180,9 @@ class Parser {
   #leftToRight(symbols: readonly string[], operand: () => Expression): Expression {
     let left = operand();
     for (let operator = this.#accept(...symbols); operator !== undefined; operator = this.#accept(...symbols)) {
-      left = this.#count(call(operator.text === 'in' ? '@in' : `_${operator.text}_`, operator.offset, left, operand()));
+      const name = operator.text === 'in' ? '@in' : `_${operator.text}_`;
+      const right = operand();
+      left = this.#count(call(name, operator.offset, left, right));
     }
     return left;
   }

@@ -106,7 +106,8 @@ export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdm
   validateChange: (errors, { spec = {} }, old) => {
     validateBinding(errors, spec);
     // A stored binding may match DELETE, and stays writable.
-    if (old.spec?.matchResources?.resourceRules?.some(({ operations }) => operations?.includes('DELETE'))) return;
+    const oldRules = old.spec?.matchResources?.resourceRules ?? [];
+    if (oldRules.some(({ operations }) => operations?.includes('DELETE'))) return;
     validateOperations(errors, spec.matchResources, mutableOperations, 'spec.matchResources');
   },
   columns: bindingColumns<MutatingAdmissionPolicyBinding>(),

@@ -63,6 +63,7 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
 function gateMaxUnavailable(next: StatefulSet, old: StatefulSet | undefined, context: StrategyContext): StatefulSet {
   const { spec } = next;
   if (spec?.updateStrategy?.rollingUpdate === undefined) return next;
+  // The gate is off by default, which applies when the context does not say which gates are off.
   const isOn = context.disabledGates?.has('MaxUnavailableStatefulSet') === false;
   if (!isOn && old?.spec?.updateStrategy?.rollingUpdate?.maxUnavailable !== undefined) return next;
   const { maxUnavailable = 1, ...others } = spec.updateStrategy.rollingUpdate;

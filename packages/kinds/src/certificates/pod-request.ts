@@ -29,7 +29,11 @@ function validateStatusChange(errors: ErrorList, next: PodCertificateRequest, ol
     if (!semanticEqual(status, wanted ?? {})) errors.push(invalidWithoutValue('status', detail));
   };
   const outcome = conditions[0]?.type;
-  if (old.status?.conditions?.some((condition) => outcomes.includes(condition.type) && condition.status === 'True')) {
+  const oldConditions = old.status?.conditions ?? [];
+  const hadOutcome = oldConditions.some(
+    (condition) => outcomes.includes(condition.type) && condition.status === 'True',
+  );
+  if (hadOutcome) {
     expectStatus(old.status, 'immutable after PodCertificateRequest is issued, denied, or failed');
   } else if (outcome === undefined) {
     expectStatus(old.status, 'status is immutable unless transitioning to "Issued", "Denied", or "Failed"');

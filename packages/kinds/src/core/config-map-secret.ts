@@ -155,7 +155,9 @@ function validateKey(errors: ErrorList, key: string, path: string): void {
 }
 
 function sizeOfBase64(value: string): number {
-  const padding = value.endsWith('==') ? 2 : Number(value.endsWith('='));
+  let padding = 0;
+  if (value.endsWith('==')) padding = 2;
+  else if (value.endsWith('=')) padding = 1;
   return Math.floor(((value.length - padding) * 3) / 4);
 }
 

@@ -44,10 +44,12 @@ export const ingressStrategy = defineStrategy<Ingress>({
   validateStatus: (errors, next) => {
     validateIngressPoints(errors, next.status?.loadBalancer?.ingress, false, 'status.loadBalancer.ingress');
   },
-  warnings: ({ metadata, spec }, old) =>
-    old === undefined && metadata?.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined
-      ? [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
-      : [],
+  warnings: ({ metadata, spec }, old) => {
+    const hasOnlyAnnotation =
+      metadata?.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined;
+    if (old !== undefined || !hasOnlyAnnotation) return [];
+    return [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`];
+  },
   statusWarnings: ({ status }) => ingressPointWarnings(status?.loadBalancer?.ingress),
   columns: [
     nameColumn,

@@ -140,14 +140,18 @@ export const csiStorageCapacityStrategy = defineStrategy<CSIStorageCapacity>({
     validateImmutable(errors, next.nodeTopology, old.nodeTopology, 'nodeTopology');
     validateImmutable(errors, next.storageClassName, old.storageClassName, 'storageClassName');
   },
-  warnings: ({ nodeTopology }) => [
-    ...(nodeTopology?.matchExpressions ?? []).flatMap(({ key }, index) => {
-      const advice = nodeLabelWarning(key);
-      return advice === undefined ? [] : [`nodeTopology.matchExpressions[${index}].key: ${key} is ${advice}`];
-    }),
-    ...Object.keys(nodeTopology?.matchLabels ?? {}).flatMap((key) => {
-      const advice = nodeLabelWarning(key);
-      return advice === undefined ? [] : [`nodeTopology.matchLabels.${key}: ${advice}`];
-    }),
-  ],
+  warnings: topologyWarnings,
 });
+
+function topologyWarnings({ nodeTopology }: CSIStorageCapacity): readonly string[] {
+  const warnings: string[] = [];
+  for (const [index, { key }] of (nodeTopology?.matchExpressions ?? []).entries()) {
+    const advice = nodeLabelWarning(key);
+    if (advice !== undefined) warnings.push(`nodeTopology.matchExpressions[${index}].key: ${key} is ${advice}`);
+  }
+  for (const key of Object.keys(nodeTopology?.matchLabels ?? {})) {
+    const advice = nodeLabelWarning(key);
+    if (advice !== undefined) warnings.push(`nodeTopology.matchLabels.${key}: ${advice}`);
+  }
+  return warnings;
+}

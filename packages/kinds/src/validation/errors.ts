@@ -41,8 +41,8 @@ function counted<Args extends unknown[]>(create: (...args: Args) => FieldError):
     const fieldError = create(...args);
     if (running === undefined) return fieldError;
     running.textLength += fieldError.field.length + fieldError.message.length;
-    if (running.errors.push(fieldError) >= PROBLEMS_MAX || running.textLength > PROBLEMS_LENGTH_MAX)
-      throw new TooManyErrors();
+    running.errors.push(fieldError);
+    if (running.errors.length >= PROBLEMS_MAX || running.textLength > PROBLEMS_LENGTH_MAX) throw new TooManyErrors();
     return fieldError;
   };
 }

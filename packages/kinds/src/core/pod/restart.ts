@@ -48,7 +48,7 @@ function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: strin
 export function mayRestart(container: Container | undefined, podPolicy: string | undefined, exitCode: number): boolean {
   const hasMatchingRule = (container?.restartPolicyRules ?? []).some(({ exitCodes }) => {
     const isListed = exitCodes?.values?.includes(exitCode) === true;
-    return exitCodes?.operator === (isListed ? 'In' : 'NotIn');
+    return isListed ? exitCodes?.operator === 'In' : exitCodes?.operator === 'NotIn';
   });
   const policy = container?.restartPolicy ?? podPolicy;
   return hasMatchingRule || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);

@@ -8,7 +8,8 @@ import { validateDescendingPath } from '../../validation/paths.ts';
 import { validateWindowsOptions } from './operating-system.ts';
 import { eachContainer } from './visit-containers.ts';
 
-const ID_MAX = 2_147_483_647;
+/** The largest ID of a user or a group. */
+export const ID_MAX = 2_147_483_647;
 const profileTypes = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 const LOCALHOST_PROFILE_LENGTH_MAX = 4095;
 const SYSCTL_LENGTH_MAX = 253;

@@ -16,10 +16,11 @@ import { validateIp } from '../../validation/ip.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
 import { dns1123Label } from '../../validation/names.ts';
 import { mayRestart } from './restart.ts';
+import { ID_MAX } from './security.ts';
 import { validateAnnotationUpdates } from './update.ts';
 
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
-const ID_MAX = 2_147_483_647;
+
 const statusFields = ['containerStatuses', 'initContainerStatuses', 'ephemeralContainerStatuses'] as const;
 const mappingFields = ['containerName', 'resourceName', 'requestName'] as const;
 type StatusField = (typeof statusFields)[number];

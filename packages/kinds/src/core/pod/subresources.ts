@@ -83,18 +83,20 @@ function nodeSupportsResize(pod: Pod): boolean {
 
 /** Returns false if the containers cannot be compared by index. */
 function validateSameContainers(errors: ErrorList, next: Pod, old: Pod): boolean {
-  const found = (['containers', 'initContainers'] as const).flatMap((field) => {
+  const errorsBefore = errors.length;
+  for (const field of ['containers', 'initContainers'] as const) {
     const after = next.spec?.[field] ?? [];
     const before = old.spec?.[field] ?? [];
-    if (after.length !== before.length)
-      return [forbidden(`spec.${field}`, `${field} may not be added or removed on resize`)];
-    const detail = `${field} may not be renamed or reordered on resize`;
-    return before.flatMap(({ name }, index) =>
-      after[index]?.name === name ? [] : [forbidden(`spec.${field}[${index}].name`, detail)],
-    );
-  });
-  for (const error of found) errors.push(error);
-  return found.length === 0;
+    if (after.length !== before.length) {
+      errors.push(forbidden(`spec.${field}`, `${field} may not be added or removed on resize`));
+      continue;
+    }
+    for (const [index, { name }] of before.entries()) {
+      if (after[index]?.name === name) continue;
+      errors.push(forbidden(`spec.${field}[${index}].name`, `${field} may not be renamed or reordered on resize`));
+    }
+  }
+  return errors.length === errorsBefore;
 }
 
 /**

@@ -135,7 +135,8 @@ function validateAzureDisk(errors: ErrorList, source: Source, path: string): voi
   const { cachingMode, diskURI, kind } = source as Readonly<Record<string, string | undefined>>;
   validateSupported(errors, cachingMode, cachingModes, `${path}.cachingMode`);
   validateSupported(errors, kind, diskKinds, `${path}.kind`);
-  const [prefix, form] = kind === 'Managed' ? ['/subscriptions/', MANAGED_DISK] : ['https://', BLOB_DISK];
+  const prefix = kind === 'Managed' ? '/subscriptions/' : 'https://';
+  const form = kind === 'Managed' ? MANAGED_DISK : BLOB_DISK;
   if (diskURI?.startsWith(prefix) !== true) errors.push(notSupported(`${path}.diskURI`, diskURI ?? '', [form]));
 }
 

@@ -69,7 +69,9 @@ function firstValue(path: JsonPath, object: ApiObject): unknown {
 }
 
 function dateCell(value: string, nowMs: number): string {
-  return value !== '' && value !== 'null' && parseRfc3339(value) === undefined ? '<invalid>' : since(value, nowMs);
+  const isAbsent = value === '' || value === 'null';
+  if (!isAbsent && parseRfc3339(value) === undefined) return '<invalid>';
+  return since(value, nowMs);
 }
 
 function stringCell(value: unknown): string {

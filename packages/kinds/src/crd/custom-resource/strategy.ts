@@ -136,7 +136,8 @@ function validateRatcheting(
   if (found.length === 0) return;
   const before: FieldError[] = [];
   if (old !== undefined) validate(before, old);
-  if (before.length === 0) for (const error of found) errors.push(error);
+  if (before.length > 0) return;
+  for (const error of found) errors.push(error);
 }
 
 function asJson(object: ApiObject): JsonObject {

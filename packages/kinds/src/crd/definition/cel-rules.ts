@@ -122,11 +122,14 @@ class ExpressionValidator {
     for (const [index, compiledRule] of rules.entries()) {
       const at = `${path}[${index}]`;
       const problem = typeProblem(compiledRule.condition, 'bool', 'cel expression must evaluate to a bool', '');
-      if (problem === undefined)
+      if (problem === undefined) {
         this.#validateCost(`${at}.rule`, 'rule', compiledRule.condition, declaration, countMax);
-      else this.#errors.push(invalid(`${at}.rule`, asGoStruct(compiledRule.rule), problem));
-      if (problem === undefined && compiledRule.message !== undefined)
-        this.#validateMessage(`${at}.messageExpression`, compiledRule, compiledRule.message, declaration);
+        if (compiledRule.message !== undefined) {
+          this.#validateMessage(`${at}.messageExpression`, compiledRule, compiledRule.message, declaration);
+        }
+      } else {
+        this.#errors.push(invalid(`${at}.rule`, asGoStruct(compiledRule.rule), problem));
+      }
       this.#validateOldSelf(at, compiledRule, uncorrelated);
     }
   }

@@ -28,7 +28,8 @@ export function validateDefaults(
   if (defaultValue !== undefined && defaultValue !== null)
     validateDefault(errors, schema, defaultValue as Json, `${path}.default`, inMetadata);
   if (items !== undefined && !Array.isArray(items)) {
-    validateDefaults(errors, items as JSONSchemaProps, `${path}.items`, inMetadata && ((value) => inMetadata([value])));
+    const inItem: InMetadata | undefined = inMetadata && ((value) => inMetadata([value]));
+    validateDefaults(errors, items as JSONSchemaProps, `${path}.items`, inItem);
   }
   for (const [name, property] of Object.entries(properties)) {
     const isMetadata = name === 'metadata' && schema['x-kubernetes-embedded-resource'] === true;

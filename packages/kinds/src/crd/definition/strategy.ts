@@ -18,7 +18,10 @@ export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDef
     return unrecognizedFormatWarnings(spec.versions).filter((warning) => !known.includes(warning));
   },
   validateChange: validateDefinitionUpdate,
-  prepareForStatus: (next) => ((next.status?.storedVersions ?? []).length === 0 ? withStoredVersion(next) : next),
+  prepareForStatus: (next) => {
+    const storedVersions = next.status?.storedVersions ?? [];
+    return storedVersions.length === 0 ? withStoredVersion(next) : next;
+  },
   validateStatus: (errors, { status }) => validateNames(errors, status?.acceptedNames ?? {}, 'status.acceptedNames'),
 });
 

@@ -7,7 +7,12 @@ const stages = ['alpha', 'beta', undefined];
 export function compareVersionPriority(left: string, right: string): number {
   const a = kubernetesVersion.exec(left);
   const b = kubernetesVersion.exec(right);
-  if (a === null || b === null) return a === b ? (left < right ? -1 : Number(left !== right)) : a === null ? 1 : -1;
+  if (a === null && b === null) {
+    if (left === right) return 0;
+    return left < right ? -1 : 1;
+  }
+  if (a === null) return 1;
+  if (b === null) return -1;
   const parts = ([, major, stage, minor]: RegExpExecArray): readonly number[] => [
     stages.indexOf(stage),
     Number(major),

@@ -207,7 +207,10 @@ const selectableTypes: ReadonlySet<string | undefined> = new Set(['string', 'boo
 
 /** The schema of the field or of the map's entry, or else what is wrong with the path. */
 function selectedField(jsonPath: string, schema: JSONSchemaProps | undefined): JSONSchemaProps | string {
-  if (!/^[.[]/.test(jsonPath)) return `expected [ or . but got: ${/^[^.[]*/.exec(jsonPath)}`;
+  if (!/^[.[]/.test(jsonPath)) {
+    const [firstName] = jsonPath.split(/[.[]/);
+    return `expected [ or . but got: ${firstName}`;
+  }
   const [dotted = '', ...bracketed] = jsonPath.split('[');
   let field = schema ?? {};
   for (const name of dotted.split('.').slice(1)) {

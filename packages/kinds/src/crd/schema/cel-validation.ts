@@ -90,12 +90,8 @@ export function validateRules(
     errors.push(rulesNotChecked);
     return;
   }
-  new RuleValidator(errors, warnings).validate(
-    node,
-    value,
-    { old, nearest: { schema: node.schema, value, old } },
-    path,
-  );
+  const nearest = { schema: node.schema, value, old };
+  new RuleValidator(errors, warnings).validate(node, value, { old, nearest }, path);
 }
 
 interface Correlation {
@@ -142,12 +138,8 @@ class RuleValidator {
 
   #validateChild(node: RuleNode, value: Json, old: Json | undefined, { nearest }: Correlation, path: string): void {
     if (this.#budget < 0 || this.#errors.length >= PROBLEMS_MAX) return;
-    this.validate(
-      node,
-      value,
-      { old, nearest: old === undefined ? nearest : { schema: node.schema, value, old } },
-      path,
-    );
+    const nearestOfChild = old === undefined ? nearest : { schema: node.schema, value, old };
+    this.validate(node, value, { old, nearest: nearestOfChild }, path);
   }
 
   #validateNode(
@@ -189,10 +181,10 @@ class RuleValidator {
       // As upstream, a message sees `oldSelf` only if a rule of its node does, and never as an optional.
       const hasOldSelf = before !== undefined && rules.some((each) => each.isTransition);
       const message = this.#failureMessage(compiledRule, hasOldSelf ? { self, oldSelf: before } : { self });
+      const shownPath = at || '<nil>';
+      const shownValue = type === 'object' || type === 'array' ? undefined : value;
       const fieldError =
-        this.#budget < 0
-          ? invalidValue(at || '<nil>', type, message)
-          : ruleError(rule, at || '<nil>', type === 'object' || type === 'array' ? undefined : value, message);
+        this.#budget < 0 ? invalidValue(shownPath, type, message) : ruleError(rule, shownPath, shownValue, message);
       nearest.isUnchanged ??= isUnchanged(nearest.schema, nearest.value, nearest.old);
       if (isTransition || !nearest.isUnchanged) this.#errors.push(fieldError);
       else if (this.#warnings.length < PROBLEMS_MAX) this.#warnings.push(fieldErrorText(fieldError));

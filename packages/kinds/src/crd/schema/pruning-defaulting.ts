@@ -134,8 +134,11 @@ export class SchemaCoercer {
       this.error ??= `${this.#pathTo('metadata')}: Invalid value: ${JSON.stringify(current)}: ${error}`;
       return;
     }
-    for (const problem of this.unknownEmbedded.length < PROBLEMS_MAX ? strictProblems : []) {
-      this.unknownEmbedded.push(`${this.#pathTo('metadata')}.${/^unknown field "(.*)"$/s.exec(problem)?.[1] ?? ''}`);
+    if (this.unknownEmbedded.length < PROBLEMS_MAX) {
+      for (const problem of strictProblems) {
+        const field = /^unknown field "(.*)"$/s.exec(problem)?.[1] ?? '';
+        this.unknownEmbedded.push(`${this.#pathTo('metadata')}.${field}`);
+      }
     }
     if (jsonEqual(metadata as Json, current)) return;
     this.changed = true;

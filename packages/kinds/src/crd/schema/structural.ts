@@ -49,12 +49,9 @@ function toNode(schema: JSONSchemaProps, isPreserved: boolean): StructuralSchema
   const { additionalProperties, items: itemsSchema } = schema;
   const items =
     itemsSchema === undefined || isList(itemsSchema) ? undefined : toNode(itemsSchema, preservesUnknownFields);
-  const values =
-    typeof additionalProperties === 'object'
-      ? toStructuralSchema(additionalProperties)
-      : additionalProperties === undefined
-        ? undefined
-        : toStructuralSchema({ nullable: true });
+  // The forms `true` and `false` say nothing about the values.
+  const valuesSchema = typeof additionalProperties === 'object' ? additionalProperties : { nullable: true };
+  const values = additionalProperties === undefined ? undefined : toStructuralSchema(valuesSchema);
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true;
   const listType = schema['x-kubernetes-list-type'];
   const children = [...properties.values(), values, items];
