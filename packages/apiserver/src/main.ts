@@ -16,8 +16,9 @@ runDaemon({
   faultKinds: ['cache', 'watch', 'field', 'client'],
   cachesPods: 'serving',
   check(values) {
-    if (!values['allow-privileged'])
+    if (!values['allow-privileged']) {
       throw new Error('Cannot turn --allow-privileged off: refuse such pods with Pod Security admission');
+    }
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
   start: async (values, host) => {

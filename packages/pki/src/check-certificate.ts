@@ -46,8 +46,9 @@ export function checkCertificate(
   const { notAfterMs, subject } = certificate;
   if (notAfterMs <= nowMs) return { fits: false, reason: `expired ${rfc3339(notAfterMs)}` };
   if (notAfterMs - nowMs < marginMs) return { fits: false, reason: `expires soon (${rfc3339(notAfterMs)})` };
-  if (issuer !== undefined && !isSignedBy(certificate, parseCertificates(issuer)[0]))
+  if (issuer !== undefined && !isSignedBy(certificate, parseCertificates(issuer)[0])) {
     return { fits: false, reason: 'signed by another authority' };
+  }
   const isSameSubject =
     subject.commonName === spec.commonName &&
     jsonEqual(subject.organizations.toSorted(), spec.organizations.toSorted());

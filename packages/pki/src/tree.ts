@@ -44,10 +44,11 @@ async function ensureCertificates(
       const name = spec.name as AuthorityName;
       const found = await readAuthority(folder, spec, nowMs, issued);
       const check = checkCertificate(spec, found, undefined, nowMs, marginMs);
-      if (!check.fits && found !== undefined)
+      if (!check.fits && found !== undefined) {
         throw new Error(
           `Cannot use ${join(folder, name)}.crt: ${check.reason}. See docs/operate/certificates.md for the remedy`,
         );
+      }
       const pair = found ?? issue(spec, undefined, nowMs);
       issuers.set(name, pair);
       if (check.fits) return;
@@ -102,10 +103,11 @@ async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): P
     return;
   }
   const privateKey = parsed(() => createPrivateKey(key ?? ''));
-  if (privateKey === undefined)
+  if (privateKey === undefined) {
     throw new Error(
       `Cannot use ${keyPath}: it is ${key === undefined ? 'missing' : 'damaged'}. Put it back, or delete sa.key and sa.pub for a new pair, which ends all service account tokens`,
     );
+  }
   if (parsed(() => createPublicKey(pub ?? '')) !== undefined) return;
   await writeAtomically(pubPath, createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }), 0o644);
   issued.push({ name: 'sa', reason: 'only its private key was there' });

@@ -81,8 +81,9 @@ export class ConfiguredAuthorizers implements Authorizer {
     return {
       authorize: (attributes) => {
         const answers = this.#attempt?.answers;
-        if (answers === undefined)
+        if (answers === undefined) {
           throw new Error('Cannot ask an authorization webhook outside of retryUntilWebhooksAnswer()');
+        }
         const key = JSON.stringify([index, attributes]);
         const answer = answers.get(key) ?? ask(attributes);
         if (answer instanceof Promise) throw new Unanswered(answer.then((decision) => answers.set(key, decision)));

@@ -20,8 +20,9 @@ export function checkStoredUid(
   dryRun: boolean,
 ): void {
   const found = current.object().metadata?.uid ?? '';
-  if (wanted && wanted !== found)
+  if (wanted && wanted !== found) {
     throw preconditionFailed(storedKind, current, { field: 'UID', wanted, found }, dryRun);
+  }
 }
 
 export function preconditionFailed(

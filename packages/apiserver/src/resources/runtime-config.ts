@@ -33,8 +33,9 @@ function keysOf({ group, version, resource }: ServedResource): readonly string[]
 function readEntry(entry: string): readonly [key: string, isEnabled: boolean] {
   const [, key = '', value = ''] = /^\s*(.*?)\s*(?:=\s*(.*?)\s*)?$/s.exec(entry) ?? [];
   const isEnabled = /^(|1|t|T|true|TRUE|True)$/.test(value);
-  if (!isEnabled && !/^(0|f|F|false|FALSE|False)$/.test(value))
+  if (!isEnabled && !/^(0|f|F|false|FALSE|False)$/.test(value)) {
     throw new Error(`invalid value of ${key}: ${value}, err: strconv.ParseBool: parsing "${value}": invalid syntax`);
+  }
   // The core group has an empty name, and three older spellings.
   return [key.replace(/^(api\/legacy|api\/v1|v1)(?=\/|$)/, '/v1'), isEnabled];
 }

@@ -233,8 +233,9 @@ export class KindTable {
       strategy: strategyFor(resource),
       custom: undefined,
     };
-    if (options.isServed?.(resource) !== false)
+    if (options.isServed?.(resource) !== false) {
       this.#served.set(`${resource.group}/${resource.version}/${resource.resource}`, served);
+    }
     storedKind?.versions.set(served.apiVersion, served);
   }
 

@@ -87,8 +87,9 @@ async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork
       await hook.run();
     } catch (error) {
       if (deadline === undefined) failedOnce.resolve();
-      else if (host.clock.monotonicMs() - startedMs >= deadline.ms)
+      else if (host.clock.monotonicMs() - startedMs >= deadline.ms) {
         throw new StartupFailure(hookFailed(name, deadline.error), { cause: error });
+      }
       throw error;
     }
   };

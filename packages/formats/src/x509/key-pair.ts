@@ -37,8 +37,9 @@ export function parseKeyPair(certPem: string, keyPem: string): KeyPair {
   const { publicKey } = certificate;
   if (publicKey.type === undefined) throw new Error('tls: unknown public key algorithm');
   if (type !== publicKey.type) throw new Error('tls: private key type does not match public key type');
-  if (publicValue !== undefined && publicValue !== publicKey.value)
+  if (publicValue !== undefined && publicValue !== publicKey.value) {
     throw new Error('tls: private key does not match public key');
+  }
   const cert = chain.map(({ bytes }) => encodePem('CERTIFICATE', bytes)).join('');
   return { cert, key: encodePem(label, keyBlock.bytes), certificate };
 }
@@ -78,8 +79,9 @@ function parsePrivateKey(der: Uint8Array): PrivateKey {
 
 /** Reads a key in PKCS#1 or SEC 1, from the field after its version. */
 function bareKey(fields: DerReader): PrivateKey {
-  if (fields.has(Tag.integer))
+  if (fields.has(Tag.integer)) {
     return { label: 'RSA PRIVATE KEY', type: 'RSA', publicValue: fields.integer().toString(16) };
+  }
   fields.read(Tag.octetString);
   if (fields.has(Tag.explicit)) fields.next();
   const point = fields.has(Tag.explicit + 1) ? fields.enter(Tag.explicit + 1).bitString().bytes : undefined;

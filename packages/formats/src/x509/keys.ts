@@ -168,8 +168,9 @@ export function signatureProblem(
   allowsSha1: boolean,
 ): string | undefined {
   const { algorithm } = signed;
-  if (algorithm === undefined || key.type === undefined)
+  if (algorithm === undefined || key.type === undefined) {
     return 'x509: cannot verify signature: algorithm unimplemented';
+  }
   const { keyType, hash } = algorithm;
   if (hash === 'MD5' || (hash === 'SHA1' && !allowsSha1)) {
     const name = keyType === 'RSA' ? `${hash}-RSA` : `ECDSA-${hash}`;

@@ -40,8 +40,9 @@ export function parseRequest(pem: string): CertificateRequest {
   const extensions = attributes.flatMap(
     (attribute) => requestedExtensions(attribute)?.enter().all(readExtension) ?? [],
   );
-  if (repeatedExtension(extensions) !== undefined)
+  if (repeatedExtension(extensions) !== undefined) {
     throw x509Error('certificate request contains duplicate requested extensions');
+  }
   const names = parseAlternativeNames(extensions.find(({ id }) => id === extensionIds.subjectAltName)?.value);
   return {
     signedBytes: signed.raw,

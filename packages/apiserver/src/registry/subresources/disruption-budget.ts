@@ -67,7 +67,8 @@ function whyNoneIsLeft({ conditions, currentHealthy, desiredHealthy }: PodDisrup
   const isExplained = status === 'False' && Boolean(message);
   const refusal = 'does not allow evicting pods currently';
   if (isExplained && reason === 'SyncFailed') return `${refusal} because it failed sync: ${message}`;
-  if (currentHealthy <= desiredHealthy)
+  if (currentHealthy <= desiredHealthy) {
     return `needs ${desiredHealthy} healthy pods and has ${currentHealthy} currently`;
+  }
   return isExplained ? `${refusal} (${reason}): ${message}` : refusal;
 }

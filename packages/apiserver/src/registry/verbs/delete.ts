@@ -39,8 +39,9 @@ export async function remove(context: StoredContext): Promise<ApiResponse> {
 }
 
 export function warnOfOrphans({ storedKind, warnings }: StoredContext, { propagation }: Deletion): void {
-  if (storedKind.group === 'batch' && storedKind.resource === 'jobs' && propagation === undefined)
+  if (storedKind.group === 'batch' && storedKind.resource === 'jobs' && propagation === undefined) {
     warnings.push(ORPHAN_WARNING);
+  }
 }
 
 function removedStatus(context: StoredContext, entry: Entry): Status {

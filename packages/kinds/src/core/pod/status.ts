@@ -78,8 +78,9 @@ function validateExtendedClaimStatus(errors: ErrorList, status: PodStatus, spec:
   const { requestMappings, resourceClaimName } = status.extendedResourceClaimStatus;
   const path = 'status.extendedResourceClaimStatus';
   const mappings = requestMappings ?? [];
-  if (mappings.length === 0)
+  if (mappings.length === 0) {
     errors.push(required(`${path}.requestMappings`, 'at least one request mapping is required'));
+  }
   const containers = [...spec.containers, ...(spec.initContainers ?? [])];
   const seen = new Set<string>();
   for (const [index, mapping] of mappings.entries()) {

@@ -75,8 +75,9 @@ function specWarnings(spec: PodSpec, metadata: ObjectMeta | undefined, prefix: s
       warnings.push(`${prefix}metadata.annotations[${key}]: ${deprecatedAnnotations[key]}`);
     }
   }
-  if (spec.volumes !== undefined)
+  if (spec.volumes !== undefined) {
     for (const warning of volumeWarnings(spec.volumes, `${path}.volumes`)) warnings.push(warning);
+  }
   duplicateWarnings(warnings, spec, path);
   fractionalByteWarnings(warnings, spec.overhead, `${path}.overhead`);
   profileWarnings(warnings, spec, annotations, prefix);

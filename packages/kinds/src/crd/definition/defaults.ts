@@ -25,8 +25,9 @@ export function validateDefaults(
   inMetadata?: InMetadata,
 ): void {
   const { default: defaultValue, items, properties = {} } = schema;
-  if (defaultValue !== undefined && defaultValue !== null)
+  if (defaultValue !== undefined && defaultValue !== null) {
     validateDefault(errors, schema, defaultValue as Json, `${path}.default`, inMetadata);
+  }
   if (items !== undefined && !Array.isArray(items)) {
     const inItem: InMetadata | undefined = inMetadata && ((value) => inMetadata([value]));
     validateDefaults(errors, items as JSONSchemaProps, `${path}.items`, inItem);

@@ -190,8 +190,9 @@ function validateSelectable(
       errors.push(invalid(at, jsonPath, `is an invalid path: ${field}`));
       continue;
     }
-    if (/^\.metadata(?:\.|$)/.test(jsonPath))
+    if (/^\.metadata(?:\.|$)/.test(jsonPath)) {
       errors.push(invalid(at, jsonPath, 'must not point to fields in metadata'));
+    }
     if (!selectableTypes.has(field.type)) {
       const detail =
         'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';

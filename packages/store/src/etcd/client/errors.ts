@@ -31,8 +31,9 @@ const kinds = new Map<string, StoreErrorKind>(
  */
 export function toStoreError(failure: CallFailed, closeCause?: unknown): StoreError {
   const { code, message, sent } = failure;
-  if (code === 0)
+  if (code === 0) {
     return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: closeCause ?? failure, detail: message });
+  }
   const kind = kindOf(code, message);
   if (kind === 'timeout') return new StoreError(kind, { cause: failure, message });
   const isKnown = kinds.get(message) === kind;

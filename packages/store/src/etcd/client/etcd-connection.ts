@@ -75,8 +75,9 @@ export class EtcdConnection implements StoreConnection {
       const answer = await this.#channel.unary(method.path, method.request, request, response, signal);
       const refused = method.etcdRefusal?.(answer);
       if (refused !== undefined) throw new StoreError(refused);
-      if (method.kind === methods.status.kind)
+      if (method.kind === methods.status.kind) {
         this.#reportsInOrder = reportsProgressInOrder((answer as StatusResponse).version);
+      }
       return answer;
     } catch (error) {
       throw error instanceof CallFailed ? toStoreError(error, this.#closeCause) : error;
