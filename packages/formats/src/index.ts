@@ -1,4 +1,5 @@
 export * from './collections/fifo.ts';
+export * from './collections/heap.ts';
 export * from './collections/interner.ts';
 export * from './collections/maps.ts';
 export { ScheduleError } from './cron/fields.ts';

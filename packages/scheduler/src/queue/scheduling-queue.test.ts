@@ -1,10 +1,8 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { newPodInfo } from '../framework/pod-info.ts';
 import { nodeResourcesFit } from '../plugins/node-resources-fit.ts';
 import { taintToleration } from '../plugins/taint-toleration.ts';
 import { node, pod } from '../testing/cluster-builder.ts';
-import { Heap } from './heap.ts';
 import { type QueuedPod, SchedulingQueue } from './scheduling-queue.ts';
 
 const info = (name: string, priority = 0, spec = {}) => newPodInfo(pod(name, { spec: { priority, ...spec } }));
@@ -113,21 +111,5 @@ describe('SchedulingQueue', () => {
     queue.remove('default/p');
     queue.refused(queued, fit, 0);
     expect(queue.sizes).toEqual({ active: 0, backoff: 0, unschedulable: 0, gated: 0 });
-  });
-});
-
-describe('Heap', () => {
-  it('stays sorted when items are removed from the middle', () => {
-    fc.assert(
-      fc.property(fc.array(fc.record({ value: fc.integer(), taken: fc.boolean() })), (items) => {
-        const heap = new Heap<{ value: number; taken: boolean }>((a, b) => a.value < b.value);
-        for (const item of items) heap.push(item);
-        for (const item of items) if (item.taken) heap.delete(item);
-        const out: number[] = [];
-        for (let next = heap.pop(); next !== undefined; next = heap.pop()) out.push(next.value);
-        const expected = items.filter(({ taken }) => !taken).map(({ value }) => value);
-        expect(out).toEqual(expected.sort((a, b) => a - b));
-      }),
-    );
   });
 });

@@ -1,8 +1,7 @@
 // Upstream: pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
-import { exponentialBackoffMs } from '@wherry/formats';
+import { exponentialBackoffMs, Heap } from '@wherry/formats';
 import type { ClusterEvent, FilterPlugin, Profile } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
-import { Heap } from './heap.ts';
 
 export interface QueueLimits {
   /**

@@ -1,4 +1,5 @@
 import type { Timer } from '@wherry/daemon';
+import { Heap } from '@wherry/formats';
 
 class Pending implements Timer {
   readonly atMs: number;
@@ -21,6 +22,8 @@ export type NextTurn = (fn: () => void) => unknown;
 
 /** Turns scheduled at once. Between two of them only the pending microtasks run. */
 const TURNS = 32;
+/** Sorts after every event of the same moment. */
+const LAST_IN_MOMENT = Number.MAX_SAFE_INTEGER;
 /** A shorter delay could be lost in rounding, and code that waits for the rest of a period would then do so forever. */
 const DELAY_MS_MIN = 1e-6;
 
@@ -32,8 +35,7 @@ export class Timeline {
   nowMs = 0;
   readonly #nextTurn: NextTurn;
   #order = 0;
-  /** A binary heap, the earliest first. */
-  readonly #heap: Pending[] = [];
+  readonly #pending = new Heap<Pending>(isBefore);
   /** The `reject` of each call of `run` that is waiting. */
   readonly #waiting = new Set<(error: unknown) => void>();
   #holds = 0;
@@ -45,8 +47,10 @@ export class Timeline {
 
   /** Calls back after `ms`; within the same moment in the order of these calls. */
   after(ms: number, fn: () => void): Timer {
-    const pending = new Pending(this.nowMs + (ms > 0 ? Math.max(DELAY_MS_MIN, ms) : 0), this.#order++, fn);
-    this.#push(pending);
+    const delayMs = ms > 0 ? Math.max(DELAY_MS_MIN, ms) : 0;
+    const pending = new Pending(this.nowMs + delayMs, this.#order, fn);
+    this.#order++;
+    this.#pending.push(pending);
     if (this.#turns === 0) this.#wake();
     return pending;
   }
@@ -74,9 +78,9 @@ export class Timeline {
 
   /** Resolves after all events up to that time. It is no event itself: asking never changes a run. */
   reached(atMs: number): Promise<void> {
-    return new Promise((resolve) =>
-      this.#push(new Pending(Math.max(this.nowMs, atMs), Number.MAX_SAFE_INTEGER, resolve)),
-    );
+    return new Promise((resolve) => {
+      this.#pending.push(new Pending(Math.max(this.nowMs, atMs), LAST_IN_MOMENT, resolve));
+    });
   }
 
   /**
@@ -107,11 +111,14 @@ export class Timeline {
   }
 
   #wake(): void {
-    for (; this.#turns < TURNS && this.#mayRun; this.#turns++) this.#nextTurn(this.#turn);
+    while (this.#turns < TURNS && this.#mayRun) {
+      this.#nextTurn(this.#turn);
+      this.#turns++;
+    }
   }
 
   readonly #turn = (): void => {
-    const fn = this.#mayRun ? this.#next() : undefined;
+    const fn = this.#mayRun ? this.#advanceToNext() : undefined;
     if (fn === undefined) {
       this.#turns--;
       return;
@@ -125,46 +132,15 @@ export class Timeline {
     }
   };
 
-  #next(): (() => void) | undefined {
+  /** Takes the earliest event that is not cancelled, and sets the time to that of the event. */
+  #advanceToNext(): (() => void) | undefined {
     for (;;) {
-      const first = this.#heap[0];
+      const first = this.#pending.pop();
       if (first === undefined) return undefined;
-      this.#pop();
       if (first.fn === undefined) continue;
       this.nowMs = first.atMs;
       return first.fn;
     }
-  }
-
-  #push(pending: Pending): void {
-    const heap = this.#heap;
-    let at = heap.length;
-    heap.push(pending);
-    while (at > 0) {
-      const above = (at - 1) >> 1;
-      const parent = heap[above] as Pending;
-      if (!isBefore(pending, parent)) break;
-      heap[at] = parent;
-      at = above;
-    }
-    heap[at] = pending;
-  }
-
-  #pop(): void {
-    const heap = this.#heap;
-    const last = heap.pop() as Pending;
-    if (heap.length === 0) return;
-    let at = 0;
-    for (;;) {
-      let below = 2 * at + 1;
-      if (below >= heap.length) break;
-      if (below + 1 < heap.length && isBefore(heap[below + 1] as Pending, heap[below] as Pending)) below++;
-      const child = heap[below] as Pending;
-      if (!isBefore(child, last)) break;
-      heap[at] = child;
-      at = below;
-    }
-    heap[at] = last;
   }
 }
 

@@ -1,8 +1,12 @@
-/** A binary heap that can delete any item in O(log n). */
+/**
+ * A binary heap that can delete any item in O(log n). Equal items come out in no particular order, but the same calls
+ * always give the same order. Recorded simulations rely on that order.
+ */
 export class Heap<T extends object> {
   readonly #isBefore: (a: T, b: T) => boolean;
   readonly #items: T[] = [];
-  readonly #positions = new Map<T, number>();
+  /** The index of each item. The first `delete` builds it, so a heap that only pushes and pops does not pay for it. */
+  #positions: Map<T, number> | undefined;
 
   constructor(isBefore: (a: T, b: T) => boolean) {
     this.#isBefore = isBefore;
@@ -23,19 +27,15 @@ export class Heap<T extends object> {
 
   pop(): T | undefined {
     const first = this.#items[0];
-    if (first !== undefined) this.delete(first);
+    if (first !== undefined) this.#remove(first, 0);
     return first;
   }
 
   delete(item: T): boolean {
+    this.#positions ??= new Map(this.#items.map((each, index) => [each, index]));
     const at = this.#positions.get(item);
     if (at === undefined) return false;
-    this.#positions.delete(item);
-    const last = this.#items.pop();
-    if (last === undefined || last === item) return true;
-    this.#put(last, at);
-    this.#up(at);
-    this.#down(this.#positions.get(last) ?? at);
+    this.#remove(item, at);
     return true;
   }
 
@@ -43,18 +43,30 @@ export class Heap<T extends object> {
     yield* this.#items;
   }
 
-  #put(item: T, at: number): void {
-    this.#items[at] = item;
-    this.#positions.set(item, at);
+  /** The last item takes the place of the removed one, and then moves up or down to where it belongs. */
+  #remove(item: T, at: number): void {
+    this.#positions?.delete(item);
+    const last = this.#items.pop();
+    if (last === undefined || last === item) return;
+    this.#put(last, at);
+    const hasMovedUp = this.#up(at) !== at;
+    if (!hasMovedUp) this.#down(at);
   }
 
-  #up(from: number): void {
+  #put(item: T, at: number): void {
+    this.#items[at] = item;
+    this.#positions?.set(item, at);
+  }
+
+  /** @returns the item's new index */
+  #up(from: number): number {
     let at = from;
     while (at > 0) {
       const parent = (at - 1) >> 1;
-      if (!this.#swapIfBefore(at, parent)) return;
+      if (!this.#swapIfBefore(at, parent)) break;
       at = parent;
     }
+    return at;
   }
 
   #down(from: number): void {
