@@ -95,11 +95,11 @@ export class Routes {
     const nodes = [...this.#nodes.values()];
     const entry = nodes.find(({ ip }) => ip === packet.ip) ?? origin.node;
     const from = { life: origin.host.life, machine: entry?.name ?? origin.host.machine };
-    if (origin.sandbox?.isUnplugged || !this.#connects(origin.host.machine, from.machine)) return undefined;
+    if (origin.sandbox?.isUnplugged || this.#network.isBlocked(origin.host.machine, from.machine)) return undefined;
     const target = (entry && (hostPortOf(entry, packet) ?? entry.rules.translate(packet))) ?? packet;
     if (typeof target === 'string') return target === 'drop' ? undefined : { code: 'ECONNREFUSED' };
     const owner = nodes.find(({ ip, podCidr }) => ip === target.ip || (podCidr && isInCidr(target.ip, podCidr)));
-    if (owner !== undefined && !this.#connects(from.machine, owner.name)) return undefined;
+    if (owner !== undefined && this.#network.isBlocked(from.machine, owner.name)) return undefined;
     if (owner !== undefined && owner.ip !== target.ip) {
       const sandbox = owner.runtime.sandbox(({ ip }) => ip === target.ip);
       if (sandbox === undefined) return { code: 'EHOSTUNREACH' };
@@ -109,10 +109,6 @@ export class Routes {
     if (owner === undefined || this.#network.listens(address)) return { from, address };
     const what = owner.runtime.notSimulatedAt(target.ip);
     return { code: 'ECONNREFUSED', ...(what && { note: `${what} is not simulated, so its pod listens on no port` }) };
-  }
-
-  #connects(one: string, other: string): boolean {
-    return one === other || (this.#network.isReachable(one) && this.#network.isReachable(other));
   }
 }
 
