@@ -1,36 +1,76 @@
 /** The bugs of `--bug`: the daemon that has it, the experiment that shows it, and the invariant that it violates there. */
-export const bugs = (
-  [
-    ['commit-without-quorum', 'store', 'leader-cut-off', 'no-lost-write', 'the leader commits what only it has'],
-    ['ack-before-fsync', 'store', 'power-loss', 'no-lost-write', 'a write counts before it is on disk'],
-    ['read-without-read-index', 'store', 'stale-read', 'linearizable', 'a member reads without asking a quorum'],
-    ['forget-vote', 'store', 'voter-restarts', 'one-leader-per-term', 'a restarted member can vote again'],
-    ['ignore-resource-version', 'apiserver', 'leader-kill', 'no-lost-write', 'a stale update is accepted'],
-    [
-      'list-from-stale-cache',
-      'apiserver',
-      'apiserver-lags',
-      'monotonic-resource-version',
-      'a list does not wait for the cache',
-    ],
-    ['replay-watch-events', 'apiserver', 'apiserver-lags', 'ordered-watch', 'a watch resumes where the cache is'],
-    ['rebind-pods', 'apiserver', 'second-binding', 'one-node-per-pod', 'a bound pod can be bound again'],
-    [
-      'force-delete-pods',
-      'controller-manager',
-      'kubelet-frozen',
-      'one-pod-per-name',
-      'pods are deleted with no grace period',
-    ],
-    [
-      'ignore-own-writes',
-      'controller-manager',
-      'cache-lags',
-      'no-surplus-pods',
-      'controllers repeat what their cache lacks',
-    ],
-  ] as const
-).map(([name, daemon, experiment, invariant, what]) => ({ name, daemon, experiment, invariant, what }));
+export const bugs = [
+  {
+    name: 'commit-without-quorum',
+    daemon: 'store',
+    experiment: 'leader-cut-off',
+    invariant: 'no-lost-write',
+    what: 'the leader commits what only it has',
+  },
+  {
+    name: 'ack-before-fsync',
+    daemon: 'store',
+    experiment: 'power-loss',
+    invariant: 'no-lost-write',
+    what: 'a write counts before it is on disk',
+  },
+  {
+    name: 'read-without-read-index',
+    daemon: 'store',
+    experiment: 'stale-read',
+    invariant: 'linearizable',
+    what: 'a member reads without asking a quorum',
+  },
+  {
+    name: 'forget-vote',
+    daemon: 'store',
+    experiment: 'voter-restarts',
+    invariant: 'one-leader-per-term',
+    what: 'a restarted member can vote again',
+  },
+  {
+    name: 'ignore-resource-version',
+    daemon: 'apiserver',
+    experiment: 'leader-kill',
+    invariant: 'no-lost-write',
+    what: 'a stale update is accepted',
+  },
+  {
+    name: 'list-from-stale-cache',
+    daemon: 'apiserver',
+    experiment: 'apiserver-lags',
+    invariant: 'monotonic-resource-version',
+    what: 'a list does not wait for the cache',
+  },
+  {
+    name: 'replay-watch-events',
+    daemon: 'apiserver',
+    experiment: 'apiserver-lags',
+    invariant: 'ordered-watch',
+    what: 'a watch resumes where the cache is',
+  },
+  {
+    name: 'rebind-pods',
+    daemon: 'apiserver',
+    experiment: 'second-binding',
+    invariant: 'one-node-per-pod',
+    what: 'a bound pod can be bound again',
+  },
+  {
+    name: 'force-delete-pods',
+    daemon: 'controller-manager',
+    experiment: 'kubelet-frozen',
+    invariant: 'one-pod-per-name',
+    what: 'pods are deleted with no grace period',
+  },
+  {
+    name: 'ignore-own-writes',
+    daemon: 'controller-manager',
+    experiment: 'cache-lags',
+    invariant: 'no-surplus-pods',
+    what: 'controllers repeat what their cache lacks',
+  },
+] as const;
 
 /**
  * Applies `--bug name` and `--bug name-` to the recorded bugs.
@@ -39,5 +79,7 @@ export const bugs = (
 export function changeBugs(recorded: readonly string[] = [], changes: readonly string[] = []): readonly string[] {
   const unknown = changes.find((change) => !bugs.some(({ name }) => change === name || change === `${name}-`));
   if (unknown !== undefined) throw new Error(`There is no bug "${unknown}": see "wherry lab bugs"`);
-  return [...new Set([...recorded, ...changes])].filter((name) => !name.endsWith('-') && !changes.includes(`${name}-`));
+  const named = new Set([...recorded, ...changes]);
+  const isSwitchedOff = (name: string): boolean => changes.includes(`${name}-`);
+  return [...named].filter((name) => !name.endsWith('-') && !isSwitchedOff(name));
 }

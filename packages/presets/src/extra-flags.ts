@@ -37,24 +37,40 @@ export function changeExtraFlags(
   resolve: (path: string) => string,
 ): ExtraFlags | undefined {
   const kinds = extraFlagOptions.flatMap(({ option, key, kind }) => {
-    const flags = new Map(Object.entries(recorded?.[kind] ?? {}));
-    const requiredClaims: string[] = [];
-    for (const change of changes[key] ?? []) {
-      const [, name, value] = changeForm.exec(change) ?? [];
-      const invalid = (why: string) => new Error(`Cannot use --${option} "${change}": ${why}`);
-      if (name === undefined) throw invalid('write flag=value, or flag- to remove one');
-      if (value === undefined) flags.delete(name);
-      else if (protectedFlags.test(name))
-        throw invalid('"wherry up" manages the identity and data location of daemons');
-      else if (name === 'oidc-required-claim') {
-        // Upstream has this flag repeated. Keeping only the last would admit more tokens than the user meant to.
-        requiredClaims.push(value);
-        flags.set(name, requiredClaims.join());
-      } else flags.set(name, configFlags.includes(name) && value !== '' ? resolve(value) : value);
-    }
+    const flags = changeFlagsOfKind(recorded?.[kind] ?? {}, changes[key] ?? [], option, resolve);
     return flags.size === 0 ? [] : [[kind, Object.fromEntries(flags)] as const];
   });
   return kinds.length === 0 ? undefined : Object.fromEntries(kinds);
+}
+
+/** @param option the option of `up` that gave the changes, for messages */
+function changeFlagsOfKind(
+  recorded: Readonly<Record<string, string>>,
+  changes: readonly string[],
+  option: string,
+  resolve: (path: string) => string,
+): ReadonlyMap<string, string> {
+  const flags = new Map(Object.entries(recorded));
+  const requiredClaims: string[] = [];
+  for (const change of changes) {
+    const [, name, value] = changeForm.exec(change) ?? [];
+    const invalid = (why: string) => new Error(`Cannot use --${option} "${change}": ${why}`);
+    if (name === undefined) throw invalid('write flag=value, or flag- to remove one');
+    if (value === undefined) {
+      flags.delete(name);
+      continue;
+    }
+    if (protectedFlags.test(name)) throw invalid('"wherry up" manages the identity and data location of daemons');
+    if (name === 'oidc-required-claim') {
+      // Upstream has this flag repeated. Keeping only the last would admit more tokens than the user meant to.
+      requiredClaims.push(value);
+      flags.set(name, requiredClaims.join());
+    } else {
+      const isPath = configFlags.includes(name) && value !== '';
+      flags.set(name, isPath ? resolve(value) : value);
+    }
+  }
+  return flags;
 }
 
 /** Replaces flags of the same name, because repeating a list flag would append to it. Each is `--name=value`. */

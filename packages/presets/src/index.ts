@@ -2,6 +2,14 @@ export { HOLLOW_USER, hollowNodeNames } from './addons/hollow-nodes.ts';
 export { auditPolicy } from './audit-policy.ts';
 export { bugs, changeBugs } from './bugs.ts';
 export {
+  NOT_HEALTHY_CODE,
+  noDataMessage,
+  notRunningMessage,
+  startMessage,
+  statusColumns,
+  statusRow,
+} from './daemon-commands.ts';
+export {
   changeExtraFlags,
   configFlags,
   type ExtraFlagChanges,

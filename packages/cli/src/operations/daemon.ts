@@ -1,5 +1,6 @@
 import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
+import { noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { findDaemon, isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
@@ -30,8 +31,7 @@ export async function list(context: Context, cluster: string): Promise<void> {
 export async function kill(context: Context, cluster: string, name: string, loseData = false): Promise<void> {
   const daemon = requireRunning(context, cluster, name, isBackingOff);
   const { spec } = daemon.record;
-  if (loseData && spec.kind !== 'store')
-    throw new Failure(`${spec.name} has no data to lose: only store members have data`);
+  if (loseData && spec.kind !== 'store') throw new Failure(noDataMessage(spec.name));
   await killDaemon(context, daemon);
   const aside = loseData ? await setAsideData(context, cluster, spec.name) : undefined;
   context.terminal.out(`${spec.name} killed${aside === undefined ? '' : `; its data is now in ${aside}`}`);
@@ -61,7 +61,7 @@ export async function start(context: Context, cluster: string, name: string): Pr
   if (findDaemon(layout, own)?.state === 'paused')
     throw new Failure(`${own} is paused: "${commandFor(layout, `daemon resume ${own}`)}" lets it run`);
   if (started) await waitForStarted(context, layout, [own]);
-  context.terminal.out(`${own} ${started ? 'started' : 'runs already'}`);
+  context.terminal.out(startMessage(own, started));
 }
 
 /**
@@ -80,7 +80,7 @@ function requireRunning(
   const spec = select(specs, name, layout);
   const daemon = daemons.find(({ record }) => record.spec.name === spec.name);
   if (daemon === undefined || (daemon.state === 'gone' && !countsAsRunning?.(daemon))) {
-    throw new Failure(`${spec.name} does not run: start it with "wherry daemon start ${spec.name}"`);
+    throw new Failure(notRunningMessage(spec.name));
   }
   return daemon;
 }

@@ -1,6 +1,13 @@
 import { table } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
-import { describeFailures, restartColumns, restartRows } from '@wherry/presets';
+import {
+  describeFailures,
+  NOT_HEALTHY_CODE,
+  restartColumns,
+  restartRows,
+  statusColumns,
+  statusRow,
+} from '@wherry/presets';
 import { hostPorts, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
@@ -15,8 +22,6 @@ export interface StatusFlags {
   readonly name: string;
   readonly output?: 'json';
 }
-
-const NOT_HEALTHY = 2;
 
 /**
  * `wherry status`.
@@ -53,16 +58,9 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   const healthy = damaged.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
   if (output === 'json')
     return out(JSON.stringify({ healthy, daemons, etcd, disabled, failures, mitigations }, undefined, 2));
-  const rows = daemons.map(({ name, kind, pid, addresses, healthy, leader }) => [
-    name,
-    kind,
-    pid === 0 ? '-' : String(pid),
-    healthy ? 'healthy' : pid === 0 ? 'gone' : 'unhealthy',
-    leader ? 'yes' : '',
-    addresses.join(','),
-  ]);
+  const rows = daemons.map((daemon) => statusRow(daemon, { isGone: daemon.pid === 0, pid: daemon.pid }));
   if (rows.length === 0) out(`Cluster "${name}" is down: "wherry up" resumes it`);
-  else out(table(['NAME', 'KIND', 'PID', 'STATUS', 'LEADER', 'ADDRESSES'], rows));
+  else out(table([...statusColumns], rows));
   const exited = restartRows(daemons, context.clock.now());
   if (exited.length > 0) out(`\n${table([...restartColumns], exited)}`);
   const official = daemons.flatMap(({ name, official }) => (official ? [[name, official.version, official.path]] : []));
@@ -72,5 +70,5 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   if (config !== undefined && rows.length > 0) out(`\n${describeFailures(config)}`);
   if (disabled !== undefined) out(`\nDisabled add-ons: ${disabled.join(', ')}`);
   for (const note of await dataPlaneNotes(layout)) out(`\n${note}`);
-  if (!healthy) throw new Exit(NOT_HEALTHY);
+  if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
 }

@@ -10,8 +10,14 @@ import {
   type ExtraFlagChanges,
   extraFlagOptions,
   type FailureChanges,
+  NOT_HEALTHY_CODE,
+  noDataMessage,
+  notRunningMessage,
   restartColumns,
   restartRows,
+  startMessage,
+  statusColumns,
+  statusRow,
 } from '@wherry/presets';
 import { Command, Option } from 'commander';
 import { unreadiness } from '../cluster/readiness.ts';
@@ -19,7 +25,7 @@ import { type ClusterSettings, changeArgs } from '../daemons/settings.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { CommandSite } from './site.ts';
 
-const NOT_HEALTHY = 2;
+/** How often `daemon logs --follow` looks for new lines. */
 const FOLLOW_MS = 200;
 
 export function statusCommand(parent: Command, { terminal, clock }: Context, { cluster }: CommandSite): void {
@@ -29,25 +35,20 @@ export function statusCommand(parent: Command, { terminal, clock }: Context, { c
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async ({ output }: { readonly output?: 'json' }) => {
       const daemons = [];
-      for (const member of await cluster.members())
-        daemons.push({ ...member, healthy: (await unreadiness(cluster.process(member.name))) === undefined });
+      for (const member of await cluster.members()) {
+        const problem = await unreadiness(cluster.process(member.name));
+        daemons.push({ ...member, healthy: problem === undefined });
+      }
       const healthy = daemons.every((daemon) => daemon.healthy);
       const { failures = 'mitigated', mitigations } = cluster.settings;
       if (output === 'json')
         return terminal.out(JSON.stringify({ healthy, daemons, failures, mitigations }, undefined, 2));
-      const rows = daemons.map(({ name, kind, state, healthy, leader, addresses }) => [
-        name,
-        kind,
-        '-',
-        healthy ? 'healthy' : state === 'gone' ? 'gone' : 'unhealthy',
-        leader ? 'yes' : '',
-        addresses.join(','),
-      ]);
-      terminal.out(table(['NAME', 'KIND', 'PID', 'STATUS', 'LEADER', 'ADDRESSES'], rows));
+      const rows = daemons.map((daemon) => statusRow(daemon, { isGone: daemon.state === 'gone' }));
+      terminal.out(table([...statusColumns], rows));
       const exited = restartRows(daemons, clock.now());
       if (exited.length > 0) terminal.out(`\n${table([...restartColumns], exited)}`);
       terminal.out(`\n${describeFailures(cluster.settings)}`);
-      if (!healthy) throw new Exit(NOT_HEALTHY);
+      if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
     });
 }
 
@@ -56,7 +57,7 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
   const running = (name: string): SimulatedProcess => {
     const found = cluster.process(name);
     if (found.state !== 'gone') return found;
-    throw new Failure(`${found.name} does not run: start it with "wherry daemon start ${found.name}"`);
+    throw new Failure(notRunningMessage(found.name));
   };
   group
     .command('list')
@@ -73,10 +74,12 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
     .action(async (name: string, { follow, tail }: { readonly follow?: true; readonly tail?: string }) => {
       if (tail !== undefined && !/^\d+$/.test(tail)) throw new Failure(`--tail is "${tail}", must be a whole number`);
       const { log } = cluster.process(name);
-      for (let from = tail === undefined ? 0 : log.count - Number(tail); ; await clock.sleep(FOLLOW_MS, signal)) {
+      let from = tail === undefined ? 0 : log.count - Number(tail);
+      for (;;) {
         for (const line of log.lines(from)) terminal.out(line);
         if (!follow) return;
         from = log.count;
+        await clock.sleep(FOLLOW_MS, signal);
       }
     });
   group
@@ -85,22 +88,27 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
     .option('--lose-data', 'for a store member: also lose its disk')
     .action((name: string, { loseData }: { readonly loseData?: true }) => {
       const process = cluster.process(name).restarts.backingOff ? cluster.process(name) : running(name);
-      if (loseData && process.spec.kind !== 'store')
-        throw new Failure(`${process.name} has no data to lose: only store members have data`);
+      if (loseData && process.spec.kind !== 'store') throw new Failure(noDataMessage(process.name));
       process.kill();
       if (loseData) cluster.store.loseData(process.name);
       terminal.out(`${process.name} killed${loseData ? '; its data is lost' : ''}`);
     });
-  const summaries = { pause: 'freeze a daemon; its connections stay open', resume: 'resume a paused daemon' };
-  for (const verb of ['pause', 'resume'] as const) {
-    group
-      .command(`${verb} <daemon>`)
-      .description(summaries[verb])
-      .action((name: string) => {
-        running(name)[verb]();
-        terminal.out(`${running(name).name} ${verb}d`);
-      });
-  }
+  group
+    .command('pause <daemon>')
+    .description('freeze a daemon; its connections stay open')
+    .action((name: string) => {
+      const process = running(name);
+      process.pause();
+      terminal.out(`${process.name} paused`);
+    });
+  group
+    .command('resume <daemon>')
+    .description('resume a paused daemon')
+    .action((name: string) => {
+      const process = running(name);
+      process.resume();
+      terminal.out(`${process.name} resumed`);
+    });
   group
     .command('start <daemon>')
     .description('start a stopped daemon with its previous flags')
@@ -109,7 +117,7 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
       const wasGone = process.state === 'gone';
       process.start();
       if (wasGone) await cluster.untilReady([process]);
-      terminal.out(`${process.name} ${wasGone ? 'started' : 'runs already'}`);
+      terminal.out(startMessage(process.name, wasGone));
     });
 }
 

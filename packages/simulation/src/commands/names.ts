@@ -1,11 +1,27 @@
-// Apart from the definitions, so that the check of an experiment does not load them.
+// The names of the commands. They are apart from the definitions, so that checking an experiment does not load those.
 import { ownValue } from '@wherry/formats';
 
 /** In the order of the help. */
 export const commandGroups = {
   Objects: [
-    ...(['get', 'describe', 'explain', 'apply', 'diff', 'create', 'run', 'expose', 'patch', 'replace'] as const),
-    ...(['edit', 'delete', 'label', 'annotate', 'set', 'scale', 'autoscale', 'rollout'] as const),
+    'get',
+    'describe',
+    'explain',
+    'apply',
+    'diff',
+    'create',
+    'run',
+    'expose',
+    'patch',
+    'replace',
+    'edit',
+    'delete',
+    'label',
+    'annotate',
+    'set',
+    'scale',
+    'autoscale',
+    'rollout',
   ],
   Pods: ['logs', 'exec', 'attach', 'wait', 'events', 'why', 'top'],
   Nodes: ['cordon', 'uncordon', 'drain', 'taint'],
@@ -29,17 +45,27 @@ export const realCommands: Readonly<Record<string, string>> = {
   config: 'there is no kubeconfig, so name a namespace with -n and a user with --as',
   pki: 'simulated connections have no TLS, so no certificate can expire',
   image: 'simulated nodes load no images',
-  ...Object.fromEntries(
-    'node doctor engine secrets-encrypt addons container console playground lab token join reset completion'
-      .split(' ')
-      .map((name) => [name, NO_MACHINE]),
-  ),
+  node: NO_MACHINE,
+  doctor: NO_MACHINE,
+  engine: NO_MACHINE,
+  'secrets-encrypt': NO_MACHINE,
+  addons: NO_MACHINE,
+  container: NO_MACHINE,
+  console: NO_MACHINE,
+  playground: NO_MACHINE,
+  lab: NO_MACHINE,
+  token: NO_MACHINE,
+  join: NO_MACHINE,
+  reset: NO_MACHINE,
+  completion: NO_MACHINE,
 };
+
+const FEW_PROGRAMS = 'a simulated container has only a few of the programs that it may run';
 
 /** A terminal has these, but an experiment's verdict must not depend on how far they are simulated. */
 const notInExperiments: Readonly<Record<string, string>> = {
-  exec: 'a simulated container has only a few of the programs that it may run',
-  attach: 'a simulated container has only a few of the programs that it may run',
+  exec: FEW_PROGRAMS,
+  attach: FEW_PROGRAMS,
   edit: 'it starts an editor of this machine',
 };
 
