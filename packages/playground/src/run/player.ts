@@ -214,6 +214,6 @@ export class Player implements Calls {
 
 const messagesOf = ({ inFlight }: Run): readonly MessageView[] =>
   [...inFlight.messages].slice(0, MESSAGES_MAX).map(([id, message]) => {
-    const { fields: _, ...shown } = message.open();
-    return { id, ...shown, progress: inFlight.progress(message) };
+    const { kind, from, to, summary, isRoutine } = message.open();
+    return { id, kind, from, to, summary, isRoutine, progress: inFlight.progress(message) };
   });

@@ -24,7 +24,8 @@ export class SlowElection {
     }
     const asked = Promise.withResolvers<void>();
     run.inFlight.onSend = ({ open }) => {
-      if (!/^(preVote|requestVote),/.test(open().summary)) return;
+      const { raftKind } = open();
+      if (raftKind !== 'preVote' && raftKind !== 'requestVote') return;
       this.state = 'slow';
       asked.resolve();
     };

@@ -15,7 +15,7 @@ const EPSILON_MS = 1e-6;
  */
 export class SharedCpu {
   readonly #clock: Clock;
-  /** The next to be done first. */
+  /** In the order in which they will be done. */
   #jobs: Job[] = [];
   #cores = 0;
   /** The processor time that a job would have got if it had always been in progress. */
@@ -51,7 +51,8 @@ export class SharedCpu {
       };
       this.#catchUp();
       const job = { doneAtMs: this.#servedMs + ms, finish };
-      this.#jobs.splice(this.#jobs.findLastIndex(({ doneAtMs }) => doneAtMs <= job.doneAtMs) + 1, 0, job);
+      const lastDoneBefore = this.#jobs.findLastIndex(({ doneAtMs }) => doneAtMs <= job.doneAtMs);
+      this.#jobs.splice(lastDoneBefore + 1, 0, job);
       signal?.addEventListener('abort', onAbort, { once: true });
       this.#setTimer();
     });

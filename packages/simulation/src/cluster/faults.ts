@@ -97,9 +97,11 @@ export class SimulatedFaults implements Faults {
   /** Does nothing if the fault has ended. */
   async end(id: string): Promise<void> {
     const fault = this.active.get(id);
-    if (this.active.delete(id)) this.onChange(id);
-    fault?.expiry.cancel();
-    for (const step of fault?.steps.toReversed() ?? []) await undo(this.target, step);
+    if (fault === undefined) return;
+    this.active.delete(id);
+    this.onChange(id);
+    fault.expiry.cancel();
+    for (const step of fault.steps.toReversed()) await undo(this.target, step);
   }
 }
 

@@ -18,6 +18,8 @@ export interface InFlightMessage {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
+  /** For a Raft message, its kind, such as `requestVote`. */
+  readonly raftKind?: Message['kind'];
   /** Whether it changes nothing: a heartbeat, a part of a read, or a bookmark. */
   readonly isRoutine: boolean;
   readonly fields: object;
@@ -60,10 +62,16 @@ export class InFlight {
 
   #carry(receiver: Life, open: Carried['open'], deliver: () => void): void {
     const { timeline } = this.#cluster.world;
-    const id = ++this.#sent;
+    this.#sent++;
+    const id = this.#sent;
     const message = { sentMs: timeline.nowMs, open };
     this.messages.set(id, message);
-    timeline.after(FLIGHT_MS, () => this.messages.delete(id) && receiver.happen(deliver));
+    timeline.after(FLIGHT_MS, () => {
+      const wasDropped = !this.messages.has(id);
+      if (wasDropped) return;
+      this.messages.delete(id);
+      receiver.happen(deliver);
+    });
     this.onSend(message);
   }
 
@@ -96,14 +104,16 @@ export class InFlight {
       this.#cluster.world.timeline.after(FLIGHT_MS, () => host.life.happen(() => to.end(error)));
     };
     try {
-      if (!isWatch) for await (const chunk of from) to.write(chunk);
-      else
+      if (isWatch) {
         for await (const line of lines(from)) {
           const deliver = (): void => {
             to.write(Buffer.concat([line, NEWLINE]));
           };
           this.#carry(host.life, () => this.#openEvent(line, host), deliver);
         }
+      } else {
+        for await (const chunk of from) to.write(chunk);
+      }
       end();
     } catch (error) {
       end(error);
@@ -117,7 +127,7 @@ export class InFlight {
     const to = nameOf(message.to);
     const isRoutine = message.kind.startsWith('heartbeat') || message.kind.startsWith('readIndex');
     const fields = { ...messageFields(message), from, to };
-    return { kind: 'raft', from, to, summary: summarizeMessage(message), isRoutine, fields };
+    return { kind: 'raft', raftKind: message.kind, from, to, summary: summarizeMessage(message), isRoutine, fields };
   }
 
   #openEvent(line: Buffer, host: NetworkHost): InFlightMessage {

@@ -4,6 +4,7 @@ import type { SimulatedProcess } from '../process/process.ts';
 
 const READY_MS_MAX = 120_000;
 const POLL_MS = 100;
+const HEALTH_CHECK_MS_MAX = 12_000;
 const ALARM = 'NOSPACE alarm';
 
 /** The alarm is part of the store's data: neither waiting nor other flags end it. */
@@ -23,7 +24,7 @@ export async function unreadiness({ name, host, log, state }: SimulatedProcess):
   if (state === 'paused') return `${name} is paused`;
   if (host.hasStarted === undefined) return `${name} is starting`;
   // A daemon that dies during its check never answers.
-  const late = host.world.clock.sleep(READY_MS_MAX / 10).then(() => ({ status: 0, body: 'no answer' }));
+  const late = host.world.clock.sleep(HEALTH_CHECK_MS_MAX).then(() => ({ status: 0, body: 'no answer' }));
   const answer = await Promise.race([host.health?.answer('/readyz', true), late]);
   return answer === undefined || answer.status === 200 ? undefined : `${name} is not ready: ${answer.body}`;
 }
@@ -44,9 +45,11 @@ export async function untilReady(clock: Clock, process: SimulatedProcess): Promi
  * @throws Error after two minutes
  */
 export async function untilNoProblem(clock: Clock, problem: () => Promise<string | undefined>): Promise<void> {
-  for (const endMs = clock.now() + READY_MS_MAX; ; await clock.sleep(POLL_MS)) {
+  const endMs = clock.now() + READY_MS_MAX;
+  for (;;) {
     const found = await problem().catch(messageOf);
     if (found === undefined) return;
     if (clock.now() > endMs) throw new Error(`The simulated cluster is not ready: ${found}`);
+    await clock.sleep(POLL_MS);
   }
 }

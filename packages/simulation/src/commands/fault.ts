@@ -65,7 +65,8 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, { cl
     .action(async (given: string | undefined, { all }: { readonly all?: true }) => {
       if (given === undefined && all === undefined) throw new Failure('Name a fault, or end all with --all');
       if (given !== undefined && !faults.active.has(given)) throw new Failure(`There is no fault "${given}"`);
-      for (const id of given === undefined ? [...faults.active.keys()].reverse() : [given]) {
+      const ids = given === undefined ? [...faults.active.keys()].reverse() : [given];
+      for (const id of ids) {
         await faults.end(id);
         terminal.out(`${id} ended`);
       }

@@ -49,7 +49,10 @@ export function simulatedInteraction(cluster: SimulatedCluster, user: User, wait
         stdout: (text) => {
           terminal.write(text);
         },
-        stderr: (text) => (request.tty ? void terminal.write(text) : terminal.err(text.replace(/\n$/, ''))),
+        stderr: (text) => {
+          if (request.tty) terminal.write(text);
+          else terminal.err(text.replace(/\n$/, ''));
+        },
         signal,
       };
       if (request.kind === 'attach') {

@@ -37,8 +37,10 @@ export function createProgram(
   const program = newProgram('wherry', options);
   const definitions: Definitions = { ...kubectlCommands, ...ownCommands, ...more };
   const named = ownValue(definitions, first ?? '');
-  named?.(program, context, site);
-  if (named !== undefined) return program;
+  if (named !== undefined) {
+    named(program, context, site);
+    return program;
+  }
   for (const [heading, names] of Object.entries({ ...commandGroups, Other: Object.keys(more) })) {
     program.commandsGroup(`${heading}:`);
     for (const name of names) definitions[name]?.(program, context, site);
@@ -47,7 +49,8 @@ export function createProgram(
   program.configureHelp({ subcommandTerm: (command) => command.name(), minWidthToWrap: 20 });
   program.addHelpText('after', options.epilogue ?? '');
   program.helpCommand('help [command]', "Show this list, or a command's flags");
-  for (const [name, reason] of Object.entries(realCommands).filter(([name]) => !Object.hasOwn(more, name))) {
+  for (const [name, reason] of Object.entries(realCommands)) {
+    if (Object.hasOwn(more, name)) continue;
     const hidden = program.command(name, { hidden: true }).helpOption(false);
     hidden
       .allowUnknownOption()

@@ -4,6 +4,7 @@ import * as kubectl from '@wherry/kubectl/portable';
 import { CommanderError } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { apiAddress } from '../daemons/settings.ts';
+import { AFTER_SIGINT } from '../sh/exit-codes.ts';
 import { kubectlCommands } from './definitions.ts';
 import { simulatedInteraction, type User } from './interaction.ts';
 import { NeedsRealCluster } from './needs-real.ts';
@@ -13,8 +14,6 @@ import { Waits } from './waits.ts';
 
 /** A command whose output is kept fails if it writes more. */
 const OUTPUT_CHARACTERS_MAX = 64 << 20;
-/** The conventional exit code after SIGINT. */
-export const INTERRUPTED = 130;
 
 export interface CommandResult {
   readonly code: number;
@@ -69,7 +68,7 @@ export async function streamCommand(
   const { timeline, clock } = cluster.world;
   // In an event of its own, it does not matter how many microtasks an engine takes for an `import()`.
   await new Promise<void>((resolve) => timeline.after(0, resolve));
-  if (signal.aborted) return INTERRUPTED;
+  if (signal.aborted) return AFTER_SIGINT;
   const write: Write = (text, stream) => {
     if (!signal.aborted) options.write(text, stream);
   };
@@ -101,9 +100,9 @@ export async function streamCommand(
     const normalized = kubectl.normalizeArguments(words, program);
     if (Object.hasOwn(kubectlCommands, normalized[0] ?? '')) await program.parseAsync(normalized, { from: 'user' });
     else await waits.on(untilAborted(program.parseAsync(normalized, { from: 'user' }), signal));
-    return signal.aborted ? INTERRUPTED : Number(context.machine.outcome.exitCode ?? 0);
+    return signal.aborted ? AFTER_SIGINT : Number(context.machine.outcome.exitCode ?? 0);
   } catch (error) {
-    if (signal.aborted) return INTERRUPTED;
+    if (signal.aborted) return AFTER_SIGINT;
     if (error instanceof Exit) return error.code;
     if (error instanceof CommanderError) return error.exitCode;
     const isKubectls = kubectl.isServerError(error) || error instanceof kubectl.CommandError;

@@ -21,7 +21,7 @@ export class Waits {
     return work.finally(this.#begin());
   }
 
-  /** The command has ended. */
+  /** The command has ended. This begins a wait that never ends, so time is not held again. */
   end(): void {
     this.#begin();
   }
@@ -76,7 +76,8 @@ export class Waits {
     return () => {
       if (isOver) return;
       isOver = true;
-      if (--this.#count === 0) this.#release = this.#timeline.hold();
+      this.#count--;
+      if (this.#count === 0) this.#release = this.#timeline.hold();
     };
   }
 }

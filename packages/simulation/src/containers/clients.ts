@@ -129,15 +129,13 @@ export const wget: ContainerProgram = async (args, process, host) => {
   const say = options.has('q') ? () => undefined : (line: string) => process.stderr(`${line}\n`);
   const details = { headers: headersOf(options.values('header'), 'Wget') };
   let ip = url.hostname;
-  const { status, body } = await withTimeout(
-    process,
-    secondsOf(options.value('T') ?? `${CONNECT_SECONDS}`) * 1000,
-    async (signal) => {
-      if (!parseIp(ip)) ip = (await host.lookUp(ip)).addresses[0] ?? ip;
-      say(`Connecting to ${url.host} (${ip}:${url.port || 80})`);
-      return followed(url, (next) => host.request(next, details, signal), REDIRECTS_MAX);
-    },
-  ).catch((error: unknown) => {
+  const timeoutMs = secondsOf(options.value('T') ?? `${CONNECT_SECONDS}`) * 1000;
+  const download = async (signal: AbortSignal): Promise<PodResponse> => {
+    if (!parseIp(ip)) ip = (await host.lookUp(ip)).addresses[0] ?? ip;
+    say(`Connecting to ${url.host} (${ip}:${url.port || 80})`);
+    return followed(url, (next) => host.request(next, details, signal), REDIRECTS_MAX);
+  };
+  const { status, body } = await withTimeout(process, timeoutMs, download).catch((error: unknown) => {
     throw new ProgramError(wgetFailure(error, url, ip) + noteOf(error));
   });
   if (status >= 400) throw new ProgramError(`server returned error: HTTP/1.1 ${statusLine(status)}`);

@@ -2,6 +2,7 @@
 import type { Random } from '@wherry/daemon';
 import { ownValue } from '@wherry/formats';
 import { signalName } from '../sh/builtins.ts';
+import { NOT_EXECUTABLE, NOT_FOUND } from '../sh/exit-codes.ts';
 import { baseName, resolvePath } from '../sh/files.ts';
 import { readOptions } from '../sh/options.ts';
 import {
@@ -16,6 +17,7 @@ import {
 } from '../sh/process.ts';
 import { commonPrograms } from '../sh/programs.ts';
 import { sh } from '../sh/sh.ts';
+import { drawRandomVariable } from '../sh/state.ts';
 import { curl, nc, nslookup, wget } from './clients.ts';
 import type { ContainerFiles } from './container-files.ts';
 import { mayHave, usesBusybox } from './distributions.ts';
@@ -86,7 +88,8 @@ export class Container implements System {
     const missing = name.includes('/')
       ? `stat ${name}: no such file or directory`
       : 'executable file not found in $PATH';
-    return `unable to start container process: exec: ${JSON.stringify(name)}: ${found === 'denied' ? 'permission denied' : missing}: unknown`;
+    const reason = found === 'denied' ? 'permission denied' : missing;
+    return `unable to start container process: exec: ${JSON.stringify(name)}: ${reason}: unknown`;
   }
 
   /**
@@ -111,7 +114,8 @@ export class Container implements System {
       pace: new Pace(this.clock),
       depth: 0,
     };
-    return runProgram(this.find(words[0] ?? '', process) ?? (() => 127), words, process);
+    const program = this.find(words[0] ?? '', process) ?? (() => NOT_FOUND);
+    return runProgram(program, words, process);
   }
 
   /** Sends a signal to the first process. */
@@ -123,7 +127,7 @@ export class Container implements System {
     const found = this.#resolve(name, directory, depth > 0);
     if (found !== 'denied') return found;
     return () => {
-      throw new ProgramError('Permission denied', 126);
+      throw new ProgramError('Permission denied', NOT_EXECUTABLE);
     };
   }
 
@@ -158,7 +162,7 @@ export class Container implements System {
     if (!/\b(a|ba|da)?sh$/.test(interpreter)) throw new NotSimulated(`the program "${interpreter}"`);
     return (args, process) => {
       const program = this.find(interpreter, process);
-      if (program === undefined) throw new ProgramError('not found', 127);
+      if (program === undefined) throw new ProgramError('not found', NOT_FOUND);
       return program([...options, path, ...args], process);
     };
   }
@@ -166,11 +170,12 @@ export class Container implements System {
   #shell(name: string): Program {
     return (args, process) => {
       const { host, random, user, onJobError } = this.#options;
-      const dialect = name === 'bash' ? 'bash' : this.isBusybox ? 'ash' : 'dash';
+      const dialectOfSh = this.isBusybox ? 'ash' : 'dash';
+      const dialect = name === 'bash' ? 'bash' : dialectOfSh;
       const sign = user === 0 ? '#' : '$';
       const special = (variable: string): string | undefined => {
         if (variable === '$') return process.handlers === undefined ? '6' : '1';
-        return variable === 'RANDOM' && dialect !== 'dash' ? String(Math.floor(random.next() * 32_768)) : undefined;
+        return variable === 'RANDOM' && dialect !== 'dash' ? drawRandomVariable(random) : undefined;
       };
       const prompt = (directory: string): string => `${host.hostname}:${directory} ${sign} `;
       return sh({ name, dialect, special, prompt, onJobError }, args, process);
@@ -192,12 +197,13 @@ export class Container implements System {
       bash: this.#shell('bash'),
       busybox: (words, process) => {
         const program = this.find(words[0] ?? '', { ...process, depth: 1 });
-        if (program === undefined) throw new ProgramError(`${words[0]}: applet not found`, 127);
+        if (program === undefined) throw new ProgramError(`${words[0]}: applet not found`, NOT_FOUND);
         return runProgram(program, words, process);
       },
-      hostname: printing(
-        (args) => this.#options.host[readOptions('hostname', args, 'i|I').has('i') ? 'ip' : 'hostname'],
-      ),
+      hostname: printing((args) => {
+        const { ip, hostname } = this.#options.host;
+        return readOptions('hostname', args, 'i|I').has('i') ? ip : hostname;
+      }),
       whoami: printing(() => {
         if (this.#options.user !== 0) throw new NotSimulated('the name of a user other than root');
         return 'root';
@@ -209,10 +215,10 @@ export class Container implements System {
         return `uid=${withName(user)} gid=${withName(groups[0])} groups=${[...new Set(groups)].map(withName).join()}`;
       }),
       kill: (args) => {
-        const [, name = 'TERM'] = /^(?:-(?:s )?(\w+) )?1$/.exec(args.join(' ')) ?? [undefined, ''];
-        if (name === '') throw new NotSimulated('a signal to a process other than the first');
+        const toFirstProcess = /^(?:-(?:s )?(\w+) )?1$/.exec(args.join(' '));
+        if (toFirstProcess === null) throw new NotSimulated('a signal to a process other than the first');
         // The kernel does not deliver even SIGKILL to the first process from inside its own namespace.
-        this.signal(signalName(name));
+        this.signal(signalName(toFirstProcess[1] ?? 'TERM'));
         return 0;
       },
     };

@@ -41,14 +41,11 @@ const isUnknown = (image: Image, name: string): boolean =>
 function namesIn(script: string): readonly string[] {
   const commands = [...commandsOf(parse(script))];
   const functions = commands.flatMap((command) => (command.kind === 'function' ? command.name : []));
-  return commands
-    .flatMap((command) =>
-      command.kind === 'simple'
-        ? command.words
-            .map(textOf)
-            .filter((word) => word !== 'exec')
-            .slice(0, 1)
-        : [],
-    )
-    .filter((name) => !Object.hasOwn(builtins, name) && !functions.includes(name));
+  const names: string[] = [];
+  for (const command of commands) {
+    if (command.kind !== 'simple') continue;
+    const name = command.words.map(textOf).find((word) => word !== 'exec');
+    if (name !== undefined) names.push(name);
+  }
+  return names.filter((name) => !Object.hasOwn(builtins, name) && !functions.includes(name));
 }

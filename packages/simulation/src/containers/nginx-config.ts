@@ -37,14 +37,7 @@ export function readConfiguration(files: Files, path: string, includes = 0): rea
     for (let token = tokens.pop(); token !== undefined; token = tokens.pop()) {
       if (token === '}') return words.length === 0 && depth > 0 ? directives : fail('unexpected "}"');
       if (token !== ';' && token !== '{') {
-        words.push(
-          /^["']/.test(token)
-            ? token
-                .slice(1, -1)
-                .replaceAll('\\n', '\n')
-                .replace(/\\(["'])/g, '$1')
-            : token,
-        );
+        words.push(unquoted(token));
         continue;
       }
       const [name = fail(`unexpected "${token}"`), ...args] = words.splice(0);
@@ -55,6 +48,12 @@ export function readConfiguration(files: Files, path: string, includes = 0): rea
     return words.length === 0 && depth === 0 ? directives : fail('unexpected end of file, expecting ";" or "}"');
   };
   return readBlock(0);
+}
+
+function unquoted(token: string): string {
+  if (!/^["']/.test(token)) return token;
+  const inner = token.slice(1, -1);
+  return inner.replaceAll('\\n', '\n').replace(/\\(["'])/g, '$1');
 }
 
 function textOf(files: Files, path: string): string {

@@ -14,9 +14,19 @@ const DIRECTORIES = [
   '/mnt',
 ];
 /** A real image has files in these, and the simulation does not know which. */
-const UNKNOWN_DIRECTORIES = '/bin /sbin /lib /usr/bin /usr/sbin /usr/lib /usr/local/bin /etc/ssl /dev /proc /sys'.split(
-  ' ',
-);
+const UNKNOWN_DIRECTORIES = [
+  '/bin',
+  '/sbin',
+  '/lib',
+  '/usr/bin',
+  '/usr/sbin',
+  '/usr/lib',
+  '/usr/local/bin',
+  '/etc/ssl',
+  '/dev',
+  '/proc',
+  '/sys',
+];
 const UNKNOWN_FILES = ['/etc/passwd', '/etc/group', '/etc/os-release'];
 
 /**

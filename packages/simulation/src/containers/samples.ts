@@ -1,6 +1,7 @@
 // The programs of the sample images, on virtual time. The originals are in examples/echo, examples/client and examples/webhook.
 import type { Clock } from '@wherry/daemon';
 import { hasCode, messageOf } from '@wherry/formats';
+import { AFTER_SIGTERM } from '../sh/exit-codes.ts';
 import { NotSimulated, unlessKilled } from '../sh/process.ts';
 import { type ContainerProgram, type PodResponse, withTimeout } from './host.ts';
 
@@ -93,7 +94,7 @@ function echo({ clock, environment, hostname, ip, log, listen, exit }: ProgramHo
   log(JSON.stringify({ msg: 'listening', port, version }));
   return () => {
     // Its handler runs once, and then the signal ends the process.
-    if (isLeaving) return exit(143);
+    if (isLeaving) return exit(AFTER_SIGTERM);
     isLeaving = true;
     log(JSON.stringify({ msg: 'leaving', signal: 'SIGTERM' }));
     clock.setTimer(LINGER_MS, () => {
@@ -110,10 +111,15 @@ const ANSWER_CHARACTERS_MAX = 1_000;
 
 function client({ clock, args, log, listen, get, exit }: ProgramHost): () => void {
   const words = args.flatMap((arg) => /^(--\w+)=(.*)/s.exec(arg)?.slice(1) ?? arg);
-  const option = (name: string, fallback: number): number =>
-    words.includes(name) ? Number(words.splice(words.indexOf(name), 2)[1]) : fallback;
-  const rate = option('--rate', 0);
-  const seconds = option('--seconds', 300);
+  /** Removes an option and its value from `words`. */
+  const takeOption = (name: string, fallback: number): number => {
+    const index = words.indexOf(name);
+    if (index === -1) return fallback;
+    const [, value] = words.splice(index, 2);
+    return Number(value);
+  };
+  const rate = takeOption('--rate', 0);
+  const seconds = takeOption('--seconds', 300);
   const unknown = words.find((word) => word.startsWith('-'));
   if (unknown !== undefined) throw new Error(`Unknown option '${unknown}'`);
   const url = URL.parse(words[0] ?? '')?.href ?? '';

@@ -1,4 +1,5 @@
 // The small programs of the images that tutorials use.
+import { ownValue } from '@wherry/formats';
 import { resolvePath } from '../sh/files.ts';
 import { countOf, readOptions } from '../sh/options.ts';
 import { NotSimulated, type Process, ProgramError } from '../sh/process.ts';
@@ -93,7 +94,8 @@ export const bootcamp =
       onStart: () =>
         process.stdout(`Kubernetes Bootcamp App Started At: ${time()} | Running On:  ${host.hostname}\n\n`),
       answer() {
-        const counts = `Total Requests: ${++requests} | App Uptime: ${(clock.now() - startMs) / 1000} seconds`;
+        requests++;
+        const counts = `Total Requests: ${requests} | App Uptime: ${(clock.now() - startMs) / 1000} seconds`;
         process.stdout(`Running On: ${host.hostname} | ${counts} | Log Time: ${time()}\n`);
         return { status: 200, body: `Hello Kubernetes bootcamp! | Running on: ${host.hostname} | v=${version}\n` };
       },
@@ -143,7 +145,7 @@ const netexec: ContainerProgram = (args, process, host) => {
 
 /** The program of Kubernetes' end-to-end tests. */
 export const agnhost: ContainerProgram = ([command = 'pause', ...args], process, host) => {
-  const program = new Map(Object.entries({ pause, liveness, netexec, 'serve-hostname': serveHostname })).get(command);
+  const program = ownValue({ pause, liveness, netexec, 'serve-hostname': serveHostname }, command);
   if (program === undefined) throw new NotSimulated(`the command "${command}" of agnhost`);
   return program(args, process, host);
 };
@@ -172,7 +174,8 @@ export const stress: ContainerProgram = (args, process, host) => {
     process.stdout(`stress: info: [1] successful run completed in ${seconds}s\n`);
     return 0;
   };
-  return hog({ cpuMillis: 1000 * (cpus + (options.has('vm-hang') ? 0 : workers)), memoryBytes }, finish(), host);
+  const busyWorkers = options.has('vm-hang') ? 0 : workers;
+  return hog({ cpuMillis: 1000 * (cpus + busyWorkers), memoryBytes }, finish(), host);
 };
 
 /** The program of the image vish/stress. */

@@ -41,10 +41,9 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
       pool.join(chosen, stream);
       request.signal?.addEventListener('abort', () => ended.abort(request.signal?.reason), { once: true });
       try {
-        return untilEnd(
-          await transportOf(chosen.address.text).request({ ...request, signal: ended.signal }, caller),
-          leave,
-        );
+        const transport = transportOf(chosen.address.text);
+        const response = await transport.request({ ...request, signal: ended.signal }, caller);
+        return untilEnd(response, leave);
       } catch (error) {
         leave();
         if (!ended.signal.aborted) suspect(chosen);

@@ -10,6 +10,10 @@ const hashes = {
   SHA512: { digest: sha512, id: '2.16.840.1.101.3.4.2.3' },
 };
 
+const ED25519_SIGNATURE_BYTES = 64;
+/** The 00 01 at the start of a padded RSA block. */
+const HEADER_BYTES = 2;
+
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
 /** For certificate signing requests, without Node's crypto. It accepts no signature with RSA-PSS, SHA-1 or P-224. */
@@ -18,7 +22,8 @@ export const checkSignature: CheckSignature = ({ signedBytes, signature, algorit
   const info = new DerReader(raw, 'malformed spki').enter();
   info.next();
   const key = info.bitString().bytes;
-  if (keyType === 'Ed25519') return signature.length === 64 && ed25519.verify(signature, signedBytes, key);
+  if (keyType === 'Ed25519')
+    return signature.length === ED25519_SIGNATURE_BYTES && ed25519.verify(signature, signedBytes, key);
   if (isPss || hash === undefined || hash === 'MD5' || hash === 'SHA1') return false;
   const digest = hashes[hash].digest(signedBytes);
   if (keyType === 'ECDSA') {
@@ -31,6 +36,9 @@ export const checkSignature: CheckSignature = ({ signedBytes, signature, algorit
   const exponent = numbers.integer();
   const identifier = der.sequence(der.objectIdentifier(hashes[hash].id), der.encode(der.Tag.null));
   const digestInfo = hex(der.sequence(identifier, der.encode(der.Tag.octetString, digest)));
-  const expected = `1${`00${digestInfo}`.padStart(2 * signature.length - 4, 'f')}`;
+  // The padded block is 00 01 ff … ff 00 and the DigestInfo. As a number in hex it has no leading zeros.
+  const digitsAfterHeader = 2 * (signature.length - HEADER_BYTES);
+  const padded = `00${digestInfo}`.padStart(digitsAfterHeader, 'f');
+  const expected = `1${padded}`;
   return pow(BigInt(`0x0${hex(signature)}`), exponent, modulus).toString(16) === expected;
 };

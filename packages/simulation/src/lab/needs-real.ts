@@ -8,10 +8,10 @@ export function whyNotSimulated({ steps }: Pick<Experiment, 'steps'>): string | 
   const ownProgram = all.some(({ kind }) => kind === 'traffic') && all.some(hasInlineProgram);
   if (all.some(isFlood) && !hasLimits(steps))
     return 'it overloads a daemon, whose work takes virtual time only under a fault "limit-cpu" or "limit-memory"';
-  return (
-    all.map(reasonOf).find((reason) => reason !== undefined) ??
-    (ownProgram ? 'its traffic needs a program of its own, and simulated pods run only the sample images' : undefined)
-  );
+  const stepReason = all.map(reasonOf).find((reason) => reason !== undefined);
+  if (stepReason !== undefined) return stepReason;
+  if (ownProgram) return 'its traffic needs a program of its own, and simulated pods run only the sample images';
+  return undefined;
 }
 
 /** Many clients that repeat a request as fast as they can. */

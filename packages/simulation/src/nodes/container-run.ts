@@ -2,6 +2,7 @@
 import { WholeBody } from '@wherry/client';
 import { formatHostPort } from '@wherry/formats';
 import type { ContainerSpec, LogLine } from '@wherry/kubelet';
+import { KILLED_CODE, OOM_KILLED } from '@wherry/presets';
 import { Attachment } from '../containers/attachment.ts';
 import { Container, type Streams } from '../containers/container.ts';
 import { ContainerFiles, type VolumeMount } from '../containers/container-files.ts';
@@ -23,7 +24,6 @@ const LOG_LINES_MAX = 20_000;
 const LOG_CHARACTERS_MAX = 4 << 20;
 /** A runtime cuts longer lines into pieces. */
 const LINE_CHARACTERS_MAX = 16 << 10;
-export const KILLED = 137;
 
 export interface RunOptions {
   readonly world: World;
@@ -84,7 +84,7 @@ export class ContainerRun {
     });
   }
 
-  /** Why the runtime cannot start it. If that is for the simulation to lack, `notSimulated` is set instead. */
+  /** Why the runtime cannot start it. If only the simulation cannot, `notSimulated` is set instead. */
   checkStart(): string | undefined {
     try {
       if (this.#words.length === 0) throw new NotSimulated(unknownImage(this.spec.image));
@@ -144,7 +144,7 @@ export class ContainerRun {
       const work = running.then(() => this.#container.run(words, { ...streams, signal: own.signal }, false));
       return await unlessKilled(work, own.signal);
     } catch (error) {
-      if (own.signal.aborted) return KILLED;
+      if (own.signal.aborted) return KILLED_CODE;
       throw error;
     } finally {
       for (const signal of sources) signal.removeEventListener('abort', kill);
@@ -217,28 +217,33 @@ export class ContainerRun {
         if (!Number.isInteger(port) || port < 0 || port > 65_535)
           throw new Error('options.port should be >= 0 and < 65536');
         if (world.network.listens(address)) throw new Error(`listen EADDRINUSE: address already in use :::${port}`);
-        const service: HttpService = async ({ method, path, headers: given = {}, body: sent = '' }) => {
-          const headers = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
-          if (path !== '/healthz' && !headers['user-agent']?.startsWith('kube-probe/')) sandbox.requests++;
-          const request = {
-            method,
-            headers,
-            url: new URL(`http://pod${path}`),
-            clientIp: headers[CLIENT_HEADER] ?? '-',
-          };
-          const response = await answer({ ...request, body: Buffer.from(sent).toString() });
-          return {
-            status: response.status,
-            headers: { ...response.headers, 'content-type': response.contentType ?? 'text/plain; charset=utf-8' },
-            body: new WholeBody(Buffer.from(response.body)),
-          };
-        };
-        return world.network.listen(host, address, service);
+        return world.network.listen(host, address, httpService(sandbox, answer));
       },
       use: (usage) => {
         this.usage = usage;
-        if ((usage?.memoryBytes ?? 0) >= (spec.cgroup.memoryBytes || NODE_MEMORY_BYTES)) exit(KILLED, 'OOMKilled');
+        const limitBytes = spec.cgroup.memoryBytes || NODE_MEMORY_BYTES;
+        if ((usage?.memoryBytes ?? 0) >= limitBytes) exit(KILLED_CODE, OOM_KILLED);
       },
     };
   }
+}
+
+/** Serves a program's answers, and counts the requests that are no health checks. */
+function httpService(sandbox: Sandbox, answer: Parameters<ContainerHost['listen']>[1]): HttpService {
+  return async ({ method, path, headers: given = {}, body: sent = '' }) => {
+    const headers = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
+    if (path !== '/healthz' && !headers['user-agent']?.startsWith('kube-probe/')) sandbox.requests++;
+    const response = await answer({
+      method,
+      headers,
+      url: new URL(`http://pod${path}`),
+      clientIp: headers[CLIENT_HEADER] ?? '-',
+      body: Buffer.from(sent).toString(),
+    });
+    return {
+      status: response.status,
+      headers: { ...response.headers, 'content-type': response.contentType ?? 'text/plain; charset=utf-8' },
+      body: new WholeBody(Buffer.from(response.body)),
+    };
+  };
 }

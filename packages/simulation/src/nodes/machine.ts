@@ -67,10 +67,10 @@ export function machineAdapters(
     networkPlugin: {
       ...hollowNetworkPlugin,
       setRoutes: async (_routes, { cidr }) => {
-        Object.assign(node, { podCidr: cidr });
+        node.podCidr = cidr;
       },
       setRules: async ([rules]) => {
-        Object.assign(node, { hostPorts: rules?.hostPorts ?? [] });
+        node.hostPorts = rules?.hostPorts ?? [];
       },
     },
     async startServices(parts) {

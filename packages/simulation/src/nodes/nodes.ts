@@ -111,7 +111,10 @@ export class SimulatedNodes {
   /** Like SIGSTOP and SIGCONT to the pod's processes. */
   pausePod(uid: string, isPaused: boolean): void {
     const lives = [...this.#nodes.values()].flatMap(({ runtime }) => runtime.livesOf(uid));
-    for (const life of lives) life[isPaused ? 'pause' : 'resume']();
+    for (const life of lives) {
+      if (isPaused) life.pause();
+      else life.resume();
+    }
   }
 
   /** New connections to and from an unplugged pod time out. */
@@ -176,12 +179,13 @@ export class SimulatedNodes {
           podUid: pod.uid,
           node: node.name,
           startedMs: world.clock.now(),
-          endedMs: undefined,
+          endedMs: undefined as number | undefined,
         };
-        if (this.runs.push(run) >= RUNS_MAX) this.runs.splice(0, RUNS_MAX / 2);
+        this.runs.push(run);
+        if (this.runs.length >= RUNS_MAX) this.runs.splice(0, RUNS_MAX / 2);
         world.trace.line(`${node.name}  runs ${identity}`);
         return () => {
-          Object.assign(run, { endedMs: world.clock.now() });
+          run.endedMs = world.clock.now();
           // The kubelet may learn of it only from a poll.
           world.idle?.wake();
         };

@@ -14,8 +14,14 @@ export type DnsService = (request: Buffer) => Promise<Buffer | undefined>;
 /** UDP has ports of its own. */
 export const udpAddress = (address: string): string => `${address}/udp`;
 
+/** The bits of a response's flags that hold its code. */
+const RCODE_MASK = 0xf;
 const NOERROR = 0;
 const NXDOMAIN = 3;
+/** glibc's defaults and limit for the options of resolv.conf. */
+const DEFAULT_TIMEOUT_SECONDS = 5;
+const DEFAULT_ATTEMPTS = 2;
+const ATTEMPTS_MAX = 5;
 
 /**
  * @param routeTo the way to a name server: a string if it refuses, undefined if packets are lost
@@ -35,17 +41,19 @@ export async function lookUp(
   const { nameservers, searches, options } = parseResolvConf(files.resolvConf);
   const option = (key: string, fallback: number): number =>
     Number(options.findLast((text) => text.startsWith(`${key}:`))?.split(':')[1] ?? fallback);
-  const timeoutMs = option('timeout', 5) * 1_000;
+  const timeoutMs = option('timeout', DEFAULT_TIMEOUT_SECONDS) * 1_000;
+  const attempts = Math.min(ATTEMPTS_MAX, option('attempts', DEFAULT_ATTEMPTS));
   const ask = async (candidate: string) => {
     const query = encode({ type: 'query', flags: RECURSION_DESIRED, questions: [{ type: 'A', name: candidate }] });
-    for (let attempt = 0; attempt < Math.min(5, option('attempts', 2)); attempt++) {
+    for (let attempt = 0; attempt < attempts; attempt++) {
       for (const server of nameservers) {
         const route = routeTo(server);
         if (route === undefined) await client.life.sleep(timeoutMs);
         if (typeof route !== 'object') continue;
         const response = await exchange(network, route.from, route.address, query, timeoutMs);
-        const { flags = -1, answers = [] } = response === undefined ? {} : decode(response);
-        if ([NOERROR, NXDOMAIN].includes(flags & 0xf)) return answers;
+        if (response === undefined) continue;
+        const { flags, answers = [] } = decode(response);
+        if (flags !== undefined && [NOERROR, NXDOMAIN].includes(flags & RCODE_MASK)) return answers;
       }
     }
     return undefined;

@@ -42,12 +42,8 @@ export class Routes {
    * @throws Error with the `code` that Node.js gives, or the signal's reason
    */
   async get(origin: Origin, url: URL, signal: AbortSignal, details: RequestDetails = {}): Promise<PodResponse> {
-    const route = await this.open(
-      origin,
-      url.hostname,
-      Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
-      signal,
-    );
+    const defaultPort = url.protocol === 'https:' ? 443 : 80;
+    const route = await this.open(origin, url.hostname, Number(url.port || defaultPort), signal);
     const transport = new HttpTransport(this.#network, route.from, route.address);
     const method = (details.method ?? 'GET') as ApiRequest['method'];
     const sent = { host: url.host, ...details.headers, [CLIENT_HEADER]: origin.ip };
@@ -82,7 +78,11 @@ export class Routes {
         signal.throwIfAborted();
         signal.addEventListener('abort', () => reject(signal.reason), { once: true });
       });
-    const [found = name] = parseIp(name) ? [] : (await Promise.race([this.#lookUp(origin, name), aborted()])).addresses;
+    let found = name;
+    if (!parseIp(name)) {
+      const { addresses } = await Promise.race([this.#lookUp(origin, name), aborted()]);
+      found = addresses[0] ?? name;
+    }
     const ip = found.startsWith('127.') ? origin.ip : found;
     const route = this.#find(origin, { protocol: 'tcp', ip, port, sourceIp: origin.ip });
     if (route === undefined) return aborted();
@@ -96,7 +96,7 @@ export class Routes {
     const entry = nodes.find(({ ip }) => ip === packet.ip) ?? origin.node;
     const from = { life: origin.host.life, machine: entry?.name ?? origin.host.machine };
     if (origin.sandbox?.isUnplugged || this.#network.isBlocked(origin.host.machine, from.machine)) return undefined;
-    const target = (entry && (hostPortOf(entry, packet) ?? entry.rules.translate(packet))) ?? packet;
+    const target = entry === undefined ? packet : (hostPortOf(entry, packet) ?? entry.rules.translate(packet));
     if (typeof target === 'string') return target === 'drop' ? undefined : { code: 'ECONNREFUSED' };
     const owner = nodes.find(({ ip, podCidr }) => ip === target.ip || (podCidr && isInCidr(target.ip, podCidr)));
     if (owner !== undefined && this.#network.isBlocked(from.machine, owner.name)) return undefined;

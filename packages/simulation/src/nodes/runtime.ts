@@ -14,6 +14,7 @@ import {
   type RuntimeHint,
   type SandboxSpec,
 } from '@wherry/kubelet';
+import { KILLED_CODE, OOM_KILLED } from '@wherry/presets';
 import { unknownImage } from '../containers/foresee.ts';
 import { imageOf, pullFailure, sampleOf } from '../containers/images.ts';
 import type { NetworkHost } from '../network/network.ts';
@@ -21,7 +22,7 @@ import type { World } from '../process/world.ts';
 import { resolvePath } from '../sh/files.ts';
 import { NotSimulated } from '../sh/process.ts';
 import type { Life } from '../time/life.ts';
-import { ContainerRun, KILLED } from './container-run.ts';
+import { ContainerRun } from './container-run.ts';
 import { NODE_CPU_MILLIS, type PodNetwork, type Sandbox } from './sandbox.ts';
 import { NodeDisk } from './volumes.ts';
 
@@ -52,6 +53,9 @@ interface Container {
 const PROGRAM_START_MS = 50;
 const EXEC_OUTPUT_CHARACTERS_MAX = 16 << 10;
 const REPORTS_MAX = 10;
+const SAMPLE_IMAGE_BYTES = 130 << 20;
+/** The exit code that containerd gives a container that it could not start. */
+const START_ERROR_CODE = 128;
 
 /** A hollow runtime that outlives its kubelet, and whose containers run the programs that the simulation has. */
 export class NodeRuntime extends HollowRuntime {
@@ -84,9 +88,8 @@ export class NodeRuntime extends HollowRuntime {
 
   /** The containers of a pod that run. */
   runsOf(podUid: string): readonly ContainerRun[] {
-    return [...this.#containers.values()].flatMap(({ run, onExit }) =>
-      onExit && run.spec.pod.uid === podUid ? run : [],
-    );
+    const running = [...this.#containers.values()].filter(({ onExit }) => onExit !== undefined);
+    return running.map(({ run }) => run).filter(({ spec }) => spec.pod.uid === podUid);
   }
 
   /** The processes of a pod's running containers. */
@@ -140,7 +143,7 @@ export class NodeRuntime extends HollowRuntime {
       return image && imageOf(reference).distribution === 'unknown' ? { ...image, user: '65534' } : image;
     }
     const id = `hollow:${reference}`;
-    return { id, reference: id, names: [reference], sizeBytes: 130 << 20, user: '65534:65534' };
+    return { id, reference: id, names: [reference], sizeBytes: SAMPLE_IMAGE_BYTES, user: '65534:65534' };
   }
 
   override async createSandbox(spec: SandboxSpec): Promise<string> {
@@ -199,14 +202,14 @@ export class NodeRuntime extends HollowRuntime {
     const problem = isAnnotated ? undefined : run.checkStart();
     if (problem !== undefined) {
       const message = `failed to create shim task: OCI runtime create failed: runc create failed: ${problem}`;
-      this.exit(id, 128, 'StartError', message);
+      this.exit(id, START_ERROR_CODE, 'StartError', message);
       throw new RuntimeError('start', message);
     }
     await super.startContainer(id);
     container.onExit = [this.#options.onRun(id, spec)];
     const { memoryBytes } = spec.cgroup;
     const isOverLimit = memoryBytes > 0 && (this.usage(id)?.memory.usageBytes ?? 0) > memoryBytes;
-    if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED, 'OOMKilled'));
+    if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED_CODE, OOM_KILLED));
     else if (run.notSimulated === undefined) life.setTimer(PROGRAM_START_MS, () => run.start());
     if (isAnnotated)
       run.write(`simulation: ${run.notSimulated} is not run: the pod's annotations say what the container does\n`);
@@ -243,7 +246,7 @@ export class NodeRuntime extends HollowRuntime {
   override async stopContainer(id: string, graceMs: number): Promise<void> {
     const { run, onExit } = this.#containers.get(id) ?? {};
     if (run === undefined || onExit === undefined || !this.hasProgram(id)) return super.stopContainer(id, graceMs);
-    const kill = this.#options.clock.setTimer(graceMs, () => this.exit(id, KILLED));
+    const kill = this.#options.clock.setTimer(graceMs, () => this.exit(id, KILLED_CODE));
     const exited = new Promise<void>((resolve) => onExit.push(() => kill.cancel(), resolve));
     if (graceMs > 0) run.stop();
     await exited;
@@ -261,7 +264,7 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   override remove(id: string): Promise<void> {
-    if (this.#containers.get(id)?.onExit !== undefined) this.exit(id, KILLED);
+    if (this.#containers.get(id)?.onExit !== undefined) this.exit(id, KILLED_CODE);
     this.#containers.delete(id);
     this.#sandboxes.delete(id);
     return super.remove(id);
@@ -317,6 +320,9 @@ export class NodeRuntime extends HollowRuntime {
 
 const sentence = (message: string): string => `${message.charAt(0).toUpperCase()}${message.slice(1)}.`;
 
-/** What a container does in place of something that the simulation lacks. */
-export const standIn = (what: string): string =>
-  `${what} is not simulated, so the container only pretends to run: it passes its probes, listens on no port, and never fails`;
+/**
+ * What a container does in place of something that the simulation lacks.
+ * @param separator between the two halves of the sentence; a terminal breaks the line there
+ */
+export const standIn = (what: string, separator = ' '): string =>
+  `${what} is not simulated,${separator}so the container only pretends to run: it passes its probes, listens on no port, and never fails`;

@@ -34,7 +34,8 @@ export class ServiceRules implements Dataplane {
     for (const chooser of this.#choosers.values()) {
       const { rule } = chooser;
       const isAddressed = rule.port === port && (rule.clusterIp === ip || externalAddresses(rule).includes(ip));
-      if (rule.protocol !== protocol || !(isAddressed || (ip === this.#nodeIp && rule.nodePort === port))) continue;
+      const isNodePort = ip === this.#nodeIp && rule.nodePort === port;
+      if (rule.protocol !== protocol || !(isAddressed || isNodePort)) continue;
       const traffic = rule.clusterIp === ip ? 'internal' : 'external';
       const [endpoint] = chooser.candidates(traffic, sourceIp);
       if (endpoint === undefined) return rule[traffic].kind === 'drop' ? 'drop' : 'reject';

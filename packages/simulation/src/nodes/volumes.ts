@@ -2,6 +2,7 @@
 import { type BoundPod, resources, type Volume as VolumeSpec } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
 import {
   ContainerConfigError,
   type ContainerInputs,
@@ -35,7 +36,7 @@ export class NodeDisk {
   add(podUid: string, name: string, lasting?: string): Volume {
     const volume = this.#lasting.get(lasting ?? '') ?? new Volume();
     if (lasting !== undefined) this.#lasting.set(lasting, volume);
-    this.#ofPods.set(podUid, (this.#ofPods.get(podUid) ?? new Map()).set(name, volume));
+    getOrInsert(this.#ofPods, podUid, () => new Map()).set(name, volume);
     return volume;
   }
 
@@ -101,13 +102,12 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
     const volumes = (pod.spec?.volumes ?? []).filter(({ name }) => asFiles.has(name));
     timers.get(uid)?.cancel();
     // Only these can change unnoticed, so the other pods need no periodic sync.
-    if (volumes.some((volume) => !isTokenVolume(volume) && hasPayload(volume)))
-      timers.set(
-        uid,
-        clock.setTimer(REFRESH_MS, () => {
-          void refresh(pod);
-        }),
-      );
+    if (volumes.some((volume) => !isTokenVolume(volume) && hasPayload(volume))) {
+      const timer = clock.setTimer(REFRESH_MS, () => {
+        void refresh(pod);
+      });
+      timers.set(uid, timer);
+    }
     const failures: ReturnType<typeof setUpFailure>[] = [];
     for (const volume of volumes)
       await setUpVolume(pod, volume, sources, notOlderThanMs).catch((cause) =>
@@ -116,7 +116,8 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
     return { ready: new Map(), failures };
   };
   const refresh = async (pod: BoundPod): Promise<void> => {
-    for (const err of (await setUp(pod, clock.monotonicMs())).failures)
+    const { failures } = await setUp(pod, clock.monotonicMs());
+    for (const err of failures)
       logger.warn({ err, pod: pod.metadata.name }, 'cannot bring the volumes of a pod up to date');
   };
   const release = async (podUid: string): Promise<void> => {

@@ -145,10 +145,8 @@ export class SimulatedProcess {
     const begin = async (): Promise<void> => {
       if (budget.isLimited) await budget.spend(budget.costs.startMs);
       host.mitigations = mitigationsOf(parseFlags(failureFlags, args.filter(isFailureFlag)));
-      await run(
-        args.filter((arg) => !isFailureFlag(arg)),
-        host,
-      );
+      const ownArgs = args.filter((arg) => !isFailureFlag(arg));
+      await run(ownArgs, host);
       host.hasStarted = true;
     };
     host.life.setTimer(0, () => host.scope.run('start', begin));
@@ -183,7 +181,8 @@ export class SimulatedProcess {
   /** Ends the process, and starts it again after a back-off if the code tells of a failure. */
   #exit(code: number, reason: string): void {
     this.kill();
-    if (reason !== OOM_KILLED && (code === 0 || this.spec.isRestarted !== true)) return;
+    const isRestarted = reason === OOM_KILLED || (code !== 0 && this.spec.isRestarted === true);
+    if (!isRestarted) return;
     const { clock } = this.#world;
     const delayMs = restartDelayMs(this.#lastExit, clock.now() - this.#startedMs);
     this.#lastExit = { code, reason, atMs: clock.now(), delayMs };

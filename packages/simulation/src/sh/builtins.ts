@@ -1,4 +1,5 @@
 // The commands that act on the shell itself.
+import { AFTER_SIGTERM, MISUSE, NOT_FOUND } from './exit-codes.ts';
 import { resolvePath } from './files.ts';
 import { countOf, readOptions } from './options.ts';
 import { NotSimulated, type Process, ProgramError, readLine, unlessKilled } from './process.ts';
@@ -26,17 +27,21 @@ const signalNumbers: Readonly<Record<string, string>> = {
   9: 'KILL',
   15: 'TERM',
 };
-const AFTER_SIGTERM = 143;
+/** An exit code is one byte. */
+const EXIT_CODES = 256;
 
-export const signalName = (text: string): string =>
-  (/^\d+$/.test(text) && signalNumbers[text]) || text.toUpperCase().replace(/^SIG/, '');
+export function signalName(text: string): string {
+  const numbered = /^\d+$/.test(text) ? signalNumbers[text] : undefined;
+  return numbered ?? text.toUpperCase().replace(/^SIG/, '');
+}
 
 const jump =
   (kind: Jump['kind']): Builtin =>
   ([number], _, { state }) => {
     const isLoop = kind === 'break' || kind === 'continue';
-    if (number !== undefined && !/^\d+$/.test(number)) throw new Jump('exit', 2);
-    throw new Jump(kind, number === undefined ? (isLoop ? 1 : state.status) : Number(number) % 256);
+    if (number === undefined) throw new Jump(kind, isLoop ? 1 : state.status);
+    if (!/^\d+$/.test(number)) throw new Jump('exit', MISUSE);
+    throw new Jump(kind, Number(number) % EXIT_CODES);
   };
 
 const declare =
@@ -45,7 +50,7 @@ const declare =
     if (args.length === 0) for (const [name, value] of state.environment) stdout(`export ${name}='${value}'\n`);
     for (const arg of readOptions('export', args, '').operands) {
       const [, name, value] = /^([A-Za-z_]\w*)(?:=(.*))?$/s.exec(arg) ?? [];
-      if (name === undefined) throw new ProgramError(`${arg}: bad variable name`, 2);
+      if (name === undefined) throw new ProgramError(`${arg}: bad variable name`, MISUSE);
       if (!exports && !state.hidden.has(name)) state.hidden.set(name, state.variables.get(name));
       if (value !== undefined) state.set(name, value);
       if (exports) state.exported.add(name);
@@ -55,7 +60,7 @@ const declare =
 
 const source: Builtin = ([name = ''], process, shell) => {
   const path = resolvePath(process.directory, name);
-  if (process.system.files.status(path)?.kind !== 'file') throw new ProgramError(`can't open '${name}'`, 2);
+  if (process.system.files.status(path)?.kind !== 'file') throw new ProgramError(`can't open '${name}'`, MISUSE);
   return shell.source(process.system.files.read(path), process);
 };
 
@@ -87,7 +92,7 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   },
   cd([name], { system }, { state }) {
     const path = resolvePath(state.directory, name ?? state.get('HOME') ?? '/');
-    if (system.files.status(path)?.kind !== 'directory') throw new ProgramError(`can't cd to ${name ?? path}`, 2);
+    if (system.files.status(path)?.kind !== 'directory') throw new ProgramError(`can't cd to ${name ?? path}`, MISUSE);
     state.directory = path;
     state.set('PWD', path);
     return 0;
@@ -117,7 +122,7 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   wait(args, { signal }, shell) {
     const { jobs } = shell.state;
     const wanted = args.length === 0 ? [...jobs.values()] : args.map((pid) => jobs.get(Number(pid)));
-    const ended = Promise.all(wanted.map((job) => job?.ended ?? 127));
+    const ended = Promise.all(wanted.map((job) => job?.ended ?? NOT_FOUND));
     const code = ended.then((codes) => (args.length === 0 ? 0 : (codes.at(-1) ?? 0)));
     return unlessKilled(Promise.race([code, shell.nextSignal().then(() => AFTER_SIGTERM)]), signal);
   },

@@ -1,5 +1,6 @@
 // `test`, `[` and `[[`.
 import { ownValue } from '@wherry/formats';
+import { MISUSE } from './exit-codes.ts';
 import { resolvePath } from './files.ts';
 import { NotSimulated, type Process, type Program, ProgramError } from './process.ts';
 
@@ -8,7 +9,7 @@ export const test: Program = (args, process) => (holds(args, process) ? 0 : 1);
 export const bracketTest =
   (closing: string): Program =>
   (args, process) => {
-    if (args.at(-1) !== closing) throw new ProgramError(`missing ${closing}`, 2);
+    if (args.at(-1) !== closing) throw new ProgramError(`missing ${closing}`, MISUSE);
     if (closing === ']]' && args.some((arg, at) => /^[=!]?=$/.test(args[at - 1] ?? '') && /[*?]/.test(arg)))
       throw new NotSimulated('a pattern in "[[ ]]"');
     return test(args.slice(0, -1), process);
@@ -26,23 +27,25 @@ function holds(args: readonly string[], process: Process): boolean {
   if (first === '!') return !holds(args.slice(1), process);
   if (args.length === 2 && first.startsWith('-')) return unary(first, second, process);
   if (args.some((arg) => /^([(<>]|-(nt|ot|ef))$/.test(arg))) throw new NotSimulated(`the test "${args.join(' ')}"`);
-  throw new ProgramError(`${second}: unknown operand`, 2);
+  throw new ProgramError(`${second}: unknown operand`, MISUSE);
 }
 
+/** For each comparison of numbers, the signs of `left - right` for which it holds. */
+const acceptedSigns = { '-eq': [0], '-ne': [-1, 1], '-lt': [-1], '-le': [-1, 0], '-gt': [1], '-ge': [0, 1] };
+
 function compare(left: string, operator: string, right: string): boolean | undefined {
-  if (/^[=!]?=$/.test(operator)) return (left === right) !== (operator === '!=');
-  const signs = ownValue(
-    { '-eq': [0], '-ne': [-1, 1], '-lt': [-1], '-le': [-1, 0], '-gt': [1], '-ge': [0, 1] },
-    operator,
-  );
+  if (operator === '=' || operator === '==') return left === right;
+  if (operator === '!=') return left !== right;
+  const signs = ownValue(acceptedSigns, operator);
   if (signs === undefined) return undefined;
   const bad = [left, right].find((text) => !/^\s*-?\d+\s*$/.test(text));
-  if (bad !== undefined) throw new ProgramError(`${bad}: bad number`, 2);
+  if (bad !== undefined) throw new ProgramError(`${bad}: bad number`, MISUSE);
   return signs.includes(Math.sign(Number(left) - Number(right)));
 }
 
 function unary(operator: string, operand: string, { system, directory }: Process): boolean {
-  if (operator === '-z' || operator === '-n') return (operand === '') === (operator === '-z');
+  if (operator === '-z') return operand === '';
+  if (operator === '-n') return operand !== '';
   const path = resolvePath(directory, operand);
   const status = operand === '' ? undefined : system.files.status(path);
   switch (operator) {

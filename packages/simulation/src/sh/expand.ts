@@ -1,6 +1,7 @@
 // POSIX's Shell Command Language: 2.6 Word Expansions, and 2.13 Pattern Matching Notation.
 import { RE2JS } from 're2js';
 import { evaluate, type Variables } from './arithmetic.ts';
+import { MISUSE } from './exit-codes.ts';
 import { type Files, resolvePath } from './files.ts';
 import { limited, NotSimulated, ProgramError } from './process.ts';
 import type { Part, Script, Word } from './syntax.ts';
@@ -111,10 +112,11 @@ async function parameterText(part: Extract<Part, { kind: 'parameter' }>, scope: 
       if (isAbsent) scope.set(name, await expandText(word, scope));
       return scope.get(name) ?? '';
     case '?':
-      if (isAbsent) throw new ProgramError(`${name}: ${(await expandText(word, scope)) || 'parameter not set'}`, 2);
+      if (isAbsent)
+        throw new ProgramError(`${name}: ${(await expandText(word, scope)) || 'parameter not set'}`, MISUSE);
       return value;
   }
-  if (value === undefined && scope.refusesUnset) throw new ProgramError(`${name}: parameter not set`, 2);
+  if (value === undefined && scope.refusesUnset) throw new ProgramError(`${name}: parameter not set`, MISUSE);
   if (operator === '') return value ?? '';
   if (operator === 'length') return String(value?.length ?? 0);
   return trimmed(value ?? '', operator, await expandPattern(word, scope));

@@ -45,6 +45,7 @@ const ls: Program = (args, process) => {
     const entries = files.list(path).filter((entry) => options.has('a') || options.has('A') || !entry.startsWith('.'));
     for (const entry of options.has('a') ? ['.', '..', ...entries] : entries) print(resolvePath(path, entry), entry);
   });
+  // GNU's ls exits with 2 where that of BusyBox exits with 1.
   return isBusybox ? code : 2 * code;
 };
 

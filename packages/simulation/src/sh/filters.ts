@@ -1,55 +1,14 @@
 // The programs that read files or their standard input.
-import { messageOf } from '@wherry/formats';
-import { RE2JS } from 're2js';
-import { forEachFile } from './file-programs.ts';
 import { resolvePath } from './files.ts';
+import { grep } from './grep.ts';
+import { chomp, inputOf, linesOf } from './input.ts';
 import { countOf, type Options, readOptions } from './options.ts';
-import {
-  type Input,
-  NotSimulated,
-  Pipe,
-  type Process,
-  type Program,
-  ProgramError,
-  type Programs,
-  readAll,
-  readLine,
-  untilKilled,
-} from './process.ts';
+import { NotSimulated, type Process, type Program, type Programs, readAll, readLine, untilKilled } from './process.ts';
 import { openForWriting } from './redirect.ts';
 import { unescaped } from './text.ts';
 
 /** How often `tail -f` looks at its file. */
 const FOLLOW_MS = 1_000;
-
-/** The named files one after another, or else the standard input. */
-async function inputOf(program: string, names: readonly string[], process: Process) {
-  if (names.length === 0) return { input: process.stdin ?? (await typed(process)), code: 0 };
-  const piped = names.includes('-') ? await readAll(process.stdin) : '';
-  const input = new Pipe();
-  const isVerbose = program === 'cat' || program === 'tail';
-  const failures = [isVerbose ? `${program}: can't open '%'` : `${program}: %`, `${program}: %`] as const;
-  const code = forEachFile(names, process, failures, (path, name) => {
-    if (path !== '/dev/null') input.write(name === '-' ? piped : process.system.files.read(path));
-  });
-  input.close();
-  return { input, code };
-}
-
-/** What the user types until Ctrl-D. */
-async function typed({ keyboard }: Process): Promise<Input> {
-  const input = new Pipe();
-  for (let line = await keyboard?.readLine(''); line !== undefined; line = await keyboard?.readLine(''))
-    input.write(`${line}\n`);
-  input.close();
-  return input;
-}
-
-async function* linesOf(input: Input): AsyncGenerator<string> {
-  for (let line = await readLine(input); line !== undefined; line = await readLine(input)) yield line;
-}
-
-const chomp = (line: string): string => (line.endsWith('\n') ? line.slice(0, -1) : line);
 
 /** A program that needs all of its input at once. */
 const whole =
@@ -91,10 +50,16 @@ const tail: Program = async (args, process) => {
   const count = countOf(lines.replace(/^\+/, ''));
   const { input, code } = await inputOf('tail', options.operands, process);
   const last: string[] = [];
-  let seen = 0;
+  // `-n +5` prints from the fifth line on.
+  const countsFromStart = lines.startsWith('+');
+  let lineNumber = 0;
   for await (const line of linesOf(input)) {
-    if (!lines.startsWith('+')) last.push(line);
-    else if (++seen >= count) process.stdout(line);
+    lineNumber++;
+    if (countsFromStart) {
+      if (lineNumber >= count) process.stdout(line);
+      continue;
+    }
+    last.push(line);
     if (last.length > count) last.shift();
   }
   process.stdout(last.join(''));
@@ -186,62 +151,5 @@ const tee: Program = async (args, process) => {
     for (const write of outputs) write(text);
   return 0;
 };
-
-const GREP_OPTIONS = [
-  'e|regexp= E|extended-regexp F|fixed-strings i|ignore-case v|invert-match w|word-regexp c|count q|quiet',
-  'A|after-context= B|before-context= C|context=',
-].join(' ');
-
-const grep: Program = async (args, process) => {
-  const options = readOptions('grep', args, GREP_OPTIONS);
-  const names = options.operands.slice(options.has('e') ? 0 : 1);
-  if (names.length > 1) throw new NotSimulated('grep with several files');
-  const pattern = compile(options.has('e') ? options.values('e') : options.operands.slice(0, 1), options);
-  const afterCount = countOf(options.value('A') ?? options.value('C') ?? '0');
-  const beforeCount = countOf(options.value('B') ?? options.value('C') ?? '0');
-  const { input, code } = await inputOf('grep', names, process);
-  const print = (line: string): void => {
-    if (!options.has('c')) process.stdout(`${chomp(line)}\n`);
-  };
-  const before: string[] = [];
-  let selected = 0;
-  let afterLeft = 0;
-  let hasGap = false;
-  for await (const line of linesOf(input)) {
-    if (pattern.test(chomp(line)) !== options.has('v')) {
-      if (options.has('q')) return 0;
-      if (selected++ > 0 && hasGap && afterCount + beforeCount > 0) print('--');
-      for (const each of [...before.splice(0), line]) print(each);
-      afterLeft = afterCount;
-      hasGap = false;
-    } else if (afterLeft-- > 0) print(line);
-    else if (before.push(line) > beforeCount) hasGap = before.shift() !== undefined;
-  }
-  if (options.has('c')) process.stdout(`${selected}\n`);
-  if (code !== 0) return 2;
-  return selected > 0 ? 0 : 1;
-};
-
-/** RE2 takes linear time, so no pattern from a link can stop the page. */
-function compile(patterns: readonly string[], options: Options): RE2JS {
-  if (patterns.length === 0) throw new ProgramError('a pattern is missing', 2);
-  // In a basic regular expression these characters are special only after a backslash.
-  const extended = (basic: string): string =>
-    basic.replace(
-      /\\([|(){}+?])|\\.|[|(){}+?]/g,
-      (all, special?: string) => special ?? (all.length > 1 ? all : `\\${all}`),
-    );
-  const source = patterns
-    .map((one) => (options.has('F') ? RE2JS.quote(one) : options.has('E') ? one : extended(one)))
-    .join('|');
-  try {
-    return RE2JS.compile(
-      options.has('w') ? `(?:^|\\W)(?:${source})(?:\\W|$)` : source,
-      options.has('i') ? RE2JS.CASE_INSENSITIVE : 0,
-    );
-  } catch (error) {
-    throw new ProgramError(messageOf(error), 2);
-  }
-}
 
 export const filters: Programs = { cat, head, tail, grep, wc, sort, uniq, cut, tr, tee, base64 };

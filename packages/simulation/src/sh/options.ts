@@ -1,5 +1,9 @@
 import { NotSimulated, ProgramError } from './process.ts';
 
+/** Both capture the dashes, the name, and what is attached to the name. */
+const LONG_OPTION = /^(--)([^=]+)(?:=(.*))?$/s;
+const SHORT_OPTION = /^(-)(.)(.+)?$/s;
+
 export interface Options {
   readonly operands: readonly string[];
   has(letter: string): boolean;
@@ -21,17 +25,22 @@ export function readOptions(program: string, args: readonly string[], known: str
   const operands: string[] = [];
   const rest = [...args];
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
-    if (arg === '--') operands.push(...rest.splice(0));
-    else if (!/^-./.test(arg)) operands.push(arg);
-    else {
-      const [, dashes, name = '', attached] = /^(--)([^=]+)(?:=(.*))?$/s.exec(arg) ?? /^(-)(.)(.+)?$/s.exec(arg) ?? [];
-      const spec = specs.find(({ names }) => names.includes(name));
-      if (spec === undefined) throw new NotSimulated(`the option ${dashes}${name} of ${program}`);
-      if (!spec.hasValue && attached !== undefined) rest.unshift(`-${attached}`);
-      const value = spec.hasValue ? (attached ?? rest.shift()) : '';
-      if (value === undefined) throw new ProgramError(`option requires an argument -- '${name}'`);
-      given.push({ letter: spec.names[0], value });
+    if (arg === '--') {
+      operands.push(...rest);
+      break;
     }
+    if (!/^-./.test(arg)) {
+      operands.push(arg);
+      continue;
+    }
+    const [, dashes, name = '', attached] = LONG_OPTION.exec(arg) ?? SHORT_OPTION.exec(arg) ?? [];
+    const spec = specs.find(({ names }) => names.includes(name));
+    if (spec === undefined) throw new NotSimulated(`the option ${dashes}${name} of ${program}`);
+    // `-ab` is `-a -b`, unless `-a` takes a value.
+    if (!spec.hasValue && attached !== undefined) rest.unshift(`-${attached}`);
+    const value = spec.hasValue ? (attached ?? rest.shift()) : '';
+    if (value === undefined) throw new ProgramError(`option requires an argument -- '${name}'`);
+    given.push({ letter: spec.names[0], value });
   }
   const values = (letter: string) => given.filter((each) => each.letter === letter).map(({ value }) => value);
   return { operands, values, has: (letter) => values(letter).length > 0, value: (letter) => values(letter).at(-1) };

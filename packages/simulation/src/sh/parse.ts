@@ -40,6 +40,10 @@ const OPENING = reserved('if|while|until|for|case|\\{');
 const CLOSING = reserved('then|elif|else|fi|do|done|esac|\\}');
 const NAME = /[A-Za-z_]\w*/y;
 
+const scriptOf = (command: Command): Script => [
+  { pipelines: [{ operator: undefined, isNegated: false, commands: [command] }], isBackground: false },
+];
+
 interface HereDocument {
   readonly redirection: Redirection;
   readonly delimiter: Word;
@@ -137,7 +141,9 @@ class Parser extends WordReader {
     const redirections: Redirection[] = [];
     const compound = this.#compound();
     if (compound === undefined) return { ...this.#simple(redirections), redirections };
-    while (this.#redirection(redirections));
+    while (this.#readRedirection(redirections)) {
+      // A compound command may have any number of them.
+    }
     return { ...compound, redirections };
   }
 
@@ -146,8 +152,7 @@ class Parser extends WordReader {
     const head = this.take(/function +[\w-]+(?: *\(\))?|[A-Za-z_][\w-]* *\(\)/y);
     if (head !== undefined) {
       this.#newlines();
-      const commands = [this.nested(() => this.#command())];
-      const body = [{ pipelines: [{ operator: undefined, isNegated: false, commands }], isBackground: false }];
+      const body = scriptOf(this.nested(() => this.#command()));
       return { kind: 'function', name: head.replace(/^function +| *\(\)$/g, ''), body };
     }
     const opening = this.take(OPENING) ?? this.take(/\(/y);
@@ -179,8 +184,7 @@ class Parser extends WordReader {
     const body = this.#body();
     const next = this.#expect(reserved('elif|else|fi'), '"fi"');
     if (next === 'elif') {
-      const commands = [{ ...this.nested(() => this.#if()), redirections: [] }];
-      const otherwise = [{ pipelines: [{ operator: undefined, isNegated: false, commands }], isBackground: false }];
+      const otherwise = scriptOf({ ...this.nested(() => this.#if()), redirections: [] });
       return { kind: 'if', condition, body, otherwise };
     }
     const otherwise = next === 'else' ? this.#body() : [];
@@ -233,14 +237,17 @@ class Parser extends WordReader {
   }
 
   #simple(redirections: Redirection[]): SimpleCommand {
-    for (; this.#countedTo < this.at; this.#countedTo++) if (this.text[this.#countedTo] === '\n') this.#line++;
+    while (this.#countedTo < this.at) {
+      if (this.text[this.#countedTo] === '\n') this.#line++;
+      this.#countedTo++;
+    }
     const line = this.#line;
     if (this.take(reserved('\\[\\[')) !== undefined)
       return { kind: 'simple', line, assignments: [], words: this.#test() };
     const assignments: { name: string; value: Word }[] = [];
     const words: Word[] = [];
     for (;;) {
-      if (this.#redirection(redirections)) continue;
+      if (this.#readRedirection(redirections)) continue;
       const name = words.length === 0 ? this.take(/[A-Za-z_]\w*=/y)?.slice(0, -1) : undefined;
       if (name !== undefined && this.peek(/\(/y) !== undefined) throw new SyntaxProblem('unsupported', 'an array');
       const word = this.word();
@@ -265,8 +272,11 @@ class Parser extends WordReader {
     return [...words, literal(']]')];
   }
 
-  /** @returns whether there was one */
-  #redirection(redirections: Redirection[]): boolean {
+  /**
+   * Adds the redirection that begins here to the list.
+   * @returns whether there was one
+   */
+  #readRedirection(redirections: Redirection[]): boolean {
     if (this.#token(/[<>]\(|<>|\d?<&|[3-9][<>]/y) !== undefined)
       throw new SyntaxProblem('unsupported', 'a redirection of other than the three standard streams');
     const token = this.take(/&>>?|[012]?(?:>[>&|]?|<<[<-]?|<)/y);

@@ -96,7 +96,8 @@ export class Pace {
   async take(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
     const nowMs = this.#clock.monotonicMs();
-    this.#left = Math.min(COMMANDS_AT_ONCE, this.#left + ((nowMs - this.#atMs) * COMMANDS_PER_SECOND) / 1000) - 1;
+    const refilled = ((nowMs - this.#atMs) * COMMANDS_PER_SECOND) / 1000;
+    this.#left = Math.min(COMMANDS_AT_ONCE, this.#left + refilled) - 1;
     this.#atMs = nowMs;
     if (this.#left < 0) await this.#clock.sleep(Math.ceil((-this.#left * 1000) / COMMANDS_PER_SECOND), signal);
   }

@@ -1,5 +1,6 @@
 // The programs that the terminal and the containers have in common.
 import { bracketTest, test } from './condition.ts';
+import { NOT_FOUND } from './exit-codes.ts';
 import { filePrograms } from './file-programs.ts';
 import { filters } from './filters.ts';
 import { NotSimulated, type Program, ProgramError, type Programs, runProgram, untilKilled } from './process.ts';
@@ -39,7 +40,7 @@ const env: Program = (args, parent) => {
   if (name === undefined) return printenv([], process);
   if (name.startsWith('-')) throw new NotSimulated(`the option ${name} of env`);
   const program = process.system.find(name, process);
-  if (program === undefined) throw new ProgramError(`can't execute '${name}': No such file or directory`, 127);
+  if (program === undefined) throw new ProgramError(`can't execute '${name}': No such file or directory`, NOT_FOUND);
   return runProgram(program, words, process);
 };
 

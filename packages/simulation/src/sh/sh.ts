@@ -1,12 +1,11 @@
 // The program `sh`: with -c, with a file, on its standard input, or with a user at its prompt.
 import { readShellOptions } from './builtins.ts';
+import { AFTER_SIGINT, MISUSE } from './exit-codes.ts';
 import { resolvePath } from './files.ts';
 import { isIncomplete } from './parse.ts';
 import { childOf, type Keyboard, NotSimulated, type Process, ProgramError, readAll, unlessKilled } from './process.ts';
 import { deeper, Shell, type ShellHost } from './shell.ts';
 import { Jump, ShellState } from './state.ts';
-
-const INTERRUPTED = 130;
 
 export interface ShellKind extends ShellHost {
   /** As it was called. */
@@ -26,14 +25,14 @@ export async function sh(kind: ShellKind, args: readonly string[], parent: Proce
   const [first, ...rest] = readShellOptions(args, state.options);
   let text: string;
   if (state.options.has('c')) {
-    if (first === undefined) throw new ProgramError('-c requires an argument', 2);
+    if (first === undefined) throw new ProgramError('-c requires an argument', MISUSE);
     text = first;
     state.name = rest[0] ?? state.name;
     state.positional = rest.slice(1);
   } else if (first !== undefined) {
     const path = resolvePath(process.directory, first);
     if (process.system.files.status(path)?.kind !== 'file')
-      throw new ProgramError(`can't open '${first}': No such file or directory`, 2);
+      throw new ProgramError(`can't open '${first}': No such file or directory`, MISUSE);
     text = process.system.files.read(path);
     state.name = first;
     state.positional = rest;
@@ -71,7 +70,7 @@ async function interact(shell: Shell, kind: ShellKind, process: Process, keyboar
       if (error instanceof Jump && error.kind === 'exit' && isParsed) return error.value;
       if (error instanceof NotSimulated) process.stderr(`simulation: ${error.message} is not simulated\n`);
       else if (!(error instanceof Jump || child.process.signal.aborted)) throw error;
-      state.status = child.process.signal.aborted ? INTERRUPTED : 2;
+      state.status = child.process.signal.aborted ? AFTER_SIGINT : MISUSE;
     } finally {
       ended.abort();
     }

@@ -1,6 +1,7 @@
 // Runs a script: POSIX's Shell Command Language, 2.9 Shell Commands.
 import { ownValue } from '@wherry/formats';
 import { builtins, type ShellOfBuiltin } from './builtins.ts';
+import { AFTER_SIGPIPE, AFTER_SIGTERM, MISUSE, NOT_FOUND } from './exit-codes.ts';
 import { expandFields, expandPattern, expandText, type Scope } from './expand.ts';
 import { parse } from './parse.ts';
 import { childOf, JOBS_MAX, limited, NotSimulated, Pipe, type Process, ProgramError, runProgram } from './process.ts';
@@ -18,9 +19,8 @@ import {
 } from './syntax.ts';
 
 const DEPTH_MAX = 100;
+/** The process ID of a shell's first job in the background. */
 const FIRST_JOB = 7;
-const AFTER_SIGPIPE = 141;
-const AFTER_SIGTERM = 143;
 
 /** Where in a script a command is. */
 interface Place {
@@ -86,7 +86,7 @@ export class Shell implements ShellOfBuiltin {
       if (!(error instanceof SyntaxProblem)) throw error;
       if (error.kind === 'unsupported') throw new NotSimulated(error.message);
       stderr(`${this.state.name}: syntax error: ${error.message}\n`);
-      throw new Jump('exit', 2);
+      throw new Jump('exit', MISUSE);
     }
   }
 
@@ -146,7 +146,7 @@ export class Shell implements ShellOfBuiltin {
         return AFTER_SIGTERM;
       })
       .finally(child.end);
-    const pid = (state.lastJob ?? FIRST_JOB - 1) + 1;
+    const pid = state.lastJob === undefined ? FIRST_JOB : state.lastJob + 1;
     state.lastJob = pid;
     state.jobs.set(pid, { ended, kill: child.kill });
     state.jobs.delete(pid - JOBS_MAX);
@@ -267,8 +267,10 @@ export class Shell implements ShellOfBuiltin {
       }
       case 'while':
       case 'until': {
-        const goesOn = async () =>
-          ((await this.#script(command.condition, process, TESTED)) === 0) === (command.kind === 'while');
+        const goesOn = async (): Promise<boolean> => {
+          const code = await this.#script(command.condition, process, TESTED);
+          return command.kind === 'while' ? code === 0 : code !== 0;
+        };
         return this.#loop(goesOn, command.body, process, place);
       }
       case 'for': {
@@ -349,12 +351,14 @@ export class Shell implements ShellOfBuiltin {
     const builtin = this.#host.notBuiltIn?.includes(name) ? undefined : ownValue(builtins, name);
     if (builtin !== undefined) return runProgram(() => builtin(args, process, this), words, process);
     const job = name === 'kill' && !args.includes('-0') ? state.jobs.get(Number(args.at(-1))) : undefined;
-    job?.kill();
-    if (job !== undefined) return 0;
+    if (job !== undefined) {
+      job.kill();
+      return 0;
+    }
     const program = process.system.find(name, process);
     if (program === undefined || (name === '[[' && state.dialect === 'dash')) {
       this.#complain(process, `${name}: ${state.dialect === 'bash' ? 'command not found' : 'not found'}`);
-      return 127;
+      return NOT_FOUND;
     }
     const takesOver = place.isLast && state.traps.size === 0;
     return runProgram(program, words, takesOver ? process : { ...process, handlers: undefined });

@@ -1,7 +1,13 @@
+import type { Random } from '@wherry/daemon';
 import { limited, NotSimulated } from './process.ts';
 import type { Script } from './syntax.ts';
 
 const VARIABLES_MAX = 2_000;
+/** `$RANDOM` is below this. */
+const RANDOM_VALUES = 32_768;
+
+/** A value of `$RANDOM`. */
+export const drawRandomVariable = (random: Random): string => String(Math.floor(random.next() * RANDOM_VALUES));
 
 export interface Job {
   readonly ended: Promise<number>;

@@ -31,16 +31,23 @@ export const printf: Program = ([format = '', ...args], { stdout }) => {
     if (!'sdib'.includes(letter)) throw new NotSimulated(`the format ${all} of printf`);
     const arg = args.shift() ?? '';
     if ('di'.includes(letter) && !/^-?\d*$/.test(arg)) throw new ProgramError(`invalid number '${arg}'`);
-    const text = letter === 's' ? arg : letter === 'b' ? unescaped(arg) : String(Number(arg));
+    const text = formatArgument(letter, arg);
     return flag === '-' ? text.padEnd(Number(width)) : text.padStart(Number(width), flag || ' ');
   };
   // The format is used again while it takes arguments.
-  for (let before = -1; before !== args.length && (before === -1 || args.length > 0); ) {
-    before = args.length;
+  let countBefore: number;
+  do {
+    countBefore = args.length;
     stdout(limited(unescaped(format).replace(/%([-0]?)(\d{0,3})(.)/gs, convert)));
-  }
+  } while (args.length > 0 && args.length < countBefore);
   return 0;
 };
+
+function formatArgument(letter: string, arg: string): string {
+  if (letter === 's') return arg;
+  if (letter === 'b') return unescaped(arg);
+  return String(Number(arg));
+}
 
 export const seq: Program = (args, { stdout }) => {
   if (args.length === 0 || args.length > 3 || !args.every((arg) => /^-?\d+$/.test(arg)))

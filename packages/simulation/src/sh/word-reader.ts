@@ -39,7 +39,8 @@ export abstract class WordReader {
   }
 
   protected nested<T>(read: () => T): T {
-    if (++this.depth > DEPTH_MAX) throw new SyntaxProblem('unsupported', `more than ${DEPTH_MAX} levels of nesting`);
+    this.depth++;
+    if (this.depth > DEPTH_MAX) throw new SyntaxProblem('unsupported', `more than ${DEPTH_MAX} levels of nesting`);
     const result = read();
     this.depth--;
     return result;
@@ -87,7 +88,9 @@ export abstract class WordReader {
   }
 
   #character(isQuoted: boolean): Part {
-    return { kind: 'text', text: this.text.charAt(this.at++), isQuoted };
+    const text = this.text.charAt(this.at);
+    this.at++;
+    return { kind: 'text', text, isQuoted };
   }
 
   #expansion(isQuoted: boolean): Part | undefined {

@@ -37,46 +37,55 @@ export function completeLine(line: string, known: KnownNames): readonly string[]
   const words = command.trimStart().split(/\s+/);
   const current = words.pop() ?? '';
   const programs = words.length === 0 ? ['kubectl', 'wherry', 'curl', 'sleep', 'echo', 'cat'] : [];
-  const all =
-    operator === '|' && words.length === 0
-      ? [...Object.keys(filters), ...programs]
-      : [...programs, ...candidates(words.slice(PROGRAM_NAMES.includes(words[0] ?? '') ? 1 : 0), current, known)];
+  const args = PROGRAM_NAMES.includes(words[0] ?? '') ? words.slice(1) : words;
+  const followsPipe = operator === '|' && words.length === 0;
+  const all = [...programs, ...(followsPipe ? Object.keys(filters) : candidates(args, current, known))];
   return [...new Set(all)].filter((word) => word.startsWith(current)).sort();
 }
 
+type CommandInfos = ReadonlyMap<string, ReturnType<typeof describeCommands>[number]>;
+
 function candidates(words: readonly string[], current: string, known: KnownNames): readonly string[] {
-  const infos = new Map(describeCommands(commandTree(), '').map((info) => [info.path, info]));
+  const infos: CommandInfos = new Map(describeCommands(commandTree(), '').map((info) => [info.path, info]));
   if (FILE_PROGRAMS.includes(words[0] ?? '') || /^>>?$/.test(words.at(-1) ?? '')) return known.files;
   if (words[0] === 'curl') return known.names(words.at(-1) === '--from' ? 'pods' : 'services', 'default');
-  const args: string[] = [];
-  let path = '';
-  let namespace = 'default';
-  /** The flag whose value comes next. */
-  let flag: string | undefined;
-  for (const word of (words[0] === 'help' ? words.slice(1) : words).flatMap(
-    (one) => /^(-[\w-]+)=(.*)/.exec(one)?.slice(1) ?? one,
-  )) {
-    const { commands = [], valueFlags = [] } = infos.get(path) ?? {};
-    if (flag !== undefined) {
-      namespace = isNamespaceFlag(flag) ? word : namespace;
-      flag = undefined;
-    } else if (valueFlags.includes(word) || isNamespaceFlag(word)) flag = word;
-    else if (args.length === 0 && commands.includes(word)) path = `${path} ${word}`.trim();
-    else if (!word.startsWith('-')) args.push(word);
-  }
+  const { path, args, namespace, flag } = readWords(words[0] === 'help' ? words.slice(1) : words, infos);
   const { commands = [], flags = [], argumentKind } = infos.get(path) ?? {};
   const typed = { path, args, namespace, current };
   const [, joined] = /^(-[\w-]+)=/.exec(current) ?? [];
   if (flag !== undefined) return flagValues(flag, typed, known);
   if (joined !== undefined) return flagValues(joined, typed, known).map((value) => `${joined}=${value}`);
   if (current.startsWith('-')) return flags;
-  if (commands.length > 0 && args.length > 0) return [];
-  if (commands.length > 0)
-    return path === ''
-      ? [...commands.filter((name) => !Object.hasOwn(realCommands, name)), 'help', ...(known.commands ?? [])]
-      : commands;
-  return argumentKind === 'type' || /^set |^why$/.test(path) ? objects(typed, known) : otherArguments(typed, known);
+  if (commands.length === 0) {
+    const takesObjects = argumentKind === 'type' || /^set |^why$/.test(path);
+    return takesObjects ? objects(typed, known) : otherArguments(typed, known);
+  }
+  if (args.length > 0) return [];
+  if (path !== '') return commands;
+  const simulated = commands.filter((name) => !Object.hasOwn(realCommands, name));
+  return [...simulated, 'help', ...(known.commands ?? [])];
 }
+
+/** Reads the words before the one that is being typed. `flag` is set if that one is the value of a flag. */
+function readWords(words: readonly string[], infos: CommandInfos) {
+  const args: string[] = [];
+  let path = '';
+  let namespace = 'default';
+  let flag: string | undefined;
+  for (const word of words.flatMap(splitFlag)) {
+    const { commands = [], valueFlags = [] } = infos.get(path) ?? {};
+    if (flag !== undefined) {
+      if (isNamespaceFlag(flag)) namespace = word;
+      flag = undefined;
+    } else if (valueFlags.includes(word) || isNamespaceFlag(word)) flag = word;
+    else if (args.length === 0 && commands.includes(word)) path = `${path} ${word}`.trim();
+    else if (!word.startsWith('-')) args.push(word);
+  }
+  return { path, args, namespace, flag };
+}
+
+/** Makes two words of `--flag=value`. */
+const splitFlag = (word: string): readonly string[] => /^(-[\w-]+)=(.*)/.exec(word)?.slice(1) ?? [word];
 
 const isNamespaceFlag = (flag: string): boolean => flag === '-n' || flag === '--namespace';
 

@@ -42,9 +42,8 @@ export function notesOn(
     // Whoever writes these annotations knows that no program runs.
     if (hasHollowBehaviour(pod, container.name)) return [];
     const what = hasMachines ? whatIsNotSimulated(container) : 'a program on a hollow node';
-    return what === undefined
-      ? []
-      : `${subject}, container "${container.name}": ${standIn(what).replace(', so the', ',\n  so the')}`;
+    if (what === undefined) return [];
+    return `${subject}, container "${container.name}": ${standIn(what, '\n  ')}`;
   });
 }
 

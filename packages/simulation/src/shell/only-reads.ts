@@ -5,8 +5,21 @@ import { commandsOf, SyntaxProblem, textOf } from '../sh/syntax.ts';
 import { argumentsOf, commandTree } from './command-tree.ts';
 import { programNames } from './programs.ts';
 
+/** The commands that change nothing in a cluster, by their first words. */
 const reading: readonly string[] = [
-  ...'get describe explain diff logs wait events why top api-resources api-versions cluster-info version'.split(' '),
+  'get',
+  'describe',
+  'explain',
+  'diff',
+  'logs',
+  'wait',
+  'events',
+  'why',
+  'top',
+  'api-resources',
+  'api-versions',
+  'cluster-info',
+  'version',
   'status',
   'auth can-i',
   'auth whoami',
@@ -29,6 +42,7 @@ const reading: readonly string[] = [
   ...programNames,
 ];
 
+/** Whether no command of a terminal's line changes the cluster. */
 export function onlyReads(line: string): boolean {
   try {
     return [...commandsOf(parse(line))].every(
@@ -46,8 +60,18 @@ export function isReading(words: readonly string[]): boolean {
   if (reading.some((path) => path.split(' ').every((name, index) => args[index] === name))) return true;
   if (!commandNames.includes(args[0] ?? '')) return false;
   const flags = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
-  const dryRun = flags.flatMap((flag, at) =>
-    flag === '--dry-run' ? flags[at + 1] : (/^--dry-run=(.*)/.exec(flag)?.[1] ?? []),
-  );
-  return flags.includes('--help') || flags.includes('-h') || ['client', 'server'].includes(dryRun.at(-1) ?? '');
+  if (flags.includes('--help') || flags.includes('-h')) return true;
+  const dryRun = lastDryRun(flags);
+  return dryRun === 'client' || dryRun === 'server';
+}
+
+/** The value of the last `--dry-run`, which is the one that counts. */
+function lastDryRun(flags: readonly string[]): string | undefined {
+  let value: string | undefined;
+  for (const [index, flag] of flags.entries()) {
+    const attached = /^--dry-run=(.*)/.exec(flag)?.[1];
+    if (attached !== undefined) value = attached;
+    else if (flag === '--dry-run') value = flags[index + 1];
+  }
+  return value;
 }

@@ -3,9 +3,10 @@ import { describeError, Exit } from '@wherry/kubectl/failure';
 import { escapeControls } from '@wherry/kubectl/portable';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import type { Editor } from '../commands/interaction.ts';
-import { INTERRUPTED, streamCommand } from '../commands/run-command.ts';
+import { streamCommand } from '../commands/run-command.ts';
 import type { Definition } from '../commands/site.ts';
 import { textFiles } from '../commands/text-files.ts';
+import { AFTER_SIGINT, MISUSE } from '../sh/exit-codes.ts';
 import { resolvePath } from '../sh/files.ts';
 import { parse } from '../sh/parse.ts';
 import {
@@ -21,7 +22,7 @@ import {
 } from '../sh/process.ts';
 import { openForWriting } from '../sh/redirect.ts';
 import { Shell } from '../sh/shell.ts';
-import { Jump, ShellState } from '../sh/state.ts';
+import { drawRandomVariable, Jump, ShellState } from '../sh/state.ts';
 import { SyntaxProblem } from '../sh/syntax.ts';
 import { argumentsOf } from './command-tree.ts';
 import { EditorFiles } from './editor-files.ts';
@@ -70,7 +71,6 @@ const EPILOGUE = `
 A command may begin with kubectl, k or wherry. The shell has pipes, variables,
 loops, $(…), > file and <<EOF, and these programs: curl, sleep, echo, cat, ls,
 rm, vi, grep, head, tail, wc, sort, uniq, cut, tr, base64, seq and a few more.`;
-const SYNTAX_ERROR = 2;
 
 const USE_JSONPATH = 'This shell lacks it. Use -o jsonpath, -o custom-columns, grep or cut';
 
@@ -80,7 +80,11 @@ const refusals: Readonly<Record<string, string>> = {
   alias: 'This shell has no aliases, but "k" is kubectl already',
   nslookup: 'Run it in a pod: kubectl run -it --rm test --image busybox --restart Never -- nslookup <name>',
   wget: 'Use curl',
-  ...Object.fromEntries(['jq', 'yq', 'awk', 'sed', 'xargs'].map((name) => [name, USE_JSONPATH])),
+  jq: USE_JSONPATH,
+  yq: USE_JSONPATH,
+  awk: USE_JSONPATH,
+  sed: USE_JSONPATH,
+  xargs: USE_JSONPATH,
 };
 
 /** A cluster has one terminal, whose variables outlast a line. */
@@ -116,28 +120,31 @@ export async function runLine(cluster: SimulatedCluster, line: string, options: 
     isBusybox: false,
     find: (name) => programOf(name, { cluster, options, files }),
   };
-  const streams = { stdin: undefined, stdout: writer('stdout'), stderr, keyboard, signal };
   const process: Process = {
-    ...streams,
+    stdin: undefined,
+    stdout: writer('stdout'),
+    stderr,
+    keyboard,
+    signal,
     system,
     environment: new Map(),
     directory: '/',
     pace: new Pace(clock),
     depth: 0,
   };
-  const special = (name: string) => (name === 'RANDOM' ? String(Math.floor(random.next() * 32_768)) : undefined);
+  const special = (name: string) => (name === 'RANDOM' ? drawRandomVariable(random) : undefined);
   // In an event of its own, it does not matter how many microtasks an engine takes for an `import()`.
   await new Promise<void>((resolve) => timeline.after(0, resolve));
   try {
     const shell = new Shell(stateOf(cluster), { special, notBuiltIn: ['set', 'wait', 'exec'] });
     const code = await shell.run(parse(line), process);
-    return signal.aborted ? INTERRUPTED : code;
+    return signal.aborted ? AFTER_SIGINT : code;
   } catch (error) {
-    if (signal.aborted) return INTERRUPTED;
+    if (signal.aborted) return AFTER_SIGINT;
     if (error instanceof Jump) return error.value;
     const isLacking = error instanceof NotSimulated || (error instanceof SyntaxProblem && error.kind === 'unsupported');
     stderr(isLacking ? `simulation: ${error.message} is not simulated\n` : `sh: ${describeError(error)}\n`);
-    return SYNTAX_ERROR;
+    return MISUSE;
   } finally {
     for (const name of files.changed) options.onFile?.(name, files.texts.get(name));
   }
@@ -154,16 +161,15 @@ function programOf(name: string, terminal: Terminal): Program {
   const programs = terminalPrograms(terminal.cluster);
   const refusal = ownValue(refusals, name);
   if (EDITORS.includes(name)) return (args, process) => editFile(args, process, terminal);
-  return (
-    ownValue(programs, name) ??
-    ((args, process) => {
-      if (refusal !== undefined) throw new ProgramError(refusal, SYNTAX_ERROR);
-      const [first = '', ...rest] = argumentsOf([name, ...args]);
-      // `help` or the name of `wherry` may come before these.
-      const own = ['curl', 'sleep', 'echo', 'cat'].includes(first) ? programs[first] : undefined;
-      return own === undefined ? runWherry([first, ...rest], process, terminal) : own(rest, process);
-    })
-  );
+  const program = ownValue(programs, name);
+  if (program !== undefined) return program;
+  return (args, process) => {
+    if (refusal !== undefined) throw new ProgramError(refusal, MISUSE);
+    const [first = '', ...rest] = argumentsOf([name, ...args]);
+    // `help` or the name of `wherry` may come before these.
+    const own = ['curl', 'sleep', 'echo', 'cat'].includes(first) ? programs[first] : undefined;
+    return own === undefined ? runWherry([first, ...rest], process, terminal) : own(rest, process);
+  };
 }
 
 async function editFile([name]: readonly string[], process: Process, { options, files }: Terminal): Promise<number> {
@@ -220,13 +226,11 @@ function callerCommand(name: string, { summary, run }: CallerCommand, args: read
       .helpOption(false)
       .allowUnknownOption()
       .action(async () => {
-        const code = await run(
-          args.slice(args.indexOf(name) + 1),
-          (text) => {
-            terminal.write(text);
-          },
-          signal,
-        );
+        const words = args.slice(args.indexOf(name) + 1);
+        const write = (text: string): void => {
+          terminal.write(text);
+        };
+        const code = await run(words, write, signal);
         if (code !== 0) throw new Exit(code);
       });
 }

@@ -121,12 +121,13 @@ export class RaftChecker {
         promised.match = { term, index };
         return undefined;
       }
-      case 'readIndex':
-        if (!this.#reads.has(`${from} ${message.context}`))
-          remember(this.#reads, `${from} ${message.context}`, this.#committed.index);
+      case 'readIndex': {
+        const key = readKey(from, message.context);
+        if (!this.#reads.has(key)) remember(this.#reads, key, this.#committed.index);
         return undefined;
+      }
       case 'readIndexReply': {
-        const committed = this.#reads.get(`${to} ${message.context}`) ?? 0;
+        const committed = this.#reads.get(readKey(to, message.context)) ?? 0;
         return message.index >= committed
           ? undefined
           : `member ${from} allows a read at ${message.index}, and ${committed} was committed`;
@@ -146,6 +147,9 @@ export class RaftChecker {
 
 const voteKey = (kind: string, candidate: number, voter: number, term: number): string =>
   `${kind} ${candidate} ${voter} ${term}`;
+
+const readKey = (member: number, context: Extract<Message, { kind: 'readIndex' }>['context']): string =>
+  `${member} ${context}`;
 
 /** Drops the oldest entry of a map that is full. */
 function remember<T>(map: Map<string, T>, key: string, value: T): void {

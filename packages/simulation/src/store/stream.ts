@@ -1,9 +1,9 @@
 import { connectionError } from '@wherry/client';
 import type { ByteStream } from '@wherry/store/member';
 import type { Budget } from '../capacity/budget.ts';
+import { WINDOW_BYTES } from '../network/chunk-queue.ts';
 import type { Network, NetworkHost } from '../network/network.ts';
 
-/** What the kernels' buffers of a connection hold before the writer has to wait. */
 const BUFFER_BYTES = 1 << 20;
 
 /** What listens at an address of the store. */
@@ -21,10 +21,10 @@ export function openStream(network: Network, host: NetworkHost, address: string)
   client.other = server;
   server.other = client;
   connection.onServerReset = () => server.otherClosed();
-  connection.onClientReset = (code) =>
-    code === 'ECONNREFUSED'
-      ? client.destroy(connectionError(code, `connect ${code} ${address}`))
-      : client.otherClosed();
+  connection.onClientReset = (code) => {
+    if (code === 'ECONNREFUSED') client.destroy(connectionError(code, `connect ${code} ${address}`));
+    else client.otherClosed();
+  };
   connection.toServer((listener) => {
     connection.toClient(() => {
       client.emit('connect');
@@ -62,7 +62,7 @@ class SimulatedStream implements ByteStream {
   }
 
   get writableLength(): number {
-    return Math.max(0, this.#unreadBytes - BUFFER_BYTES);
+    return Math.max(0, this.#unreadBytes - WINDOW_BYTES);
   }
 
   write(bytes: Buffer): boolean {

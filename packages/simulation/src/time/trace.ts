@@ -1,6 +1,10 @@
 import type { LogFields, Logger } from '@wherry/daemon';
 import type { Timeline } from './timeline.ts';
 
+/** The constants of the 32-bit FNV-1a hash. */
+const FNV_OFFSET_BASIS = 0x811c9dc5;
+const FNV_PRIME = 0x01000193;
+
 /**
  * The events of a run: a hash for comparing runs, and optional lines of text, which are built only if they are printed.
  */
@@ -9,7 +13,7 @@ export class Trace {
   readonly #print: ((line: string) => void) | undefined;
   readonly #words = new Float64Array(1);
   readonly #halves = new Uint32Array(this.#words.buffer);
-  #hash = 0x811c9dc5;
+  #hash = FNV_OFFSET_BASIS;
   #events = 0;
 
   constructor(timeline: Timeline, print: ((line: string) => void) | undefined) {
@@ -49,8 +53,8 @@ export class Trace {
 
   #mix(value: number): void {
     this.#words[0] = value;
-    this.#hash = Math.imul(this.#hash ^ (this.#halves[0] as number), 0x01000193);
-    this.#hash = Math.imul(this.#hash ^ (this.#halves[1] as number), 0x01000193);
+    this.#hash = Math.imul(this.#hash ^ (this.#halves[0] as number), FNV_PRIME);
+    this.#hash = Math.imul(this.#hash ^ (this.#halves[1] as number), FNV_PRIME);
     this.#hash ^= this.#hash >>> 15;
   }
 }
