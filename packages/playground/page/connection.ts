@@ -31,7 +31,8 @@ export class Connection {
   call<Name extends keyof Calls>(name: Name, ...args: Parameters<Calls[Name]>): ReturnType<Calls[Name]> {
     return new Promise((resolve, reject) => {
       if (this.#end !== undefined) return reject(this.#end);
-      this.#waiting.set(++this.#lastId, { resolve, reject });
+      this.#lastId++;
+      this.#waiting.set(this.#lastId, { resolve, reject });
       this.#worker.postMessage({ id: this.#lastId, name, args });
     }) as ReturnType<Calls[Name]>;
   }

@@ -37,16 +37,12 @@ export function LessonPage(props: {
   const mayRun = isReady && choice !== undefined && run === undefined;
   // A link can open in the middle of the run, and one can still predict then.
   const isDecided = outcome !== undefined || (run !== undefined && choice !== undefined);
-  const [tone, message] = ((): readonly [string, string] => {
-    if (!isReady) return ['quiet', 'The cluster is starting…'];
-    if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
-    if (outcome === undefined) return ['busy', status.speed === 0 ? 'The experiment is paused.' : RUNNING];
-    if (!hasPassed) return ['bad', `This run did not go as the lesson expects (${outcome.verdict}). Start again.`];
-    const answer = `The answer is ${CHOICE_LETTERS[lesson.right]}: `;
-    if (choice === undefined) return ['idle', answer];
-    return choice === lesson.right ? ['good', `You predicted right. ${answer}`] : ['bad', `Not this time. ${answer}`];
-  })();
-  const toneOf = (index: number) => (!hasPassed ? '' : index === lesson.right ? 'good' : index === choice ? 'bad' : '');
+  const [tone, message] = noticeOf({ isReady, isPaused: status.speed === 0, run, choice, right: lesson.right });
+  const toneOf = (index: number): string => {
+    if (!hasPassed) return '';
+    if (index === lesson.right) return 'good';
+    return index === choice ? 'bad' : '';
+  };
   return (
     <>
       <Text of={lesson.introduction} />
@@ -125,6 +121,26 @@ export function LessonPage(props: {
       )}
     </>
   );
+}
+
+interface LessonState {
+  readonly isReady: boolean;
+  readonly isPaused: boolean;
+  readonly run: ExperimentStatus | undefined;
+  /** The student's answer and the right one, as indexes of the choices. */
+  readonly choice: number | undefined;
+  readonly right: number;
+}
+
+function noticeOf({ isReady, isPaused, run, choice, right }: LessonState): readonly [tone: string, message: string] {
+  if (!isReady) return ['quiet', 'The cluster is starting…'];
+  if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
+  if (run.outcome === undefined) return ['busy', isPaused ? 'The experiment is paused.' : RUNNING];
+  const { verdict } = run.outcome;
+  if (verdict !== 'passed') return ['bad', `This run did not go as the lesson expects (${verdict}). Start again.`];
+  const answer = `The answer is ${CHOICE_LETTERS[right]}: `;
+  if (choice === undefined) return ['idle', answer];
+  return choice === right ? ['good', `You predicted right. ${answer}`] : ['bad', `Not this time. ${answer}`];
 }
 
 const isWorthShowing = ({ what, note, problem }: ExperimentStatus['steps'][number]): boolean =>

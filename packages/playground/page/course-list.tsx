@@ -32,6 +32,9 @@ export function CourseList(props: {
         if (result === 'right') return row('experiment', experiment, title, 'predicted right');
         return row('experiment', experiment, title, undefined, result && 'try again');
       });
+  const confirmReset = () => {
+    if (confirm('Forget your progress?')) props.reset();
+  };
   const solved = playable.filter(({ name }) => name in progress.challenges).length;
   return (
     <section>
@@ -57,7 +60,7 @@ export function CourseList(props: {
         <p class="soft">
           {props.isKept ? 'Your progress stays in this browser.' : 'This browser does not store your progress.'}
         </p>
-        <button type="button" class="action" onClick={() => confirm('Forget your progress?') && props.reset()}>
+        <button type="button" class="action" onClick={confirmReset}>
           Reset progress
         </button>
       </div>

@@ -24,8 +24,14 @@ export function usePace(isRunning: boolean, steps = 0, slowest = 1): () => void 
     if (own.current?.has(status.speed) === false) own.current = undefined;
   }, [status.speed]);
   useEffect(() => {
-    if (isRunning && own.current?.add(speed)) setSpeed(speed);
-    if (isRunning || !own.current?.size) return;
+    if (own.current === undefined) return;
+    if (isRunning) {
+      own.current.add(speed);
+      setSpeed(speed);
+      return;
+    }
+    // The run has not begun yet.
+    if (own.current.size === 0) return;
     own.current = undefined;
     // A new cluster has a speed of its own.
     if (status.phase === 'ready') setSpeed(1);

@@ -25,10 +25,11 @@ const parts: readonly Part[] = [
 ];
 
 /** An edited experiment is no lesson. */
-const partOf = (scene: Scene): Part | undefined =>
-  'name' in scene && !('text' in scene && scene.text !== undefined)
-    ? parts.find((part) => part.scene.kind === scene.kind && part.scene.name === scene.name)
-    : undefined;
+function partOf(scene: Scene): Part | undefined {
+  if (scene.kind === 'application') return undefined;
+  if ('text' in scene && scene.text !== undefined) return undefined;
+  return parts.find((part) => part.scene.kind === scene.kind && part.scene.name === scene.name);
+}
 
 /** The list of lessons and challenges, or the one whose scene is running. */
 export default function Course() {
@@ -58,7 +59,9 @@ export default function Course() {
     setClicks(clicks + 1);
   };
   const start = (scene: Scene) => {
-    void open(scene).then((isOpen) => isOpen || setPart(running));
+    void open(scene).then((isOpen) => {
+      if (!isOpen) setPart(running);
+    });
     setPart(partOf(scene));
     setAttempt(attempt + 1);
     show(false);

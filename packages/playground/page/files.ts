@@ -5,6 +5,9 @@ import type { Recording } from '../src/protocol/recording.ts';
 const STORAGE_KEY = 'wherry-playground-files';
 const FILES_MAX = 30;
 export const FILE_CHARACTERS_MAX = 256 << 10;
+const NAME_CHARACTERS_MAX = 80;
+/** How long the browser has to begin a download. */
+const DOWNLOAD_URL_MS = 60_000;
 
 /** The editor's files. They stay in this browser, and are the only files that a command can read. */
 export class Files {
@@ -33,14 +36,11 @@ export class Files {
    */
   add(wanted: string, text: string): string {
     if (text.length > FILE_CHARACTERS_MAX) throw new Error(`${wanted} is larger than 256 KiB, the limit of a file.`);
-    const plain =
-      wanted
-        .replace(/[^\w.-]/g, '-')
-        .replace(/^[.-]+/, '')
-        .slice(-80) || 'file.yaml';
+    const safe = wanted.replace(/[^\w.-]/g, '-').replace(/^[.-]+/, '');
+    const plain = safe.slice(-NAME_CHARACTERS_MAX) || 'file.yaml';
+    const hasOtherText = (name: string): boolean => this.texts.has(name) && this.texts.get(name) !== text;
     let name = plain;
-    for (let number = 2; (this.texts.get(name) ?? text) !== text; number++)
-      name = plain.replace(/(\.\w+)?$/, `-${number}$1`);
+    for (let number = 2; hasOtherText(name); number++) name = plain.replace(/(\.\w+)?$/, `-${number}$1`);
     if (!this.texts.has(name) && this.texts.size >= FILES_MAX)
       throw new Error(`The editor holds at most ${FILES_MAX} files. Delete one to add ${name}.`);
     this.save(name, text);
@@ -64,12 +64,15 @@ export class Files {
    */
   take({ name, text, isReplayed }: FileChange): void {
     const exists = this.texts.has(name);
-    if (exists ? isReplayed : text === undefined) return;
+    if (exists && isReplayed) return;
+    if (!exists && text === undefined) return;
     try {
       if (exists && this.#given.has(name)) this.save(name, text);
       else if (text === undefined) this.#warn(`${name} stays: to remove it, name it in the command.`);
-      else if (this.add(name, text) !== name)
-        this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
+      else {
+        const addedAs = this.add(name, text);
+        if (addedAs !== name) this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
+      }
     } catch (error) {
       this.#warn((error as Error).message);
     }
@@ -78,11 +81,13 @@ export class Files {
 
   /** Adds the last version of each file that a link has used, as far as there is room. */
   adopt({ scene, actions }: Recording): void {
-    const used = new Map(
-      actions
-        .flatMap(([, action]) => Object.entries((action.kind === 'command' && action.files) || {}))
-        .filter(([, text]) => text !== ''),
-    );
+    const used = new Map<string, string>();
+    for (const [, action] of actions) {
+      if (action.kind !== 'command') continue;
+      for (const [name, text] of Object.entries(action.files ?? {})) {
+        if (text !== '') used.set(name, text);
+      }
+    }
     if (scene.kind === 'experiment' && scene.text !== undefined) used.set(`${scene.name}.yaml`, scene.text);
     try {
       for (const [name, text] of used) this.add(name, text);
@@ -91,17 +96,21 @@ export class Files {
     }
   }
 
-  /** A link holds only the files that its commands have named. A line that may have misspelt one gets all the names. */
-  namedIn(line: string): Readonly<Record<string, string>> {
+  /**
+   * Chooses the files for a command, and remembers which it has seen. A link holds only the files that its commands
+   * have named. A line that may have misspelt one gets all the names.
+   */
+  giveTo(line: string): Readonly<Record<string, string>> {
     const wantsFile = /(^|\s)(-f|--filename|--from-file|cat|ls)\b|>/.test(line);
     // A variable may hold any name.
     const wantsAll = /(-f|--filename|--from-file|cat|<)[ =]+"?\$/.test(line);
     this.#given = new Set([...this.texts.keys()].filter((name) => wantsAll || line.includes(name)));
-    return Object.fromEntries(
-      [...this.texts].flatMap(([name, text]) =>
-        this.#given.has(name) ? [[name, text]] : wantsFile ? [[name, '']] : [],
-      ),
-    );
+    const files = new Map<string, string>();
+    for (const [name, text] of this.texts) {
+      if (this.#given.has(name)) files.set(name, text);
+      else if (wantsFile) files.set(name, '');
+    }
+    return Object.fromEntries(files);
   }
 }
 
@@ -112,17 +121,26 @@ export class Files {
 export async function readText(file: File): Promise<string> {
   if (file.size > 2 * FILE_CHARACTERS_MAX) throw new Error(`${file.name} is larger than 256 KiB, the limit of a file.`);
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.slice(0, 2).join()] ?? 'utf-8';
   try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch (cause) {
     throw new Error(`${file.name} is not text in UTF-8 or UTF-16.`, { cause });
   }
 }
 
+/** By the byte order mark. */
+function encodingOf([first, second]: Uint8Array): string {
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  if (first === 0xfe && second === 0xff) return 'utf-16be';
+  return 'utf-8';
+}
+
 /** Lets the browser save a text. */
 export function download(name: string, text: string): void {
   const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
-  Object.assign(document.createElement('a'), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+  const link = document.createElement('a');
+  link.href = href;
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_URL_MS);
 }

@@ -1,7 +1,7 @@
 // Raft messages and watch events on their way: as a list, and as dots on the map.
 import { pointOn, usePage, wireBetween } from '@wherry/console/page';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { MessageView } from '../src/protocol/status.ts';
+import { MESSAGES_SPEED_MAX, type MessageView } from '../src/protocol/status.ts';
 import { useLayout, usePlayground } from './context.ts';
 
 const losses = {
@@ -9,18 +9,20 @@ const losses = {
   watch: 'A real watch never loses an event. This client’s cache stays wrong until the object changes again.',
 };
 
+function hintFor(speed: number, messageCount: number): string {
+  if (speed > MESSAGES_SPEED_MAX) {
+    return 'Step, or play at 1/100, to see single Raft messages and watch events on their way. Each can be opened and dropped. Try it: pause, kill the store’s leader, and step through the election.';
+  }
+  if (messageCount === 0) return 'No message is on its way. Step goes to the next one.';
+  return 'These are on their way. Step goes on until the next one is sent.';
+}
+
 export function MessageList() {
   const { messages, speed } = usePlayground().status;
   const { session } = useLayout();
   return (
     <div class="messages">
-      <p class="soft">
-        {speed > 0.01
-          ? 'Step, or play at 1/100, to see single Raft messages and watch events on their way. Each can be opened and dropped. Try it: pause, kill the store’s leader, and step through the election.'
-          : messages.length === 0
-            ? 'No message is on its way. Step goes to the next one.'
-            : 'These are on their way. Step goes on until the next one is sent.'}
-      </p>
+      <p class="soft">{hintFor(speed, messages.length)}</p>
       <label>
         <input
           type="checkbox"

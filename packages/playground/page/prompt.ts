@@ -17,6 +17,11 @@ const PROMPT = '$ ';
 const CONTINUATION = '> ';
 const CANDIDATES_MAX = 100;
 const KEYS_AHEAD_MAX = 10_000;
+const CTRL_C = '\x03';
+const CTRL_D = '\x04';
+const CTRL_L = '\x0c';
+/** Moves the cursor home, and erases the screen and the scrollback. */
+const CLEAR_SCREEN = '\x1b[H\x1b[2J\x1b[3J';
 const GREETING = 'Try “kubectl get pods”, or “help”.\n';
 const OFFER_HINT = 'The chapter’s commands appear here one by one. Enter runs each, and Ctrl-C drops the rest.\n';
 
@@ -58,7 +63,7 @@ export class Prompt {
   /** As if it were typed. */
   input(data: string): void {
     for (const key of keysOf(data)) {
-      if (key === '\x03' && (this.#isBusy || this.#asked === '')) {
+      if (key === CTRL_C && (this.#isBusy || this.#asked === '')) {
         this.#keys.length = 0;
         this.#session.act({ kind: 'interrupt' }).catch(this.#session.complain);
       } else if (this.#keys.length < KEYS_AHEAD_MAX) this.#keys.push(key);
@@ -80,20 +85,40 @@ export class Prompt {
 
   show(output: readonly Output[]): void {
     this.#erase();
-    for (const { kind, text } of output) {
-      if (kind === 'restart') this.#offered = [];
-      if (kind === 'line' && text === this.#offered[0]) this.#offered = this.#offered.slice(1);
-      if (kind === 'end') this.#fillPrompt();
-      if (kind === 'restart') this.#write(`\x1b[H\x1b[2J\x1b[3J${GREETING}`, '\n');
-      else if (kind === 'line' || kind === 'answer') this.#echo(text);
-      else if (kind === 'prompt') this.#asked = printable(text).replace(/\s/g, ' ');
-      else this.#write(kind === 'stderr' ? `\x1b[31m${printable(text)}\x1b[0m` : printable(text), text);
-      if (kind === 'stdout' || kind === 'stderr') continue;
-      this.#isBusy = kind === 'line' || kind === 'answer';
-      if (kind !== 'prompt') this.#asked = undefined;
-      this.#pending = '';
-    }
+    for (const each of output) this.#showOne(each);
     this.#takeKeys();
+  }
+
+  #showOne({ kind, text }: Output): void {
+    switch (kind) {
+      case 'stdout':
+        this.#write(printable(text), text);
+        return;
+      case 'stderr':
+        this.#write(red(printable(text)), text);
+        return;
+      case 'restart':
+        this.#offered = [];
+        this.#write(CLEAR_SCREEN + GREETING, '\n');
+        break;
+      case 'line':
+        if (text === this.#offered[0]) this.#offered = this.#offered.slice(1);
+        this.#echo(text);
+        break;
+      case 'answer':
+        this.#echo(text);
+        break;
+      case 'prompt':
+        this.#asked = printable(text).replace(/\s/g, ' ');
+        break;
+      case 'end':
+        this.#fillPrompt();
+        this.#write(printable(text), text);
+        break;
+    }
+    this.#isBusy = kind === 'line' || kind === 'answer';
+    if (kind !== 'prompt') this.#asked = undefined;
+    this.#pending = '';
   }
 
   /** What the user has typed ahead is left as it is, but an Enter alone runs the next line. */
@@ -109,7 +134,7 @@ export class Prompt {
 
   #echo(text: string): void {
     if (!this.#isAtLineStart) this.#write('\n', '\n');
-    if (text !== this.#shown) this.#write(`${coloured(this.#asked ?? PROMPT)}\x1b[1m${printable(text)}\x1b[0m\n`, '\n');
+    if (text !== this.#shown) this.#write(`${coloured(this.#asked ?? PROMPT)}${bold(printable(text))}\n`, '\n');
     this.#shown = undefined;
   }
 
@@ -120,12 +145,12 @@ export class Prompt {
 
   #take(key: string): void {
     const { text } = this.#line;
-    if (key === '\x03') this.#offered = [];
+    if (key === CTRL_C) this.#offered = [];
     if (key === '\t' && this.#prompt !== PROMPT) this.#line = insert(this.#line, key);
     else if (key === '\t') void this.#complete();
-    else if (key === '\x03') this.#discard();
-    else if (key === '\x04' && text === '' && this.#asked !== undefined) this.#answer(undefined);
-    else if (key === '\x0c') this.#clear();
+    else if (key === CTRL_C) this.#discard();
+    else if (key === CTRL_D && text === '' && this.#asked !== undefined) this.#answer(undefined);
+    else if (key === CTRL_L) this.#clear();
     else if (!/^[\r\n]/.test(key)) this.#line = press(this.#line, key);
     else this.#enter();
   }
@@ -166,7 +191,7 @@ export class Prompt {
   }
 
   #run(line: string): void {
-    const files = this.#session.files.namedIn(line);
+    const files = this.#session.files.giveTo(line);
     this.#isBusy = true;
     this.#session
       .act({ kind: 'command', line, ...(Object.keys(files).length > 0 && { files }) })
@@ -182,9 +207,8 @@ export class Prompt {
   async #complete(): Promise<void> {
     const line = this.#line;
     this.#isBusy = true;
-    const asked = this.#session.call('complete', line.text.slice(0, line.cursor), [
-      ...this.#session.files.texts.keys(),
-    ]);
+    const fileNames = [...this.#session.files.texts.keys()];
+    const asked = this.#session.call('complete', line.text.slice(0, line.cursor), fileNames);
     const candidates = (await asked.catch(this.#session.complain)) ?? [];
     this.#line = completed(line, candidates);
     if (this.#line === line && candidates.length > 1) {
@@ -204,7 +228,7 @@ export class Prompt {
 
   #clear(): void {
     this.#erase();
-    this.#write('\x1b[H\x1b[2J\x1b[3J', '\n');
+    this.#write(CLEAR_SCREEN, '\n');
   }
 
   #draw(): void {
@@ -217,9 +241,9 @@ export class Prompt {
     const end = [...(prompt + text)].length;
     this.#rows = Math.floor(at / cols);
     // The space makes a line that fills its last row wrap, as any other does.
-    this.#terminal.write(
-      `${coloured(prompt)}${text.replaceAll('\t', ' ')} ${up(Math.floor(end / cols) - this.#rows)}\x1b[${(at % cols) + 1}G`,
-    );
+    const line = `${coloured(prompt)}${text.replaceAll('\t', ' ')} `;
+    const toCursor = up(Math.floor(end / cols) - this.#rows) + toColumn(at % cols);
+    this.#terminal.write(line + toCursor);
   }
 
   #erase(): void {
@@ -234,5 +258,12 @@ export class Prompt {
 }
 
 const coloured = (prompt: string): string => `\x1b[1;34m${prompt}\x1b[0m`;
+
+const red = (text: string): string => `\x1b[31m${text}\x1b[0m`;
+
+const bold = (text: string): string => `\x1b[1m${text}\x1b[0m`;
+
+/** @param column from 0 */
+const toColumn = (column: number): string => `\x1b[${column + 1}G`;
 
 const up = (rows: number): string => (rows > 0 ? `\x1b[${rows}A` : '');

@@ -10,6 +10,8 @@ declare const WHERRY_VERSION: string;
 
 const UNSHOWN_MAX = 1_000;
 const LEAVE_MS_MAX = 5_000;
+/** Ctrl-E and Ctrl-U: go to the end of the line, and erase all before it. */
+const ERASE_LINE_KEYS = '\x05\x15';
 
 interface Terminal {
   show(output: readonly Output[]): void;
@@ -42,7 +44,7 @@ export class Session {
   skipsRoutine = true;
   #terminal: Terminal | undefined;
   /** Output from before the terminal's code was loaded. */
-  readonly #unshown: Output[] = [];
+  #unshown: Output[] = [];
   /** Commands of a link that wait for the terminal's code. */
   #unoffered: readonly string[] = [];
   #current: Connection | undefined;
@@ -150,13 +152,14 @@ export class Session {
 
   attachTerminal(terminal: Terminal): void {
     this.#terminal = terminal;
-    terminal.show(this.#unshown.splice(0));
+    terminal.show(this.#unshown);
+    this.#unshown = [];
     terminal.offer(this.#unoffered);
   }
 
   /** Replaces what is at the terminal's prompt. */
   type(keys: string): void {
-    this.#terminal?.input(`\x05\x15${keys}`);
+    this.#terminal?.input(ERASE_LINE_KEYS + keys);
     this.#terminal?.focus();
   }
 
@@ -187,7 +190,10 @@ export class Session {
   /** The old cluster stays until the new one's scene is set, so a bad scene loses nothing. */
   #start(recording: Recording, speed: number): Promise<boolean> {
     const early: Notice[] = [];
-    const next = new Connection((notice) => (next === this.#current ? this.#receive(notice) : early.push(notice)));
+    const next = new Connection((notice) => {
+      if (next === this.#current) this.#receive(notice);
+      else early.push(notice);
+    });
     this.#starting?.close();
     this.#starting = next;
     if (this.status !== undefined) this.status = { ...this.status, phase: 'starting' };
@@ -236,8 +242,11 @@ export class Session {
   }
 
   #show(output: readonly Output[]): void {
-    if (this.#terminal !== undefined) this.#terminal.show(output);
-    else this.#unshown.splice(0, this.#unshown.push(...output.slice(-UNSHOWN_MAX)) - UNSHOWN_MAX);
+    if (this.#terminal !== undefined) {
+      this.#terminal.show(output);
+      return;
+    }
+    this.#unshown = [...this.#unshown, ...output].slice(-UNSHOWN_MAX);
   }
 
   #writeUrl(run: string): void {

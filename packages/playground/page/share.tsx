@@ -53,15 +53,14 @@ export function HeaderButtons() {
     setShared(undefined);
     setSpeed(resumeAt.current);
   };
-  const copy = async (link: string) =>
-    setCopied(
-      await Promise.resolve()
-        .then(() => navigator.clipboard.writeText(link))
-        .then(
-          () => 'Copied.',
-          () => 'Select the link, and copy it.',
-        ),
-    );
+  const copy = async (link: string) => {
+    try {
+      await navigator.clipboard.writeText(link);
+      setCopied('Copied.');
+    } catch {
+      setCopied('Select the link, and copy it.');
+    }
+  };
   const save = async () => {
     close();
     const text = await session.call('experimentFile');

@@ -5,6 +5,7 @@ import { Prompt } from './prompt.ts';
 import type { Session } from './session.ts';
 
 const SCROLLBACK_ROWS = 5_000;
+const NARROW_WINDOW_PX = 700;
 
 /** xterm.js takes no CSS variables, so the page's colours are read from an element. */
 function themeOf(element: HTMLElement): ITheme {
@@ -12,13 +13,10 @@ function themeOf(element: HTMLElement): ITheme {
     element.style.color = `var(--${name})`;
     return getComputedStyle(element).color;
   };
-  const [background, foreground, blue, red] = ['ground', 'ink', 'accent', 'bad'].map(colour) as [
-    string,
-    string,
-    string,
-    string,
-  ];
-  const selection = { selectionBackground: blue, selectionForeground: background };
+  const background = colour('ground');
+  const foreground = colour('ink');
+  const blue = colour('accent');
+  const red = colour('bad');
   return {
     background,
     foreground,
@@ -27,7 +25,8 @@ function themeOf(element: HTMLElement): ITheme {
     blue,
     brightBlue: blue,
     red,
-    ...selection,
+    selectionBackground: blue,
+    selectionForeground: background,
   };
 }
 
@@ -37,7 +36,7 @@ export default function TerminalPanel({ session }: { session: Session }) {
     const parent = element.current as HTMLDivElement;
     const terminal = new Terminal({
       fontFamily: 'ui-monospace, monospace',
-      fontSize: innerWidth < 700 ? 11 : 12,
+      fontSize: innerWidth < NARROW_WINDOW_PX ? 11 : 12,
       convertEol: true,
       scrollback: SCROLLBACK_ROWS,
       screenReaderMode: true,

@@ -13,6 +13,9 @@ const speeds: readonly (readonly [number, string])[] = [
   [Infinity, 'Fastest'],
 ];
 
+/** Below this share of the chosen speed, the speed that is reached is shown. */
+const BEHIND_SHARE = 0.8;
+
 /** `1:02:03`, and in slow motion with milliseconds. */
 function elapsed(us: number, isSlow: boolean): string {
   const time = new Date(us / 1000).toISOString().slice(14, isSlow ? 23 : 19);
@@ -44,8 +47,10 @@ export function TimeControls() {
     travel(undefined);
     session.rewind(atMs).catch(session.complain);
   };
-  const isBehind = speed > 1 && reached > 0 && reached < speed * 0.8;
-  const known = speeds.some(([each]) => each === playing.current);
+  const isBehind = speed > 1 && reached > 0 && reached < speed * BEHIND_SHARE;
+  const choices = [...speeds];
+  const isListed = speeds.some(([each]) => each === playing.current);
+  if (!isListed) choices.push([playing.current, `${playing.current} ×`]);
   return (
     <fieldset class="time" aria-label="Virtual time">
       <button
@@ -75,7 +80,7 @@ export function TimeControls() {
         value={playing.current}
         onChange={({ currentTarget }) => choose(Number(currentTarget.value))}
       >
-        {[...speeds, ...(known ? [] : [[playing.current, `${playing.current} ×`] as const])].map(([value, label]) => (
+        {choices.map(([value, label]) => (
           <option key={value} value={value}>
             {label}
           </option>

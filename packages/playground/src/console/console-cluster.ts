@@ -61,7 +61,10 @@ export function simulatedConsole(
       if (!faults.active.has(id)) throw new Refused(404, `Fault "${id}" has ended.`);
       await faults.end(id);
     },
-    revive: async (name) => faults.target[requireDaemon(name).state === 'paused' ? 'resume' : 'start'](name),
+    async revive(name) {
+      const isPaused = requireDaemon(name).state === 'paused';
+      return isPaused ? faults.target.resume(name) : faults.target.start(name);
+    },
     events: (signal, onRead) => followLogs(cluster, signal, onRead),
     reach: (service) => reach(cluster, service, cluster.client),
     podTraffic: () => ratesOf(podRequests),

@@ -27,8 +27,10 @@ export function countServiceRequests({ nodes, world }: SimulatedCluster): () => 
     const requests = services.get(service) ?? { total: { answered: 0, failed: 0 }, recent: [], lastMs: 0 };
     services.set(service, requests);
     requests.lastMs = world.clock.now();
-    requests.total[isAnswered ? 'answered' : 'failed']++;
-    if (requests.recent.push(isAnswered) > RECENT) requests.recent.shift();
+    if (isAnswered) requests.total.answered++;
+    else requests.total.failed++;
+    requests.recent.push(isAnswered);
+    if (requests.recent.length > RECENT) requests.recent.shift();
   };
   return () =>
     [...services]

@@ -80,10 +80,12 @@ export class SimulatedDaemons {
     // As for a real daemon, no answer within a second is a failure.
     if (probe.isAsked) probe.isHealthy = false;
     else if (host.health !== undefined && (!probe.isHealthy || nowMs - probe.askedMs >= CHECK_EVERY_MS)) {
-      Object.assign(probe, { isAsked: true, askedMs: nowMs });
-      void host.health
-        .answer('/healthz', false)
-        .then((answer) => Object.assign(probe, { isAsked: false, isHealthy: answer?.status === 200 }));
+      probe.isAsked = true;
+      probe.askedMs = nowMs;
+      void host.health.answer('/healthz', false).then((answer) => {
+        probe.isAsked = false;
+        probe.isHealthy = answer?.status === 200;
+      });
     }
     const metric = await host.metrics.registry.getSingleMetric(requestCounters[spec.kind] ?? '')?.get();
     const requests = raft?.committed ?? metric?.values.reduce((sum, { value }) => sum + value, 0);

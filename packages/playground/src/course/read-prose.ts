@@ -15,9 +15,12 @@ export const readProse = (markdown: string): Prose => nest(markdownIt({ html: tr
 /** Takes tokens until the end of the element that is open. */
 function nest(tokens: Iterator<Token>): Prose {
   const prose: Prose[number][] = [];
-  for (let { value } = tokens.next(); value !== undefined && value.nesting >= 0; { value } = tokens.next())
-    prose.push(...(value.nesting === 1 ? container(value, nest(tokens)) : leaf(value)));
-  return prose;
+  for (;;) {
+    const { done, value: token } = tokens.next();
+    if (done || token.nesting === -1) return prose;
+    const nodes = token.nesting === 1 ? container(token, nest(tokens)) : leaf(token);
+    prose.push(...nodes);
+  }
 }
 
 function container(token: Token, children: Prose): Prose {

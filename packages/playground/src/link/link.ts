@@ -6,6 +6,7 @@ import { checkRecording } from './check.ts';
 export const LINK_CHARACTERS_MAX = 32_000;
 const JSON_BYTES_MAX = 4 << 20;
 const DEFAULT_SEED = 1;
+const REFUSAL = 'This link cannot be opened';
 /** With one of these, a link that names no scene starts a new cluster with the sample application. */
 const APPLICATION_KEYS = ['chapter', 'seed', 'failures', 'mitigation'];
 
@@ -28,7 +29,8 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
   const json = new Blob([JSON.stringify(run)]);
   const bytes = await readAtMost(json.stream().pipeThrough(new CompressionStream('deflate')), Infinity);
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  const fragment = `${new URLSearchParams({ version })}&run=${base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
+  const base64url = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  const fragment = `${new URLSearchParams({ version })}&run=${base64url}`;
   if (fragment.length > LINK_CHARACTERS_MAX || json.size > JSON_BYTES_MAX)
     throw new Error('This run does not fit in a link, which has at most 32,000 characters. Save it as an experiment.');
   return fragment;
@@ -45,19 +47,8 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
 export async function fromLink(link: string, version: string): Promise<Recording | undefined> {
   const values = new URLSearchParams(link.slice(link.indexOf('#') + 1));
   const run = values.get('run');
-  const refusal = 'This link cannot be opened';
-  if (run === null) {
-    const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
-    if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) return undefined;
-    const scene: Scene = kind === undefined ? { kind: 'application' } : { kind, name: values.get(kind) ?? '' };
-    const mode = {
-      ...(values.has('failures') && { failures: values.get('failures') }),
-      ...(values.has('mitigation') && { mitigation: values.getAll('mitigation') }),
-    };
-    const recording = newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED));
-    return checkRecording({ ...recording, mode }, refusal);
-  }
-  if (run.length > LINK_CHARACTERS_MAX) throw new Error(`${refusal}: it has more than 32,000 characters.`);
+  if (run === null) return fromHandWritten(values, version);
+  if (run.length > LINK_CHARACTERS_MAX) throw new Error(`${REFUSAL}: it has more than 32,000 characters.`);
   let parsed: object;
   try {
     const base64 = atob(run.replaceAll('-', '+').replaceAll('_', '/'));
@@ -66,9 +57,21 @@ export async function fromLink(link: string, version: string): Promise<Recording
     parsed = JSON.parse(new TextDecoder().decode(json));
   } catch (cause) {
     const reason = cause instanceof RangeError ? cause.message : 'it is damaged. Was all of it copied?';
-    throw new Error(`${refusal}: ${reason}`, { cause });
+    throw new Error(`${REFUSAL}: ${reason}`, { cause });
   }
-  return checkRecording({ ...parsed, version: values.get('version') }, refusal);
+  return checkRecording({ ...parsed, version: values.get('version') }, REFUSAL);
+}
+
+function fromHandWritten(values: URLSearchParams, version: string): Recording | undefined {
+  const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
+  if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) return undefined;
+  const scene: Scene = kind === undefined ? { kind: 'application' } : { kind, name: values.get(kind) ?? '' };
+  const mode = {
+    ...(values.has('failures') && { failures: values.get('failures') }),
+    ...(values.has('mitigation') && { mitigation: values.getAll('mitigation') }),
+  };
+  const recording = newRecording(version, scene, Number(values.get('seed') ?? DEFAULT_SEED));
+  return checkRecording({ ...recording, mode }, REFUSAL);
 }
 
 async function readAtMost(stream: ReadableStream<Uint8Array<ArrayBuffer>>, bytesMax: number): Promise<Uint8Array> {

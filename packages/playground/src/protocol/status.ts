@@ -1,6 +1,9 @@
 // What the Worker tells the page about a run, besides the console's view.
 import type { Scene } from './recording.ts';
 
+/** Above this speed a message is gone before it can be seen. */
+export const MESSAGES_SPEED_MAX = 0.01;
+
 /** A Raft message or a watch event on its way. */
 export interface MessageView {
   readonly id: number;

@@ -45,7 +45,8 @@ export class Draft {
   }
 
   add(change: Change): void {
-    this.reserve(change)();
+    const markSucceeded = this.reserve(change);
+    markSucceeded();
   }
 
   /** @returns a function to call if the change succeeds */

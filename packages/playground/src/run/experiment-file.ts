@@ -44,7 +44,9 @@ export function experimentFile(run: Run): string {
   const { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes } = cluster.settings;
   const size = { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes };
   const items = steps.map((step) => `  - ${inOrder(step).trimEnd().replaceAll('\n', '\n    ')}\n`);
-  const text = `${inOrder({ title: 'A run of the playground', description: DESCRIPTION, cluster: { ...size, ...run.failures } })}steps:\n${items.join('')}`;
+  const head = { title: 'A run of the playground', description: DESCRIPTION, cluster: { ...size, ...run.failures } };
+  const text = `${inOrder(head)}steps:\n${items.join('')}`;
+  // This throws if the file is not valid.
   readExperiment('The saved experiment', text);
   return text;
 }

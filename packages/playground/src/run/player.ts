@@ -4,7 +4,7 @@ import { EPOCH_MS } from '@wherry/simulation';
 import { onlyReads } from '@wherry/simulation/lab';
 import type { Calls } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
-import type { MessageView, RunStatus } from '../protocol/status.ts';
+import { MESSAGES_SPEED_MAX, type MessageView, type RunStatus } from '../protocol/status.ts';
 import { complete } from './complete.ts';
 import { Run, type RunHost } from './run.ts';
 import { ELECTION_SPEED, SlowElection } from './slow-election.ts';
@@ -21,9 +21,9 @@ const STEP_GROUP_US = 200;
 const STEP_US_MAX = 5e6;
 /** What a command that only reads gets while time is paused. */
 const READ_US_MAX = 1e6;
-/** Above this speed a message is gone before it can be seen. */
-const MESSAGES_SPEED_MAX = 0.01;
 const MESSAGES_MAX = 100;
+/** How often the speed that is reached is measured. */
+const MEASURE_EVERY_MS = 1_000;
 
 /** Advances a run's virtual time at the chosen speed, by steps, or to the next event worth showing. */
 export class Player implements Calls {
@@ -184,19 +184,22 @@ export class Player implements Calls {
   async #advance(run: Run, untilUs: number): Promise<void> {
     const election = this.#election;
     if (election.state === undefined && this.#speed === 1 && this.#started?.recording.scene.kind === 'application') {
-      if ((await election.advance(run, untilUs)) && this.#speed === 1) this.#speed = ELECTION_SPEED;
+      const hasBegun = await election.advance(run, untilUs);
+      if (hasBegun && this.#speed === 1) this.#speed = ELECTION_SPEED;
       return;
     }
     await run.advanceTo(untilUs);
-    if (election.state !== 'slow' || !election.hasEnded(run)) return;
-    election.state = 'over';
-    if (this.#speed === ELECTION_SPEED) this.#speed = 1;
+    if (election.state !== 'slow') return;
+    const hasEnded = election.endIfShown(run);
+    if (hasEnded && this.#speed === ELECTION_SPEED) this.#speed = 1;
   }
 
   #measure(atMs: number, nowUs: number): void {
     const last = this.#measured;
-    if (atMs - last.atMs >= 1000)
-      this.#measured = { atMs, nowUs, reached: (nowUs - last.nowUs) / 1000 / (atMs - last.atMs) };
+    const realMs = atMs - last.atMs;
+    if (realMs < MEASURE_EVERY_MS) return;
+    const virtualMs = (nowUs - last.nowUs) / 1000;
+    this.#measured = { atMs, nowUs, reached: virtualMs / realMs };
   }
 
   async #inTurn<T>(work: (run: Run) => Promise<T>): Promise<T> {

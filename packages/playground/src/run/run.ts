@@ -83,10 +83,14 @@ export class Run {
 
   /** Lets time pass, and takes the recorded actions on the way. */
   async advanceTo(untilUs: number): Promise<void> {
-    for (let next = this.#actions[this.#done]; next && next[0] <= untilUs; next = this.#actions[this.#done]) {
-      await this.#passTo(next[0]);
+    for (;;) {
+      const next = this.#actions[this.#done];
+      if (next === undefined) break;
+      const [atUs, action] = next;
+      if (atUs > untilUs) break;
+      await this.#passTo(atUs);
       this.shell.isReplayed = true;
-      const { result } = await this.#take(next[1]);
+      const { result } = await this.#take(action);
       result.catch((error: unknown) => this.#host.write({ kind: 'stderr', text: `${messageOf(error)}\n` }));
     }
     await this.#passTo(untilUs);

@@ -117,7 +117,8 @@ export class Shell {
       onFile: (name, text) => host.onFile?.({ name, text, isReplayed: this.isReplayed }),
       onChange: (command) => this.#draft.reserve({ kind: 'run', ...command }),
       edit: async (name, text) => {
-        this.editing = { name, text, count: ++this.#edits };
+        this.#edits++;
+        this.editing = { name, text, count: this.#edits };
         return (await this.#ask()) ?? text;
       },
       keyboard: {

@@ -35,10 +35,15 @@ export class SlowElection {
     return this.state === 'slow';
   }
 
-  /** Whether all of it has been shown. */
-  hasEnded(run: Run): boolean {
+  /**
+   * Ends the slow motion once all of the election has been shown.
+   * @returns whether it has ended
+   */
+  endIfShown(run: Run): boolean {
     if (hasLeader(run)) this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
-    return run.nowUs >= this.#endUs;
+    if (run.nowUs < this.#endUs) return false;
+    this.state = 'over';
+    return true;
   }
 }
 

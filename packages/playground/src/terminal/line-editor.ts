@@ -92,8 +92,9 @@ export function insert(line: Line, added: string): Line {
 }
 
 function recall(line: Line, back: number): Line {
+  if (back < 0) return line;
   const typed = line.back === 0 ? line.text : line.typed;
-  const text = back === 0 ? typed : back > 0 ? line.history.at(-back) : undefined;
+  const text = back === 0 ? typed : line.history.at(-back);
   return text === undefined ? line : { ...line, text, cursor: text.length, back, typed };
 }
 

@@ -31,15 +31,19 @@ let lastSent = '';
 function write(added: Output): void {
   output.push(added);
   characters += added.text.length;
-  if (characters < 2 * OUTPUT_CHARACTERS_MAX) return;
-  const kept = output.splice(0).reverse();
+  if (characters >= 2 * OUTPUT_CHARACTERS_MAX) dropOldOutput();
+}
+
+function dropOldOutput(): void {
+  const newestFirst: Output[] = [];
   characters = 0;
-  for (const each of kept) {
+  for (const each of output.toReversed()) {
     if (characters >= OUTPUT_CHARACTERS_MAX) break;
-    output.push({ ...each, text: each.text.slice(-OUTPUT_CHARACTERS_MAX) });
-    characters += Math.min(each.text.length, OUTPUT_CHARACTERS_MAX);
+    const text = each.text.slice(-OUTPUT_CHARACTERS_MAX);
+    newestFirst.push({ ...each, text });
+    characters += text.length;
   }
-  output = [{ kind: 'stderr', text: '[earlier output is not shown]\n' }, ...output.reverse()];
+  output = [{ kind: 'stderr', text: '[earlier output is not shown]\n' }, ...newestFirst.toReversed()];
 }
 
 const onFile = (change: FileChange): void => scope.postMessage({ kind: 'file', ...change });

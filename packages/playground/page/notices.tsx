@@ -1,0 +1,72 @@
+// What the page shows by itself: the state of time, toasts, and the splash screen.
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { RunStatus } from '../src/protocol/status.ts';
+import { useLayout, usePlayground } from './context.ts';
+import type { Session, Toast } from './session.ts';
+
+const TOAST_MS = 10_000;
+
+/** Says why the cluster does not move as usual. */
+export function TimeNotice() {
+  const text = timeText(usePlayground().status, useLayout().session.replayUntilUs);
+  return (
+    <div class="time-notice" role="status">
+      {text !== '' && <span class="chip dot busy">{text}</span>}
+    </div>
+  );
+}
+
+function timeText({ phase, speed, nowUs, isCommandRunning, isSkipping }: RunStatus, replayUntilUs: number): string {
+  if (phase === 'starting') return 'A new cluster is starting…';
+  if (phase === 'replaying') return `Replaying the run: ${Math.floor((100 * nowUs) / replayUntilUs)} %`;
+  if (isSkipping) return 'Running ahead…';
+  if (speed !== 0) return '';
+  return isCommandRunning ? 'Time is paused, so the command waits. Step, or play.' : 'Time is paused.';
+}
+
+/** A toast that only informs goes away by itself. The others stay until they are dismissed. */
+export function ToastNotice({ session, toast }: { session: Session; toast: Toast | undefined }) {
+  const dismiss = () => session.say(undefined);
+  useEffect(() => {
+    if (toast?.tone !== 'idle') return undefined;
+    const timer = setTimeout(dismiss, TOAST_MS);
+    return () => clearTimeout(timer);
+  }, [toast]);
+  const returnTo = (link: string) => {
+    dismiss();
+    location.assign(link);
+  };
+  const earlierRun = toast?.earlierRun;
+  return (
+    <div role={toast?.tone === 'bad' ? 'alert' : 'status'}>
+      {toast !== undefined && (
+        <div class={`toast notice ${toast.tone}`}>
+          {toast.text}
+          {earlierRun !== undefined && (
+            <button type="button" class="action" onClick={() => returnTo(earlierRun)}>
+              Return to it
+            </button>
+          )}
+          <button type="button" class="action" onClick={dismiss}>
+            Dismiss
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+export const Splash = ({ session }: { session: Session }): ComponentChildren => (
+  <main class="splash">
+    <h1>
+      Wherry <span class="soft">playground</span>
+    </h1>
+    <p role="status">A Kubernetes cluster is starting in this tab. Nothing is installed, and nothing leaves it.</p>
+    {location.hash !== '' && (
+      <button type="button" class="link" onClick={() => session.open({ kind: 'application' })}>
+        Start a new cluster in place of this link’s
+      </button>
+    )}
+  </main>
+);
