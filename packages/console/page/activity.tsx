@@ -12,7 +12,8 @@ export function ActivityList({ children }: { children: ComponentChildren }) {
         <Story key={story.fromMs} story={story} isNewest={index === 0} />
       ))}
       {children}
-      {past ? <h3>Logged up to then</h3> : stories.length > 0 && <h3>Changes and decisions</h3>}
+      {past !== undefined && <h3>Logged up to then</h3>}
+      {past === undefined && stories.length > 0 && <h3>Changes and decisions</h3>}
       <ol class="activity">
         {withWarningsJoined(activity).map((rows) => (
           <Rows key={keyOf(rows.at(-1) as Activity)} rows={rows} />

@@ -58,7 +58,10 @@ function useSelection(): readonly [string, (id: string) => void] {
   useEffect(() => {
     const gone = new AbortController();
     addEventListener('popstate', () => setSelected(selectedInUrl()), gone);
-    addEventListener('keydown', (event) => event.key === 'Escape' && !event.defaultPrevented && select(''), gone);
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key === 'Escape' && !event.defaultPrevented) select('');
+    };
+    addEventListener('keydown', onKeyDown, gone);
     return () => gone.abort();
   }, [select]);
   return [selected, select];
@@ -78,7 +81,8 @@ export function Console(props: ConsoleProps) {
   const [moment, setMoment] = useState<Moment>({});
   const [refusal, setRefusal] = useState<string>();
   const [commands, setCommands] = useState(0);
-  const everyMs = (moment.revision ?? moment.atMs) === undefined ? (props.everyMs ?? LIVE_EVERY_MS) : PAST_EVERY_MS;
+  const isPresent = moment.revision === undefined && moment.atMs === undefined;
+  const everyMs = isPresent ? (props.everyMs ?? LIVE_EVERY_MS) : PAST_EVERY_MS;
   const path = query('view', moment);
   const { data: view, error } = useAnswerOf<View>(backend, path, everyMs, `${commands} ${refresh}`);
   if (view === undefined) return <Pending error={error} />;
@@ -96,6 +100,7 @@ export function Console(props: ConsoleProps) {
   const hint = past
     ? 'This is the past. Nothing here can be changed.'
     : (props.hint ?? 'Select anything to look into it, or to break it.');
+  const momentClass = past ? 'past' : '';
   const [mode, tone] = error === undefined ? modeOf(view) : ['Not updated', 'bad'];
   return (
     <PageContext.Provider value={{ backend, view, selected, select, travel, travelToTime, act }}>
@@ -119,7 +124,7 @@ export function Console(props: ConsoleProps) {
           </div>
           {props.header}
         </header>
-        <main class={error !== undefined ? 'outdated' : past ? 'past' : ''}>
+        <main class={error === undefined ? momentClass : 'outdated'}>
           <p class={`notice ${trouble === '' ? 'quiet' : 'bad'}`} role="status">
             {trouble || hint}
           </p>

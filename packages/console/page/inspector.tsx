@@ -46,8 +46,10 @@ function Title(props: { kind: string; name: string; status: string; tone: Tone; 
 function DaemonDetails({ daemon }: { daemon: DaemonView }) {
   const { name, kind, raft } = daemon;
   const load = usePage().view.load?.find((history) => history.daemon === name);
-  const stateOf = (index: number) =>
-    index > (raft?.committed ?? 0) ? 'not committed' : index > (raft?.applied ?? 0) ? 'committed' : 'applied';
+  const stateOf = (index: number): string => {
+    if (index > (raft?.committed ?? 0)) return 'not committed';
+    return index > (raft?.applied ?? 0) ? 'committed' : 'applied';
+  };
   return (
     <>
       <Title kind={kind} name={name} {...daemonStatus(daemon)}>

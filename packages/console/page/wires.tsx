@@ -20,8 +20,10 @@ function wiresOf(view: View): readonly Wire[] {
   const add = (from: string, to: string, look: Wire['look']) => wires.set([from, to].sort().join(), { from, to, look });
   const place = ({ name, node }: DaemonView) => (node === undefined ? name : `nodes//${node}`);
   const isDown = ({ state }: DaemonView) => state === 'gone' || state === 'paused';
-  const join = (a: DaemonView, b: DaemonView, rate = 0) =>
-    add(place(a), place(b), isDown(a) || isDown(b) ? 'down' : rate > 0 && !stale ? 'active' : 'idle');
+  const join = (a: DaemonView, b: DaemonView, rate = 0) => {
+    if (isDown(a) || isDown(b)) add(place(a), place(b), 'down');
+    else add(place(a), place(b), rate > 0 && !stale ? 'active' : 'idle');
+  };
   const ofKind = (kind: string) => daemons.filter((daemon) => daemon.kind === kind);
   const stores = ofKind('store');
   const servers = ofKind('apiserver');
@@ -60,6 +62,11 @@ function wiresOf(view: View): readonly Wire[] {
   return [...wires.values()];
 }
 
+/** How far a curve swings out beside a column, and how far above a card it turns. */
+const BEND_PX = 44;
+/** A curve that falls further than this keeps straight for most of its way. */
+const LONG_DROP_PX = 100;
+
 type Point = readonly [x: number, y: number];
 
 /** A cubic Bézier curve from one box to another, as its four points. */
@@ -68,7 +75,7 @@ function curve(a: DOMRect, b: DOMRect): readonly Point[] {
   const ay = a.y + a.height / 2;
   const bx = b.x + b.width / 2;
   const by = b.y + b.height / 2;
-  const bulge = Math.min(44, Math.abs(ay - by) / 4.5);
+  const bulge = Math.min(BEND_PX, Math.abs(ay - by) / 4.5);
   const points = (xs: readonly number[], ys: readonly number[]) => xs.map((x, i) => [x, ys[i] ?? 0] as const);
   if (Math.abs(a.x - b.x) < 1 && Math.abs(a.width - b.width) < 1)
     return points([a.x, a.x - bulge, b.x - bulge, b.x], [ay, ay, by, by]);
@@ -76,17 +83,17 @@ function curve(a: DOMRect, b: DOMRect): readonly Point[] {
   return points([x1, (x1 + x2) / 2, (x1 + x2) / 2, x2], [ay, ay, by, by]);
 }
 
-/** The same between two rows of the map. It turns just before the lower box. */
+/** Such a curve between two rows of the map. It turns just before the lower box. */
 function drop(a: DOMRect, b: DOMRect): readonly Point[] {
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
   const x1 = upper.x + upper.width / 2;
   const x2 = lower.x + lower.width / 2;
   const y1 = upper.bottom;
   const y2 = lower.top;
-  const turn = Math.max((y1 + y2) / 2, y2 - 44);
+  const turn = Math.max((y1 + y2) / 2, y2 - BEND_PX);
   return [
     [x1, y1],
-    [x1, y1 < y2 - 100 ? y2 : turn],
+    [x1, y1 < y2 - LONG_DROP_PX ? y2 : turn],
     [x2, turn],
     [x2, y2],
   ];
@@ -109,9 +116,15 @@ export function wireBetween(map: HTMLElement, from: string, to: string): readonl
   return isLevel || start.y < end.y ? points : points.toReversed();
 }
 
-/** @param share of the way, from 0 to 1 */
+/**
+ * A point of a cubic Bézier curve.
+ * @param share of the way, from 0 to 1
+ */
 export function pointOn(points: readonly Point[], share: number): Point {
-  const weight = (index: number): number => (index % 3 === 0 ? 1 : 3) * share ** index * (1 - share) ** (3 - index);
+  const weight = (index: number): number => {
+    const binomial = index === 0 || index === 3 ? 1 : 3;
+    return binomial * share ** index * (1 - share) ** (3 - index);
+  };
   const along = (axis: 0 | 1): number => points.reduce((sum, point, index) => sum + point[axis] * weight(index), 0);
   return [along(0), along(1)];
 }

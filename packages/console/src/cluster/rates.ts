@@ -9,13 +9,15 @@ export const requestCounters: Readonly<Record<string, string>> = {
 export interface Count {
   readonly atMs: number;
   readonly value: number;
-  /** A second, since the reading before. Absent for the first reading, and after the counter was reset. */
+  /** Per second, since the previous reading. Absent for the first reading, and after the counter was reset. */
   readonly rate?: number;
 }
 
 export function nextCount(last: Count | undefined, value: number, atMs: number): Count {
   if (last === undefined || value < last.value) return { atMs, value };
-  return atMs > last.atMs ? { atMs, value, rate: Math.ceil((1000 * (value - last.value)) / (atMs - last.atMs)) } : last;
+  if (atMs <= last.atMs) return last;
+  const rate = Math.ceil((1000 * (value - last.value)) / (atMs - last.atMs));
+  return { atMs, value, rate };
 }
 
 /** The rates that are not zero. */

@@ -39,7 +39,10 @@ export class ActivityLog {
     const key = kind === 'problem' ? text : `${lane} ${text}`;
     const first = this.#folds.get(key);
     const isRepeat = first !== undefined && Math.abs(atMs - first.lastMs) < REPEAT_MS;
-    if (isRepeat && !fold(first, activity) && kind === 'problem') return undefined;
+    if (isRepeat) {
+      const saysSomethingNew = fold(first, activity);
+      if (!saysSomethingNew && kind === 'problem') return undefined;
+    }
     const kept =
       details === undefined ? event : { ...event, details: details.filter((line) => !line.startsWith('saw ')) };
     insert(this.#events, kept, this.#max);
@@ -69,14 +72,8 @@ export class ActivityLog {
       const end = countUntil(rows, untilMs);
       return rows.slice(Math.max(0, end - count), end).reverse();
     };
-    return [...new Set([...last(this.#rows, ROWS_SHOWN), ...last(this.#requests, REQUESTS_SHOWN)])].map(
-      ({ repeats, total, lastMs, ...row }) => {
-        const items = repeats.filter(({ atMs }) => atMs <= untilMs);
-        // Of a time within the repeats, only those that were kept are known.
-        const known = lastMs <= untilMs ? { total, lastMs } : { total: items.length, lastMs: items.at(-1)?.atMs ?? 0 };
-        return known.total === 0 ? row : { ...row, repeats: { items, ...known } };
-      },
-    );
+    const shown = new Set([...last(this.#rows, ROWS_SHOWN), ...last(this.#requests, REQUESTS_SHOWN)]);
+    return [...shown].map((row) => rowAsOf(row, untilMs));
   }
 
   /** Oldest first. */
@@ -88,6 +85,13 @@ export class ActivityLog {
   find(isWanted: (event: TimelineEvent) => boolean): readonly Activity[] {
     return this.#events.filter((event) => isWanted(event) && isNotable(event)).map(activityOf);
   }
+}
+
+function rowAsOf({ repeats, total, lastMs, ...row }: Row, untilMs: number): ActivityRow {
+  const items = repeats.filter(({ atMs }) => atMs <= untilMs);
+  // For a time within the repeats, only those that were kept are known.
+  const known = lastMs <= untilMs ? { total, lastMs } : { total: items.length, lastMs: items.at(-1)?.atMs ?? 0 };
+  return known.total === 0 ? row : { ...row, repeats: { items, ...known } };
 }
 
 /** A warning's message alone, such as "request failed", says little. */

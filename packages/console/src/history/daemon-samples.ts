@@ -15,8 +15,10 @@ interface Sample {
 
 function stateOf({ name, state, healthy, leader, raft }: DaemonView): string {
   if (state !== 'running') return `${name} is ${state === 'gone' ? 'not running' : state}`;
-  const role = raft === undefined ? (leader ? 'leader' : 'running') : raft.role;
-  return `${name} is ${role}${raft?.term === undefined ? '' : ` in term ${raft.term}`}${healthy ? '' : ', and unhealthy'}`;
+  const role = raft?.role ?? (leader ? 'leader' : 'running');
+  const term = raft?.term === undefined ? '' : ` in term ${raft.term}`;
+  const health = healthy ? '' : ', and unhealthy';
+  return `${name} is ${role}${term}${health}`;
 }
 
 const withoutFigures = ({ raft, rate: _, load: __, ...daemon }: DaemonView): DaemonView => ({
@@ -68,8 +70,8 @@ export class DaemonSamples {
   /** @returns undefined before the first sample */
   at(atMs: number): readonly DaemonView[] | undefined {
     const sample = this.#samples[countUntil(this.#samples, atMs) - 1];
-    return sample !== undefined && atMs - sample.atMs > SAMPLE_MS_MAX
-      ? sample.daemons.map(withoutFigures)
-      : sample?.daemons;
+    if (sample === undefined) return undefined;
+    const isOld = atMs - sample.atMs > SAMPLE_MS_MAX;
+    return isOld ? sample.daemons.map(withoutFigures) : sample.daemons;
   }
 }

@@ -25,7 +25,10 @@ export class OutageLog {
   /** @param faults those that are active now */
   noteFaults(nowMs: number, faults: readonly FaultView[], daemons: readonly DaemonView[]): void {
     // The earliest time at which it can have ended, so that all that follows from its end comes after it.
-    const endOf = ({ fault }: SeenOutage) => fault && (fault.endsAtMs <= nowMs ? fault.endsAtMs : this.#faultsSeenMs);
+    const endOf = ({ fault }: SeenOutage) => {
+      if (fault === undefined) return undefined;
+      return fault.endsAtMs <= nowMs ? fault.endsAtMs : this.#faultsSeenMs;
+    };
     this.#update(
       faults.map((fault) => outageOf(fault, daemons)),
       endOf,
@@ -38,7 +41,8 @@ export class OutageLog {
     const explained = this.all.flatMap(({ fault, members, toMs }) => (fault && toMs >= lastMs ? members : []));
     const down = daemons.filter(({ name, state }) => state !== 'running' && !explained.includes(name));
     const outages = down.map(({ name, state }) => {
-      const [kind, what] = state === 'gone' ? ['down', `${name} down`] : ['pause', `${name} paused`];
+      const kind = state === 'gone' ? 'down' : 'pause';
+      const what = state === 'gone' ? `${name} down` : `${name} paused`;
       return { id: what, what, kind, members: [name], fromMs: lastMs, toMs: Number.POSITIVE_INFINITY };
     });
     this.#update(outages, ({ fault }) => (fault ? undefined : lastMs));

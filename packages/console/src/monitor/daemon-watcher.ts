@@ -96,8 +96,8 @@ export class DaemonWatcher {
     if (sampled !== undefined) return sampled;
     const roles = this.activity.find((event) => event.kind === 'leader' && event.atMs <= atMs);
     return (this.samples.first?.daemons ?? []).map(({ raft: _, rate: __, load: ___, ...daemon }) => {
-      const [, role, term] =
-        /^(\w+) in term (\d+)/.exec(roles.findLast(({ lane }) => lane === daemon.name)?.text ?? '') ?? [];
+      const lastChange = roles.findLast(({ lane }) => lane === daemon.name);
+      const [, role, term] = /^(\w+) in term (\d+)/.exec(lastChange?.text ?? '') ?? [];
       return { ...daemon, state: 'unknown', leader: false, ...(role && { raft: { role, term: Number(term) } }) };
     });
   }

@@ -35,7 +35,8 @@ export class ExperimentRunner {
       throw new Refused(409, `This experiment needs a cluster with ${found.lacks.join(' ')}.`);
     const lines: string[] = [];
     const onLine = (line: string) => {
-      lines.splice(0, lines.push(line) - LINES_MAX);
+      lines.push(line);
+      if (lines.length > LINES_MAX) lines.shift();
     };
     this.#last = { experiment, lines };
     this.#stop = new AbortController();

@@ -91,7 +91,8 @@ export class Monitor {
   /** Whether the journal may lack changes to these resources. An outage leaves the past as complete as it was. */
   isStale(types: readonly string[], isPast: boolean): boolean {
     const { outage, behind, revision } = this.objects;
-    return outage === undefined ? revision === 0 || types.some((type) => behind.has(type)) : !isPast;
+    if (outage !== undefined) return !isPast;
+    return revision === 0 || types.some((type) => behind.has(type));
   }
 
   async #present() {

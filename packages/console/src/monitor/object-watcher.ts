@@ -237,8 +237,9 @@ export class ObjectWatcher {
       .filter(({ resource }) => resource.resource === 'customresourcedefinitions')
       .flatMap(({ json }) => {
         const { group = '', names, scope, versions = [] } = (JSON.parse(json) as CustomResourceDefinition).spec ?? {};
-        const version = (versions.find(({ served, storage }) => served && storage) ?? versions.find((v) => v.served))
-          ?.name;
+        const servedVersions = versions.filter(({ served }) => served);
+        const preferred = servedVersions.find(({ storage }) => storage) ?? servedVersions[0];
+        const version = preferred?.name;
         const { plural: resource = '', kind = '' } = names ?? {};
         return version === undefined ? [] : [{ group, version, resource, kind, namespaced: scope === 'Namespaced' }];
       });
@@ -246,7 +247,8 @@ export class ObjectWatcher {
 
   async #list(resource: Resource, at: number | undefined, signals: readonly AbortSignal[]) {
     const records: ObjectRecord[] = [];
-    for (let page: object = exactly(at); ; ) {
+    let page: object = exactly(at);
+    for (;;) {
       const options = { ...page, limit: PAGE_OBJECTS, multiplexed: true };
       const list = (signal: AbortSignal) => this.#client.list(resource, { ...options, signal });
       const { items, metadata } = await this.#within(LIST_MS_MAX, signals, list);
@@ -280,7 +282,9 @@ export class ObjectWatcher {
       } catch (error) {
         if (isNotFound(error)) {
           journal.replace(type, journal.head, []);
-          for (const each of [this.#served, failures, behind]) each.delete(type);
+          this.#served.delete(type);
+          failures.delete(type);
+          behind.delete(type);
           return;
         }
         behind.add(type);
@@ -292,10 +296,16 @@ export class ObjectWatcher {
           cursor.revision = undefined;
           continue;
         }
+        failuresInRow++;
         // After one failure, `behind` says enough.
-        if (++failuresInRow > 1 && !signal.aborted) failures.set(type, messageOf(error));
+        if (failuresInRow > 1 && !signal.aborted) failures.set(type, messageOf(error));
       }
-      while ((await pause(this.#clock, PROBE_EVERY_MS, signal)) && this.outage !== undefined) failures.delete(type);
+      // During an outage of the API nothing is tried, and no single resource is blamed.
+      for (;;) {
+        const goesOn = await pause(this.#clock, PROBE_EVERY_MS, signal);
+        if (!goesOn || this.outage === undefined) break;
+        failures.delete(type);
+      }
     }
   }
 
@@ -307,7 +317,8 @@ export class ObjectWatcher {
     const { journal, behind, revision: newest } = this;
     const { resource, isCheck } = cursor;
     const type = qualified(resource);
-    const timeoutSeconds = isCheck ? CHECK_SECONDS : mapped.includes(type) ? MAP_WATCH_SECONDS : WATCH_SECONDS;
+    const usualSeconds = mapped.includes(type) ? MAP_WATCH_SECONDS : WATCH_SECONDS;
+    const timeoutSeconds = isCheck ? CHECK_SECONDS : usualSeconds;
     const options = { resourceVersion: String(cursor.revision), allowWatchBookmarks: true, timeoutSeconds };
     const interrupt = isCheck ? signal : this.#check.begin.signal;
     let hasCaughtUp = true;
@@ -323,7 +334,9 @@ export class ObjectWatcher {
           behind.add(type);
           if (!isCheck) return;
         }
-        if (isCheck) behind[hasCaughtUp ? 'delete' : 'add'](type);
+        if (!isCheck) return;
+        if (hasCaughtUp) behind.delete(type);
+        else behind.add(type);
       } catch (error) {
         if (!limit.aborted) throw error;
         if (!interrupt.aborted) behind.add(type);

@@ -14,7 +14,11 @@ const RECOVERY_MS = 120_000;
 const EVENTS_MAX = 1_000;
 const CHANGES_MAX = 200;
 
-const bothEnds = <T>(all: readonly T[], max: number): readonly T[] => all.toSpliced(max / 2, all.length - max);
+/** At most `max` items: the first half and the last half of them. */
+function bothEnds<T>(all: readonly T[], max: number): readonly T[] {
+  if (all.length <= max) return all;
+  return [...all.slice(0, max / 2), ...all.slice(-max / 2)];
+}
 
 interface Watchers {
   readonly objects: ObjectWatcher;

@@ -54,7 +54,8 @@ export class TrafficWatcher {
     const send: Visit = async (signal) => {
       const sentMs = this.#clock.now();
       const answer = await visit(signal);
-      total[answer === undefined ? 'failed' : 'answered']++;
+      if (answer === undefined) total.failed++;
+      else total.answered++;
       const times = answer === undefined ? this.outcomes.failedMs : this.outcomes.acknowledgedMs;
       makeRoom(times, OUTCOMES_MAX);
       times.push(sentMs);

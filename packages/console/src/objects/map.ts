@@ -40,7 +40,8 @@ export function objectMap(objects: Objects): ObjectMap {
         const ready = endpoints.filter((endpoint) => endpoint.ready).length;
         // A Service with a selector always has a slice. Others, such as kube-dns without nodes, may need none.
         const isIdle = !slices.has(service.key) || service.status.startsWith('ExternalName');
-        const tone = ready > 0 ? 'good' : isIdle ? 'idle' : 'bad';
+        const toneWithoutEndpoints = isIdle ? 'idle' : 'bad';
+        const tone = ready > 0 ? 'good' : toneWithoutEndpoints;
         return { ...service, tone, ready, endpoints: some(endpoints, ENDPOINTS_MAX) };
       }),
     },
@@ -58,8 +59,9 @@ export function mapChange(change: Change): string | undefined {
   if (!mapped.some((type) => item.key.startsWith(`${type}/`)) || look(before) === look(after)) return undefined;
   if (item.key === LABS_POD) return undefined;
   if (slice !== undefined) return `The endpoints of Service ${slice.service.split('/')[2]} have changed`;
-  const state = after === undefined ? 'gone' : `${item.status}${node === undefined ? '' : ` on ${node}`}`;
-  return `${item.kind} ${item.name} is ${state}`;
+  if (after === undefined) return `${item.kind} ${item.name} is gone`;
+  const place = node === undefined ? '' : ` on ${node}`;
+  return `${item.kind} ${item.name} is ${item.status}${place}`;
 }
 
 /** A pod of a dual-stack Service is in two slices, and counts once. */
