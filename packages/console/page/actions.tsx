@@ -54,10 +54,11 @@ function peersOf({ name, kind }: DaemonView, daemons: readonly DaemonView[]): re
   const has = (wanted: string) => others.some((other) => other.kind === wanted);
   const names = (wanted: (kind: string) => boolean) =>
     others.filter((each) => wanted(each.kind)).map((each) => each.name);
-  if (kind === 'store')
+  if (kind === 'store') {
     return has('store')
       ? ['store', 'apiserver', 'store,apiserver', ...names((each) => each === 'store')]
       : ['apiserver'];
+  }
   if (kind === 'apiserver') return [...(has('store') ? ['store'] : []), ...names((each) => each !== 'apiserver')];
   return [has('balancer') ? 'apiserver,balancer' : 'apiserver'];
 }

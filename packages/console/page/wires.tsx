@@ -31,9 +31,14 @@ function wiresOf(view: View): readonly Wire[] {
   const [leader] = stores
     .filter(({ raft }) => raft?.role === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
-  for (const store of stores) if (leader !== undefined && store !== leader) join(leader, store, store.rate);
-  if (leader === undefined)
-    for (const [index, store] of stores.entries()) for (const peer of stores.slice(0, index)) join(peer, store);
+  for (const store of stores) {
+    if (leader !== undefined && store !== leader) join(leader, store, store.rate);
+  }
+  if (leader === undefined) {
+    for (const [index, store] of stores.entries()) {
+      for (const peer of stores.slice(0, index)) join(peer, store);
+    }
+  }
   for (const server of servers) {
     for (const store of leader === undefined ? stores : [leader]) join(server, store, store.rate);
     if (balancer !== undefined) join(balancer, server, server.rate);
@@ -42,8 +47,9 @@ function wiresOf(view: View): readonly Wire[] {
   const clients = daemons.filter(({ kind }) => !['store', 'apiserver', 'balancer', 'proxy'].includes(kind));
   const isRecent = (atMs: number) => (past?.atMs ?? nowMs) - atMs < ACTIVE_MS;
   const plans = activity.filter(({ kind, atMs, repeats }) => kind === 'plan' && isRecent(repeats?.lastMs ?? atMs));
-  if (front !== undefined)
+  if (front !== undefined) {
     for (const client of clients) join(client, front, plans.filter(({ lane }) => lane === client.name).length);
+  }
 
   const nodeOf = new Map(map.nodes.flatMap(({ key, pods }) => pods.items.map((pod) => [pod.key, key] as const)));
   for (const { key, endpoints } of map.services.items) {

@@ -22,8 +22,9 @@ export class Files {
     this.#warn = warn;
     try {
       const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
-      for (const [name, text] of stored as [unknown, unknown][])
+      for (const [name, text] of stored as [unknown, unknown][]) {
         if (typeof name === 'string' && typeof text === 'string') this.texts.set(name, text);
+      }
     } catch {
       // Without storage the examples are enough. `save` tells the user as soon as there is something to lose.
     }
@@ -67,9 +68,11 @@ export class Files {
     if (exists && isReplayed) return;
     if (!exists && text === undefined) return;
     try {
-      if (exists && this.#given.has(name)) this.save(name, text);
-      else if (text === undefined) this.#warn(`${name} stays: to remove it, name it in the command.`);
-      else {
+      if (exists && this.#given.has(name)) {
+        this.save(name, text);
+      } else if (text === undefined) {
+        this.#warn(`${name} stays: to remove it, name it in the command.`);
+      } else {
         const addedAs = this.add(name, text);
         if (addedAs !== name) this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
       }

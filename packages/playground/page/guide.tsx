@@ -22,13 +22,14 @@ export function ElectionGuide() {
   const leader = stores.find(({ state, raft }) => state === 'running' && raft?.role === 'leader');
   if (status.election === undefined || view.past !== undefined || dead === undefined || alsoDead.length > 0)
     return null;
-  if (status.election === 'slow')
+  if (status.election === 'slow') {
     return (
       <p class="notice busy guide" role="status">
         <b>The election, 500 times slower.</b> A member has heard no heartbeat for a second or two, and asks for votes.
         Each arrow is a message.
       </p>
     );
+  }
   if (leader === undefined) return null;
   const openCourse = () => {
     showTab('Course');

@@ -66,7 +66,9 @@ export class Prompt {
       if (key === CTRL_C && (this.#isBusy || this.#asked === '')) {
         this.#keys.length = 0;
         this.#session.act({ kind: 'interrupt' }).catch(this.#session.complain);
-      } else if (this.#keys.length < KEYS_AHEAD_MAX) this.#keys.push(key);
+      } else if (this.#keys.length < KEYS_AHEAD_MAX) {
+        this.#keys.push(key);
+      }
     }
     this.#takeKeys();
   }

@@ -73,8 +73,9 @@ export class Session {
       this.#offerChapter(linked);
       if (recording.version !== WHERRY_VERSION)
         this.say(`This link is from Wherry ${recording.version}. In ${WHERRY_VERSION} its run may differ.`, 'busy');
-    } else if (this.#current === undefined && this.#starting === undefined)
+    } else if (this.#current === undefined && this.#starting === undefined) {
       await this.#start(newRecording(WHERRY_VERSION, { kind: 'application' }), 1);
+    }
   }
 
   /**

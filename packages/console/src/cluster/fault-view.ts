@@ -18,8 +18,11 @@ export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 
       links.push(...others.map(({ name }): [string, string] => [step.member, name]));
       // Both ends are injected, the first target's before the others.
       if (targets.size === 0 || request.targets[0]?.split(',').includes(step.member)) targets.add(step.member);
-    } else if ('pod' in step) targets.add(step.pod);
-    else targets.add('node' in step ? step.node : step.member);
+    } else if ('pod' in step) {
+      targets.add(step.pod);
+    } else {
+      targets.add('node' in step ? step.node : step.member);
+    }
   }
   return {
     id,

@@ -53,7 +53,9 @@ export class ActivityLog {
     if (kind === 'request') {
       insert(this.#requests, row, this.#max);
       // The reactions to this change get rows, even if they read like those to the last one.
-      for (const [name, other] of this.#folds) if (other.kind !== 'problem') this.#folds.delete(name);
+      for (const [name, other] of this.#folds) {
+        if (other.kind !== 'problem') this.#folds.delete(name);
+      }
     } else {
       if (this.#folds.size >= FOLDS_MAX) this.endFolds();
       this.#folds.set(key, row);

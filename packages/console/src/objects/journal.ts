@@ -70,10 +70,12 @@ export class Journal {
       if (hasHistory(record.resource)) this.floor = Math.max(this.floor, at);
       this.record(record.item.key, at, after);
     };
-    for (const [key, record] of this.latest)
+    for (const [key, record] of this.latest) {
       if (key.startsWith(`${type}/`) && !listed.has(key)) learn(record, revision, undefined);
-    for (const record of records)
+    }
+    for (const record of records) {
       if (this.latest.get(record.item.key)?.revision !== record.revision) learn(record, record.revision, record);
+    }
     this.head = Math.max(this.head, revision);
   }
 
@@ -106,8 +108,9 @@ export class Journal {
       if (hasHistory(after.resource) && before?.revision !== after.revision)
         found.push({ revision: after.revision, before, after });
     }
-    for (const [key, before] of earlier)
+    for (const [key, before] of earlier) {
       if (!this.latest.has(key)) found.push({ revision: deletedAt.get(key) ?? this.floor, before, after: undefined });
+    }
     return found.sort((a, b) => b.revision - a.revision);
   }
 

@@ -27,10 +27,11 @@ function storeProblems(members: readonly DaemonView[]): readonly string[] {
   const voters = members.filter(({ raft }) => raft?.role !== 'learner');
   const quorum = Math.floor(voters.length / 2) + 1;
   const alive = running.filter((member) => voters.includes(member)).length;
-  if (alive < quorum)
+  if (alive < quorum) {
     return [
       `The store has no quorum: it needs ${quorum} of ${voters.length} members and has ${alive}. No write succeeds.`,
     ];
+  }
   const leaders = running.filter(({ raft }) => raft?.role === 'leader');
   if (leaders.length > 1) return [`${names(leaders)} each believe that they lead. Only the newest term can commit.`];
   // A member that did not answer may be the leader.

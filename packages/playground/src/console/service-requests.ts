@@ -21,7 +21,9 @@ export function countServiceRequests({ nodes, world }: SimulatedCluster): () => 
   const services = new Map<string, Requests>();
   const isCurrent = ({ lastMs }: Requests): boolean => world.clock.now() - lastMs < QUIET_MS;
   nodes.onVisit = (service, isAnswered) => {
-    for (const [name, each] of services) if (!isCurrent(each)) services.delete(name);
+    for (const [name, each] of services) {
+      if (!isCurrent(each)) services.delete(name);
+    }
     // A new Service refuses requests until the proxies know it. That is forgotten with its first answer.
     if (isAnswered && services.get(service)?.total.answered === 0) services.delete(service);
     const requests = services.get(service) ?? { total: { answered: 0, failed: 0 }, recent: [], lastMs: 0 };

@@ -78,8 +78,9 @@ export class SimulatedDaemons {
     const probe = this.#probes.get(host) ?? { isHealthy: true, isAsked: false, askedMs: 0 };
     this.#probes.set(host, probe);
     // As for a real daemon, no answer within a second is a failure.
-    if (probe.isAsked) probe.isHealthy = false;
-    else if (host.health !== undefined && (!probe.isHealthy || nowMs - probe.askedMs >= CHECK_EVERY_MS)) {
+    if (probe.isAsked) {
+      probe.isHealthy = false;
+    } else if (host.health !== undefined && (!probe.isHealthy || nowMs - probe.askedMs >= CHECK_EVERY_MS)) {
       probe.isAsked = true;
       probe.askedMs = nowMs;
       void host.health.answer('/healthz', false).then((answer) => {

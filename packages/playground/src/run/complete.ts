@@ -4,10 +4,11 @@ import type { Run } from './run.ts';
 /** Names come from the console's memory, so completing changes nothing. */
 export async function complete(run: Run, line: string, files: readonly string[]): Promise<readonly string[]> {
   const [, start] = /\blab run (\S*)$/.exec(line) ?? [];
-  if (start !== undefined)
+  if (start !== undefined) {
     return [...run.experiments.experiments().map(({ name }) => name), ...files].filter((name) =>
       name.startsWith(start),
     );
+  }
   const objects = [...run.monitor.objects.journal.latest.values()];
   const names = (wanted: string, namespace: string): readonly string[] =>
     objects

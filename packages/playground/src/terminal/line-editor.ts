@@ -103,7 +103,9 @@ export function completed(line: Line, candidates: readonly string[]): Line {
   const [first, ...others] = candidates;
   if (first === undefined) return line;
   let common = first;
-  for (const other of others) while (!other.startsWith(common)) common = common.slice(0, -1);
+  for (const other of others) {
+    while (!other.startsWith(common)) common = common.slice(0, -1);
+  }
   const word = /\S*$/.exec(line.text.slice(0, line.cursor))?.[0] ?? '';
   const added = common.slice(word.length) + (others.length === 0 && !/[=/]$/.test(first) ? ' ' : '');
   return added === '' || !common.startsWith(word) ? line : press(line, added);

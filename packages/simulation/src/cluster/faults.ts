@@ -78,8 +78,9 @@ export class SimulatedFaults implements Faults {
     const uid = this.#cluster.nodes.uidOf(`${target.namespace}/${target.name}`);
     if (uid === undefined) throw refusal('it must be running, on a node that is not hollow');
     // Ending one of two such faults would end both.
-    for (const [other, { request: same }] of this.active)
+    for (const [other, { request: same }] of this.active) {
       if (same.kind === request.kind && same.targets[0] === pod) throw refusal(`it has that fault already (${other})`);
+    }
     const loss = { fault: id, device: 'eth0' };
     return [request.kind === 'pause' ? { act: 'pausePod', pod, uid } : { act: 'unplugPod', pod, uid, loss }];
   }

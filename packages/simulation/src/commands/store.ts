@@ -32,10 +32,11 @@ function simulatedSite(
 ): kubectl.StoreSite {
   const { store } = cluster;
   const realOnly = ['cacert', 'cert', 'key', 'keysFile', 'dataDir'].find((name) => name in flags);
-  if (realOnly !== undefined)
+  if (realOnly !== undefined) {
     throw new Failure(
       `Cannot use --${realOnly.replace(/[A-Z]/, '-$&').toLowerCase()}: a simulated store has no real files`,
     );
+  }
   const operate: kubectl.StoreSite['operate'] = <T extends object>(request: { readonly kind: string }) =>
     store.operate<T>(request, flags.endpoints?.split(',')).catch((error: unknown) => {
       throw new Failure(messageOf(error));

@@ -140,8 +140,9 @@ export const wget: ContainerProgram = async (args, process, host) => {
   });
   if (status >= 400) throw new ProgramError(`server returned error: HTTP/1.1 ${statusLine(status)}`);
   const name = options.value('O') ?? (baseName(url.pathname) || 'index.html');
-  if (options.has('spider')) say('remote file exists');
-  else if (name === '-') {
+  if (options.has('spider')) {
+    say('remote file exists');
+  } else if (name === '-') {
     say('writing to stdout');
     process.stdout(body);
     say('written to stdout');

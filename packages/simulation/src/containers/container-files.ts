@@ -21,7 +21,9 @@ export class ContainerFiles implements Files {
     this.#root = root;
     this.#mounts = mounts.toSorted((one, other) => other.path.length - one.path.length);
     this.#user = user;
-    for (const { path } of mounts) if (root.volume.get(path) === undefined) root.volume.set(path, directory());
+    for (const { path } of mounts) {
+      if (root.volume.get(path) === undefined) root.volume.set(path, directory());
+    }
   }
 
   /** @throws NotSimulated in a directory whose contents are unknown */

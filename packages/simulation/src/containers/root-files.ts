@@ -36,8 +36,9 @@ const UNKNOWN_FILES = ['/etc/passwd', '/etc/group', '/etc/os-release'];
 export function rootFiles(image: Image, workingDirectory: string): Volume {
   const root = new Volume();
   root.set('/', { ...directory(), isUnknown: image.distribution === 'unknown' });
-  for (const path of [workingDirectory, ...DIRECTORIES, ...(image.directories ?? [])])
+  for (const path of [workingDirectory, ...DIRECTORIES, ...(image.directories ?? [])]) {
     if (path !== '/') root.set(path, directory());
+  }
   root.set('/tmp', directory(0o1777));
   for (const path of UNKNOWN_DIRECTORIES) root.set(path, { ...directory(), isUnknown: true });
   for (const path of UNKNOWN_FILES) root.set(path, { ...file(''), isUnknown: true });

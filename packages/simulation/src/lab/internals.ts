@@ -40,8 +40,9 @@ function observe(
     onRequest: (host, request) => observer.onRequest(processOf(host), request),
   };
   world.observers = [...(world.observers ?? []), daemons];
-  for (const host of [...processes.values()].flatMap((process) => process.host ?? []))
+  for (const host of [...processes.values()].flatMap((process) => process.host ?? [])) {
     for (const cache of host.caches) daemons.onReflect(host, cache);
+  }
   return () => {
     stopWrites();
     stopRaft();

@@ -48,7 +48,9 @@ export class ServiceRules implements Dataplane {
 
   async resync(rules: readonly ServiceRule[]): Promise<void> {
     const wanted = new Set(rules.map(({ key }) => key));
-    for (const key of this.#choosers.keys()) if (!wanted.has(key)) this.#choosers.delete(key);
+    for (const key of this.#choosers.keys()) {
+      if (!wanted.has(key)) this.#choosers.delete(key);
+    }
     for (const rule of rules) this.#set(rule);
   }
 

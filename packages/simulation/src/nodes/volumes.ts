@@ -109,10 +109,11 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
       timers.set(uid, timer);
     }
     const failures: ReturnType<typeof setUpFailure>[] = [];
-    for (const volume of volumes)
+    for (const volume of volumes) {
       await setUpVolume(pod, volume, sources, notOlderThanMs).catch((cause) =>
         failures.push(setUpFailure(volume, cause)),
       );
+    }
     return { ready: new Map(), failures };
   };
   const refresh = async (pod: BoundPod): Promise<void> => {

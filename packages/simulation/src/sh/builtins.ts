@@ -47,7 +47,9 @@ const jump =
 const declare =
   (exports: boolean): Builtin =>
   (args, { stdout }, { state }) => {
-    if (args.length === 0) for (const [name, value] of state.environment) stdout(`export ${name}='${value}'\n`);
+    if (args.length === 0) {
+      for (const [name, value] of state.environment) stdout(`export ${name}='${value}'\n`);
+    }
     for (const arg of readOptions('export', args, '').operands) {
       const [, name, value] = /^([A-Za-z_]\w*)(?:=(.*))?$/s.exec(arg) ?? [];
       if (name === undefined) throw new ProgramError(`${arg}: bad variable name`, MISUSE);

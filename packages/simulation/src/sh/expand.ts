@@ -44,8 +44,9 @@ export const expandPattern = async (word: Word, scope: Scope): Promise<RE2JS> =>
 export async function expandFields(words: readonly Word[], scope: Scope): Promise<readonly string[]> {
   const texts: string[] = [];
   for (const word of words) {
-    for (const field of rangeOf(word, scope) ?? (await fieldsOf(word, scope)))
+    for (const field of rangeOf(word, scope) ?? (await fieldsOf(word, scope))) {
       for (const text of pathsOf(field, scope)) texts.push(text);
+    }
     if (texts.length > FIELDS_MAX) throw new NotSimulated(`a command of more than ${FIELDS_MAX} words`);
   }
   return texts;

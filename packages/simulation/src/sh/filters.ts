@@ -147,8 +147,9 @@ const tr: Program = async (args, { stdin, stdout }) => {
 const tee: Program = async (args, process) => {
   const options = readOptions('tee', args, 'a|append');
   const outputs = [process.stdout, ...options.operands.map((name) => openForWriting(process, name, options.has('a')))];
-  for (let text = await process.stdin?.read(); text !== undefined; text = await process.stdin?.read())
+  for (let text = await process.stdin?.read(); text !== undefined; text = await process.stdin?.read()) {
     for (const write of outputs) write(text);
+  }
   return 0;
 };
 

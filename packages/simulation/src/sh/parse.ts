@@ -203,8 +203,11 @@ class Parser extends WordReader {
     const name = this.#expect(NAME, 'a name');
     this.#newlines();
     const words: Word[] = [];
-    if (this.#token(reserved('in')) === undefined) words.push([{ kind: 'parameter', name: '@', isQuoted: true }]);
-    else for (let word = this.#nextWord(); word.length > 0; word = this.#nextWord()) words.push(word);
+    if (this.#token(reserved('in')) === undefined) {
+      words.push([{ kind: 'parameter', name: '@', isQuoted: true }]);
+    } else {
+      for (let word = this.#nextWord(); word.length > 0; word = this.#nextWord()) words.push(word);
+    }
     this.#token(/;/y);
     this.#newlines();
     return { kind: 'for', name, words, body: this.#loopBody() };
@@ -291,7 +294,9 @@ class Parser extends WordReader {
       const redirection: Redirection = { descriptor, operator: '<<', word: [] };
       redirections.push(redirection);
       this.#hereDocuments.push({ redirection, delimiter: word, stripsTabs: operator === '<<-' });
-    } else redirections.push({ descriptor, operator: operator as Redirection['operator'], word });
+    } else {
+      redirections.push({ descriptor, operator: operator as Redirection['operator'], word });
+    }
     if (token.startsWith('&'))
       redirections.push({ descriptor: 2, operator: '>&', word: [{ kind: 'text', text: '1', isQuoted: false }] });
     return true;

@@ -23,8 +23,12 @@ const sleep: Program = async (args, { system, signal }) => {
 };
 
 const printenv: Program = (names, { environment, stdout }) => {
-  if (names.length === 0) for (const [name, value] of environment) stdout(`${name}=${value}\n`);
-  for (const name of names) if (environment.has(name)) stdout(`${environment.get(name)}\n`);
+  if (names.length === 0) {
+    for (const [name, value] of environment) stdout(`${name}=${value}\n`);
+  }
+  for (const name of names) {
+    if (environment.has(name)) stdout(`${environment.get(name)}\n`);
+  }
   return names.every((name) => environment.has(name)) ? 0 : 1;
 };
 

@@ -13,9 +13,11 @@ export async function redirected(
   let result = process;
   for (const { descriptor, operator, word } of redirections) {
     const text = await expandText(word, scope);
-    if (operator === '<<') result = { ...result, stdin: Pipe.of(text) };
-    else if (operator === '<') result = { ...result, stdin: Pipe.of(read(process, text)) };
-    else {
+    if (operator === '<<') {
+      result = { ...result, stdin: Pipe.of(text) };
+    } else if (operator === '<') {
+      result = { ...result, stdin: Pipe.of(read(process, text)) };
+    } else {
       const write = operator === '>&' ? duplicate(result, text) : openForWriting(result, text, operator === '>>');
       result = descriptor === 2 ? { ...result, stderr: write } : { ...result, stdout: write };
     }

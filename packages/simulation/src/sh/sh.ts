@@ -38,7 +38,9 @@ export async function sh(kind: ShellKind, args: readonly string[], parent: Proce
     state.positional = rest;
   } else if (process.stdin === undefined && process.keyboard !== undefined) {
     return interact(shell, kind, process, process.keyboard);
-  } else text = await readAll(process.stdin);
+  } else {
+    text = await readAll(process.stdin);
+  }
   try {
     return await shell.runToExit(shell.parse(text, process), process);
   } catch (error) {

@@ -91,12 +91,14 @@ export class Shell implements ShellOfBuiltin {
   }
 
   catchSignal(name: string): void {
-    if (!this.state.traps.get(name)) this.#handlers?.delete(name);
-    else
+    if (!this.state.traps.get(name)) {
+      this.#handlers?.delete(name);
+    } else {
       this.#handlers?.set(name, () => {
         this.#pending.add(name);
         this.#onSignal?.();
       });
+    }
   }
 
   nextSignal(): Promise<void> {
@@ -285,9 +287,11 @@ export class Shell implements ShellOfBuiltin {
       case 'case': {
         const scope = this.#scope(process);
         const text = await expandText(command.word, scope);
-        for (const { patterns, body } of command.branches)
-          for (const word of patterns)
+        for (const { patterns, body } of command.branches) {
+          for (const word of patterns) {
             if ((await expandPattern(word, scope)).matches(text)) return this.#script(body, process, place);
+          }
+        }
         return 0;
       }
     }

@@ -77,9 +77,13 @@ function readWords(words: readonly string[], infos: CommandInfos) {
     if (flag !== undefined) {
       if (isNamespaceFlag(flag)) namespace = word;
       flag = undefined;
-    } else if (valueFlags.includes(word) || isNamespaceFlag(word)) flag = word;
-    else if (args.length === 0 && commands.includes(word)) path = `${path} ${word}`.trim();
-    else if (!word.startsWith('-')) args.push(word);
+    } else if (valueFlags.includes(word) || isNamespaceFlag(word)) {
+      flag = word;
+    } else if (args.length === 0 && commands.includes(word)) {
+      path = `${path} ${word}`.trim();
+    } else if (!word.startsWith('-')) {
+      args.push(word);
+    }
   }
   return { path, args, namespace, flag };
 }

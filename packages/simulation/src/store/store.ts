@@ -218,8 +218,9 @@ export class SimulatedStore {
   #follow(follower: WriteFollower): () => void {
     this.#followers.add(follower);
     const revisionOf = ({ machine }: Slot) => machine.running?.replica.mvcc.revision ?? 0;
-    for (const { name, machine } of this.slots.toSorted((left, right) => revisionOf(right) - revisionOf(left)))
+    for (const { name, machine } of this.slots.toSorted((left, right) => revisionOf(right) - revisionOf(left))) {
       if (machine.running !== undefined) follower.attach(name, machine.running);
+    }
     return () => {
       this.#followers.delete(follower);
       follower.stop();
