@@ -4,8 +4,6 @@ import type { Budget } from '../capacity/budget.ts';
 import { WINDOW_BYTES } from '../network/chunk-queue.ts';
 import type { Network, NetworkHost } from '../network/network.ts';
 
-const BUFFER_BYTES = 1 << 20;
-
 /** What listens at an address of the store. */
 export interface StreamServer {
   /** It pays for what it reads and writes. Only the port for clients has one. */
