@@ -18,7 +18,8 @@ function presentStatus({ state, backingOff, healthy, leader, kind, raft }: Daemo
   if (state === 'unknown') return { status: role ?? 'not recorded', tone: 'idle' };
   if (!healthy) return { status: role ?? 'unhealthy', tone: 'busy' };
   const elects = kind === 'scheduler' || kind === 'controller-manager';
-  return { status: role ?? (elects ? (leader ? 'leader' : 'standby') : ''), tone: 'good' };
+  const leaseRole = leader ? 'leader' : 'standby';
+  return { status: role ?? (elects ? leaseRole : ''), tone: 'good' };
 }
 
 /** The kinds of the faults that are aimed at a daemon or a node. */

@@ -17,7 +17,7 @@ export interface DataSize {
 
 /** A daemon whose limit is below its idle use still gets this part of it for requests. */
 const WORK_SHARE_MIN = 0.1;
-/** Memory also grows with the cache, which no request tells. */
+/** Memory also grows with the cache, without any request, so it is checked at this interval. */
 const CHECK_EVERY_MS = 1_000;
 const NEWLINE = 0x0a;
 
@@ -27,10 +27,8 @@ const NEWLINE = 0x0a;
  */
 export class Budget {
   readonly costs: Costs;
-  /** What its watch cache holds. */
-  cached: () => DataSize = () => ({ objects: 0, sizeBytes: 0 });
-  /** The number of watches that it serves. */
-  watches: () => number = () => 0;
+  #cacheSize: () => DataSize = () => ({ objects: 0, sizeBytes: 0 });
+  #watchCount: () => number = () => 0;
   readonly #clock: Clock;
   readonly #cpu: SharedCpu;
   readonly #onOutOfMemory: () => void;
@@ -55,6 +53,16 @@ export class Budget {
 
   get memoryBytes(): number {
     return Math.round(this.#countLastingBytes() + this.#heldBytes);
+  }
+
+  /** From now on, the process is charged for the memory of its watch cache. */
+  chargeForCache(size: () => DataSize): void {
+    this.#cacheSize = size;
+  }
+
+  /** From now on, the process is charged for the memory of the watches that it serves. */
+  chargeForWatches(count: () => number): void {
+    this.#watchCount = count;
   }
 
   setLimits(limits: Limits): void {
@@ -129,8 +137,8 @@ export class Budget {
 
   #countLastingBytes(): number {
     const { idleMegabytes, cachedObjectKilobytes = 0, cachedByteFactor = 0, watchKilobytes = 0 } = this.costs;
-    const { objects, sizeBytes } = this.cached();
-    const kilobytes = objects * cachedObjectKilobytes + this.watches() * watchKilobytes;
+    const { objects, sizeBytes } = this.#cacheSize();
+    const kilobytes = objects * cachedObjectKilobytes + this.#watchCount() * watchKilobytes;
     return idleMegabytes * MEGABYTE + kilobytes * KILOBYTE + sizeBytes * cachedByteFactor;
   }
 }

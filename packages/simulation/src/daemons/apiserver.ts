@@ -82,7 +82,7 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     storeConnector: () => simulatedConnector(host),
     async listen({ handle, host: ip, port }) {
       const watches = new Set<ChunkQueue>();
-      host.budget.watches = () => watches.size;
+      host.budget.chargeForWatches(() => watches.size);
       const service = apiService(handle, watches, host.budget);
       const stopListening = host.world.network.listen(host, `${ip}:${port}`, service);
       return {
@@ -116,8 +116,6 @@ function meterOf(budget: Budget): Meter {
     },
     serve: (signal) => budget.spend(budget.costs.requestMs, signal),
     send: (size, signal) => budget.transfer(size, signal),
-    follow(cached) {
-      budget.cached = cached;
-    },
+    follow: (cacheSize) => budget.chargeForCache(cacheSize),
   };
 }

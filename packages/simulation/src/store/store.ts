@@ -185,8 +185,11 @@ export class SimulatedStore {
    * @returns a function that ends this
    */
   followState(observer: Pick<InternalsObserver, 'onState' | 'onWrite'>): () => void {
-    const follower = new WriteFollower(1, (write) => observer.onWrite(write));
-    follower.onState = (revision, writes) => observer.onState(revision, writes);
+    const follower = new WriteFollower(
+      1,
+      (write) => observer.onWrite(write),
+      (revision, writes) => observer.onState(revision, writes),
+    );
     return this.#follow(follower);
   }
 
