@@ -12,7 +12,7 @@ export async function replayLink({ root, clock, terminal, signal }: Context, lin
   const nextTurn = (fn: () => void) => clock.setTimer(0, fn);
   // The link may be anybody's.
   const write = (text: string): void => {
-    terminal.write(escapeControls(text));
+    void terminal.write(escapeControls(text));
   };
   const run = await playground.replayLink(link, { version, nextTurn, write, signal }).catch((error: unknown) => {
     throw new Failure(escapeControls(messageOf(error)));

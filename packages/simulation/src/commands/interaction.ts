@@ -47,10 +47,10 @@ export function simulatedInteraction(cluster: SimulatedCluster, user: User, wait
         stdin: request.stdin ? user.stdin : undefined,
         keyboard: request.stdin && user.stdin === undefined ? user.keyboard : undefined,
         stdout: (text) => {
-          terminal.write(text);
+          void terminal.write(text);
         },
         stderr: (text) => {
-          if (request.tty) terminal.write(text);
+          if (request.tty) void terminal.write(text);
           else terminal.err(text.replace(/\n$/, ''));
         },
         signal,

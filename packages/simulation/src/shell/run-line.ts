@@ -228,7 +228,7 @@ function callerCommand(name: string, { summary, run }: CallerCommand, args: read
       .action(async () => {
         const words = args.slice(args.indexOf(name) + 1);
         const write = (text: string): void => {
-          terminal.write(text);
+          void terminal.write(text);
         };
         const code = await run(words, write, signal);
         if (code !== 0) throw new Exit(code);

@@ -78,7 +78,7 @@ export class RemoteWatch implements StoreWatch {
         created: (revision) => this.#created(revision),
         batch: (batch) => this.#batch(batch),
         ended: (error) => {
-          this.#ended(error);
+          void this.#ended(error);
         },
       });
       this.#attached = { connection, id };

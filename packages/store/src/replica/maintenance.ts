@@ -1,8 +1,8 @@
 import type { LogIndex } from '../raft/types.ts';
 import type { Wal } from '../wal/wal.ts';
 import type { DatabaseSize } from './database-size.ts';
-import type { Snapshots, State } from './snapshots.ts';
 import type { TaskQueue } from './loop/task-queue.ts';
+import type { Snapshots, State } from './snapshots.ts';
 
 /** Compaction and defragmentation per event loop iteration: about a millisecond. */
 const PRUNE_STEPS = 1_000;

@@ -2,8 +2,8 @@ import type { Clock } from '@wherry/daemon';
 import { isRefusal } from '../mvcc/refusal.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { Member } from '../replica/cluster-state.ts';
-import type { Replica } from '../replica/replica.ts';
 import { Ticker } from '../replica/loop/ticker.ts';
+import type { Replica } from '../replica/replica.ts';
 
 export interface OwnAttributes {
   readonly name: string;
