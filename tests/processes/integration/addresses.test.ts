@@ -65,7 +65,7 @@ describe.runIf(process.platform === 'linux')('a cluster that is bound to loopbac
     const underName = () => cluster.wherry(['get', 'namespaces', '--tls-server-name', 'api.example']);
     expect((await underName()).stderr).toContain('not api.example');
     await cluster.wherryOk(['up', '--tls-san', 'api.example']);
-    await cluster.wherryOk(['pki', 'renew']);
+    await cluster.wherryOk(['pki', 'renew'], { environment: { WHERRY_CLUSTER: cluster.name } });
     await cluster.wherryOk(['up']);
     expect(await underName()).toMatchObject({ code: 0 });
   });

@@ -115,6 +115,9 @@ test('running pods are evicted one after the other, unless a PodDisruptionBudget
       spec: budget,
     }),
   );
+  // No disruption controller runs. Without a status, each eviction would be told to wait and try again.
+  const counts = { currentHealthy: 2, desiredHealthy: 2, expectedPods: 2, disruptionsAllowed: 0 };
+  await setStatus('pdb', 'guarded', { observedGeneration: 1, ...counts });
   for (const name of ['guarded', 'free']) {
     await plane.apply(autoscaler(name));
     await recommend(name, '300m');

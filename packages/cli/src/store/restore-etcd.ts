@@ -33,12 +33,25 @@ const OVERLAP_CHARACTERS = 400;
 
 /**
  * @param etcd the path of the cluster's etcd
+ * @param requiresBump whether the user has asked for `bumpRevisions`; otherwise it is left out if the tool lacks it
  * @throws Failure without etcdutl or etcdctl, or with the tool's output
  */
-export async function restoreWithEtcd(context: Context, etcd: string, request: RestoreRequest): Promise<Restored> {
-  const { file, initialCluster, initialClusterToken, members, skipHashCheck, bumpRevisions } = request;
+export async function restoreWithEtcd(
+  context: Context,
+  etcd: string,
+  request: RestoreRequest,
+  requiresBump: boolean,
+): Promise<Restored> {
+  const { file, initialCluster, initialClusterToken, members, skipHashCheck } = request;
   const tool = findTool(context, etcd);
   const snapshot = (...args: readonly string[]) => runProgram(tool, ['snapshot', ...args], context);
+  let { bumpRevisions } = request;
+  if (bumpRevisions > 0 && !(await snapshot('restore', '--help')).includes('--bump-revision')) {
+    const problem = `${tool} is too old for --bump-revision`;
+    if (requiresBump) throw new Failure(`Cannot raise the revision: ${problem}`);
+    context.terminal.err(`Warning: ${problem}, so the revision goes back. Restart the clients that watch this cluster`);
+    bumpRevisions = 0;
+  }
   for (const { name, dataDir } of members) {
     const peerUrls = initialCluster.split(',').flatMap((entry) => {
       const [member, url = ''] = entry.split('=');

@@ -42,7 +42,7 @@ function restoreInto(
     ...target,
   };
   const etcd = settings.official?.etcd;
-  if (etcd !== undefined) return restoreWithEtcd(context, etcd.path, request);
+  if (etcd !== undefined) return restoreWithEtcd(context, etcd.path, request, flags.bumpRevision !== undefined);
   return operate<Restored>(context, { kind: 'snapshotRestore', ...request, valuePattern: ENCRYPTED_VALUE });
 }
 
