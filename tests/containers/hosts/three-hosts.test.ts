@@ -109,12 +109,15 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
   });
 
   it('lets the host that joined serve logs and exec like the others', async () => {
-    const pod = (await readyPods()).find(({ spec }) => spec?.nodeName === cluster.joining.place.name);
-    await eventually('its certificate to serve with is signed', () =>
-      cluster.kubectlOk(['logs', nameOf(pod), '-n', namespace]),
+    // After a rollout, that host need not have a pod of the Deployment.
+    const overrides = JSON.stringify({ spec: { nodeName: cluster.joining.place.name } });
+    const kubectl = (...args) => cluster.kubectlOk([...args, '-n', namespace]);
+    await kubectl('run', 'joined', '--image=wherry/echo:1', '--overrides', overrides);
+    await eventually('its certificate to serve with is signed', async () =>
+      expect(await kubectl('logs', 'joined')).toContain('listening'),
     );
-    const answer = await fetchInPod(cluster, namespace, nameOf(pod), 'http://localhost:8080/');
-    expect(answer).toContain(`Hello from ${nameOf(pod)}`);
+    expect(await fetchInPod(cluster, namespace, 'joined', 'http://localhost:8080/')).toContain('Hello from joined');
+    await kubectl('delete', 'pod', 'joined');
   });
 
   it('refuses hosts with an expired or unknown token, or with another CA', async () => {
