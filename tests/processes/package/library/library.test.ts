@@ -201,5 +201,6 @@ test.each([
     await startCluster({ hollowNodes: 'many' });`,
   );
   const { stdout } = await run(join(repository, 'node_modules/.bin/tsc'), ['-p', '.', '--pretty', 'false'], user);
-  expect(stdout.trim().split('\n')).toEqual([expect.stringMatching(/^use\.m?ts\(5,\d+\): error TS2322/)]);
+  expect(stdout.match(/^\S.*/gm)).toEqual([expect.stringMatching(/^use\.m?ts\(5,\d+\): error /)]);
+  expect(stdout).toContain("Type 'string' is not assignable to type 'number'");
 });
