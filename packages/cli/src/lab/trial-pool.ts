@@ -9,6 +9,12 @@ import { commandLineFile } from '../bundles/programs.ts';
 import { loadSimulation } from '../bundles/simulation.ts';
 import type { Context } from '../context/context.ts';
 
+/**
+ * A process is replaced after this many trials. A simulated daemon is never stopped in order, and Node.js keeps every
+ * signal of `AbortSignal.any` that still has a listener. So each trial leaves its cluster in memory, about 30 MB.
+ */
+const TRIALS_PER_PROCESS = 15;
+
 interface TrialRequest {
   readonly experiment: Experiment;
   readonly seed: number;
@@ -20,13 +26,14 @@ type TrialReply = { readonly result: RunResult } | { readonly error: string };
 interface Worker {
   readonly child: ChildProcessByStdio<Writable, Readable, null>;
   readonly replies: AsyncIterator<string>;
+  trials: number;
 }
 
 /** The pool starts another process whenever all of its processes are busy. */
 export class TrialPool implements Disposable {
   readonly #context: Context;
   readonly #bugs: readonly string[];
-  readonly #all: Worker[] = [];
+  readonly #all = new Set<Worker>();
   readonly #idle: Worker[] = [];
 
   constructor(context: Context, bugs: readonly string[]) {
@@ -44,14 +51,21 @@ export class TrialPool implements Disposable {
     this.#context.signal.throwIfAborted();
     if (done)
       throw new Failure(`The process that played ${experiment.name} has ended; with little memory, try --parallel 1`);
-    this.#idle.push(worker);
+    worker.trials++;
+    if (worker.trials < TRIALS_PER_PROCESS) this.#idle.push(worker);
+    else this.#end(worker);
     const reply = JSON.parse(value) as TrialReply;
     if ('error' in reply) throw new Failure(`Cannot play ${experiment.name}: ${reply.error}`);
     return reply.result;
   };
 
   [Symbol.dispose](): void {
-    for (const { child } of this.#all.splice(0)) child.kill('SIGKILL');
+    for (const worker of this.#all) this.#end(worker);
+  }
+
+  #end(worker: Worker): void {
+    this.#all.delete(worker);
+    worker.child.kill('SIGKILL');
   }
 
   #start(): Worker {
@@ -62,8 +76,8 @@ export class TrialPool implements Disposable {
     });
     // Its output then ends too, and `play` reports that.
     child.stdin.on('error', () => child.kill('SIGKILL'));
-    const worker = { child, replies: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
-    this.#all.push(worker);
+    const worker = { child, replies: createInterface({ input: child.stdout })[Symbol.asyncIterator](), trials: 0 };
+    this.#all.add(worker);
     return worker;
   }
 }
