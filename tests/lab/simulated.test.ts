@@ -52,7 +52,7 @@ test('no lesson needs real processes', () => {
   const first = lessons.map((file) =>
     /^wherry lab run (\S+) --simulate/m.exec(readFileSync(join(folder, file), 'utf8')),
   );
-  expect(first.filter((found) => all.includes(found?.[1]) && !real.includes(found[1]))).toHaveLength(13);
+  expect(first.filter((found) => all.includes(found?.[1]) && !real.includes(found[1]))).toHaveLength(16);
 });
 
 test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, experiment, invariant }) => {

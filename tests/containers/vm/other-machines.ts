@@ -51,7 +51,9 @@ export async function startRootlessDocker(cluster: GuestCluster): Promise<void> 
     'root',
     '[Service]\nDelegate=cpu cpuset io memory pids\n',
   );
-  await cluster.sh('PATH=$PATH:/usr/sbin:/usr/share/docker.io/contrib dockerd-rootless-setuptool.sh install --force');
+  // The tool expects the docker command beside its scripts, which Debian keeps elsewhere.
+  await cluster.machine.ok('ln -s /usr/share/docker.io/contrib/dockerd-rootless*.sh /usr/bin/');
+  await cluster.sh('PATH=$PATH:/usr/sbin dockerd-rootless-setuptool.sh install --force');
   assert.match(await cluster.sh('docker info --format "{{.SecurityOptions}}"'), /name=rootless/);
 }
 
