@@ -135,6 +135,8 @@ test('going back replays the run up to there, and what followed happens again', 
   const { page, shows, press } = await visit(await linkTo({ actions, untilUs: 60e6 }));
   await shows('.time-notice', 'Time is paused');
   await shows('.service', /echo.*1\/1 ready/);
+  // The slider is drawn from a view that is polled, and may still end at an earlier time of the replay.
+  await shows('footer', '00:01:00 UTC');
   const slider = page.getByRole('slider');
   await slider.fill(String(Number(await slider.getAttribute('max')) - 400));
   await press('Go back to here');
