@@ -6,6 +6,7 @@ import {
   controllerOf,
   type DaemonSet,
   type Deployment,
+  getCondition,
   isBeingDeleted,
   isPodActive,
   isPodReady,
@@ -183,6 +184,8 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
 /** After a failed pod a Job waits for 10 s, and twice as long after each further one. */
 const JOB_BACKOFF_MS = 10_000;
 const JOB_BACKOFF_MS_MAX = 600_000;
+/** The longest wait before the Job controller repeats a write that failed. */
+const JOB_RETRY_MS_MAX = 60_000;
 
 function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const author = 'job-controller';
@@ -215,9 +218,19 @@ function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
       author,
       job,
       `has not finished, and has ${active} active pods after ${succeeded + failed} that ended`,
-      PROMPTLY_MS + backoffMs,
+      PROMPTLY_MS + backoffMs + completionDelayMs(job),
     );
   if (active > parallelism) yield duty(author, job, `has ${active} active pods, not ${parallelism}`);
+}
+
+/**
+ * A controller whose clock was ahead has given the Job a start time in the future. As upstream, the API server refuses
+ * an earlier completion time, so the Job completes only with the first retry after that time.
+ */
+function completionDelayMs({ status }: Job): number {
+  const succeededAt = getCondition(status?.conditions, 'SuccessCriteriaMet')?.lastTransitionTime;
+  const aheadMs = Date.parse(status?.startTime ?? '') - Date.parse(succeededAt ?? '');
+  return aheadMs > 0 ? aheadMs + JOB_RETRY_MS_MAX : 0;
 }
 
 function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty> {
