@@ -184,3 +184,17 @@ test('an eviction is due after the toleration, and not while the control plane h
   await clock.advance(10_000);
   expect(late()).toEqual(['Pod default/a is not evicted from node-1']);
 });
+
+test('a Job that started in the future cannot complete before that time', async () => {
+  const { write, clock, problems } = cluster('controller-manager');
+  const late = () => problems('in-time').filter((text) => text.includes('has not finished'));
+  const time = (ms) => new Date(clock.now() + ms).toISOString();
+  const conditions = [{ type: 'SuccessCriteriaMet', status: 'True', lastTransitionTime: time(0) }];
+  write(object(resources.namespaces, 'default', { status: { phase: 'Active' } }));
+  const spec = { completions: 1, parallelism: 1, selector: {}, template: { spec: {} } };
+  write(object(resources.jobs, 'job', { spec, status: { startTime: time(300_000), conditions } }));
+  await clock.advance(350_000);
+  expect(late()).toEqual([]);
+  await clock.advance(50_000);
+  expect(late()).toHaveLength(1);
+});
