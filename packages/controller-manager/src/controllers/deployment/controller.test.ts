@@ -19,3 +19,29 @@ it.each([
   expect((status?.conditions ?? []).map(({ reason }) => reason)).toEqual(reasons);
   expect(world.events().some((text) => text.startsWith('ReplicaSetCreateError'))).toBe(true);
 });
+
+it('does not scale down a ReplicaSet that has changed since the plan', async () => {
+  world = new World('deployment-controller');
+  const options = { namespace: 'ns' };
+  const template = (image) => ({ metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'a', image }] } });
+  const strategy = { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } };
+  const spec = { replicas: 2, strategy, selector: { matchLabels: { app: 'a' } }, template: template('old') };
+  await world.client.create(resources.deployments, { metadata: { name: 'a', ...options }, spec });
+  await world.run(1_000);
+  const [old] = world.api.list(resources.replicasets);
+  const codes = [];
+  world.responseDelayMs = 100;
+  world.send = async (request) => {
+    // The plan creates the new ReplicaSet first. Meanwhile the pods of the old one become available.
+    if (request.method === 'POST' && request.path.includes('replicasets')) {
+      const patch = { status: { replicas: 2, availableReplicas: 2 } };
+      await world.client.patch(resources.replicasets, old.metadata.name, patch, { ...options, subresource: 'status' });
+    }
+    const response = await world.api.request(request);
+    if (request.method === 'PATCH' && request.path.includes(old.metadata.name)) codes.push(response.status);
+    return response;
+  };
+  await world.client.patch(resources.deployments, 'a', { spec: { template: template('new') } }, options);
+  await world.run(2_000);
+  expect(codes.slice(0, 2)).toEqual([409, 200]);
+});

@@ -113,9 +113,8 @@ async function act(workload: Workload<Deployment>, { actions, status, revision }
 async function updateReplicaSet(sync: Sync, action: Extract<DeploymentAction, { kind: 'update' }>): Promise<void> {
   const { replicaSet, replicas, annotations } = action;
   const written = sync.done.findLast(({ key }) => key === actionKey(resources.replicasets, replicaSet));
-  const cached = sync.context.caches.of(resources.replicasets).get(objectKey(replicaSet));
-  // The resourceVersion makes the patch conflict with a concurrent resize. Prefer one that this reconcile wrote.
-  const resourceVersion = written?.resourceVersion ?? cached?.metadata.resourceVersion;
+  // The patch must conflict if anybody else has changed the ReplicaSet since the plan read it. The cache may be newer by now.
+  const resourceVersion = written?.resourceVersion ?? replicaSet.metadata?.resourceVersion;
   const patch = { metadata: { resourceVersion, annotations }, spec: pick(action, 'replicas', 'minReadySeconds') };
   await sync.patch(resources.replicasets, replicaSet, replicas === undefined ? 'update' : 'scale', patch);
 }

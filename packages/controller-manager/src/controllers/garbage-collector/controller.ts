@@ -106,10 +106,13 @@ class GarbageCollector {
       case 'remove-finalizer':
         await this.#removeFinalizer(node, plan.finalizer, plan.why, signal);
         return undefined;
-      case 'delete':
-        if (plan.unblock) await this.#unblock(node, signal);
-        await this.#delete(node, plan.policy, plan.why, signal);
+      case 'delete': {
+        // Watch events change the graph's node in place, so the requests work on a copy of what was classified.
+        const classified = { ...node };
+        if (plan.unblock) await this.#unblock(classified, signal);
+        await this.#delete(classified, plan.policy, plan.why, signal);
         return undefined;
+      }
     }
   }
 
