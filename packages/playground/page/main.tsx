@@ -18,7 +18,8 @@ const VIEW_EVERY_MS = 250;
 
 const session = new Session();
 void session.followLink();
-addEventListener('hashchange', () => {
+// This event comes as soon as the fragment changes. By the time of `hashchange`, the run may have written its own link there.
+addEventListener('popstate', () => {
   void session.followLink();
 });
 

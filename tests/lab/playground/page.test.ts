@@ -102,6 +102,17 @@ test.each([
   await enter('get namespace kept', 'Active');
 });
 
+test('a link is followed although the run writes its own into the URL just afterwards', async () => {
+  const { page, shows } = await visit();
+  await page.evaluate(() => {
+    const { href } = location;
+    const { state } = history;
+    location.assign('#experiment=none');
+    history.replaceState(state, '', href);
+  });
+  await shows('.toast', '"none"');
+});
+
 test('text from a link stays text, and another version is named', async () => {
   const markup = '<img src=x onerror=alert(1)>';
   const actions = [
