@@ -2,7 +2,7 @@
 // random time would almost never meet an election, or the instant between two writes of one plan.
 import type { Cluster } from './clusters.ts';
 import type { FaultFields, Moves, Script } from './script.ts';
-import { anyNode, type User, type Workload } from './workloads.ts';
+import { anyNode, type User, type Workload } from './user.ts';
 
 export interface Target extends User {
   readonly cluster: Cluster;

@@ -13,7 +13,8 @@ import {
   type Target,
 } from './faults.ts';
 import { type Line, type Moves, Script } from './script.ts';
-import { type Workload, workloads } from './workloads.ts';
+import type { Workload } from './user.ts';
+import { workloads } from './workloads.ts';
 
 /** A generated experiment. */
 export interface Plan {

@@ -1,9 +1,9 @@
-// The objects of generated experiments. A node has four CPUs.
+// The objects of generated experiments. A node has four CPUs and 8 GiB of memory.
 import type { ApiObject, Pod } from '@wherry/api';
 import { OUTCOME, type Outcome } from '../models/history/objects.ts';
 
 export type PodSpec = NonNullable<Pod['spec']>;
-type Container = PodSpec['containers'][number];
+export type Container = PodSpec['containers'][number];
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 
@@ -12,6 +12,7 @@ export const server = (version = 1): Container => ({ name: 'app', image: `wherry
 /** It ignores SIGTERM, and fails at once if the time is no number. */
 export const sleeper = (time: string, version = 1): Container => ({ ...server(version), command: ['sleep', time] });
 export const needing = (cpu: string): Container => ({ ...server(), resources: { requests: { cpu } } });
+export const failingProbe = { httpGet: { port: 81 }, periodSeconds: 1 };
 
 export const apiObject = (apiVersion: string, kind: string, metadata: object, rest: object = {}): ApiObject => ({
   apiVersion,
@@ -37,12 +38,18 @@ export function pod(name: string, app: string, outcome: Outcome, podSpec: PodSpe
 }
 
 /** @param path the name, or `namespace/name` */
-export function workload(kind: string, path: string, spec: object, podSpec: PodSpec): ApiObject {
+export function workload(
+  kind: string,
+  path: string,
+  spec: object,
+  podSpec: PodSpec,
+  outcome: Outcome = 'ready',
+): ApiObject {
   const [name = '', namespace] = path.split('/').reverse();
   const selector = { matchLabels: { app: name } };
   const metadata = namespace === undefined ? { name } : { name, namespace };
   return apiObject('apps/v1', kind, metadata, {
-    spec: { ...spec, selector, template: template(name, 'ready', podSpec) },
+    spec: { ...spec, selector, template: template(name, outcome, podSpec) },
   });
 }
 

@@ -2,11 +2,9 @@
 import type { ApiObject, OwnerReference } from '@wherry/api';
 import type { Outcome } from '../models/history/objects.ts';
 import {
-  apartFrom,
   apiObject,
+  failingProbe,
   HOSTNAME,
-  needing,
-  type PodSpec,
   pod,
   server,
   service,
@@ -15,54 +13,36 @@ import {
   widgetDefinition,
   workload,
 } from './objects.ts';
-import type { Moves, Script } from './script.ts';
+import { containers, fullNodes } from './pod-workloads.ts';
+import { anyNode, apply, remove, run, type User, type Workload, withPod } from './user.ts';
 
-export interface User {
-  readonly script: Script;
-  readonly nodes: number;
-}
-
-export interface Workload {
-  /** The resources that its controllers watch, at which faults are aimed. */
-  readonly resources: readonly string[];
-  /** The ServiceAccounts of those controllers. */
-  readonly controllers: readonly string[];
-  /** Applied before the first round. */
-  objects(user: User): readonly ApiObject[];
-  readonly moves: Moves<User>;
-}
-
-export const anyNode = ({ script, nodes }: User): string => `node-${script.between(1, nodes)}`;
-const apply = ({ script }: User, ...objects: readonly ApiObject[]): void => script.attempt({ apply: objects });
-const run = ({ script }: User, command: string): void => script.attempt({ run: command });
-
-function remove(user: User, what: string): void {
-  const cascade = user.script.pick('background', 'foreground', 'orphan');
-  run(user, `delete ${what} --cascade=${cascade} --ignore-not-found --wait=false`);
-}
-
-/** Runs a command on the first pod of an app. */
-function withPod({ script }: User, app: string, command: (name: string) => string): void {
-  const saveAs = script.variable();
-  script.attempt(
-    { run: `get pods -l app=${app} -o name`, matches: '^pod/(\\S+)', saveAs },
-    { run: command(`{{${saveAs}}}`) },
-  );
-}
-
-function web({ script }: User, version = script.between(1, 2)): ApiObject {
+function web({ script }: User, version = script.between(1, 2), outcome: 'ready' | 'unready' = 'ready'): ApiObject {
   const rollingUpdate = script.pick(
     { maxSurge: 1, maxUnavailable: 0 },
     { maxSurge: 0, maxUnavailable: 1 },
     { maxSurge: '50%', maxUnavailable: '25%' },
   );
-  const readinessProbe = { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 2 };
-  const spec = { replicas: script.between(2, 5), revisionHistoryLimit: script.pick(0, 2), strategy: { rollingUpdate } };
-  return workload('Deployment', 'web', spec, {
-    terminationGracePeriodSeconds: 8,
-    containers: [{ ...server(version), readinessProbe }],
-  });
+  const readinessProbe =
+    outcome === 'unready' ? failingProbe : { httpGet: { path: '/healthz', port: 8080 }, periodSeconds: 2 };
+  const spec = {
+    replicas: script.between(2, 5),
+    revisionHistoryLimit: script.pick(0, 2),
+    minReadySeconds: script.pick(0, 0, 3),
+    strategy: { rollingUpdate },
+  };
+  return workload(
+    'Deployment',
+    'web',
+    spec,
+    {
+      terminationGracePeriodSeconds: 8,
+      containers: [{ ...server(version), readinessProbe }],
+    },
+    outcome,
+  );
 }
+
+const recreated = workload('Deployment', 'single', { strategy: { type: 'Recreate' } }, { containers: [server()] });
 
 const webBudget = apiObject(
   'policy/v1',
@@ -74,10 +54,15 @@ const webBudget = apiObject(
 const deployments: Workload = {
   resources: ['pods', 'replicasets', 'deployments', 'poddisruptionbudgets', 'endpointslices'],
   controllers: ['deployment-controller', 'replicaset-controller', 'endpointslice-controller', 'disruption-controller'],
-  objects: (user) => [web(user, 1), service('web', 'NodePort'), webBudget],
+  objects: (user) => [web(user, 1), recreated, service('web', 'NodePort'), webBudget],
   moves: {
     'change a Deployment': (user) => apply(user, web(user)),
-    'roll out a Deployment': (user) => run(user, 'rollout restart deployment web'),
+    'roll out a Deployment': (user) => run(user, 'rollout restart deployment web single'),
+    'roll out pods that never get ready, and roll back'(user) {
+      apply(user, web(user, 2, 'unready'));
+      user.script.wait(2_000, 6_000);
+      run(user, 'rollout undo deployment web');
+    },
     'scale a Deployment repeatedly'(user) {
       for (let times = 0; times < 3; times++) {
         run(user, `scale deployment web --replicas=${user.script.between(1, 7)}`);
@@ -104,17 +89,23 @@ function database({ script }: User, name: 'db' | 'queue'): ApiObject {
     metadata: { name: 'data' },
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Mi' } } },
   };
-  const replicas = script.between(1, 3);
+  const replicas = script.pick(1, 2, 3, 3);
+  const updateStrategy = { type: 'RollingUpdate', rollingUpdate: { partition: script.pick(0, 0, 1) } };
   const container = server(script.between(1, 2));
   if (name === 'queue')
     return workload(
       'StatefulSet',
       name,
-      { replicas, serviceName: name, podManagementPolicy: 'Parallel' },
+      { replicas, updateStrategy, serviceName: name, podManagementPolicy: 'Parallel' },
       { containers: [container] },
     );
   const containers = [{ ...container, volumeMounts: [{ name: 'data', mountPath: '/data' }] }];
-  return workload('StatefulSet', name, { replicas, serviceName: name, volumeClaimTemplates: [claim] }, { containers });
+  return workload(
+    'StatefulSet',
+    name,
+    { replicas, updateStrategy, serviceName: name, volumeClaimTemplates: [claim] },
+    { containers },
+  );
 }
 
 const statefulSets: Workload = {
@@ -122,7 +113,7 @@ const statefulSets: Workload = {
   controllers: ['statefulset-controller', 'persistent-volume-binder', 'pvc-protection-controller'],
   objects: (user) => [database(user, 'db'), database(user, 'queue')],
   moves: {
-    'change a StatefulSet': (user) => apply(user, database(user, user.script.pick('db', 'queue'))),
+    'change a StatefulSet': (user) => apply(user, database(user, 'db'), database(user, 'queue')),
     'delete a pod of a StatefulSet': (user) =>
       run(user, `delete pod ${user.script.pick('db-0', 'db-1', 'queue-0')} --wait=false`),
     'delete a claim that is in use'(user) {
@@ -144,15 +135,25 @@ function agent({ script }: User): ApiObject {
   return workload('DaemonSet', 'agent', {}, { initContainers, containers: [sleeper('inf', script.between(1, 2))] });
 }
 
+const driver = workload('DaemonSet', 'driver', {}, { nodeSelector: { disk: 'ssd' }, containers: [server()] });
+
 const daemonSets: Workload = {
   resources: ['pods', 'daemonsets', 'nodes'],
   controllers: ['daemon-set-controller'],
-  objects: (user) => [agent(user)],
+  objects: (user) => [agent(user), driver],
   moves: {
     'change a DaemonSet': (user) => apply(user, agent(user)),
     'delete the pods of a DaemonSet': (user) => run(user, 'delete pods -l app=agent --wait=false'),
+    'label a node for a DaemonSet'(user) {
+      run(user, `label node ${anyNode(user)} disk=ssd --overwrite`);
+      user.script.wait(500, 4_000);
+      run(user, `label node ${anyNode(user)} disk-`);
+    },
     'taint a node with NoExecute'(user) {
       const node = anyNode(user);
+      const tolerations = [{ key: 'repair', effect: 'NoExecute', tolerationSeconds: user.script.between(3, 10) }];
+      const spec = { nodeSelector: { [HOSTNAME]: node }, tolerations, containers: [server()] };
+      apply(user, pod(`tolerant-${user.script.lines.length}`, 'tolerant', 'ready', spec));
       run(user, `taint node ${node} repair:NoExecute`);
       user.script.wait(500, 8_000);
       run(user, `taint node ${node} repair:NoExecute-`);
@@ -180,11 +181,14 @@ function job(user: User, outcome: Outcome, more: object = {}): string {
 function cronJob(user: User): ApiObject {
   const concurrencyPolicy = user.script.pick('Allow', 'Forbid', 'Replace');
   const spec = { schedule: '* * * * *', concurrencyPolicy, successfulJobsHistoryLimit: user.script.between(0, 1) };
+  // The policy matters only if a Job outlasts the minute.
+  const endless = { template: template('job', 'ready', { restartPolicy: 'Never', containers: [sleeper('inf')] }) };
+  const isEndless = concurrencyPolicy !== 'Allow' && user.script.happens(0.6);
   return apiObject(
     'batch/v1',
     'CronJob',
     { name: 'report' },
-    { spec: { ...spec, jobTemplate: { spec: jobSpec(user, 'succeeds') } } },
+    { spec: { ...spec, jobTemplate: { spec: isEndless ? endless : jobSpec(user, 'succeeds') } } },
   );
 }
 
@@ -209,62 +213,6 @@ const jobs: Workload = {
       remove(user, `job ${name}`);
     },
     'change a CronJob': (user) => apply(user, cronJob(user)),
-  },
-};
-
-const priorities = { low: 10, high: 1_000 };
-
-/** Pods without an owner: if a kubelet rejected them, a ReplicaSet would create new ones without end. */
-function barePods(user: User, count: number, spec: () => PodSpec, app = 'bare'): void {
-  for (let index = 0; index < count; index++) {
-    apply(user, pod(`${app}-${user.script.lines.length}`, app, 'ready', spec()));
-    user.script.wait(0, 200);
-  }
-}
-
-const fullNodes: Workload = {
-  resources: ['pods', 'nodes'],
-  controllers: [],
-  objects: () =>
-    Object.entries(priorities).map(([name, value]) =>
-      apiObject('scheduling.k8s.io/v1', 'PriorityClass', { name }, { value }),
-    ),
-  moves: {
-    'create more pods than fit'(user) {
-      const { script, nodes } = user;
-      const priorityClassName = script.pick('low', 'low', 'high');
-      barePods(
-        user,
-        nodes + script.between(1, 2),
-        () => ({ priorityClassName, containers: [needing(script.pick('1500m', '2500m', '3'))] }),
-        'large',
-      );
-    },
-    'create a large pod of high priority': (user) =>
-      barePods(user, 1, () => ({ priorityClassName: 'high', containers: [needing('3500m')] }), 'large'),
-    'create pods for one node'(user) {
-      const nodeSelector = { [HOSTNAME]: anyNode(user) };
-      barePods(user, 3, () => ({ nodeSelector, containers: [needing('1500m')] }), 'large');
-    },
-    'create pods that must run apart': (user) =>
-      barePods(user, user.nodes + 1, () => ({ affinity: apartFrom('apart'), containers: [server()] }), 'apart'),
-    'create pods with one host port': (user) =>
-      barePods(
-        user,
-        user.nodes + 1,
-        () => ({ containers: [{ ...server(), ports: [{ containerPort: 8080, hostPort: 8000 }] }] }),
-        'port',
-      ),
-    'make room on a node': (user) =>
-      withPod(user, user.script.pick('large', 'large', 'apart', 'port'), (name) => `delete pod ${name} --wait=false`),
-    'close a node for new pods'(user) {
-      const node = anyNode(user);
-      const isCordon = user.script.happens(0.5);
-      run(user, isCordon ? `cordon ${node}` : `taint node ${node} reserved:NoSchedule`);
-      barePods(user, 2, () => ({ nodeSelector: { [HOSTNAME]: node }, containers: [server()] }));
-      user.script.wait(1_000, 5_000);
-      run(user, isCordon ? `uncordon ${node}` : `taint node ${node} reserved:NoSchedule-`);
-    },
   },
 };
 
@@ -319,7 +267,8 @@ function team({ script }: User): readonly ApiObject[] {
     apiObject('v1', 'Namespace', { name: namespace }),
     apiObject('v1', 'ResourceQuota', { name: 'pods', namespace }, { spec: { hard: { pods: '3' } } }),
     apiObject('v1', 'ConfigMap', { name: 'settings', namespace }),
-    workload('Deployment', `${namespace}/app`, { replicas: script.between(1, 4) }, { containers: [server()] }),
+    // It has the name and the labels of a Deployment in another namespace, which no controller may confuse with it.
+    workload('Deployment', `${namespace}/web`, { replicas: script.between(1, 4) }, { containers: [server()] }),
   ];
 }
 
@@ -330,54 +279,6 @@ const namespaces: Workload = {
   moves: {
     'fill a namespace that has a quota': (user) => apply(user, ...team(user)),
     'delete a namespace': (user) => run(user, 'delete namespace team --wait=false'),
-  },
-};
-
-const failingProbe = { httpGet: { port: 81 }, periodSeconds: 1 };
-
-function troubledPod(user: User, outcome: Outcome, spec: PodSpec): void {
-  apply(user, pod(`${outcome}-${user.script.lines.length}`, 'troubled', outcome, spec));
-}
-
-const containers: Workload = {
-  resources: ['pods', 'endpointslices', 'services'],
-  controllers: ['endpointslice-controller'],
-  objects: () => [service('troubled')],
-  moves: {
-    'run a pod that is never ready': (user) =>
-      troubledPod(user, 'unready', { containers: [{ ...server(), readinessProbe: failingProbe }] }),
-    'run a pod that fails its liveness probe': (user) =>
-      troubledPod(user, 'restarts', {
-        terminationGracePeriodSeconds: 1,
-        containers: [{ ...server(), livenessProbe: failingProbe }],
-      }),
-    'run a pod that crashes': (user) =>
-      troubledPod(user, 'restarts', {
-        restartPolicy: user.script.pick('Always', 'OnFailure'),
-        containers: [sleeper('never')],
-      }),
-    'run a pod that ends'(user) {
-      troubledPod(user, 'succeeds', {
-        restartPolicy: user.script.pick('Never', 'OnFailure'),
-        containers: [sleeper('1')],
-      });
-      troubledPod(user, 'fails', { restartPolicy: 'Never', containers: [sleeper('never')] });
-    },
-    'delete a pod while it starts'(user) {
-      const name = `brief-${user.script.lines.length}`;
-      const initContainers = [{ ...sleeper('1'), name: 'init' }];
-      apply(
-        user,
-        pod(name, 'troubled', 'ready', {
-          terminationGracePeriodSeconds: 6,
-          initContainers,
-          containers: [sleeper('inf')],
-        }),
-      );
-      user.script.wait(0, 3_000);
-      run(user, `delete pod ${name} --wait=false`);
-    },
-    'delete pods that crash or have ended': (user) => run(user, 'delete pods -l app=troubled --wait=false'),
   },
 };
 

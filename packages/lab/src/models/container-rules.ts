@@ -1,5 +1,5 @@
 // When a kubelet may start and stop containers. The runtimes say what ran, and the store's history what was asked for.
-import { isBeingDeleted, isPodReady, isSidecar, type Pod } from '@wherry/api';
+import { getCondition, isBeingDeleted, isPodReady, isPodTerminal, isSidecar, type Pod } from '@wherry/api';
 import type { ContainerRun } from '../checks/container-runs.ts';
 import type { Finding } from '../checks/invariants.ts';
 import { outcomeOf } from './history/objects.ts';
@@ -52,7 +52,12 @@ export function judgeContainers(
     );
     const runs = Map.groupBy(own, ({ identity }) => identity.split('/')[2] ?? '');
     const record = { pod, writes, runs, lostPower, wasDisturbed: hits.length > 0 };
-    for (const problem of [...startProblems(record), ...stopProblems(record), ...outcomeProblems(record)])
+    for (const problem of [
+      ...startProblems(record),
+      ...stopProblems(record),
+      ...endProblems(record),
+      ...outcomeProblems(record),
+    ])
       problems.push(`pod ${writes[0]?.key} ${problem}`);
   }
   return {
@@ -64,10 +69,11 @@ export function judgeContainers(
 
 function* startProblems({ pod, runs, lostPower, writes }: PodRecord): Generator<string> {
   const { containers = [], initContainers = [], restartPolicy } = pod.spec ?? {};
-  const firstStartMs = Math.min(
-    ...containers.map(({ name }) => runs.get(name)?.[0]?.startedMs ?? Number.POSITIVE_INFINITY),
-  );
-  for (const { name } of initContainers.filter((container) => !isSidecar(container))) {
+  for (const [index, container] of initContainers.entries()) {
+    if (isSidecar(container)) continue;
+    const { name } = container;
+    const later = [...initContainers.slice(index + 1), ...containers];
+    const firstStartMs = Math.min(...later.flatMap((each) => runs.get(each.name)?.[0]?.startedMs ?? []));
     const hasEnded = runs.get(name)?.some(({ endedMs }) => endedMs !== undefined && endedMs <= firstStartMs);
     if (Number.isFinite(firstStartMs) && !hasEnded)
       yield `started a container before its init container ${name} had ended`;
@@ -97,6 +103,22 @@ function* stopProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generato
   }
 }
 
+/** Controllers and the scheduler give the name and the room of a pod that has ended to another one. */
+function* endProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generator<string> {
+  const end = writes.find(({ after }) => after !== undefined && isPodTerminal(after));
+  // The pod garbage collector fails a pod without asking its kubelet.
+  const isCollected = getCondition(end?.after?.status?.conditions, 'DisruptionTarget')?.reason === 'DeletionByPodGC';
+  if (end === undefined || isCollected) return;
+  const phase = end.after?.status?.phase;
+  for (const [name, own] of runs) {
+    if (own.some(({ startedMs }) => startedMs > end.atMs)) yield `started its container ${name} after it had ${phase}`;
+    // A new kubelet that rejects a pod reports that first, and stops its containers later.
+    else if (!wasDisturbed && own.some(({ endedMs }) => endedMs === undefined || endedMs > end.atMs))
+      yield `had ${phase} while its container ${name} still ran`;
+  }
+  if (!wasDisturbed && !isPodTerminal(pod)) yield `was ${pod.status?.phase} after it had ${phase}`;
+}
+
 function* outcomeProblems({ pod, runs, writes, lostPower, wasDisturbed }: PodRecord): Generator<string> {
   const versions = writes.flatMap(({ after }) => after ?? []);
   const undeleted = versions.filter((version) => !isBeingDeleted(version));
@@ -112,6 +134,8 @@ function* outcomeProblems({ pod, runs, writes, lostPower, wasDisturbed }: PodRec
       if (reached('Failed') && !lostPower && !wasDisturbed) yield 'failed, although its container succeeds';
       break;
     case 'restarts':
+      if (undeleted.some(isPodTerminal) && !wasDisturbed)
+        yield 'ended, although its policy is to restart its container';
       // A container that a probe has killed is restarted in the same pass, with the back-off of its predecessor.
       if (pod.spec?.containers.some(({ livenessProbe }) => livenessProbe !== undefined)) break;
       if (!wasDisturbed && [...runs.values()].some(skipsBackoff)) yield 'was restarted without a back-off';

@@ -61,6 +61,7 @@ function cluster(kind, account = '') {
   return {
     clock,
     faults,
+    containerRuns: internals.containerRuns,
     write,
     request,
     bind: ({ metadata, spec }) =>
@@ -197,4 +198,123 @@ test('a Job that started in the future cannot complete before that time', async 
   expect(late()).toEqual([]);
   await clock.advance(50_000);
   expect(late()).toHaveLength(1);
+});
+
+const onlyProblem = (text) => (text === undefined ? [] : [expect.stringContaining(text)]);
+const ready = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
+const podOf = (owner, name, status = ready, spec = {}) => ({ ...pod(name, spec, ownedBy(owner)), status });
+
+/** The objections to one request of a controller that has had the time to see these objects. */
+async function objectionsTo(author, existing, ...request) {
+  const played = cluster('controller-manager', author);
+  for (const each of existing) played.write(each);
+  await played.clock.advance(5_000);
+  played.request(...request);
+  return played.problems('writes-have-reasons');
+}
+
+test.each([
+  [ready, undefined],
+  [{ phase: 'Pending' }, 'needed all its ready pods'],
+])('a ReplicaSet deletes a ready pod, and keeps one that is $phase', async (status, wanted) => {
+  const set = object(resources.replicasets, 'web', { spec: { replicas: 1, selector: {} } });
+  const existing = [set, podOf(set, 'a'), podOf(set, 'b', status)];
+  expect(await objectionsTo('replicaset-controller', existing, 'DELETE', 'pods/a', existing[1], true)).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
+  [5, undefined],
+  [6, 'fewer than 1 of its pods were available'],
+])('a pod counts as available after 5 s of a minReadySeconds of %i', async (minReadySeconds, wanted) => {
+  const set = object(resources.replicasets, 'web', { spec: { minReadySeconds, selector: {} } });
+  const lastTransitionTime = new Date(new VirtualClock().now()).toISOString();
+  const existing = [set, podOf(set, 'a', { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime }] })];
+  const counted = { ...set, status: { availableReplicas: 1 } };
+  expect(await objectionsTo('replicaset-controller', existing, 'PUT', 'replicasets/web/status', counted)).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
+  ['Failed', undefined],
+  ['Running', 'old pods had not ended'],
+])('Recreate starts new pods while an old one is %s', async (phase, wanted) => {
+  const deployment = object(resources.deployments, 'web', { spec: { strategy: { type: 'Recreate' } } });
+  const set = (name, replicas) => object(resources.replicasets, name, { spec: { replicas } }, ownedBy(deployment));
+  const existing = [deployment, set('old', 0), podOf(set('old', 0), 'a', { phase })];
+  expect(await objectionsTo('deployment-controller', existing, 'POST', 'replicasets', set('new', 1))).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
+  [{ replicas: 0, podManagementPolicy: 'Parallel' }, undefined],
+  [{ replicas: 0 }, 'a surplus pod after it was still there'],
+  [{ replicas: 2, updateStrategy: { rollingUpdate: { partition: 0 } } }, undefined],
+  [{ replicas: 2, updateStrategy: { rollingUpdate: { partition: 1 } } }, 'its update strategy leaves it alone'],
+  [{ replicas: 2, updateStrategy: { type: 'OnDelete' } }, 'its update strategy leaves it alone'],
+])('a StatefulSet with %j deletes the first of two outdated pods', async (spec, wanted) => {
+  const set = object(resources.statefulsets, 'db', { spec: { ...spec, template: { spec: large } } });
+  const existing = [set, podOf(set, 'db-0'), podOf(set, 'db-1')];
+  expect(await objectionsTo('statefulset-controller', existing, 'DELETE', 'pods/db-0', existing[1], true)).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
+  [2, undefined],
+  [1, 'that exceeds maxUnavailable'],
+])('a DaemonSet with maxUnavailable %i replaces a pod while another node has none', async (maxUnavailable, wanted) => {
+  const spec = { updateStrategy: { rollingUpdate: { maxUnavailable } }, template: { spec: large } };
+  const set = object(resources.daemonsets, 'agent', { spec });
+  const existing = [set, podOf(set, 'a', ready, { nodeName: 'node-1' }), node(), object(resources.nodes, 'node-2')];
+  expect(await objectionsTo('daemon-set-controller', existing, 'DELETE', 'pods/a', existing[1], true)).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+const jobSpec = { completions: 2, backoffLimit: 1, template: { spec: { restartPolicy: 'Never' } } };
+
+test.each([
+  [{ succeeded: 1, failed: 1 }, undefined],
+  [{ succeeded: 2 }, 'fewer than 2 of its pods had succeeded'],
+  [{ failed: 2 }, 'fewer than 2 of its pods had failed'],
+  [{ conditions: [{ type: 'Complete', status: 'True' }] }, 'fewer than 2 of its pods had succeeded'],
+  [{ conditions: [{ type: 'Failed', status: 'True', reason: 'BackoffLimitExceeded' }] }, 'had not exceeded'],
+])('a Job gets the status %j after one success and one failure', async (status, wanted) => {
+  const job = object(resources.jobs, 'job', { spec: jobSpec });
+  const existing = [job, podOf(job, 'a', { phase: 'Succeeded' }), podOf(job, 'b', { phase: 'Failed' })];
+  expect(await objectionsTo('job-controller', existing, 'PUT', 'jobs/job/status', { ...job, status })).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
+  [['uid-a'], undefined],
+  [[], 'had not recorded its success'],
+])('a Job removes the finalizer of a pod after it has recorded %j', async (succeeded, wanted) => {
+  const job = object(resources.jobs, 'job', { spec: jobSpec, status: { uncountedTerminatedPods: { succeeded } } });
+  const released = podOf(job, 'a', { phase: 'Succeeded' });
+  const tracked = { ...released, metadata: { ...released.metadata, finalizers: ['batch.kubernetes.io/job-tracking'] } };
+  expect(await objectionsTo('job-controller', [job, tracked], 'PATCH', 'pods/a', released)).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
+  [-2, -1, undefined],
+  [-2, 1, 'had Failed while its container app still ran'],
+  [1, 2, 'started its container app after it had Failed'],
+])('a container runs from %i ms to %i ms after its pod has failed', (from, to, wanted) => {
+  const { write, clock, containerRuns, problems } = cluster('kubelet');
+  write({ ...pod('a'), status: { phase: 'Failed' } });
+  containerRuns.push({
+    identity: 'default/a/app',
+    podUid: 'uid-a',
+    startedMs: clock.now() + from,
+    endedMs: clock.now() + to,
+  });
+  expect(problems('containers-follow-spec')).toEqual(onlyProblem(wanted));
 });

@@ -12,7 +12,9 @@ import {
   isPodReady,
   isPodTerminal,
   type Job,
+  labelFilterOf,
   labelSelectorMatches,
+  labelsMatch,
   type Pod,
   type ReplicaSet,
   resources,
@@ -146,10 +148,11 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
     if (!wanted.includes(ordinalOf(pod)) || isPodTerminal(pod))
       yield duty(author, pod, 'is not deleted by its StatefulSet', withinMs);
   }
-  const isRolling = updateStrategy?.type === 'RollingUpdate' && !updateStrategy.rollingUpdate?.partition;
-  const outdated = pods.filter(
-    ({ metadata }) => metadata?.labels?.['controller-revision-hash'] !== set.status?.updateRevision,
-  );
+  const isRolling = updateStrategy?.type === 'RollingUpdate';
+  const updated = wanted.slice(updateStrategy?.rollingUpdate?.partition ?? 0);
+  const outdated = pods
+    .filter((pod) => updated.includes(ordinalOf(pod)))
+    .filter(({ metadata }) => metadata?.labels?.['controller-revision-hash'] !== set.status?.updateRevision);
   if (isRolling && !isWaiting && outdated.length > 0)
     yield duty(author, set, `stays at ${outdated.length} old pods`, withinMs);
 }
@@ -166,6 +169,11 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
       yield duty(author, set, `has no pod for ${node.metadata?.name}`);
     if (own.filter(isPodActive).length > 1 && !updateStrategy?.rollingUpdate?.maxSurge)
       yield duty(author, set, `has several pods for ${node.metadata?.name}`);
+  }
+  for (const { metadata } of nodes) {
+    const isSelected = labelsMatch(labelFilterOf(template?.spec?.nodeSelector ?? {}), metadata?.labels);
+    if (!isSelected && podsOn.get(metadata?.name)?.some(isPodActive))
+      yield duty(author, set, `has a pod for ${metadata?.name}, which it does not select`);
   }
   if (!nodes.every((node) => wantsNode(set, node)) || pods.length !== nodes.length || !pods.every(isServing)) return;
   const withinMs = PROMPTLY_MS + 1000 * minReadySeconds;

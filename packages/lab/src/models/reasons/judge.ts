@@ -1,12 +1,23 @@
 import type { Finding } from '../../checks/invariants.ts';
 import { type Decision, isBinding } from '../history/process-follower.ts';
 import { kindOf } from '../history/store-history.ts';
+import { deploymentRules, replicaSetRules } from './deployments.ts';
+import { jobRules, jobStatusRules } from './jobs.ts';
 import { lifetimeRules } from './lifetimes.ts';
 import { nodeAndPodRules } from './nodes.ts';
 import { type Circumstances, creates, deletes } from './rule.ts';
-import { workloadRules } from './workloads.ts';
+import { daemonSetRules, statefulSetRules } from './stateful-and-daemon-sets.ts';
 
-const rules = [...workloadRules, ...lifetimeRules, ...nodeAndPodRules];
+const rules = [
+  ...replicaSetRules,
+  ...deploymentRules,
+  ...statefulSetRules,
+  ...daemonSetRules,
+  ...jobRules,
+  ...jobStatusRules,
+  ...lifetimeRules,
+  ...nodeAndPodRules,
+];
 
 /** Judging one takes a pass over all pods, so this bounds the time for a large cluster. */
 const JUDGEMENTS_MAX = 3_000;

@@ -1,8 +1,9 @@
-import { type ApiObject, controllerOf, type Resource } from '@wherry/api';
+import { type ApiObject, controllerOf, isPodActive, type Pod, type Resource } from '@wherry/api';
 import type { ContainerRun } from '../../checks/container-runs.ts';
-import { keyBeside } from '../history/objects.ts';
+import { keyBeside, ownedBy } from '../history/objects.ts';
 import type { Decision } from '../history/process-follower.ts';
 import { kindOf } from '../history/store-history.ts';
+import type { Snapshot } from '../history/view.ts';
 
 /** What the store's history does not tell. */
 export interface Circumstances {
@@ -52,6 +53,19 @@ export function ownersSeen<T extends ApiObject>(
   return [...references.values()].flatMap(({ name, uid }) =>
     view.existing(resource, keyBeside(object, name)).filter(({ metadata }) => metadata?.uid === uid),
   );
+}
+
+/** The active pods of an owner, with the author's own creations and deletions that the snapshot does not have yet. */
+export function activePods(
+  owner: ApiObject,
+  { revision, objects }: Snapshot<Pod>,
+  { earlier }: Case<Pod>,
+): readonly Pod[] {
+  const unseen = earlier.filter((each) => each.kind === 'Pod' && each.revision > revision);
+  const created = unseen.filter(creates).flatMap(({ after }) => after ?? []);
+  const deleted = unseen.filter(deletes).map(({ before }) => before?.metadata?.uid);
+  const pods = ownedBy(owner, [...objects, ...created]);
+  return pods.filter((pod) => isPodActive(pod) && !deleted.includes(pod.metadata?.uid));
 }
 
 export const unless = (hasReason: boolean, objection: string): string | undefined =>
