@@ -1,4 +1,12 @@
-import { cacheSkews, controllerFaults, electionFaults, nodeFaults, serverFaults, storeFaults } from './faults.ts';
+import {
+  cacheSkews,
+  controllerFaults,
+  electionFaults,
+  failedWrites,
+  nodeFaults,
+  serverFaults,
+  storeFaults,
+} from './faults.ts';
 import { operations } from './generate.ts';
 import type { Trial } from './trial.ts';
 import { disruptions, workloads } from './workloads.ts';
@@ -28,6 +36,7 @@ export class Coverage {
       ? [disruptions.moves]
       : [...Object.values(workloads).map(({ moves }) => moves), operations];
     const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, cacheSkews, nodeFaults];
+    if (!isAroundFile) faults.push(failedWrites);
     this.exercised = {
       clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
       changes: zeros(changes.flatMap((moves) => Object.keys(moves))),

@@ -1,6 +1,7 @@
 // The faults of a generated experiment. Kinds, targets and times are drawn, but the moments are not uniform: a fault at a
 // random time would almost never meet an election, or the instant between two writes of one plan.
 import type { Cluster } from './clusters.ts';
+import { pod, server } from './objects.ts';
 import type { FaultFields, Moves, Script } from './script.ts';
 import { anyNode, type User, type Workload } from './user.ts';
 
@@ -254,6 +255,25 @@ export const cacheSkews: Moves<Target> = {
   },
 };
 
+/** These have a round to themselves. In a busy cluster, some other event would make up for a retry that was forgotten. */
+export const failedWrites: Moves<Target> = {
+  'fail the first writes of every daemon in a quiet cluster'(target) {
+    const { script, workloads } = target;
+    const controllers = new Set(workloads.flatMap((each) => each.controllers));
+    const writers = [
+      ...[...controllers].map((name) => ({ target: `serviceaccount/kube-system/${name}` })),
+      { target: 'user/system:kube-scheduler', resource: 'pods/binding' },
+      { target: `user/system:node:${anyNode(target)}`, resource: 'pods/status' },
+    ];
+    for (const writer of writers) {
+      const fault = script.pick('refuse-requests', 'refuse-requests', 'lose-response');
+      script.fault({ fault, ...writer, times: script.between(1, 3) }, 5_000, 5_000);
+    }
+    target.change();
+    target.change();
+  },
+};
+
 function nodeFault(target: Target, node: string): FaultFields {
   return target.script.pick<FaultFields>(
     { fault: 'disconnect-node', target: node },
@@ -275,6 +295,17 @@ export const nodeFaults: Moves<NodeTarget> = {
     target.script.wait(0, 1_500);
     const end = target.script.hold(nodeFault(target, anyNode(target)));
     target.script.wait(10, 8_000);
+    end();
+  },
+  'delete a pod by force while its kubelet is down'(target) {
+    const { script } = target;
+    const nodeName = anyNode(target);
+    const name = `forced-${script.lines.length}`;
+    script.attempt({ apply: [pod(name, 'forced', 'ready', { nodeName, containers: [server()] })] });
+    script.wait(1_000, 3_000);
+    const end = script.hold({ fault: 'kill', target: `kubelet-${nodeName}` });
+    script.attempt({ run: `delete pod ${name} --force --grace-period=0 --wait=false` });
+    script.wait(10, 3_000);
     end();
   },
   'lose a node until its pods are evicted'(target) {

@@ -7,6 +7,7 @@ import {
   cacheSkews,
   controllerFaults,
   electionFaults,
+  failedWrites,
   nodeFaults,
   serverFaults,
   storeFaults,
@@ -80,6 +81,7 @@ export function generate(random: Random, number: number): Plan {
     if (round === operationAt) rounds.playOperation();
     rounds.play();
   }
+  if (focus === 'workloads') rounds.playFailedWrites();
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
 }
 
@@ -143,6 +145,12 @@ export class Rounds implements Target {
     for (let branches = script.between(1, 2); branches > 0; branches--)
       this.#branch(script.between(1, 2), () => script.pick(...this.#faults).play(this));
     if (script.happens(0.4)) this.#branch(1, () => this.#nodeFaults.play(this));
+    this.#converge();
+  }
+
+  playFailedWrites(): void {
+    this.script.scene++;
+    new Deck(this.script, [failedWrites]).play(this);
     this.#converge();
   }
 

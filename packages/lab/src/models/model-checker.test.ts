@@ -318,3 +318,18 @@ test.each([
   });
   expect(problems('containers-follow-spec')).toEqual(onlyProblem(wanted));
 });
+
+test.each([
+  [1, undefined],
+  [2, 'stays at 2 new and 1 old replicas of 2'],
+])('a rollout with %i of 2 new pods available keeps a broken old one', async (availableReplicas, wanted) => {
+  const { write, clock, problems } = cluster('controller-manager');
+  write(object(resources.namespaces, 'default', { status: { phase: 'Active' } }));
+  const spec = { replicas: 2, template: { spec: large } };
+  const strategy = { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
+  const deployment = write(object(resources.deployments, 'web', { spec: { ...spec, strategy } }));
+  write(object(resources.replicasets, 'old', { spec: { replicas: 1 } }, ownedBy(deployment)));
+  write(object(resources.replicasets, 'new', { spec, status: { availableReplicas } }, ownedBy(deployment)));
+  await clock.advance(40_000);
+  expect(problems('in-time').filter((text) => text.includes('stays at'))).toEqual(onlyProblem(wanted));
+});

@@ -12,7 +12,7 @@ function member(id, term, terms, more = {}) {
     committed: 0,
     termAt: (index) => terms[index - 1],
   };
-  return { config: { id }, term, vote: 0, role: 'follower', configuration, log, ...more };
+  return { config: { id }, term, vote: 0, role: 'follower', configuration, log, pendingReads: [], ...more };
 }
 
 const vote = (to, term) => ({ kind: 'requestVoteReply', from: 1, to, term, granted: true });
@@ -57,4 +57,13 @@ test('a leader commits what a majority has, and its successor has that too', () 
     'member 2 leads term 2 without the committed entry 2',
   );
   expect(checker.sends(heartbeat(3, 2), member(3, 2, [1, 1]))).toBe('members 2 and 3 both lead term 2');
+});
+
+test.each([
+  [1, 'the leader of term 2 confirms a read before it has committed an entry of that term'],
+  [2, undefined],
+])('a new leader confirms a read when it has committed entry %i', (committed, problem) => {
+  const leader = member(1, 2, [1, 2], { role: 'leader', pendingReads: [{ index: committed }] });
+  leader.log.committed = committed;
+  expect(new RaftChecker().sends(heartbeat(1, 2), leader)).toBe(problem);
 });

@@ -57,7 +57,11 @@ export class RaftChecker {
   }
 
   sends(message: Message, state: MemberState): string | undefined {
-    const problem = this.#checkLeader(message, state) ?? this.#checkCommit(state) ?? this.#checkAnswer(message, state);
+    const problem =
+      this.#checkLeader(message, state) ??
+      this.#checkCommit(state) ??
+      this.#checkAnswer(message, state) ??
+      checkReads(state);
     this.#configurations.set(state, state.configuration);
     return problem;
   }
@@ -143,6 +147,12 @@ export class RaftChecker {
     if (this.#wasUpToDate.get(voteKey(request, to, from, term)) !== false) return undefined;
     return `member ${from} grants a ${request} of term ${term} to member ${to}, whose log is older than its own`;
   }
+}
+
+/** A new leader does not know what is committed before it has committed an entry of its own (thesis §6.4). */
+function checkReads({ role, term, log, pendingReads }: MemberState): string | undefined {
+  if (role !== 'leader' || pendingReads.length === 0 || log.termAt(log.committed) === term) return undefined;
+  return `the leader of term ${term} confirms a read before it has committed an entry of that term`;
 }
 
 const voteKey = (kind: string, candidate: number, voter: number, term: number): string =>

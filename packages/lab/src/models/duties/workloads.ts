@@ -27,6 +27,7 @@ import {
   isServing,
   ordinalOf,
   ownedBy,
+  rolloutBounds,
   wantsNode,
 } from '../history/objects.ts';
 import { type Duty, duty, type Moment, PROMPTLY_MS, statusDuties } from './duty.ts';
@@ -88,6 +89,18 @@ function* replicaSetDuties(set: ReplicaSet, moment: Moment): Generator<Duty> {
     yield { ...each, withinMs: PROMPTLY_MS + 1000 * minReadySeconds };
 }
 
+const asked = (sets: readonly ReplicaSet[]): number => sets.reduce((sum, { spec }) => sum + (spec?.replicas ?? 1), 0);
+
+/** Whether a rolling update may add a new pod, or remove an old one. Old pods that are not available go first. */
+function canRollOn(deployment: Deployment, sets: readonly ReplicaSet[], current: readonly ReplicaSet[]): boolean {
+  const { strategy, replicas = 1 } = deployment.spec ?? {};
+  if (strategy?.type !== 'RollingUpdate' || current.length !== 1) return false;
+  const { most, leastAvailable } = rolloutBounds(deployment);
+  if (asked(current) < replicas && asked(sets) < most) return true;
+  const old = asked(sets) - asked(current);
+  return old > 0 && old + (current[0]?.status?.availableReplicas ?? 0) > leastAvailable;
+}
+
 function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Duty> {
   const author = 'deployment-controller';
   const { replicas = 1, template, paused } = deployment.spec ?? {};
@@ -106,9 +119,9 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   if (paused === true || sets.some(isBeingDeleted)) return;
   const current = sets.filter(({ spec }) => isSameTemplate(spec?.template, template));
   if (current.length === 0) yield duty(author, deployment, 'has no ReplicaSet for its template');
-  // A rollout waits only for pods that are not available.
-  if (!sets.every(({ spec, status }) => (status?.availableReplicas ?? 0) === spec?.replicas)) return;
-  const asked = (some: readonly ReplicaSet[]) => some.reduce((sum, { spec }) => sum + (spec?.replicas ?? 1), 0);
+  // A rollout waits only for pods that are not available, and only if its bounds allow no further step.
+  const isAvailable = sets.every(({ spec, status }) => (status?.availableReplicas ?? 0) === spec?.replicas);
+  if (!isAvailable && !canRollOn(deployment, sets, current)) return;
   if (asked(current) !== replicas || asked(sets) !== replicas)
     yield duty(
       author,

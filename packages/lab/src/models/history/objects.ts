@@ -3,6 +3,7 @@ import {
   type ApiObject,
   controllerOf,
   type DaemonSet,
+  type Deployment,
   isBeingDeleted,
   isConditionTrue,
   isPodReady,
@@ -13,6 +14,7 @@ import {
   type OwnerReference,
   type Pod,
   type PodTemplateSpec,
+  scaledValue,
   type Taint,
   tolerates,
 } from '@wherry/api';
@@ -68,6 +70,16 @@ export function isSameTemplate(left: PodTemplateSpec | undefined, right: PodTemp
     annotations: template?.metadata?.annotations ?? {},
   });
   return jsonEqual(content(left), content(right));
+}
+
+/** The bounds of a rolling update on the number of pods. */
+export function rolloutBounds({ spec }: Deployment): { readonly most: number; readonly leastAvailable: number } {
+  const replicas = spec?.replicas ?? 1;
+  const { maxSurge = 0, maxUnavailable = 0 } = spec?.strategy?.rollingUpdate ?? {};
+  const surge = scaledValue(maxSurge, replicas, 'up') ?? 0;
+  const unavailable = scaledValue(maxUnavailable, replicas, 'down') ?? 0;
+  // With both at zero, a rollout could never start.
+  return { most: replicas + surge, leastAvailable: replicas - (surge === 0 ? Math.max(1, unavailable) : unavailable) };
 }
 
 /** The node of a DaemonSet's pod, which its affinity names before it is bound. */

@@ -11,9 +11,8 @@ import {
   type Pod,
   type ReplicaSet,
   resources,
-  scaledValue,
 } from '@wherry/api';
-import { isServing, ownedBy } from '../history/objects.ts';
+import { isServing, ownedBy, rolloutBounds } from '../history/objects.ts';
 import { activePods, creates, deletes, ownersSeen, type Rule, rule, unless } from './rule.ts';
 
 /** The pods that a ReplicaSet may adopt in the same pass, and then counts. */
@@ -93,16 +92,6 @@ export const replicaSetRules: readonly Rule[] = [
 ];
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
-
-/** The bounds of a rolling update on the number of pods. */
-function rolloutBounds({ spec }: Deployment): { readonly most: number; readonly leastAvailable: number } {
-  const replicas = spec?.replicas ?? 1;
-  const { maxSurge = 0, maxUnavailable = 0 } = spec?.strategy?.rollingUpdate ?? {};
-  const surge = scaledValue(maxSurge, replicas, 'up') ?? 0;
-  const unavailable = scaledValue(maxUnavailable, replicas, 'down') ?? 0;
-  // With both at zero, a rollout could never start.
-  return { most: replicas + surge, leastAvailable: replicas - (surge === 0 ? Math.max(1, unavailable) : unavailable) };
-}
 
 /** Whether a ReplicaSet was last scaled for another number of replicas, so that it is not a rollout that scales it. */
 const isBeingRescaled = ({ spec }: Deployment, set: ReplicaSet): boolean =>
