@@ -89,7 +89,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     reason: "While its clients list, a write to Wherry's API server takes over 5 s. The cause is not known.",
     only: 'real',
   },
-  inSimulation('daemonset-rollout', 'a write hung', EQUAL_SHARES),
 ];
 
 /** The facts in which runs of this kind may differ, and must. */
