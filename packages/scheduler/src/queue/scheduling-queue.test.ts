@@ -27,6 +27,16 @@ describe('SchedulingQueue', () => {
     expect(queue.pop(5)).toBeUndefined();
   });
 
+  it('moves an unschedulable pod at the time that it has announced, however that time is rounded', () => {
+    for (let tenths = 1; tenths < 10; tenths++) {
+      const queue = newQueue();
+      queue.add(info('p'), 0);
+      queue.refused(popped(queue, 0), fit, 300_000 + tenths / 10);
+      queue.tick(queue.nextMoveMs);
+      expect(queue.sizes.active).toBe(1);
+    }
+  });
+
   it('counts a pod that was held back as gated, until it is tried again or removed', () => {
     const queue = newQueue();
     const none = { active: 0, backoff: 0, unschedulable: 0, gated: 0 };

@@ -199,7 +199,8 @@ export class SchedulingQueue {
     }
     // The set is in order of insertion, so stop at the first pod that has not timed out.
     for (const queued of this.#unschedulable) {
-      if (nowMs - queued.sinceMs < this.#limits.unschedulableMsMax) break;
+      // This is the sum of `nextMoveMs`. A difference could round the other way, and virtual time would then stand still.
+      if (nowMs < queued.sinceMs + this.#limits.unschedulableMsMax) break;
       this.#requeue(queued, nowMs);
     }
   }
