@@ -49,6 +49,8 @@ async function writeDraft(draft: string, contents: Contents, mode: number, commi
     if (typeof contents === 'function') await contents(file);
     else await file.writeFile(contents);
     await file.sync();
+    // Linux refuses to execute a file that is open for writing.
+    await file.close();
     await commit();
   } catch (error) {
     await rm(draft, { force: true });
