@@ -35,7 +35,7 @@ export interface Recording {
   readonly version: string;
   readonly seed: number;
   readonly scene: Scene;
-  /** As the options of `lab run`, it changes how the scene's cluster fails. A link of 0.2 has none, and is mitigated. */
+  /** As the options of `lab run`, it changes how the scene's cluster fails. A link of 0.2 has none. */
   readonly mode?: Mode | undefined;
   /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];

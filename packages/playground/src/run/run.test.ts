@@ -50,7 +50,12 @@ test('a dropped event is lost; looking and the portions of time do not change th
   expect(again.run.recording).toEqual(run.recording);
 }, 180_000);
 
-test('a link of 0.2 is mitigated, whatever its scene says', async () => {
+test('a link of 0.2 to a built-in experiment runs it in the mode that it is written for', async () => {
+  const { run } = await start({ ...recording, scene: { kind: 'experiment', name: 'leader-kill' }, mode: undefined });
+  expect(run.cluster.settings.failures).toBe('upstream');
+});
+
+test('a link of 0.2 is mitigated, whatever its own file says', async () => {
   const scene = {
     kind: 'experiment',
     name: 'a',

@@ -59,7 +59,7 @@ export class Run {
     this.#actions = [...recording.actions];
     this.#host = host;
     this.scene = scene;
-    this.failures = changeFailures(scene.settings, recording.mode ?? { failures: 'mitigated' });
+    this.failures = changeFailures(scene.settings, modeOf(recording));
     const { failures, mitigations } = this.failures;
     this.cluster = new SimulatedCluster({
       ...scene.settings,
@@ -170,4 +170,11 @@ export class Run {
     await timeline.run(timeline.reached(atUs / 1000));
     this.nowUs = atUs;
   }
+}
+
+/** A link of 0.2 has no mode. It has only the name of a built-in experiment or challenge, whose steps need their own mode. */
+function modeOf({ mode, scene }: Recording): NonNullable<Recording['mode']> {
+  if (mode !== undefined) return mode;
+  const isBuiltIn = scene.kind !== 'application' && !('text' in scene);
+  return isBuiltIn ? {} : { failures: 'mitigated' };
 }
