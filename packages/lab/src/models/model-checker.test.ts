@@ -34,7 +34,7 @@ function cluster(kind, account = '') {
   const internals = {
     containerRuns: [],
     faults: () => faults,
-    running: () => new Map(),
+    running: () => new Map([[process.name, process]]),
     nodeGraceMs: () => 50_000,
     observe(given) {
       observer = given;
@@ -60,6 +60,7 @@ function cluster(kind, account = '') {
   };
   return {
     clock,
+    process,
     faults,
     containerRuns: internals.containerRuns,
     write,
@@ -332,4 +333,17 @@ test.each([
   write(object(resources.replicasets, 'new', { spec, status: { availableReplicas } }, ownedBy(deployment)));
   await clock.advance(40_000);
   expect(problems('in-time').filter((text) => text.includes('stays at'))).toEqual(onlyProblem(wanted));
+});
+
+test.each([
+  [true, undefined],
+  [false, 'has status.availableReplicas 0, not 1'],
+])('minReadySeconds takes much longer (the clock was wrong: %s)', async (hadClockFault, wanted) => {
+  const { write, clock, process, problems } = cluster('controller-manager');
+  process.hadClockFault = hadClockFault;
+  write(object(resources.namespaces, 'default', { status: { phase: 'Active' } }));
+  const set = write(object(resources.replicasets, 'web', { spec: { minReadySeconds: 3, selector: {} } }));
+  write(podOf(set, 'a'));
+  await clock.advance(40_000);
+  expect(problems('in-time').filter((text) => text.includes('availableReplicas'))).toEqual(onlyProblem(wanted));
 });

@@ -204,6 +204,7 @@ export class ModelChecker {
       ...state,
       nowMs,
       leaseAgeMs,
+      hadClockFault: daemons.some(([, process]) => process?.kind === 'controller-manager' && process.hadClockFault),
       nodeGraceMs: this.#internals.nodeGraceMs(),
       running: this.#internals.containerRuns.filter(({ endedMs }) => endedMs === undefined),
       isHealthy: (node = '') => !broken.has(node) && state.get(resources.nodes, node) !== undefined,

@@ -15,6 +15,8 @@ export interface Duty {
 export interface Moment extends State {
   readonly nowMs: number;
   readonly nodeGraceMs: number;
+  /** Whether a controller-manager that runs has had a wrong clock. */
+  readonly hadClockFault: boolean;
   /** The containers that run. */
   readonly running: readonly ContainerRun[];
   /** How long ago a Lease was last written; infinite if there is none. */

@@ -70,6 +70,15 @@ const mayCreatePods = ({ metadata }: ApiObject, moment: Moment): boolean =>
 
 const podsOf = (owner: ApiObject, moment: Moment): readonly Pod[] => ownedBy(owner, moment.list(resources.pods));
 
+/**
+ * The time in which a controller notices that a ready pod is available. As upstream, it sets a timer for what its clock
+ * says is left of minReadySeconds, and keeps that timer when the clock is corrected.
+ */
+function availabilityMs(minReadySeconds: number, { hadClockFault }: Moment): number {
+  if (minReadySeconds > 0 && hadClockFault) return Number.POSITIVE_INFINITY;
+  return PROMPTLY_MS + 1000 * minReadySeconds;
+}
+
 function* replicaSetDuties(set: ReplicaSet, moment: Moment): Generator<Duty> {
   const author = 'replicaset-controller';
   const { replicas = 1, selector, minReadySeconds = 0 } = set.spec ?? {};
@@ -86,7 +95,7 @@ function* replicaSetDuties(set: ReplicaSet, moment: Moment): Generator<Duty> {
   const { generation } = set.metadata ?? {};
   yield* statusDuties(author, set, { observedGeneration: generation, replicas: active.length, readyReplicas });
   for (const each of statusDuties(author, set, { availableReplicas: readyReplicas }))
-    yield { ...each, withinMs: PROMPTLY_MS + 1000 * minReadySeconds };
+    yield { ...each, withinMs: availabilityMs(minReadySeconds, moment) };
 }
 
 const asked = (sets: readonly ReplicaSet[]): number => sets.reduce((sum, { spec }) => sum + (spec?.replicas ?? 1), 0);
@@ -135,7 +144,7 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
   const { replicas = 1, ordinals, podManagementPolicy, updateStrategy, minReadySeconds = 0 } = set.spec ?? {};
   const pods = podsOf(set, moment);
   const readyReplicas = pods.filter((pod) => isPodReady(pod) && pod.status?.phase === 'Running').length;
-  const withinMs = PROMPTLY_MS + 1000 * minReadySeconds;
+  const withinMs = availabilityMs(minReadySeconds, moment);
   const isWaiting = !pods.every(isServing);
   // A pod or a claim of the same name that belongs to nobody, or is being deleted, keeps it from creating its own.
   const isBlocked =
@@ -189,7 +198,7 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
       yield duty(author, set, `has a pod for ${metadata?.name}, which it does not select`);
   }
   if (!nodes.every((node) => wantsNode(set, node)) || pods.length !== nodes.length || !pods.every(isServing)) return;
-  const withinMs = PROMPTLY_MS + 1000 * minReadySeconds;
+  const withinMs = availabilityMs(minReadySeconds, moment);
   const images = (spec: Pod['spec']) => spec?.containers.map(({ image }) => image).join();
   const outdated = pods.filter(({ spec }) => images(spec) !== images(template?.spec));
   if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0)
