@@ -1,5 +1,5 @@
 // As facts.test.ts, on real processes. The experiments mostly wait, so several run side by side.
-import { hasLimits } from '@wherry/lab';
+import { allSteps, hasLimits } from '@wherry/lab';
 import { mitigations } from '@wherry/presets';
 import { test } from 'vitest';
 import { playAlone } from '../../scripts/measure/play.ts';
@@ -29,9 +29,10 @@ async function compare({ experiment }, { expect }) {
   expect(differingFacts(agreementWithOfficial(experiment, runs))).toEqual(acceptedFacts(experiment.name, 'real'));
 }
 
-const overloads = measured.filter(({ experiment }) => hasLimits(experiment.steps));
+const isFlood = (step) => step.kind === 'clients' && step.request.clients >= 100;
+const overloads = measured.filter(({ experiment: { steps } }) => hasLimits(steps) || allSteps(steps).some(isFlood));
 test.concurrent.for(measured.filter((each) => !overloads.includes(each)))(TITLE, slowly, compare);
-// One at a time: on a busy machine, the API server would be overloaded before it has its limit.
+// One at a time: a flood takes both cores, and on a busy machine an API server is overloaded before it has its limit.
 test.for(overloads)(TITLE, slowly, compare);
 
 // simulated.test.ts has the others.
