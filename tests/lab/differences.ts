@@ -45,7 +45,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     fact: 'a write hung',
     reason: "On two busy cores, a write to the flooded kube-apiserver takes over 5 s. Wherry's are faster.",
   },
-  { experiment: 'certificate-ends', fact: 'a write got 503', reason: WHILE_STOPPING },
   { experiment: 'expired-certificate', fact: 'controller-manager exited', reason: SLOW_START },
   { experiment: 'expired-certificate', fact: 'scheduler exited', reason: SLOW_START },
   {
