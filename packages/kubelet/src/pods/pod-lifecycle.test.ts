@@ -85,6 +85,19 @@ it('back-off after a failed liveness probe counts from the end of the run before
   expect(containerOf(api, 'a')?.state?.waiting?.message).toMatch(/^back-off 20s /);
 });
 
+it('a pod that terminates gets no more liveness probes', async () => {
+  const { api, advanceUntil, reasons } = await run({
+    annotations: { 'hollow.wherry.io/unhealthy-after': '10s', 'hollow.wherry.io/stop-time': '20s' },
+    spec: { terminationGracePeriodSeconds: 30 },
+    container: { livenessProbe: { exec: { command: ['x'] }, periodSeconds: 1 } },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  api.delete('pods', 'default', 'a');
+  await advanceUntil(() => podOf(api, 'a') === undefined);
+  expect(reasons()).toContain('Killing');
+  expect(reasons()).not.toContain('Unhealthy');
+});
+
 it('a resize ends a crash back-off', async () => {
   const asks = (memory: string) => ({ resources: { requests: { memory } } });
   const { api, clock, advanceUntil } = await run({
