@@ -24,8 +24,8 @@ export function drawCluster(script: Script, focus: 'store' | 'workloads'): Clust
     failures: isUpstream ? 'upstream' : 'mitigated',
     ...(isUpstream && script.happens(0.3) && { mitigations }),
     etcdArg: [
-      `snapshot-count=${script.pick(30, 200, 10_000)}`,
-      `snapshot-catchup-entries=${script.pick(0, 20, 5_000)}`,
+      `snapshot-count=${script.pick(30, 200, focus === 'store' ? 60 : 10_000)}`,
+      `snapshot-catchup-entries=${script.pick(0, 20, focus === 'store' ? 5 : 5_000)}`,
     ],
     kubeApiserverArg: [
       `etcd-compaction-interval=${script.pick('3s', '15s', '5m')}`,
