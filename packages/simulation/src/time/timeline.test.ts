@@ -27,3 +27,14 @@ it('lets time pass only during run, and not while it is held', async () => {
   await running;
   expect(await turns()).toBe(5);
 });
+
+it.each([0, 1e-9])('fails a run in which a timer of %d ms is set again without end', async (ms) => {
+  const timeline = new Timeline(setImmediate);
+  let left = 2_000_000;
+  const again = () => {
+    left--;
+    if (left > 0) timeline.after(ms, again);
+  };
+  timeline.after(1_500, again);
+  await expect(timeline.advance(2_000)).rejects.toThrow('Virtual time stands still at 1500 ms');
+});

@@ -26,6 +26,8 @@ const TURNS = 32;
 const LAST_IN_MOMENT = Number.MAX_SAFE_INTEGER;
 /** A shorter delay could be lost in rounding, and code that waits for the rest of a period would then do so forever. */
 const DELAY_MS_MIN = 1e-6;
+/** More events within one millisecond mean that some code loops without letting time pass. */
+const EVENTS_PER_MS_MAX = 500_000;
 
 /**
  * Virtual time. Events run in order of time, then of creation, and all their microtasks finish before the next event.
@@ -40,6 +42,8 @@ export class Timeline {
   readonly #waiting = new Set<(error: unknown) => void>();
   #holds = 0;
   #turns = 0;
+  #countedSinceMs = 0;
+  #counted = 0;
 
   constructor(nextTurn: NextTurn) {
     this.#nextTurn = nextTurn;
@@ -62,10 +66,11 @@ export class Timeline {
     });
   }
 
-  /** Lets time pass until `work` settles. Rejects early if an event throws. */
+  /** Lets time pass until `work` settles. Rejects early if an event throws, or if time stands still. */
   run<T>(work: Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       this.#waiting.add(reject);
+      this.#counted = 0;
       void work.then(resolve, reject).finally(() => this.#waiting.delete(reject));
       this.#wake();
     });
@@ -126,11 +131,22 @@ export class Timeline {
     this.#nextTurn(this.#turn);
     try {
       fn();
+      this.#countEvent();
     } catch (error) {
       for (const reject of this.#waiting) reject(error);
       this.#waiting.clear();
     }
   };
+
+  #countEvent(): void {
+    if (this.nowMs >= this.#countedSinceMs + 1) {
+      this.#countedSinceMs = this.nowMs;
+      this.#counted = 0;
+    }
+    this.#counted++;
+    if (this.#counted > EVENTS_PER_MS_MAX)
+      throw new Error(`Virtual time stands still at ${Math.floor(this.nowMs)} ms: a daemon loops without waiting`);
+  }
 
   /** Takes the earliest event that is not cancelled, and sets the time to that of the event. */
   #advanceToNext(): (() => void) | undefined {
