@@ -47,6 +47,12 @@ const press = (name, within = page) => within.getByRole('button', { name, exact:
 const select = (id) => page.locator(`[data-id="${id}"]`).first().click();
 const shows = (selector, text) => page.locator(selector).filter({ hasText: text }).first().waitFor();
 
+/** Presses a button, and waits until the console has carried out the command that it sends to this route. */
+async function command(route, name, within = page) {
+  const [response] = await Promise.all([page.waitForResponse(`**/api/${route}`), press(name, within)]);
+  expect(response.status(), await response.text()).toBe(200);
+}
+
 async function find(words, key) {
   await page.keyboard.press('Escape');
   await press('Objects');
@@ -149,15 +155,16 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   // A member notices a cut only by its election timeout. Nothing is written while that is short.
   await cluster.wherryOk(['up', '--etcd-arg=election-timeout=1000']);
   await select('store-1');
-  await press('Cut link');
+  // The card may still say "preCandidate" from the restart, and a cut fails if one of its ends is killed meanwhile.
+  await command('fault', 'Cut link');
   await shows('[data-id="store-1"]', 'preCandidate');
   await select('store-2');
-  await press('Kill');
+  await command('fault', 'Kill');
   await shows('main .notice', /no leader.*Not running: store-2.*has not served a read/);
   expect(await cluster.wherryOk(['fault', 'list', '--name', cluster.name])).toMatch(/kill store-2 +wherry console/);
   await select('pods/default/web');
   await shows('.inspector pre', 'nodeName: hollow-node-1');
-  for (const fault of ['cut', 'kill']) await press('Undo', page.locator('header .fault', { hasText: fault }));
+  for (const fault of ['cut', 'kill']) await command('undo', 'Undo', page.locator('header .fault', { hasText: fault }));
   await shows('main .notice', 'Select anything');
   await page.keyboard.press('Escape');
   await press('Activity');
