@@ -31,13 +31,14 @@ const simulations: Queue = [
 ];
 
 const test: readonly Queue[] = [
+  // The facts use one core and the unit tests use all, so in this order no core is idle at the end.
   [
-    unit,
     {
       name: 'lab/facts',
       formerName: 'lab-facts',
       what: 'simulated experiments show the facts that the official programs showed',
     },
+    unit,
   ],
   [
     { name: 'types', what: 'tsc on the source', program: ['node_modules/.bin/tsc', '-p', '.'] },
