@@ -61,10 +61,11 @@ export class ComposeCluster extends KubectlUser {
     await this.nodesReady();
   }
 
-  async up(): Promise<void> {
+  /** @param variables further ones for docker-compose.yml */
+  async up(variables: Readonly<Record<string, string>> = {}): Promise<void> {
     this.#started = await new DockerComposeEnvironment(repository, [FILE, await this.#overrides()])
       .withProjectName(PROJECT)
-      .withEnvironment(this.#variables())
+      .withEnvironment({ ...this.#variables(), ...variables })
       .withClientOptions({ executable: { standalone: true, executablePath: this.#program } })
       // The default waits for every published port, but the node port answers only when a Service has it.
       .withDefaultWaitStrategy(Wait.forAll([]))

@@ -2,6 +2,7 @@ import type { ConfigMap, Deployment, Endpoints, Lease, Pod } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
 import { echoRequestsIn, PINGS, pingLine } from '../../harness/pings.ts';
+import { succeed } from '../../harness/run.ts';
 import { ComposeCluster, composeProgram, nameOf, workers } from './compose-cluster.ts';
 
 const program = await composeProgram();
@@ -161,5 +162,27 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
       const own = ['apiserver-1', 'apiserver-2'].map((service) => cluster.inside(service, 'hostname -i'));
       expect(addresses).toEqual((await Promise.all(own)).map((text) => text.trim()).sort());
     });
+  });
+
+  it('with WHERRY_FAILURES=upstream, a leader exits when the store stalls, and Docker starts it again', async () => {
+    await cluster.down();
+    await cluster.up({ WHERRY_FAILURES: 'upstream' });
+    await cluster.nodesReady();
+    // A new pod shows that a scheduler leads.
+    await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=7']);
+    await cluster.serves(7);
+    const schedulers = (await cluster.compose(['ps', '-aq', 'scheduler-1', 'scheduler-2'])).trim().split('\n');
+    const restarts = () => succeed('docker', ['inspect', '-f', '{{.RestartCount}}', ...schedulers]);
+    const before = await restarts();
+    const stores = ['store-1', 'store-2', 'store-3'];
+    await cluster.compose(['pause', ...stores]);
+    try {
+      await eventually('a scheduler is restarted', async () => expect(await restarts()).not.toBe(before));
+    } finally {
+      await cluster.compose(['unpause', ...stores]);
+    }
+    await cluster.nodesReady();
+    await cluster.kubectlOk(['scale', 'deployment/echo', '--replicas=8']);
+    await cluster.serves(8);
   });
 });
