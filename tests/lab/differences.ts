@@ -65,13 +65,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   ),
   { experiment: 'herd-after-restart', fact: 'controller-manager exited', reason: SLOW_START, only: 'real' },
   { experiment: 'herd-after-restart', fact: 'scheduler exited', reason: SLOW_START, only: 'real' },
-  {
-    experiment: 'retry-storm',
-    fact: 'a client got 429',
-    reason:
-      "Wherry's API server listens sooner than kube-apiserver, so its clients meet it while it fills its watch cache.",
-    only: 'real',
-  },
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('retry-storm-with-fairness', 'a client got 403', BEFORE_RBAC),
   inSimulation('retry-storm-with-back-off', 'a client got 403', BEFORE_RBAC),

@@ -12,6 +12,11 @@ const ADMISSION_WAIT_MS_MAX = 10_000;
  * empty. Here a read waits for as long instead.
  */
 const HEAD_START_MS = 5_000;
+/**
+ * Upstream reads the roles after it has begun to fill all its caches, so a client that they authorize finds its cache
+ * ready, however slow the start was. Here the custom resources are still missing then, and a read waits for them.
+ */
+const CUSTOM_RESOURCES_WAIT_MS_MAX = 10_000;
 const RETRY_AFTER_SECONDS = 5;
 
 /**
@@ -27,7 +32,7 @@ export async function serveWhileLoading(
     await withStatusErrors(watchCache.fresh(ADMISSION_WAIT_MS_MAX));
     if (!watchCache.hasLoaded) throw forbidden(info, info.name, 'not yet ready to handle request');
   } else if (info.path.startsWith('/api')) {
-    await watchCache.reached(0, Math.max(0, HEAD_START_MS - (watchCache.notReadyForMs ?? 0)));
+    await watchCache.reached(0, readWaitMs(watchCache));
   }
   const response = await serve();
   if (response.status !== 404 || watchCache.hasLoaded) return response;
@@ -35,4 +40,9 @@ export async function serveWhileLoading(
     'the request has been made before all known HTTP paths have been installed, please try again',
   );
   throw new StatusError({ ...status, details: { retryAfterSeconds: RETRY_AFTER_SECONDS } });
+}
+
+function readWaitMs({ revision, notReadyForMs = 0 }: WatchCache): number {
+  const hasBuiltInResources = revision > 0;
+  return hasBuiltInResources ? CUSTOM_RESOURCES_WAIT_MS_MAX : Math.max(0, HEAD_START_MS - notReadyForMs);
 }
