@@ -61,7 +61,8 @@ async function workload(name: string, pods: readonly string[]): Promise<void> {
     const own = { name: pod, labels, ownerReferences: [owner] };
     const podSpec = { nodeName: 'n1', terminationGracePeriodSeconds: 0, containers };
     await plane.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: own, spec: podSpec }));
-    await setStatus('pod', pod, { phase: 'Running' });
+    // A budget that is met does not protect a pod that is not ready.
+    await setStatus('pod', pod, { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] });
   }
 }
 
