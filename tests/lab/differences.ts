@@ -75,12 +75,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     'Just after its start, the simulated server is slower than kube-apiserver, and a few lists miss their timeout once.',
   ),
   inSimulation('herd-out-of-memory', 'a client got 403', BEFORE_RBAC),
-  {
-    experiment: 'herd-out-of-memory',
-    fact: 'a write hung',
-    reason: "While its clients list, a write to Wherry's API server takes over 5 s. The cause is not known.",
-    only: 'real',
-  },
 ];
 
 /** The facts in which runs of this kind may differ, and must. */
