@@ -82,6 +82,7 @@ export function generate(random: Random, number: number): Plan {
     rounds.play();
   }
   if (focus === 'workloads') rounds.playFailedWrites();
+  else if (cluster.apiservers > 1) rounds.playServerFaults();
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
 }
 
@@ -151,6 +152,14 @@ export class Rounds implements Target {
   playFailedWrites(): void {
     this.script.scene++;
     new Deck(this.script, [failedWrites]).play(this);
+    this.#converge();
+  }
+
+  /** Clients change their API server seldom in the other rounds, which have many more kinds of faults to draw from. */
+  playServerFaults(): void {
+    this.script.scene++;
+    const deck = new Deck(this.script, [serverFaults]);
+    this.#branch(Object.keys(serverFaults).length, () => deck.play(this));
     this.#converge();
   }
 
