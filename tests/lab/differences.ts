@@ -63,8 +63,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     'a client got 429',
     'A starting API server answers 429 until its watch cache is filled. A simulated one pays for its start before it listens.',
   ),
-  { experiment: 'herd-after-restart', fact: 'controller-manager exited', reason: SLOW_START, only: 'real' },
-  { experiment: 'herd-after-restart', fact: 'scheduler exited', reason: SLOW_START, only: 'real' },
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('retry-storm-with-fairness', 'a client got 403', BEFORE_RBAC),
   inSimulation('retry-storm-with-back-off', 'a client got 403', BEFORE_RBAC),
