@@ -61,7 +61,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   inSimulation(
     'herd-after-restart',
     'a client got 429',
-    'A starting API server answers 429 until its watch cache is filled. A simulated one pays for its start before it listens.',
+    'With Priority and Fairness, a real API server rejects some requests of this herd. The simulated one admits all of them.',
   ),
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('retry-storm-with-fairness', 'a client got 403', BEFORE_RBAC),
