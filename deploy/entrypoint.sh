@@ -253,6 +253,7 @@ cluster() {
     if [ -f $setting ]; then echo 0 >$setting; fi
   done
   trap 'wherry down || :; wherry engine stop; exit' TERM INT
+  serve_commands
   : >/run/ready
   # As process 1 this shell reaps the daemons that end.
   while :; do
@@ -261,9 +262,51 @@ cluster() {
   done
 }
 
+# Rootless runc leaves a "docker exec" outside the container's cgroup once that has delegated its controllers. Such a process
+# cannot enter it, and an engine that it started could start no container. A child of process 1 runs its command instead.
+is_outside_cgroup() {
+  [ -f /sys/fs/cgroup/cgroup.controllers ] && grep -q '^0::/\.\.' /proc/self/cgroup
+}
+
+serve_commands() {
+  mkfifo -m 600 /run/commands
+  while read -r caller; do
+    run_for "$caller" &
+  done <>/run/commands &
+}
+
+# run_for PID: runs the script of a process that waits in hand_over, on that process's standard streams
+run_for() {
+  code=0
+  sh "/run/command-$1" <"/proc/$1/fd/3" >"/proc/$1/fd/4" 2>"/proc/$1/fd/5" || code=$?
+  echo "$code" >"/run/command-$1.code"
+}
+
+# hand_over PROGRAM WORD…: has serve_commands run it with this environment, and exits with its code
+hand_over() {
+  request=/run/command-$$
+  exec 3<&0 4>&1 5>&2
+  umask 077
+  {
+    export -p
+    printf exec
+    for word; do
+      printf " '"
+      printf %s "$word" | sed "s/'/'\\\\''/g"
+      printf "'"
+    done
+  } >"$request"
+  mkfifo "$request.code"
+  echo $$ >/run/commands
+  read -r code <"$request.code"
+  rm "$request" "$request.code"
+  exit "$code"
+}
+
 # run FOLDER WORD…: runs a wherry command in that container. EOF on stdin interrupts it: an exec gets no signals.
 run() {
   until [ -e /run/ready ]; do sleep 0.05; done
+  if is_outside_cgroup; then hand_over "$0" run "$@"; fi
   if mkdir -p "$1" 2>/dev/null; then cd "$1"; fi
   shift
   exec 3<&0
