@@ -38,8 +38,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   inSimulation('list-expired', 'scheduler exited', SLOW_START),
   { experiment: 'member-replaced', fact: 'a read got 500', reason: BY_LEARNER },
   inSimulation('member-replaced', 'a write got 500', BY_LEARNER),
-  { experiment: 'flood-without-fairness', fact: 'a read got 503', reason: WHILE_STOPPING },
-  { experiment: 'flood-without-fairness', fact: 'a write got 503', reason: WHILE_STOPPING },
   {
     experiment: 'flood-without-fairness',
     fact: 'a write hung',
