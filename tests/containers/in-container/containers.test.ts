@@ -246,10 +246,10 @@ test('DOCKER_HOST may name an engine by TCP', async () => {
   expect(stdout).toContain(`at ${host}; clusters run inside a container`);
 });
 
-test('a user without access to the engine gets simulated nodes and a final notice', async () => {
+test('a user without access to the engine gets hollow nodes and a final notice', async () => {
   const { code, stdout } = await member.wherry(['up', '--name', 'simulated', '--nodes', '1'], {}, false);
   expect(code).toBe(0);
-  expect(stdout.trim().split('\n').slice(-3).join('\n')).toMatch(/simulated.*\n.*usermod -aG docker.*\nFor real nodes/);
+  expect(stdout.trim().split('\n').slice(-3).join('\n')).toMatch(/hollow.*\n.*usermod -aG docker.*\nFor real nodes/);
 });
 
 test("after sudo the kubeconfig is the calling user's, also when root's folder is closed", async () => {
