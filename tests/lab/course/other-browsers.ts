@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { globSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { freePorts } from '../../harness/store-processes.ts';
 import { testFolder } from '../../harness/test-folder.ts';
@@ -113,6 +114,8 @@ async function connectBidi(url: string) {
     new Promise((resolve, reject) => {
       const id = waiting.size + 1;
       waiting.set(id, { resolve, reject });
-      socket.send(JSON.stringify({ id, method, params }));
+      const command = JSON.stringify({ id, method, params });
+      setTimeout(() => reject(new Error(`Firefox has not answered ${command}`)), DEADLINE_MS).unref();
+      socket.send(command);
     });
 }
