@@ -85,9 +85,13 @@ function ServiceCard({ service }: { service: ServiceView }) {
 const Probe = ({ answered, failed, total }: ProbeView) => (
   <span class="figures probe">
     Requests: {count(total.answered)} answered, {count(total.failed)} failed{' '}
-    <b class={failed > 0 ? 'bad' : 'good'}>
-      {failed === 0 ? 'None' : failed} of the last {answered + failed} failed
-    </b>
+    {answered + failed === 0 ? (
+      <b class="soft">Waiting for an answer</b>
+    ) : (
+      <b class={failed > 0 ? 'bad' : 'good'}>
+        {failed === 0 ? 'None' : failed} of the last {answered + failed} failed
+      </b>
+    )}
   </span>
 );
 

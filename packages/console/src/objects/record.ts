@@ -111,7 +111,10 @@ function podStatus(pod: Pod): Status {
   if (phase === 'Succeeded') return { status: 'Completed', tone: 'idle' };
   if (phase === 'Failed') return { status: reason ?? 'Failed', tone: 'bad' };
   if (isPodReady(pod)) return { status: 'Running', tone: 'good' };
-  const waiting = [...initContainerStatuses, ...containerStatuses].find(({ state }) => state?.waiting)?.state?.waiting;
+  const states = [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) => state ?? []);
+  const failed = states.find(({ terminated }) => terminated !== undefined && terminated.exitCode !== 0)?.terminated;
+  if (failed !== undefined) return { status: failed.reason ?? 'Error', tone: 'bad' };
+  const waiting = states.find((state) => state.waiting !== undefined)?.waiting;
   const status = waiting?.reason ?? (phase === 'Running' ? 'NotReady' : phase);
   return { status, tone: /BackOff|Err|Invalid/.test(status) ? 'bad' : 'busy' };
 }
