@@ -40,7 +40,8 @@ function wiresOf(view: View): readonly Wire[] {
     }
   }
   for (const server of servers) {
-    for (const store of leader === undefined ? stores : [leader]) join(server, store, store.rate);
+    const asksAll = leader === undefined || view.asksAllMembers || server.official;
+    for (const store of asksAll ? stores : [leader]) join(server, store, store.rate);
     if (balancer !== undefined) join(balancer, server, server.rate);
   }
   const front = balancer ?? servers[0];
@@ -159,7 +160,7 @@ export function Wires({ view }: { view: View }) {
   return (
     <svg ref={svg} class="wires" aria-hidden="true">
       {paths.map(({ from, to, look, d, x, y }) => (
-        <g key={`${from} ${to}`} class={look}>
+        <g key={`${from} ${to}`} class={look} data-from={from}>
           <path d={d} />
           {look === 'cut' && <path class="cross" d={`M${x - 5} ${y - 5}l10 10m0 -10l-10 10`} />}
         </g>

@@ -25,6 +25,7 @@ export {
   type FailureSettings,
   failureFlagsFor,
   failureOptions,
+  hasMitigation,
   MITIGATED_NOTE,
   mitigations,
 } from './mitigations.ts';

@@ -244,6 +244,10 @@ export function describeFailures({ failures, mitigations: names = [] }: FailureS
   return names.length === 0 ? 'Failures: upstream' : `Failures: upstream, with ${names.join(', ')}`;
 }
 
+export function hasMitigation({ failures, mitigations: names = [] }: FailureSettings, name: Mitigation): boolean {
+  return failures !== 'upstream' || names.includes(name);
+}
+
 /** What `fault` and `console` say on a mitigated cluster. */
 export const MITIGATED_NOTE =
   'This cluster is mitigated, so it fails more gently than Kubernetes. "wherry up --failures upstream" changes that.';

@@ -8,6 +8,8 @@ test('a visitor kills the leader, scales, and drops a message; the link replays 
   const { page, press, shows, enter, share } = await site.open();
   await shows('.service', '3/3 ready');
   await shows('.service', /[1-9]\d* answered/);
+  // As upstream's, the API server sends requests to every member of the store.
+  await expect.poll(() => page.locator('.wires [data-from="apiserver-1"]').count()).toBe(3);
 
   await page.locator('.stores .card:has(.leader)').click();
   await press('Kill');

@@ -29,6 +29,8 @@ export interface ConsoleCluster {
   };
   /** For a page: `View.failures`. */
   failures?(): string;
+  /** For a page: `View.asksAllMembers`. */
+  asksAllMembers?(): boolean;
   /** Takes a sample. Called once a second. */
   daemons(): Promise<readonly DaemonView[]>;
   /** Also for a page. */

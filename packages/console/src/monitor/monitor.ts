@@ -78,6 +78,7 @@ export class Monitor {
     return {
       cluster: name,
       ...(failures !== undefined && { failures }),
+      asksAllMembers: this.cluster.asksAllMembers?.() ?? false,
       revision: this.objects.revision,
       oldest: this.objects.oldest,
       probeRate: this.traffic.settings.rate,

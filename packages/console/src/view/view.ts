@@ -204,6 +204,8 @@ export interface View {
   readonly cluster: string;
   /** How the cluster fails, in a few words. */
   readonly failures?: string;
+  /** Whether Wherry's API servers send their requests to all members of the store, and not to its leader alone. */
+  readonly asksAllMembers?: boolean;
   readonly nowMs: number;
   /** The newest and the oldest revision that can be shown. */
   readonly revision: number;

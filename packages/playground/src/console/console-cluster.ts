@@ -11,7 +11,7 @@ import {
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { eventsOfLogs, historyText, objectHistory, parseFaultFlags } from '@wherry/lab';
-import { describeFailures } from '@wherry/presets';
+import { describeFailures, hasMitigation } from '@wherry/presets';
 import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
 import { countServiceRequests } from './service-requests.ts';
 import { SimulatedDaemons } from './simulated-daemons.ts';
@@ -37,6 +37,7 @@ export function simulatedConsole(
   return {
     name: 'simulated',
     failures: () => describeFailures(cluster.settings),
+    asksAllMembers: () => !hasMitigation(cluster.settings, 'leader-only'),
     simulation: {
       lacks: { 'slow-cpu': whyNotSimulatedFault({ kind: 'slow-cpu', targets: [], forMs: 0 }) ?? '' },
       daemonsNow: () => daemons.now(),
