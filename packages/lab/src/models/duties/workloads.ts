@@ -225,8 +225,10 @@ function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   for (const pod of pods.filter((each) => isPodTerminal(each) && (each.metadata?.finalizers ?? []).length > 0))
     yield duty(author, pod, 'has ended, and its Job has not counted it');
   const { succeeded = 0, failed = 0 } = job.status ?? {};
+  // As upstream, a clock that is behind lengthens the timer of a TTL or a back-off, and its correction does not shorten it.
+  const areTimersRight = !moment.hadClockFault;
   if (hasFinished(job)) {
-    if (ttlSecondsAfterFinished !== undefined && ttlSecondsAfterFinished <= 60)
+    if (areTimersRight && ttlSecondsAfterFinished !== undefined && ttlSecondsAfterFinished <= 60)
       yield duty(
         'ttl-after-finished-controller',
         job,
@@ -243,7 +245,7 @@ function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   if (pods.some(isBeingDeleted) || !mayCreatePods(job, moment) || parallelism === 0) return;
   const backoffMs = failed === 0 ? 0 : Math.min(JOB_BACKOFF_MS_MAX, JOB_BACKOFF_MS * 2 ** (failed - 1));
   const wanted = completions === undefined ? 1 : Math.max(1, Math.min(parallelism, completions - succeeded));
-  if (active < wanted && (active === 0 || failed === 0))
+  if (active < wanted && (failed === 0 || (active === 0 && areTimersRight)))
     yield duty(
       author,
       job,

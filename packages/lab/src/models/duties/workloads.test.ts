@@ -1,0 +1,19 @@
+import { resources } from '@wherry/api';
+import { expect, it } from 'vitest';
+import { workloadDuties } from './workloads.ts';
+
+const complete = { conditions: [{ type: 'Complete', status: 'True' }] };
+
+it.each([
+  ['its back-off', { spec: {}, status: { failed: 1 } }, 0],
+  ['its TTL', { spec: { ttlSecondsAfterFinished: 5 }, status: complete }, 0],
+  ['its first pod', { spec: {}, status: {} }, 1],
+])('a wrong clock excuses only timers: a Job that waits for %s', (_, fields, dutiesLeft) => {
+  const job = { kind: 'Job', metadata: { name: 'a', namespace: 'default', uid: '1' }, ...fields };
+  const moment = {
+    get: () => ({ status: { phase: 'Active' } }),
+    list: (resource) => (resource === resources.jobs ? [job] : []),
+  };
+  expect(workloadDuties({ ...moment, hadClockFault: false })).toHaveLength(1);
+  expect(workloadDuties({ ...moment, hadClockFault: true })).toHaveLength(dutiesLeft);
+});
