@@ -14,7 +14,7 @@ const ADMISSION_WAIT_MS_MAX = 10_000;
 const HEAD_START_MS = 5_000;
 /**
  * Upstream reads the roles after it has begun to fill all its caches, so a client that they authorize finds its cache
- * ready, however slow the start was. Here the custom resources are still missing then, and a read waits for them.
+ * ready as a rule, also after a slow start. Here the custom resources are still missing then, and a read waits for them.
  */
 const CUSTOM_RESOURCES_WAIT_MS_MAX = 10_000;
 const RETRY_AFTER_SECONDS = 5;
