@@ -135,6 +135,7 @@ function plainText(text: string, asked: string): string {
     )
     .replace(/^\d+s$/, '<age>')
     .replace(/(?<=^too old resource version: \d+ )\(\d+\)$/, '(<revision>)')
+    .replace(/(?<=Too large resource version: \d+, current: )[1-9]\d*$/, '<revision>')
     .replace(/^kube-api-access-[a-z0-9]{5}$/, 'kube-api-access-<random>')
     .replace(/\beyJ[\w.-]+/g, '<token>')
     .replace(clusterAddress, (address) => (asked.includes(address) ? address : '<cluster address>'))

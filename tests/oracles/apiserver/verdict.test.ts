@@ -89,6 +89,14 @@ describe('a made-up fault is reported', () => {
   });
 });
 
+test('the current revision may move between the two answers, and the requested one may not differ', () => {
+  const tooLarge = (requested, current) =>
+    answer(504, failure(504, `Timeout: Too large resource version: ${requested}, current: ${current}`));
+  expect(differencesOf(tooLarge(999, 641), tooLarge(999, 642))).toEqual([]);
+  expect(differencesOf(tooLarge(999, 641), tooLarge(998, 641))).toHaveLength(1);
+  expect(differencesOf(tooLarge(999, 641), tooLarge(999, 0))).toHaveLength(1);
+});
+
 describe('an accepted difference', () => {
   const entries = parseAccepted(`
 - reason: An example.
