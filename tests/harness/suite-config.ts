@@ -12,6 +12,8 @@ export const commonConfig = {
   testTimeout: 3 * DEADLINE_MS,
   hookTimeout: 3 * DEADLINE_MS,
   expect: { poll: { timeout: DEADLINE_MS } },
+  // A run's summary has a failure's message but not its diff, and the default cuts the values in it at 40 characters.
+  chaiConfig: { truncateThreshold: 800 },
 } satisfies TestUserConfig;
 
 /** A suite's vitest configuration. Its files run one after another unless it says otherwise. */
