@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../harness/cluster.ts';
 
-/** The official kubectl, unmodified, on a control plane with one simulated node. */
+/** The official kubectl, unmodified, on a control plane with one hollow node. */
 const cluster = new Cluster({ name: 'apply', nodes: 1, port: 17_547, flags: ['--runtime', 'hollow'] });
 
 interface Entry {

@@ -1,6 +1,6 @@
 import { Cluster } from '../../harness/cluster.ts';
 
-/** A control plane with one simulated node, for all clients that need nothing else. */
+/** A control plane with one hollow node, for all clients that need nothing else. */
 export const cluster = new Cluster({
   name: 'clients',
   nodes: 1,

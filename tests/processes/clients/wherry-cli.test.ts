@@ -8,7 +8,7 @@ import { leaveOut } from '../../harness/left-out.ts';
 import { officialKubectl } from '../../harness/official-kubectl.ts';
 import { succeed } from '../../harness/run.ts';
 
-/** wherry's verbs beside the official kubectl, on a control plane with one simulated node. */
+/** wherry's verbs beside the official kubectl, on a control plane with one hollow node. */
 const cluster = new Cluster({ name: 'wherry-cli', nodes: 1, port: 17_545, flags: ['--runtime', 'hollow'] });
 const folder = mkdtempSync(join(tmpdir(), 'wherry-cli-'));
 
