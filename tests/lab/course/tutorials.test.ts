@@ -29,11 +29,12 @@ const mount = (mountPath, more = {}) => ({ volumeMounts: [{ name: 'v', mountPath
 const volume = (source) => ({ volumes: [{ name: 'v', ...source }] });
 const settings = volume({ configMap: { name: 'settings' } });
 const once = { restartPolicy: 'Never' };
-const limit = { resources: { limits: { memory: '100Mi' } } };
+const limitOf = (memory) => ({ resources: { limits: { memory } } });
+const groups = { runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000, supplementalGroups: [4000] };
 const stress = (bytes) => ({
   image: 'polinux/stress',
   command: ['stress', '--vm', '1', '--vm-bytes', bytes],
-  ...limit,
+  ...limitOf('100Mi'),
 });
 const SITE = 'server { listen 8080; location /ping { return 200 "pong\\n"; } }';
 
@@ -45,6 +46,11 @@ const pods = [
   ['environment', { ...sh('env'), envFrom: [{ configMapRef: { name: 'settings' } }] }, once, /Completed/],
   ['misspelt', { image: 'ngnix' }, {}, /0\/1 +(ImagePullBackOff|ErrImagePull)/],
   ['greedy', stress('300M'), once, /OOMKilled/],
+  ['millibytes', { image: 'nginx', ...limitOf('1000m') }, {}, /0\/1 +CreateContainerError/],
+  ['small', { image: 'wherry/echo:1', ...limitOf('14Mi') }, once, /OOMKilled/],
+  ['large-enough', { image: 'wherry/echo:1', ...limitOf('20Mi') }, {}, /1\/1 +Running +0 /],
+  ['grouped', sh('id'), { ...once, securityContext: groups }, /Completed/],
+  ['grouped-debian', { image: 'debian', ...sh('id') }, { ...once, securityContext: groups }, /Completed/],
   ['modest', stress('50M'), {}, /1\/1 +Running +0 /],
   [
     'file-probe',
@@ -128,6 +134,10 @@ test.each([
   ['events --for pod/file-probe', /Liveness probe failed: cat: can't open '\/tmp\/ok': No such file or directory/],
   ['events --for pod/wrong-path', /HTTP probe failed with statuscode: 404/],
   ['get pod last-words -o jsonpath={..terminated.message}', /^out of tea\n$/],
+  ['events --for pod/millibytes', /Error: Minimum memory limit allowed is 6MB/],
+  ['logs grouped', /^uid=1000 gid=3000 groups=2000,3000,4000\n$/],
+  ['logs grouped-debian', /^uid=1000 gid=3000 groups=3000,2000,4000\n$/],
+  ['run capital --image Nginx; sleep 3; get pod capital', /^pod\/capital created\nNAME.*InvalidImageName/s],
   ['top pod modest', /modest +\d+m +50Mi/],
   ['curl site', /<title>Welcome to nginx!/],
   [

@@ -209,10 +209,13 @@ export class Container implements System {
         return 'root';
       }),
       id: printing((args) => {
-        const { user, groups } = this.#options;
+        const { user, groups, image } = this.#options;
         const options = readOptions('id', args, 'u g');
         if (options.has('u') || options.has('g')) return String(options.has('u') ? user : groups[0]);
-        return `uid=${withName(user)} gid=${withName(groups[0])} groups=${[...new Set(groups)].map(withName).join()}`;
+        const sorted = groups.toSorted((one, other) => one - other);
+        // GNU's id lists the primary group first.
+        const listed = new Set(usesBusybox(image.distribution) ? sorted : [groups[0], ...sorted]);
+        return `uid=${withName(user)} gid=${withName(groups[0])} groups=${[...listed].map(withName).join()}`;
       }),
       kill: (args) => {
         const toFirstProcess = /^(?:-(?:s )?(\w+) )?1$/.exec(args.join(' '));

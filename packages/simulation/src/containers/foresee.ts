@@ -1,5 +1,6 @@
 // What can be said of a container from its spec alone.
 import type { Container } from '@wherry/api';
+import { parseImageReference } from '@wherry/kubelet';
 import { builtins } from '../sh/builtins.ts';
 import { baseName } from '../sh/files.ts';
 import { parse } from '../sh/parse.ts';
@@ -12,6 +13,8 @@ export const unknownImage = (reference: string): string => `the image "${referen
 
 /** What the simulation lacks to run the container, as the subject of a sentence. More may show when it runs. */
 export function whatIsNotSimulated({ image: reference = '', command, args }: Container): string | undefined {
+  // A container without an image fails here as it does in a real cluster.
+  if (parseImageReference(reference) === undefined) return undefined;
   if (sampleOf(reference) === undefined && pullFailure(reference) !== undefined) return undefined;
   const image = imageOf(reference);
   const [name, ...rest] = commandLine(image, command, args);

@@ -54,6 +54,10 @@ const PROGRAM_START_MS = 50;
 const EXEC_OUTPUT_CHARACTERS_MAX = 16 << 10;
 const REPORTS_MAX = 10;
 const SAMPLE_IMAGE_BYTES = 130 << 20;
+/** Docker refuses a lower memory limit. */
+const MEMORY_LIMIT_BYTES_MIN = 6 << 20;
+/** With a lower limit, Node.js is killed while it starts. */
+const SAMPLE_MEMORY_BYTES_MIN = 15 << 20;
 /** The exit code that containerd gives a container that it could not start. */
 const START_ERROR_CODE = 128;
 
@@ -167,6 +171,9 @@ export class NodeRuntime extends HollowRuntime {
   override async createContainer(spec: ContainerSpec): Promise<string> {
     const sandbox = this.#sandboxes.get(spec.sandboxId);
     if (sandbox === undefined) throw new RuntimeError('refused', `No such container: ${spec.sandboxId}`);
+    const { memoryBytes } = spec.cgroup;
+    if (memoryBytes > 0 && memoryBytes < MEMORY_LIMIT_BYTES_MIN)
+      throw new RuntimeError('refused', 'Minimum memory limit allowed is 6MB');
     const id = await super.createContainer(spec);
     const { world, node, network } = this.#options;
     const { terminationMessagePath = '/dev/termination-log' } = containerNamed(this.specOf(spec.pod), spec.name) ?? {};
@@ -208,7 +215,9 @@ export class NodeRuntime extends HollowRuntime {
     await super.startContainer(id);
     container.onExit = [this.#options.onRun(id, spec)];
     const { memoryBytes } = spec.cgroup;
-    const isOverLimit = memoryBytes > 0 && (this.usage(id)?.memory.usageBytes ?? 0) > memoryBytes;
+    const startBytes = sampleOf(spec.image) === undefined ? 0 : SAMPLE_MEMORY_BYTES_MIN;
+    const neededBytes = Math.max(startBytes, this.usage(id)?.memory.usageBytes ?? 0);
+    const isOverLimit = memoryBytes > 0 && neededBytes > memoryBytes;
     if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED_CODE, OOM_KILLED));
     else if (run.notSimulated === undefined) life.setTimer(PROGRAM_START_MS, () => run.start());
     if (isAnnotated)
