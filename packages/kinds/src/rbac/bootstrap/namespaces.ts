@@ -6,11 +6,11 @@ import { binding, core, read, role, rule, serviceAccount, user, writeEvents } fr
 const KUBE_SYSTEM = 'kube-system';
 const KUBE_PUBLIC = 'kube-public';
 
-/** For the former leader election on a ConfigMap. The roles are kept because clients expect to find them. */
+/** A component's ClusterRole allows its own Lease too. With this role it stays the leader if that binding is lost. */
 function leaderLocking(component: string): Role {
   return role(KUBE_SYSTEM, `system::leader-locking-${component}`, [
-    rule('watch', core, 'configmaps'),
-    rule('get update', core, 'configmaps', component),
+    rule('create get list update watch', 'coordination.k8s.io', 'leases'),
+    rule('create get list update watch', 'coordination.k8s.io', 'leasecandidates'),
   ]);
 }
 
@@ -50,6 +50,7 @@ export const namespacedBindings: readonly RoleBinding[] = [
   binding(KUBE_SYSTEM, 'system::leader-locking-kube-controller-manager', [
     controllerManager,
     serviceAccount(KUBE_SYSTEM, 'kube-controller-manager'),
+    serviceAccount(KUBE_SYSTEM, 'leader-election-controller'),
   ]),
   binding(KUBE_SYSTEM, 'system::leader-locking-kube-scheduler', [
     scheduler,
@@ -57,7 +58,7 @@ export const namespacedBindings: readonly RoleBinding[] = [
   ]),
   binding(KUBE_PUBLIC, 'system:controller:bootstrap-signer', [serviceAccount(KUBE_SYSTEM, 'bootstrap-signer')]),
   binding(KUBE_SYSTEM, 'system:coredns', [user('system:coredns')]),
-  // The bootstrap signer runs as system:kube-controller-manager, like all of Wherry's controllers.
+  // Without --use-service-account-credentials, the bootstrap signer runs as system:kube-controller-manager.
   binding(
     KUBE_PUBLIC,
     'system:controller:bootstrap-signer',

@@ -126,6 +126,13 @@ test('the DNS server reads Services everywhere and publishes its own endpoints i
   expect(grants(own?.rules, 'create', 'discovery.k8s.io', 'endpointslices')).toBe(true);
 });
 
+test.each(['kube-scheduler', 'kube-controller-manager'])('%s can renew its Lease without its ClusterRole', (name) => {
+  const { rules } = roles.find(({ metadata }) => metadata?.name === `system::leader-locking-${name}`) ?? {};
+  expect(grants(rules, 'get', 'coordination.k8s.io', 'leases')).toBe(true);
+  expect(grants(rules, 'update', 'coordination.k8s.io', 'leases')).toBe(true);
+  expect(grants(rules, 'get', '', 'configmaps')).toBe(false);
+});
+
 test('nodes get rights by RBAC only where no Node authorizer gives them', () => {
   const boundToNodes = (bindings: typeof allBindings): string[] =>
     bindings
@@ -145,7 +152,9 @@ test.each([
   ['system:kube-scheduler', 'update', 'coordination.k8s.io', 'leasecandidates', true],
   ['system:controller:endpointslice-controller', 'watch', 'discovery.k8s.io', 'endpointslices', true],
   ['system:controller:persistent-volume-binder', 'get', '', 'secrets', false],
+  ['system:controller:persistent-volume-binder', 'get', '', 'services', true],
   ['system:controller:expand-controller', 'get', '', 'secrets', false],
+  ['system:controller:expand-controller', 'get', '', 'services', true],
   ['system:controller:statefulset-controller', 'update', '', 'pods/finalizers', true],
 ])('%s may %s in %j %s, as in upstream’s 1.35: %s', (name, verb, group, resource, may) => {
   expect(grants(clusterRole(name).rules, verb, group, resource)).toBe(may);
