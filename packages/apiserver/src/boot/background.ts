@@ -4,6 +4,7 @@ import { runCrdController } from '../controllers/crd-controller.ts';
 import { EndpointReconciler } from '../controllers/endpoint-reconciler.ts';
 import { runFlowControlController } from '../controllers/flowcontrol-controller.ts';
 import { compactRegularly, repairRegularly } from '../controllers/maintenance.ts';
+import { restoreSystemObjects, type SystemObjects } from '../controllers/system-objects.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { Apiserver } from './assemble.ts';
 
@@ -16,18 +17,23 @@ export interface BackgroundOptions {
   readonly compactEveryMs: number;
   /** See FailureParts. */
   readonly followsLeases: boolean;
+  readonly systemObjects: readonly SystemObjects[];
 }
 
 /** Starts the background tasks, which run from readiness until the scope closes. */
 export function runBackground(
   server: Apiserver,
   { scope, clock, logger }: Pick<Host, 'scope' | 'clock' | 'logger'>,
-  { storage, address, port, compactEveryMs, followsLeases }: BackgroundOptions,
+  { storage, address, port, compactEveryMs, followsLeases, systemObjects }: BackgroundOptions,
 ): void {
   const { allocation } = server.registry;
   const endpoints = new EndpointReconciler(server, clock, address, port);
   scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
   if (followsLeases) scope.run('endpoint lease watch', (signal) => endpoints.followLeases(signal));
+  for (const each of systemObjects) {
+    const name = `system ${each.resource.resource}`;
+    scope.run(name, (signal) => restoreSystemObjects(server, each, clock, logger, signal));
+  }
   const { flowControl } = server;
   if (flowControl !== undefined) {
     scope.run('flow control', (signal) => flowControl.run(signal));

@@ -14,6 +14,7 @@ import { type Json, jsonEqual } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
+import type { SystemObjects } from '../controllers/system-objects.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
 import type { BootstrapHook } from '../startup/post-start-hooks.ts';
@@ -90,6 +91,20 @@ export function bootstrapHooks(
     },
   ];
   return { first, others };
+}
+
+/** Those objects of the hooks that a running server creates again. */
+export function systemObjects(options: BootstrapOptions): readonly SystemObjects[] {
+  const ranges = parseServiceRanges(options.serviceRange);
+  const service = kubernetesService(addressAt(ranges[0], 1), options.securePort);
+  const range = serviceCidr(ranges.map(({ cidr }) => cidr));
+  const authentication = extensionAuthentication(options.clientAuthority, options.frontProxy);
+  return [
+    { resource: resources.namespaces, objects: systemNamespaces, everyMs: 60_000 },
+    { resource: resources.services, objects: [service], everyMs: 10_000 },
+    { resource: resources.servicecidrs, objects: [range], everyMs: 10_000 },
+    { resource: resources.configmaps, objects: [authentication], everyMs: 60_000, isWatched: true },
+  ];
 }
 
 function rbacSteps(server: Apiserver, modes: readonly string[]): readonly Step[] {

@@ -11,7 +11,7 @@ import { abruptShutdown } from '../transport/shutdown.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
-import { bootstrapHooks } from './bootstrap.ts';
+import { type BootstrapOptions, bootstrapHooks, systemObjects } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
@@ -73,13 +73,14 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const http = await listen(parts.gate.guard(server.handle), options, files);
   scope.onClose(() => http.close(shutdown));
   const { port } = http.address;
-  const { first, others } = bootstrapHooks(server, {
+  const bootstrap: BootstrapOptions = {
     serviceRange: flags['service-cluster-ip-range'],
     securePort: port,
     clientAuthority: files.clientAuthority,
     frontProxy: files.frontProxy,
     authorizationModes: login.authorizationModes,
-  });
+  };
+  const { first, others } = bootstrapHooks(server, bootstrap);
   logger.info({ address: http.address }, 'listening');
   const load = async (): Promise<void> => {
     await loadFromStore(server, watchScope);
@@ -100,6 +101,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
       port,
       compactEveryMs: flags['etcd-compaction-interval'],
       followsLeases: parts.followsLeases,
+      systemObjects: systemObjects(bootstrap),
     });
   });
   return health;
