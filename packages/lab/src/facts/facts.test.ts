@@ -18,6 +18,11 @@ test('steps are named by their text, and what was not reached is left out', () =
   });
 });
 
+test('an optional step that failed did not pass', () => {
+  const steps = [{ what: 'check', ignoredProblem: 'seen: nothing' }];
+  expect(factsOf({ ...record, steps }).steps).toEqual({ check: false });
+});
+
 test('daemons are named by their kind, and only what happened during the run counts', () => {
   const exits = [1, 2].map((n) => ({ daemon: `scheduler-${n}`, kind: 'scheduler', atMs: 2000, restartedMs: 3000 }));
   const observations = [

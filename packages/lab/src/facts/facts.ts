@@ -32,7 +32,7 @@ interface Happenings {
 interface FactsRecord extends Happenings {
   readonly startedMs: number;
   readonly endedMs: number;
-  readonly steps: readonly { readonly what: string; readonly problem?: string }[];
+  readonly steps: readonly { readonly what: string; readonly problem?: string; readonly ignoredProblem?: string }[];
   readonly expectations: readonly {
     readonly what: string;
     readonly held: boolean;
@@ -45,6 +45,10 @@ interface FactsRecord extends Happenings {
 export function factsOf(record: FactsRecord): Facts {
   const { startedMs, endedMs } = record;
   const steps = record.steps.filter(({ what }) => !what.startsWith('wait '));
+  const verdicts = steps.map(({ what, problem, ignoredProblem }) => ({
+    what,
+    held: (problem ?? ignoredProblem) === undefined,
+  }));
   const measured = record.expectations.filter(
     ({ observedMs, observed, problem }) => (observedMs ?? observed ?? problem) !== undefined,
   );
@@ -52,7 +56,7 @@ export function factsOf(record: FactsRecord): Facts {
   const exits = record.exits?.map(({ restartedMs: _, ...exit }) => exit) ?? [];
   const observed = allObservations({ ...record, exits }).filter(({ atMs }) => atMs >= startedMs && atMs <= endedMs);
   return {
-    steps: numberRepeats(steps.map(({ what, problem }) => ({ what, held: problem === undefined }))),
+    steps: numberRepeats(verdicts),
     expectations: numberRepeats(measured),
     observed: [...new Set(observed.map(({ fact }) => fact))].sort(),
   };
