@@ -36,6 +36,11 @@ test('a daemon that stops in order has not crashed', () => {
   expect(crashes([exit], member('gone'), [], [logged('stopping', { kind: 'life' }), failed])).toEqual([]);
 });
 
+test('a member that refuses to start because it was removed has not crashed', () => {
+  const details = ['Member 71f901f793bef has been permanently removed from the cluster: to take it back, add it'];
+  expect(crashes([exit], member('gone'), [], [logged('cannot go on', { isError: true, details })])).toEqual([]);
+});
+
 test('a daemon that cannot start after a kill has crashed', () => {
   const found = (cause) => crashes([], member('gone'), [cause], [failed]);
   expect(found(outage('kill', 'store-1'))).toEqual(['store-1 exited: apply failed: assertion']);

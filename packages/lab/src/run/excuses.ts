@@ -9,6 +9,8 @@ import type { Outage } from './result.ts';
 const DOUBT_MS = 120_000;
 /** A process that crashes ends within this time of logging its error. */
 const LAST_LINES_MS = 1_000;
+/** A store member that an administrator has removed exits with these words at every start, as etcd does. */
+const REMOVED = 'has been permanently removed from the cluster';
 const writePath = ['store', 'apiserver', 'balancer'];
 
 /** Whether every write passes through one of these daemons, or one of them is of the kind `writer`. */
@@ -55,7 +57,8 @@ export function crashes(
     const own = events.filter((event) => event.lane === daemon && event.atMs <= atMs);
     const fatal = broken.includes(daemon) ? undefined : fatalError(own);
     if (fatal === undefined) return [];
-    return `${daemon} exited: ${[fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ')}`;
+    const reason = [fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ');
+    return reason.includes(REMOVED) ? [] : `${daemon} exited: ${reason}`;
   });
   return [...new Set(problems)];
 }
