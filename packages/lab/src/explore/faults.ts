@@ -118,6 +118,15 @@ export const electionFaults: Moves<Target> = {
     endPrevious();
     endSilence?.();
   },
+  'restart a deposed leader just after it has returned'({ script }) {
+    const endCut = script.hold({ fault: 'partition', target: ['store-leader', 'store-followers'] });
+    script.attempt({ until: { leader: 'store', changed: true }, within: '8s' });
+    script.wait(0, 500);
+    endCut();
+    // By then the new leader has replaced the end of its log, and no snapshot covers that yet.
+    script.wait(150, 1_200);
+    script.fault({ fault: script.pick('kill', 'power-loss'), target: 'store' }, 10, 1_000);
+  },
   'restart a voter after an election'({ script }) {
     script.fault(stoppage(script, 'store-leader'), 3_000, 8_000);
     script.attempt({ until: { leader: 'store', changed: true }, within: '8s' });

@@ -67,3 +67,31 @@ test.each([
   leader.log.committed = committed;
   expect(new RaftChecker().sends(heartbeat(1, 2), leader)).toBe(problem);
 });
+
+test.each([
+  [7, 'the leader of term 1 allows a read before a majority has answered a later heartbeat'],
+  [8, undefined],
+])('a read that came after round 7 is allowed when a follower has answered round %i', (round, problem) => {
+  const checker = new RaftChecker();
+  const leader = member(1, 1, [1], { role: 'leader' });
+  checker.sends({ ...heartbeat(1, 1), round: 7 }, leader);
+  checker.arrives({ kind: 'readIndex', from: 2, to: 1, term: 1, context: 5 }, leader);
+  checker.sends({ ...heartbeat(1, 1), round: 8 }, leader);
+  checker.arrives({ kind: 'heartbeatReply', from: 3, to: 1, term: 1, round }, leader);
+  const reply = { kind: 'readIndexReply', from: 1, to: 2, term: 1, context: 5, index: 1 };
+  expect(checker.sends(reply, leader)).toBe(problem);
+});
+
+test.each([
+  [[1, 1, 2], 'member 2 restarts with another entry 2 than the one that was committed'],
+  [[1, 2, 2], undefined],
+])('a member restarts with the entries that were committed: %j', (terms, problem) => {
+  const withCommit = (id, entries) => {
+    const state = member(id, 2, entries);
+    state.log.committed = 3;
+    return state;
+  };
+  const checker = new RaftChecker();
+  checker.sends(ack(2, 2, 3), withCommit(2, [1, 2, 2]));
+  expect(checker.started(withCommit(2, terms))).toBe(problem);
+});

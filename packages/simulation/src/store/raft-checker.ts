@@ -1,8 +1,8 @@
 // Checks each message of a member against the rules of Raft (figures 2 and 3 of the paper). It reads the member's log
 // and role, and shares no decision with it. So a mistake shows when it is made, and not only if it goes on to lose a write.
-import type { Message, RunningMember } from '@wherry/store/member';
-
-export type MemberState = RunningMember['replica']['raft']['inspect'];
+import type { Message } from '@wherry/store/member';
+import { type MemberState, ReadChecker } from './read-checker.ts';
+import { remember } from './recent.ts';
 
 /** What a member has told others, and so must still know after a restart. */
 interface Promises {
@@ -11,9 +11,6 @@ interface Promises {
   /** Its last acknowledgement of a leader's entries. */
   match?: { readonly term: number; readonly index: number };
 }
-
-/** Of the requests that wait for an answer, this many are kept. */
-const REQUESTS_MAX = 10_000;
 
 /** Each method returns the rule that was broken, if any. */
 export class RaftChecker {
@@ -27,8 +24,9 @@ export class RaftChecker {
   readonly #configurations = new WeakMap<MemberState, MemberState['configuration']>();
   /** Whether a candidate's log was as new as its voter's, by `voteKey`. */
   readonly #wasUpToDate = new Map<string, boolean>();
-  /** What was committed when a follower first asked for a read, by member and context. */
-  readonly #reads = new Map<string, number>();
+  /** The terms of the latest committed entries, by index. */
+  readonly #committedTerms = new Map<number, number>();
+  readonly #reads = new ReadChecker();
 
   /** A member has read its disk. */
   started({ config: { id }, term, vote, log }: MemberState): string | undefined {
@@ -39,6 +37,11 @@ export class RaftChecker {
       return `member ${id} restarts without its vote of term ${term}`;
     if (promised.match?.term === term && log.lastIndex < promised.match.index)
       return `member ${id} restarts with entries up to ${log.lastIndex}, and has acknowledged ${promised.match.index}`;
+    for (let index = log.firstIndex; index <= log.committed; index++) {
+      const committedTerm = this.#committedTerms.get(index);
+      if (committedTerm !== undefined && committedTerm !== log.termAt(index))
+        return `member ${id} restarts with another entry ${index} than the one that was committed`;
+    }
     return undefined;
   }
 
@@ -48,8 +51,10 @@ export class RaftChecker {
   }
 
   /** Call before the member sees the message. */
-  arrives(message: Message, { log }: MemberState): void {
+  arrives(message: Message, state: MemberState): void {
+    this.#reads.arrives(message, state);
     if (message.kind !== 'preVote' && message.kind !== 'requestVote') return;
+    const { log } = state;
     const lastTerm = log.termAt(log.lastIndex) ?? 0;
     const isUpToDate = message.lastTerm === lastTerm ? message.lastIndex >= log.lastIndex : message.lastTerm > lastTerm;
     const key = voteKey(message.kind, message.from, message.to, message.term);
@@ -61,7 +66,7 @@ export class RaftChecker {
       this.#checkLeader(message, state) ??
       this.#checkCommit(state) ??
       this.#checkAnswer(message, state) ??
-      checkReads(state);
+      this.#reads.sends(message, state, this.#committed.index);
     this.#configurations.set(state, state.configuration);
     return problem;
   }
@@ -90,6 +95,8 @@ export class RaftChecker {
     if (log.committed === before.index) return undefined;
     const entryTerm = log.termAt(log.committed) ?? 0;
     this.#committed = { index: log.committed, term: entryTerm, inTerm: term };
+    for (let index = Math.max(before.index + 1, log.firstIndex); index <= log.committed; index++)
+      remember(this.#committedTerms, index, log.termAt(index) ?? 0);
     // The quorum of a commit is not known if the configuration has just changed, or if this is the first that was seen.
     if (role !== 'leader' || before.index === 0 || this.#configurations.get(state) !== configuration) return undefined;
     if (entryTerm !== term)
@@ -125,17 +132,6 @@ export class RaftChecker {
         promised.match = { term, index };
         return undefined;
       }
-      case 'readIndex': {
-        const key = readKey(from, message.context);
-        if (!this.#reads.has(key)) remember(this.#reads, key, this.#committed.index);
-        return undefined;
-      }
-      case 'readIndexReply': {
-        const committed = this.#reads.get(readKey(to, message.context)) ?? 0;
-        return message.index >= committed
-          ? undefined
-          : `member ${from} allows a read at ${message.index}, and ${committed} was committed`;
-      }
       case 'appendEntries':
         return message.commit <= log.committed ? undefined : `member ${from} announces a commit that it has not made`;
       default:
@@ -149,20 +145,5 @@ export class RaftChecker {
   }
 }
 
-/** A new leader does not know what is committed before it has committed an entry of its own (thesis §6.4). */
-function checkReads({ role, term, log, pendingReads }: MemberState): string | undefined {
-  if (role !== 'leader' || pendingReads.length === 0 || log.termAt(log.committed) === term) return undefined;
-  return `the leader of term ${term} confirms a read before it has committed an entry of that term`;
-}
-
 const voteKey = (kind: string, candidate: number, voter: number, term: number): string =>
   `${kind} ${candidate} ${voter} ${term}`;
-
-const readKey = (member: number, context: Extract<Message, { kind: 'readIndex' }>['context']): string =>
-  `${member} ${context}`;
-
-/** Drops the oldest entry of a map that is full. */
-function remember<T>(map: Map<string, T>, key: string, value: T): void {
-  map.set(key, value);
-  if (map.size > REQUESTS_MAX) map.delete(map.keys().next().value ?? '');
-}
