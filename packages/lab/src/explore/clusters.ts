@@ -4,21 +4,23 @@ import type { Script } from './script.ts';
 
 export type Cluster = Experiment['cluster'];
 
+const storeSizes = { store: [3, 3, 3, 5], workloads: [1, 1, 3], users: [1] };
+
 /**
  * Draws a trial's cluster. Its logs and histories are short, so that snapshots, compactions and 410 are common, and its
  * nodes are given up soon, because virtual time costs CPU.
- * @param focus a trial about the store has several members and no nodes
+ * @param focus a trial about the store has several members and no nodes, and one about users has one of each daemon
  */
-export function drawCluster(script: Script, focus: 'store' | 'workloads'): Cluster {
+export function drawCluster(script: Script, focus: 'store' | 'workloads' | 'users'): Cluster {
   const isUpstream = script.happens(0.5);
   const mitigations = mitigationNames.filter(() => script.happens(0.3));
   const toleration = script.between(2, 12);
   const graceSeconds = script.pick(16, 20);
   return {
-    stores: focus === 'store' ? script.pick(3, 3, 3, 5) : script.pick(1, 1, 3),
-    apiservers: script.pick(1, 2),
-    schedulers: focus === 'store' ? 1 : script.pick(1, 1, 2),
-    controllerManagers: focus === 'store' ? 1 : script.pick(1, 1, 2),
+    stores: script.pick(...storeSizes[focus]),
+    apiservers: focus === 'users' ? 1 : script.pick(1, 2),
+    schedulers: focus === 'workloads' ? script.pick(1, 1, 2) : 1,
+    controllerManagers: focus === 'workloads' ? script.pick(1, 1, 2) : 1,
     nodes: focus === 'store' ? 0 : script.pick(2, 3, 3, 4),
     hollowNodes: 0,
     failures: isUpstream ? 'upstream' : 'mitigated',

@@ -66,10 +66,13 @@ export const operations: Moves<Target> = {
 const WORKLOADS_PER_TRIAL = 4;
 /** One trial in this many is about the store alone. Such a trial is short, and has more elections. */
 const STORE_TRIAL_EVERY = 3;
+/** One trial in this many, beginning with the second, has no fault. Its time goes into what users do. */
+const USERS_TRIAL_EVERY = 6;
 
 /** @param number counts the trials of a search from 1 */
 export function generate(random: Random, number: number): Plan {
   const script = new Script(random);
+  if (number % USERS_TRIAL_EVERY === 2) return generateWithoutFaults(script);
   const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
   const cluster = drawCluster(script, focus);
   const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, WORKLOADS_PER_TRIAL);
@@ -84,6 +87,14 @@ export function generate(random: Random, number: number): Plan {
   if (focus === 'workloads') rounds.playFailedWrites();
   else if (cluster.apiservers > 1) rounds.playServerFaults();
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
+}
+
+function generateWithoutFaults(script: Script): Plan {
+  const cluster = drawCluster(script, 'users');
+  const rounds = new Rounds(script, cluster, Object.values(workloads));
+  for (const workload of rounds.workloads) script.addAlone({ apply: workload.objects(rounds) });
+  rounds.playAllChanges();
+  return { head: { title: TITLE, cluster }, lines: script.lines };
 }
 
 /** Deals the moves of some tables, each once before any is dealt again. */
@@ -149,6 +160,17 @@ export class Rounds implements Target {
     this.#converge();
   }
 
+  /** Each workload has a user of its own, who makes all its moves. The pauses let a missed event show. */
+  playAllChanges(): void {
+    const { script } = this;
+    script.scene++;
+    for (const { moves } of this.workloads) {
+      const deck = new Deck(script, [moves]);
+      this.#branch(Object.keys(moves).length, () => deck.play(this), 7_000);
+    }
+    this.#converge();
+  }
+
   playFailedWrites(): void {
     this.script.scene++;
     new Deck(this.script, [failedWrites]).play(this);
@@ -181,11 +203,11 @@ export class Rounds implements Target {
       this.#branch(this.script.between(2, 3), () => this.change());
   }
 
-  #branch(moves: number, play: () => void): void {
+  #branch(moves: number, play: () => void, pauseMsMax = 2_000): void {
     const { script } = this;
     script.branch = (script.branch ?? 0) + 1;
     for (let move = 0; move < moves; move++) {
-      script.addAlone({ wait: `${script.between(0, 2_000)}ms` });
+      script.addAlone({ wait: `${script.between(0, pauseMsMax)}ms` });
       play();
     }
   }

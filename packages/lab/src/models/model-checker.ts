@@ -154,18 +154,29 @@ export class ModelChecker {
 
   #onRequest(process: DaemonProcess, request: ApiRequest): (response?: ApiResponse) => void {
     const onResponse = this.#followerOf(process)?.onRequest(request);
+    const author = authorOf(process, request);
+    const onEnd = this.#deadlines.requestBegan(author);
     return (response) => {
       onResponse?.(response);
+      onEnd(this.#clock.now());
       const status = response?.status ?? 500;
-      if (status >= 400 && status !== 404) this.#deadlines.requestFailed(authorOf(process, request), this.#clock.now());
+      if (status >= 400 && status !== 404) this.#deadlines.requestFailed(author, this.#clock.now());
     };
   }
 
   #checkDeadlines(): void {
+    if (this.#isDisturbed()) this.#deadlines.faultBegan();
     const duties = this.#faultsOfControlPlane().length > 0 ? [] : this.#openDuties();
     for (const { text } of duties) this.#duties.open.add(text);
     for (const { text } of this.#deadlines.overdue(duties, this.#clock.now())) this.#duties.overdue.add(text);
     this.#timer = this.#clock.setTimer(CHECK_EVERY_MS, () => this.#checkDeadlines());
+  }
+
+  /** A daemon can be killed and started between two checks, and then it is another process. */
+  #isDisturbed(): boolean {
+    if (this.#epochs.length > 1 || this.#internals.faults().length > 0) return true;
+    const running = this.#internals.running();
+    return [...this.#epoch.followers.keys()].some((process) => running.get(process.name) !== process);
   }
 
   #faultsOfControlPlane(): ReturnType<ClusterInternals['faults']> {
