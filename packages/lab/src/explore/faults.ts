@@ -214,6 +214,11 @@ export const controllerFaults: Moves<Target> = {
     ...anyWatcher(target),
     expire: true,
   })),
+  'expire all watches of a leader': beforeChange(({ script }) => ({
+    fault: 'stall-watch',
+    target: `user/system:${script.pick('kube-controller-manager', 'kube-scheduler')}`,
+    expire: true,
+  })),
   'lose the answers to writes': beforeChange((target) => ({
     fault: 'lose-response',
     target: anyWriter(target),

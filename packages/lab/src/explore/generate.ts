@@ -78,14 +78,15 @@ export function generate(random: Random, number: number): Plan {
   const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, WORKLOADS_PER_TRIAL);
   const rounds = new Rounds(script, cluster, chosen);
   for (const workload of chosen) script.addAlone({ apply: workload.objects(rounds) });
-  const count = focus === 'store' ? script.between(2, 4) : script.between(2, 3);
+  const count = script.between(2, 3);
   const operationAt = script.happens(0.4) ? script.between(1, count) : 0;
   for (let round = 1; round <= count; round++) {
     if (round === operationAt) rounds.playOperation();
     rounds.play();
   }
   if (focus === 'workloads') rounds.playFailedWrites();
-  else if (cluster.apiservers > 1) rounds.playServerFaults();
+  if (focus === 'store') rounds.playEach(electionFaults);
+  if (focus === 'store' && cluster.apiservers > 1) rounds.playEach(serverFaults);
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
 }
 
@@ -177,11 +178,11 @@ export class Rounds implements Target {
     this.#converge();
   }
 
-  /** Clients change their API server seldom in the other rounds, which have many more kinds of faults to draw from. */
-  playServerFaults(): void {
+  /** Plays all faults of one table in turn. The other rounds draw from so many that they seldom get to one of these. */
+  playEach(faults: Moves<Target>): void {
     this.script.scene++;
-    const deck = new Deck(this.script, [serverFaults]);
-    this.#branch(Object.keys(serverFaults).length, () => deck.play(this));
+    const deck = new Deck(this.script, [faults]);
+    this.#branch(Object.keys(faults).length, () => deck.play(this));
     this.#converge();
   }
 

@@ -114,6 +114,11 @@ const statefulSets: Workload = {
   objects: (user) => [database(user, 'db'), database(user, 'queue')],
   moves: {
     'change a StatefulSet': (user) => apply(user, database(user, 'db'), database(user, 'queue')),
+    'scale a StatefulSet up and down'(user) {
+      run(user, 'scale statefulset db queue --replicas=3');
+      user.script.wait(2_000, 8_000);
+      run(user, `scale statefulset db queue --replicas=${user.script.between(0, 1)}`);
+    },
     'delete a pod of a StatefulSet': (user) =>
       run(user, `delete pod ${user.script.pick('db-0', 'db-1', 'queue-0')} --wait=false`),
     'delete a claim that is in use'(user) {

@@ -95,6 +95,18 @@ test('a cache that skips an event differs from the history, although a later eve
   ]);
 });
 
+test('a cache that drops an object must tell its handlers', () => {
+  const { cache, write, problems } = cluster('scheduler');
+  const written = write(pod('a'));
+  const pods = cache(resources.pods, [written]);
+  const { metadata } = write(written, true);
+  pods.get = () => undefined;
+  pods.progress(metadata.resourceVersion);
+  expect(problems('caches-match-history')).toEqual([
+    'scheduler-1 has reached revision 3 without telling its handlers what became of Pod default/a',
+  ]);
+});
+
 test.each([
   [true, []],
   [false, ['scheduler-1 bound Pod default/a at revision 5, although node-1 is cordoned']],
@@ -346,4 +358,15 @@ test.each([
   write(podOf(set, 'a'));
   await clock.advance(40_000);
   expect(problems('in-time').filter((text) => text.includes('availableReplicas'))).toEqual(onlyProblem(wanted));
+});
+
+test.each([
+  [['batch.kubernetes.io/job-tracking'], 'its Job had enough pods'],
+  [[], undefined],
+])('a success that a Job has yet to count leaves no room for a pod (finalizers: %j)', async (finalizers, problem) => {
+  const spec = { completions: 1, parallelism: 1, backoffLimit: 6, selector: {}, template: { spec: {} } };
+  const job = object(resources.jobs, 'job', { spec });
+  const ended = { ...pod('a', {}, { ...ownedBy(job), finalizers }), status: { phase: 'Succeeded' } };
+  const problems = await objectionsTo('job-controller', [job, ended], 'POST', 'pods', pod('b', {}, ownedBy(job)));
+  expect(problems).toEqual(onlyProblem(problem));
 });

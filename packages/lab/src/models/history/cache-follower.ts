@@ -6,7 +6,7 @@ import {
   parseFieldSelector,
   parseLabelSelector,
 } from '@wherry/api';
-import type { ReflectedCache } from '@wherry/client';
+import type { Change, ReflectedCache } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { isObject } from '@wherry/formats';
 import { countUpTo, kindOf, type StoreHistory, type Write } from './store-history.ts';
@@ -24,6 +24,8 @@ export class CacheFollower {
   readonly #progress: { readonly atMs: number; readonly revision: number }[] = [];
   /** The keys that have changed in the cache since the last comparison. */
   readonly #changed = new Set<string>();
+  /** The objects that a handler believes to exist, by key. */
+  readonly #announced = new Map<string, ApiObject>();
   readonly #stops: readonly (() => void)[];
   #comparedRevision: number | undefined;
 
@@ -35,7 +37,7 @@ export class CacheFollower {
     this.#selects = selectorOf(reflected.selection);
     const { cache } = reflected;
     if (cache.hasSynced) this.#progress.push({ atMs: 0, revision: Number(cache.resourceVersion) });
-    this.#stops = [cache.onChange(({ key }) => this.#changed.add(key)), cache.onProgress(() => this.#onProgress())];
+    this.#stops = [cache.onChange((change) => this.#onChange(change)), cache.onProgress(() => this.#onProgress())];
   }
 
   get isActive(): boolean {
@@ -63,6 +65,12 @@ export class CacheFollower {
     return [before, after].some((object) => object !== undefined && this.#selects(object));
   }
 
+  #onChange({ kind, key, object }: Change<ApiObject>): void {
+    this.#changed.add(key);
+    if (kind === 'deleted') this.#announced.delete(key);
+    else this.#announced.set(key, object);
+  }
+
   #onProgress(): void {
     const history = this.#history;
     const revision = Number(this.#reflected.cache.resourceVersion);
@@ -83,6 +91,8 @@ export class CacheFollower {
     const write = this.#history.writeAt(this.kind, key, revision);
     const stored = write?.after !== undefined && this.#selects(write.after) ? String(write.revision) : undefined;
     const cached = this.#reflected.cache.get(key);
+    if (cached !== this.#announced.get(key))
+      return `has reached revision ${revision} without telling its handlers what became of ${this.kind} ${key}`;
     // An informer may drop the resourceVersion of its objects.
     const found = cached && (cached.metadata?.resourceVersion ?? stored ?? 'some version');
     if (found === stored) return undefined;

@@ -7,10 +7,12 @@ import {
   isConditionTrue,
   isPodActive,
   type Job,
+  objectKey,
   type Pod,
   resources,
 } from '@wherry/api';
 import { hasFinished, keyBeside, ownedBy } from '../history/objects.ts';
+import type { View } from '../history/view.ts';
 import {
   activePods,
   type Case,
@@ -23,10 +25,33 @@ import {
   unless,
 } from './rule.ts';
 
-/** How many pods a Job may have running, given those that have succeeded. */
-function wantedPods({ spec, status }: Job): number {
-  const parallelism = spec?.parallelism ?? 1;
-  return Math.min(parallelism, (spec?.completions ?? Number.POSITIVE_INFINITY) - (status?.succeeded ?? 0));
+const TRACKING = 'batch.kubernetes.io/job-tracking';
+
+/**
+ * How many pods a Job may have running, given those that have succeeded.
+ * @param succeeded how many successes its pods show, which its status may not have counted yet
+ */
+function wantedPods({ spec, status }: Job, succeeded = 0): number {
+  const { parallelism = 1, completions = Number.POSITIVE_INFINITY } = spec ?? {};
+  return Math.min(parallelism, completions - Math.max(succeeded, status?.succeeded ?? 0));
+}
+
+/** The pods whose success a Job's status has recorded so far. */
+function recordedSuccesses(view: View, jobKey: string): readonly string[] {
+  return view.history
+    .writesOf<Job>('Job.batch', jobKey)
+    .filter(({ revision }) => revision <= view.lastRevision)
+    .flatMap(({ after }) => after?.status?.uncountedTerminatedPods?.succeeded ?? []);
+}
+
+/** The successes that count for a Job. One that it has stopped tracking without a record does not, nor do two of one index. */
+function successesAmong(pods: readonly Pod[], job: Job, view: View): number {
+  if (job.spec?.completionMode === 'Indexed') return 0;
+  const recorded = recordedSuccesses(view, objectKey(job));
+  const counts = (pod: Pod) =>
+    recorded.includes(pod.metadata?.uid ?? '') ||
+    (pod.metadata?.finalizers?.includes(TRACKING) && !isBeingDeleted(pod));
+  return ownedBy(job, pods).filter((pod) => hasSucceeded(pod) && counts(pod)).length;
 }
 
 /** Whether nothing but its parallelism can make it delete pods. */
@@ -57,7 +82,8 @@ export const jobRules: readonly Rule[] = [
           const active = activePods(job, snapshot, decision);
           const index = indexOf(decision.object);
           const isIndexTaken = index !== undefined && active.some((pod) => indexOf(pod) === index);
-          return active.length < wantedPods(job) && !isIndexTaken;
+          const succeeded = successesAmong(snapshot.objects, job, decision.view);
+          return active.length < wantedPods(job, succeeded) && !isIndexTaken;
         });
       const jobs = ownersSeen(decision, resources.jobs).filter(
         (job) => !hasFinished(job) && job.spec?.suspend !== true,
@@ -158,7 +184,7 @@ export const jobStatusRules: readonly Rule[] = [
     what: 'pods that a Job stopped tracking',
     author: 'job-controller',
     resource: resources.pods,
-    applies: removesFinalizer('batch.kubernetes.io/job-tracking'),
+    applies: removesFinalizer(TRACKING),
     objection({ object: pod, view }) {
       const owner = controllerOf(pod.metadata);
       // An Indexed Job records the index, and not the pod.
@@ -173,10 +199,7 @@ export const jobStatusRules: readonly Rule[] = [
       if (!view.versions(resources.jobs, key).every(isCounting)) return undefined;
       // It also stops tracking a running pod that it is about to delete.
       if (!view.existing(resources.pods, keyBeside(pod, pod.metadata?.name)).every(hasSucceeded)) return undefined;
-      const recorded = view.history
-        .writesOf<Job>('Job.batch', key)
-        .filter(({ revision }) => revision <= view.lastRevision)
-        .flatMap(({ after }) => after?.status?.uncountedTerminatedPods?.succeeded ?? []);
+      const recorded = recordedSuccesses(view, key);
       return unless(recorded.includes(pod.metadata?.uid ?? ''), 'its Job had not recorded its success');
     },
   }),
