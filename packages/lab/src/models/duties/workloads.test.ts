@@ -17,3 +17,16 @@ it.each([
   expect(workloadDuties({ ...moment, hadClockFault: false })).toHaveLength(1);
   expect(workloadDuties({ ...moment, hadClockFault: true })).toHaveLength(dutiesLeft);
 });
+
+it('a CronJob has until after its next run to delete an old Job', () => {
+  const metadata = { name: 'a', namespace: 'default', uid: '1', creationTimestamp: new Date(0).toISOString() };
+  const cronJob = { kind: 'CronJob', metadata, spec: { schedule: '* * * * *', successfulJobsHistoryLimit: 0 } };
+  const ownerReferences = [{ uid: '1', controller: true }];
+  const job = { kind: 'Job', metadata: { ownerReferences }, status: { ...complete, completionTime: '' } };
+  const moment = {
+    nowMs: 0,
+    get: () => ({ status: { phase: 'Active' } }),
+    list: (resource) => ({ cronjobs: [cronJob], jobs: [job] })[resource.resource] ?? [],
+  };
+  expect(workloadDuties(moment)).toMatchObject([{ text: expect.stringContaining('keeps more'), withinMs: 90_000 }]);
+});

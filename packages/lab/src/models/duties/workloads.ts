@@ -275,10 +275,13 @@ function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty> {
     successfulJobsHistoryLimit = 3,
   } = cronJob.spec ?? {};
   const jobs = ownedBy(cronJob, moment.list(resources.jobs)).filter((job) => !isBeingDeleted(job));
-  const successes = jobs.filter(({ status }) => status?.completionTime !== undefined).length;
-  if (successes > successfulJobsHistoryLimit) yield duty(author, cronJob, `keeps ${successes} successful Jobs`);
   // Other schedules would need the parser of the controller that is being checked.
-  if (schedule !== '* * * * *' || suspend === true || startingDeadlineSeconds !== undefined) return;
+  if (schedule !== '* * * * *' || suspend === true) return;
+  const successes = jobs.filter(({ status }) => status?.completionTime !== undefined).length;
+  // As upstream, a deletion that was refused is not tried again before the next run.
+  if (successes > successfulJobsHistoryLimit)
+    yield duty(author, cronJob, `keeps more than ${successfulJobsHistoryLimit} successful Jobs`, PROMPTLY_MS + 60_000);
+  if (startingDeadlineSeconds !== undefined) return;
   if (concurrencyPolicy === 'Forbid' && !jobs.every(hasFinished)) return;
   const last = cronJob.status?.lastScheduleTime ?? cronJob.metadata?.creationTimestamp ?? '';
   const dueMs = moment.nowMs - (moment.nowMs % 60_000);
