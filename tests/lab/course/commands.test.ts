@@ -61,7 +61,8 @@ const exercises = {
   'follower-returns': [
     [0, /^/],
     [5, /partition/],
-    [15, /leader +\d+ +([5-9]|\d\d) /],
+    // The member returns after 10 s, and without pre-vote the election can take several rounds.
+    [25, /leader +\d+ +([5-9]|\d\d) /],
   ],
   'apiserver-kill': [
     [0, /pause/],
