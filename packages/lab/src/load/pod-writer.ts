@@ -28,8 +28,9 @@ export class PodWriter {
     this.#namespace = namespace;
   }
 
-  start(pace: Pace): void {
-    this.#done = this.#writeAll(pace);
+  /** @param isRare whether it always waits for the longest time between two requests */
+  start(pace: Pace, isRare: boolean): void {
+    this.#done = this.#writeAll(pace, isRare ? EVERY_MS_MAX / EVERY_MS : 1);
   }
 
   async stop(): Promise<void> {
@@ -37,13 +38,13 @@ export class PodWriter {
     await this.#done;
   }
 
-  async #writeAll(pace: Pace): Promise<void> {
+  async #writeAll(pace: Pace, pauses: number): Promise<void> {
     for (;;) {
       for (const request of this.#requests()) {
         if (this.#isStopped) return;
         // The second Binding must fail, and any request may during a fault. What counts is what the watcher sees.
         await withTimeout(this.#clock, REQUEST_TIMEOUT_MS, request).catch(() => undefined);
-        await pace.pause(EVERY_MS, EVERY_MS_MAX);
+        for (let left = pauses; left > 0 && !this.#isStopped; left--) await pace.pause(EVERY_MS, EVERY_MS_MAX);
       }
     }
   }

@@ -74,6 +74,7 @@ export class InvariantChecker {
   /** Undefined unless the cluster is simulated. */
   readonly models: ModelChecker | undefined;
   readonly #podWriter: PodWriter;
+  readonly #writesPodsRarely: boolean;
   readonly #pace: Pace;
   readonly #load: typeof COMMON_LOAD;
   readonly #observations: Observations;
@@ -107,6 +108,9 @@ export class InvariantChecker {
     this.#pace = pace;
     const usual = failsAsUpstream || slowsDown ? COMMON_LOAD : HEAVY_LOAD;
     this.#load = hasLightLoad ? LIGHT_LOAD : usual;
+    // If the last write before an API server's restart is to a pod, every watch of pods resumes, and nobody lists them
+    // again. Under a light load that would happen in many runs. A simulation slows these writes down by itself.
+    this.#writesPodsRarely = hasLightLoad && !slowsDown;
     this.#observations = observations;
     this.#revisionMayGoBack = forgets && failsAsUpstream;
     this.#cluster = cluster;
@@ -155,7 +159,7 @@ export class InvariantChecker {
       this.#readers.push(new Reader({ ...shared, name: `reader of ${server.name}`, client, everyMs: DIRECT_READ_MS }));
     }
     await this.watchers.start();
-    this.#podWriter.start(this.#pace);
+    this.#podWriter.start(this.#pace, this.#writesPodsRarely);
     this.writer.start();
     for (const reader of this.#readers) reader.start();
     this.containers?.start();
