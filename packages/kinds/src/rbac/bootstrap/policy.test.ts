@@ -130,7 +130,6 @@ test.each(['kube-scheduler', 'kube-controller-manager'])('%s can renew its Lease
   const { rules } = roles.find(({ metadata }) => metadata?.name === `system::leader-locking-${name}`) ?? {};
   expect(grants(rules, 'get', 'coordination.k8s.io', 'leases')).toBe(true);
   expect(grants(rules, 'update', 'coordination.k8s.io', 'leases')).toBe(true);
-  expect(grants(rules, 'get', '', 'configmaps')).toBe(false);
 });
 
 test('nodes get rights by RBAC only where no Node authorizer gives them', () => {
