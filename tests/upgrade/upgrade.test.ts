@@ -37,6 +37,21 @@ const ofApiServer = /^(services|endpoints|endpointslices\.discovery\.k8s\.io)\/d
 const metricsApi = 'apiservices.apiregistration.k8s.io//v1beta1.metrics.k8s.io';
 const withoutPort = ({ metadata, spec }) => [metadata.uid, { ...spec, service: { ...spec.service, port: undefined } }];
 
+/** A starting API server adds the rights to Leases to these default roles, which the releases lacked. */
+const leaderLocking = /^roles\.rbac\.authorization\.k8s\.io\/kube-system\/system::leader-locking-/;
+const leaseRights = ['leasecandidates', 'leases'].flatMap((resource) =>
+  ['create', 'get', 'list', 'update', 'watch'].map((verb) => `coordination.k8s.io ${resource} ${verb}`),
+);
+
+function expectLeaseRightsAdded(role, before) {
+  expect(role.metadata.uid).toBe(before.metadata.uid);
+  expect(role.rules.slice(0, before.rules.length)).toEqual(before.rules);
+  const added = role.rules
+    .slice(before.rules.length)
+    .flatMap(({ apiGroups, resources, verbs }) => verbs.map((verb) => `${apiGroups} ${resources} ${verb}`));
+  expect(added.sort()).toEqual(leaseRights);
+}
+
 /** Checks that each object that the release stored exists, and that `view` of it is unchanged. */
 async function expectReleasedObjects(view = (object, _key) => object, expected = Object.entries(released)) {
   const found = await cluster.withClient(storedObjects);
@@ -45,6 +60,7 @@ async function expectReleasedObjects(view = (object, _key) => object, expected =
   for (const [key, object] of expected) {
     if (ofApiServer.test(key)) expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
     else if (key === metricsApi) expect(withoutPort(found[key])).toEqual(withoutPort(object));
+    else if (leaderLocking.test(key)) expectLeaseRightsAdded(found[key], object);
     else expect.soft(view(found[key], key), key).toEqual(view(object, key));
   }
 }

@@ -88,7 +88,6 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule('get list patch update watch', core, 'persistentvolumes'),
     rule('patch update', core, 'persistentvolumeclaims/status'),
     rule(read, core, 'persistentvolumeclaims'),
-    rule('get', core, 'services'),
     writeEvents,
   ],
   'ephemeral-volume-controller': [
@@ -142,7 +141,6 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule('update', core, 'persistentvolumeclaims/status'),
     rule('create delete get list watch', core, 'pods'),
     rule(read, STORAGE, 'storageclasses'),
-    rule('get', core, 'services'),
     rule('list watch', core, 'nodes'),
     writeEvents,
     rule('watch', core, 'events'),

@@ -53,7 +53,6 @@ export const namespacedBindings: readonly RoleBinding[] = [
   binding(KUBE_SYSTEM, 'system::leader-locking-kube-controller-manager', [
     controllerManager,
     serviceAccount(KUBE_SYSTEM, 'kube-controller-manager'),
-    serviceAccount(KUBE_SYSTEM, 'leader-election-controller'),
   ]),
   binding(KUBE_SYSTEM, 'system::leader-locking-kube-scheduler', [
     scheduler,

@@ -151,9 +151,7 @@ test.each([
   ['system:kube-scheduler', 'update', 'coordination.k8s.io', 'leasecandidates', true],
   ['system:controller:endpointslice-controller', 'watch', 'discovery.k8s.io', 'endpointslices', true],
   ['system:controller:persistent-volume-binder', 'get', '', 'secrets', false],
-  ['system:controller:persistent-volume-binder', 'get', '', 'services', true],
   ['system:controller:expand-controller', 'get', '', 'secrets', false],
-  ['system:controller:expand-controller', 'get', '', 'services', true],
   ['system:controller:statefulset-controller', 'update', '', 'pods/finalizers', true],
 ])('%s may %s in %j %s, as in upstream’s 1.35: %s', (name, verb, group, resource, may) => {
   expect(grants(clusterRole(name).rules, verb, group, resource)).toBe(may);
