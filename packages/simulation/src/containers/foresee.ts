@@ -13,7 +13,7 @@ export const unknownImage = (reference: string): string => `the image "${referen
 
 /** What the simulation lacks to run the container, as the subject of a sentence. More may show when it runs. */
 export function whatIsNotSimulated({ image: reference = '', command, args }: Container): string | undefined {
-  // A container without an image fails here as it does in a real cluster.
+  // A container whose image is invalid or cannot be pulled fails here as it does in a real cluster.
   if (parseImageReference(reference) === undefined) return undefined;
   if (sampleOf(reference) === undefined && pullFailure(reference) !== undefined) return undefined;
   const image = imageOf(reference);
