@@ -35,7 +35,8 @@ function tint(pen, colour, alpha, ...rectangle) {
 /** A period of leadership, or a state of a node or pod. */
 function paintSpan(view, { what, good, fromMs, toMs }, y) {
   const { pen, colour, x } = view;
-  const [from, to] = [x(fromMs), x(toMs)];
+  const from = x(fromMs);
+  const to = x(toMs);
   const width = Math.max(1, to - from - 1);
   tint(pen, colour('--panel'), 1, from, y, width, BAR);
   tint(pen, colour(good ? '--good' : '--warn'), 0.24, from, y, width, BAR);
@@ -47,7 +48,8 @@ function paintSpan(view, { what, good, fromMs, toMs }, y) {
 /** An outage, over the whole row. The two sides of a partition have different colours. */
 function paintBand(view, { label, side, fromMs, toMs }, row, labelY) {
   const { pen, colour, x } = view;
-  const [from, to] = [x(fromMs), x(toMs)];
+  const from = x(fromMs);
+  const to = x(toMs);
   const shade = colour(side === 'B' ? '--side' : '--bad');
   tint(pen, shade, 0.14, from, row.top, Math.max(2, to - from), row.bottom - row.top);
   tint(pen, shade, 1, from, row.top, 1.5, row.bottom - row.top);
@@ -58,7 +60,8 @@ function paintBand(view, { label, side, fromMs, toMs }, row, labelY) {
 
 /** Groups requests by time. @returns one point per bucket in view, with its rate and its slowest request */
 function buckets({ left, right, x, timeAt }, run, times, tookMs = []) {
-  const [fromMs, toMs] = [timeAt(left), Math.min(timeAt(right), run.endedMs)];
+  const fromMs = timeAt(left);
+  const toMs = Math.min(timeAt(right), run.endedMs);
   const sizeMs = Math.max(BUCKET_MS_MIN, timeAt(left + BUCKET) - fromMs);
   const indexOf = (atMs) => Math.floor((atMs - run.startedMs) / sizeMs);
   const first = Math.max(0, indexOf(fromMs) - 1);

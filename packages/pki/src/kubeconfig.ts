@@ -13,7 +13,8 @@ export interface KubeconfigOptions {
 /** A kubeconfig with one cluster, user and context. Credentials are embedded, so it can be copied to another host. */
 export function renderKubeconfig(options: KubeconfigOptions): string {
   const encode = (text: string): string => Buffer.from(text).toString('base64');
-  const [cluster, user] = [options.cluster, options.user].map(yamlName);
+  const cluster = yamlName(options.cluster);
+  const user = yamlName(options.user);
   return [
     'apiVersion: v1',
     'kind: Config',

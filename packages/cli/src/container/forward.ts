@@ -33,7 +33,9 @@ export async function forward(
 }
 
 async function run(context: Context, container: ClusterContainer, command: Forwarded): Promise<number> {
-  const [reads, writes, keys] = [command.reads, command.writes, command.keysFile].map((path) => path && resolve(path));
+  const reads = command.reads && resolve(command.reads);
+  const writes = command.writes && resolve(command.writes);
+  const keys = command.keysFile && resolve(command.keysFile);
   if (reads && !existsSync(reads)) throw new Failure(`There is no file ${reads}`);
   const { pagePort } = command;
   const port = pagePort === 0 ? await chooseApiserverPort(false, context.random) : pagePort;

@@ -41,10 +41,16 @@ export function connectEngine({ host, tls }: Endpoint): Docker {
   if (url?.protocol !== 'tcp:')
     throw new Failure(`Cannot use the Docker engine at ${host}: only unix://, tcp:// and ssh:// are supported`);
   if (tls === undefined) return dockerThrough(async () => createConnection(Number(url.port), hostname));
-  const [ca, cert, key] = ['ca.pem', 'cert.pem', 'key.pem']
-    .map((name) => join(tls.folder, name))
-    .map((path) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined));
-  const client = new TlsClient({ ca, cert, key, insecureSkipTlsVerify: !tls.verify });
+  const readIfPresent = (name: string): string | undefined => {
+    const path = join(tls.folder, name);
+    return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
+  };
+  const client = new TlsClient({
+    ca: readIfPresent('ca.pem'),
+    cert: readIfPresent('cert.pem'),
+    key: readIfPresent('key.pem'),
+    insecureSkipTlsVerify: !tls.verify,
+  });
   return dockerThrough(async () => client.connect({ host: hostname, port: Number(url.port) }));
 }
 

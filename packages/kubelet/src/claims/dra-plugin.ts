@@ -43,7 +43,9 @@ export class DraPlugin implements DraDriver, Disposable {
   constructor(socketPath: string, services: readonly string[], clock: Clock) {
     const service = SERVICES.find((name) => services.includes(name));
     if (service === undefined) {
-      const [theirs, ours] = [services, SERVICES].map((names) => `[${names.map((name) => `"${name}"`).join(' ')}]`);
+      const listed = (names: readonly string[]): string => `[${names.map((name) => `"${name}"`).join(' ')}]`;
+      const theirs = listed(services);
+      const ours = listed(SERVICES);
       throw new Error(`none of services supported by the plugin (${theirs}) are supported by the kubelet (${ours})`);
     }
     this.#method = methodsOf(`k8s.io.kubelet.pkg.apis.dra.${service}`);

@@ -32,9 +32,10 @@ export function linuxMachine(clock: Clock): Machine {
     total() {
       const container = groups.container(clock.now());
       if (container !== undefined) return container;
-      const [stat, memory, load, faults] = ['stat', 'meminfo', 'loadavg', 'vmstat'].map((name) =>
-        readFileSync(`/proc/${name}`, 'utf8'),
-      ) as [string, string, string, string];
+      const stat = readFileSync('/proc/stat', 'utf8');
+      const memory = readFileSync('/proc/meminfo', 'utf8');
+      const load = readFileSync('/proc/loadavg', 'utf8');
+      const faults = readFileSync('/proc/vmstat', 'utf8');
       const ticks = (/^cpu\s+(.*)$/m.exec(stat)?.[1] ?? '').split(' ').map(Number);
       const [user = 0, nice = 0, system = 0, , , irq = 0, softirq = 0, steal = 0] = ticks;
       const bytes = (name: string) => numberIn(memory, new RegExp(`^${name}:\\s+(\\d+)`, 'm')) * 1024;

@@ -72,9 +72,8 @@ function checkExpectation(
   observed: Observations,
 ): ExpectationResult {
   const { what, to, from = to, measure, upstream = '', source = '' } = expectation;
-  const [least, most] = [expectation.atLeast, expectation.atMost].map((each) =>
-    each === undefined ? undefined : timeFor(each, profile),
-  );
+  const least = expectation.atLeast === undefined ? undefined : timeFor(expectation.atLeast, profile);
+  const most = expectation.atMost === undefined ? undefined : timeFor(expectation.atMost, profile);
   const wanted = [
     least === undefined ? [] : `at least ${formatMeasured(measure, least)}`,
     most === undefined ? [] : `at most ${formatMeasured(measure, most)}`,

@@ -101,7 +101,8 @@ export class NetworkPolicies {
       if (this.#concerns(change)) this.#touch(`pod ${change.key} ${change.kind}`);
     });
     namespaces.onChange(({ key, kind, object, previous }) => {
-      const [now, before] = [object, previous].map((version) => JSON.stringify(version?.metadata?.labels));
+      const now = JSON.stringify(object.metadata?.labels);
+      const before = JSON.stringify(previous?.metadata?.labels);
       if (kind !== 'updated' || now !== before) this.#touch(`namespace ${key} ${kind}`);
     });
     return { pods, namespaces };

@@ -195,8 +195,7 @@ function isLocal(service: Stored<Service>): boolean {
 
 /** Whether a node update leaves the routes unaffected, as heartbeats do. */
 function sameForBalancers(node: Stored<Node>, previous: Stored<Node>): boolean {
-  const [now, before] = [node, previous].map((version) =>
-    JSON.stringify((['IPv4', 'IPv6'] as const).map((family) => [...balancingNodes([version], family)])),
-  );
-  return now === before;
+  const routesOf = (version: Stored<Node>): string =>
+    JSON.stringify((['IPv4', 'IPv6'] as const).map((family) => [...balancingNodes([version], family)]));
+  return routesOf(node) === routesOf(previous);
 }

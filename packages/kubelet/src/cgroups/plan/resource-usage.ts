@@ -101,9 +101,8 @@ export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: strin
  * @returns undefined under v1 when the mounted cgroups are the machine's root; v2 does not reveal that
  */
 export function ownContainerCgroups(mounts: readonly CgroupMount[]): CgroupPaths | undefined {
-  const [cpu, memory] = ['cpuacct', 'memory'].map((name) =>
-    mounts.find(({ controllers }) => controllers.includes(name)),
-  );
+  const cpu = mounts.find(({ controllers }) => controllers.includes('cpuacct'));
+  const memory = mounts.find(({ controllers }) => controllers.includes('memory'));
   if (cpu !== undefined && memory !== undefined)
     return cpu.root === '/' || memory.root === '/' ? undefined : { version: 1, cpu: cpu.path, memory: memory.path };
   const unified = mounts.find(({ controllers }) => controllers.length === 0);

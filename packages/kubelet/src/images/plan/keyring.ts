@@ -57,7 +57,9 @@ function parseEntry(
   server: string,
   entry: Readonly<Record<string, unknown>>,
 ): readonly (PullCredential | 'malformed')[] {
-  const [auth, username, password] = ['auth', 'username', 'password'].map((name) => field(entry, name) ?? '');
+  const auth = field(entry, 'auth') ?? '';
+  const username = field(entry, 'username') ?? '';
+  const password = field(entry, 'password') ?? '';
   if (typeof auth !== 'string' || typeof username !== 'string' || typeof password !== 'string') return ['malformed'];
   if (auth === '') return username === '' && password === '' ? [] : [{ server, username, password }];
   const pair = attempt(() => decoded(auth)) ?? '';

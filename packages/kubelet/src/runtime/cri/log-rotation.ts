@@ -32,7 +32,10 @@ export async function rotateLog(
 ): Promise<void> {
   const found = await stat(path).catch(unlessMissing);
   // The kubelet died between the rename and the call.
-  if (found === undefined) return void (await reopen());
+  if (found === undefined) {
+    await reopen();
+    return;
+  }
   if (limits.bytesMax < 0 || found.size < limits.bytesMax) return;
   const all = await rotatedFiles(path);
   const whole = all.filter((file) => !file.endsWith('.tmp') && !all.includes(`${file}.gz`));
