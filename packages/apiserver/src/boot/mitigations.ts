@@ -12,6 +12,11 @@ import { gracefulShutdown, quickShutdown, type Shutdown } from '../transport/shu
 
 /** The history that `history-at-start` loads, so that the clients of a failed server can resume their watches. */
 const PAST_REVISIONS = 5_000;
+/**
+ * kube-apiserver binds its port two to three seconds before it has read the roles, so the clients that come back in that
+ * time get 403. This server would have read them before most clients notice that it listens.
+ */
+const LOAD_DELAY_MS = 2_000;
 
 /** The parts in which the server can fail as upstream's does, or be gentler. */
 export interface FailureParts {
@@ -24,15 +29,19 @@ export interface FailureParts {
   readonly followsLeases: boolean;
   readonly startup: Startup;
   readonly gate: Gate;
+  /** The time from listening until the server begins to fill its watch cache. */
+  readonly loadDelayMs: number;
 }
 
 /** Picks upstream's part for each mitigation that is off; see docs/learn/lab/mitigations.md. */
 export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): FailureParts {
   const outlastsQuorum = isMitigated(host, 'cache-without-quorum');
   const isPatient = isMitigated(host, 'patient-watchers');
+  const hasHistory = isMitigated(host, 'history-at-start');
+  const hasGate = isMitigated(host, 'startup-gate');
   return {
     cache: {
-      pastRevisions: isMitigated(host, 'history-at-start') ? PAST_REVISIONS : 0,
+      pastRevisions: hasHistory ? PAST_REVISIONS : 0,
       recovery: outlastsQuorum ? keepServing : new RetryThenReinitialize(),
       slowWatchers: isPatient ? keepSlowWatchers : new CloseSlowWatchers(host.clock),
       newRetention: isPatient ? () => retentionByAge : () => new RingRetention(),
@@ -42,7 +51,9 @@ export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): Fai
     ownWrites: isMitigated(host, 'own-writes-skip-admission') ? skipAdmission : admitOwnWrites,
     followsLeases: isMitigated(host, 'quick-shutdown'),
     startup: isMitigated(host, 'wait-for-store') ? waitForStore : exitOnFailure,
-    gate: isMitigated(host, 'startup-gate') ? new StartupGate(host.clock) : noGate,
+    gate: hasGate ? new StartupGate(host.clock) : noGate,
+    // A client whose watch gets 403 lists again, so the history would be of no use to it.
+    loadDelayMs: hasGate || hasHistory ? 0 : LOAD_DELAY_MS,
   };
 }
 

@@ -88,6 +88,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     parts.gate.loaded();
   };
   scope.run('start', async () => {
+    if (parts.loadDelayMs > 0) await host.clock.sleep(parts.loadDelayMs, scope.signal);
     try {
       await parts.startup.afterListening({ load, first, others, finished: ({ name }) => hooks.finish(name) }, host);
     } catch (error) {

@@ -90,7 +90,8 @@ export class WatchCache {
   #startRevision = Number.MAX_SAFE_INTEGER;
   /** A revision of the store for which a read has waited in vain. The caches lag until they reach it. */
   #overdueRevision = 0;
-  readonly #createdMs: number;
+  /** Undefined until the first call of `start`. */
+  #loadingSinceMs: number | undefined;
   #reinitializingSinceMs: number | undefined;
   #live = false;
   #watch: StorageWatch | undefined;
@@ -98,7 +99,6 @@ export class WatchCache {
   constructor(options: WatchCacheOptions) {
     this.#options = options;
     this.#waiters = new RevisionWaiters(options.clock, () => this.#watch?.requestProgress());
-    this.#createdMs = options.clock.monotonicMs();
   }
 
   add(resource: CachedResource): ResourceCache {
@@ -188,8 +188,9 @@ export class WatchCache {
 
   /** For how long the caches have been (re)initializing; undefined while they can serve. */
   get notReadyForMs(): number | undefined {
-    const sinceMs = this.hasLoaded ? this.#reinitializingSinceMs : this.#createdMs;
-    return sinceMs === undefined ? undefined : this.#options.clock.monotonicMs() - sinceMs;
+    const { clock } = this.#options;
+    if (!this.hasLoaded) return this.#loadingSinceMs === undefined ? 0 : clock.monotonicMs() - this.#loadingSinceMs;
+    return this.#reinitializingSinceMs === undefined ? undefined : clock.monotonicMs() - this.#reinitializingSinceMs;
   }
 
   /** Yields to the event loop during long work. */
@@ -206,6 +207,7 @@ export class WatchCache {
    * @param addMore runs before the watch starts, so that the caches that it fills get the same history
    */
   async start(scope: Scope, addMore?: () => Promise<void>): Promise<void> {
+    this.#loadingSinceMs ??= this.#options.clock.monotonicMs();
     const current = await this.#options.storage.currentRevision(scope.signal);
     await this.#loadPast(current, scope.signal);
     await addMore?.();

@@ -5,8 +5,8 @@ import { WatchCache } from '../cache/watch-cache.ts';
 import { checkCacheIsReady } from '../registry/cache-readiness.ts';
 import { serveWhileLoading } from './while-loading.ts';
 
-/** The status of a list that reaches a server `askedAtMs` after its start. */
-async function statusOfList({ builtInMs, customMs, askedAtMs }) {
+/** The status of a list that reaches a server `askedAtMs` after it has begun to load. */
+async function statusOfList({ builtInMs, customMs, askedAtMs, delayMs = 0 }) {
   const clock = new VirtualClock(0);
   const scope = new Scope('test', silentLogger);
   onTestFinished(() => scope.close());
@@ -19,6 +19,7 @@ async function statusOfList({ builtInMs, customMs, askedAtMs }) {
   };
   const rules = failurePartsOf({ clock, mitigations: new Set() }).cache;
   const watchCache = new WatchCache({ rules, storage, clock, logger: silentLogger, defer: setImmediate });
+  await clock.advance(delayMs);
   const started = watchCache.start(scope, () => clock.sleep(customMs));
   await clock.advance(askedAtMs);
   const info = { isResourceRequest: true, verb: 'list', path: '/api/v1/configmaps' };
@@ -33,6 +34,7 @@ async function statusOfList({ builtInMs, customMs, askedAtMs }) {
 
 it.each([
   ['waits for a store that answers soon', { builtInMs: 2_000, customMs: 0, askedAtMs: 1_000 }, 200],
+  ['waits as long if the load began late', { delayMs: 2_000, builtInMs: 4_000, customMs: 0, askedAtMs: 1_000 }, 200],
   ['is refused while the store is slow', { builtInMs: 8_000, customMs: 0, askedAtMs: 1_000 }, 429],
   ['is not refused once the roles have been read', { builtInMs: 8_000, customMs: 3_000, askedAtMs: 9_000 }, 200],
 ])('a list at a starting server %s', async (_, times, status) => {
