@@ -10,14 +10,12 @@ export interface AcceptedDifference {
   readonly only?: 'simulated' | 'real';
 }
 
-const WHILE_STOPPING =
-  "Between SIGTERM and its GOAWAY, kube-apiserver answers that it is shutting down. Wherry's sends GOAWAY at once.";
 const BY_LEARNER =
   "An etcd learner refuses the requests that reach it, and kube-apiserver passes that on. Wherry's clients see no error.";
 const SLOW_START =
   "On two busy cores, a restart of kube-apiserver outlasts the Lease's renew deadline. Wherry's API server starts sooner.";
 const BEFORE_RBAC =
-  'A starting API server answers 403 until it has read the roles. A simulated one pays for its start before it listens.';
+  'A starting API server answers 403 until it has read the roles. With equal shares of a simulated core, none of this herd is answered that soon.';
 const EQUAL_SHARES =
   'A simulated core gives all requests equal shares, so a small one is never slow. A real one can wait for many seconds.';
 
@@ -34,10 +32,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     fact: 'a read got 500',
     reason: 'While etcd 3.5 stops, it answers some calls without a gRPC header, and its client does not repeat those.',
   },
-  { experiment: 'list-expired', fact: 'a write got 503', reason: WHILE_STOPPING },
-  inSimulation('list-expired', 'scheduler exited', SLOW_START),
   { experiment: 'member-replaced', fact: 'a read got 500', reason: BY_LEARNER },
-  inSimulation('member-replaced', 'a write got 500', BY_LEARNER),
   {
     experiment: 'flood-without-fairness',
     fact: 'a write hung',
@@ -55,21 +50,9 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   inSimulation('list-storm', 'controller-manager exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler listed again', 'The simulated scheduler keeps its Lease, and so its caches.'),
-  inSimulation('herd-after-restart', 'a client got 403', BEFORE_RBAC),
-  inSimulation(
-    'herd-after-restart',
-    'a client got 429',
-    'With Priority and Fairness, a real API server rejects some requests of this herd. The simulated one admits all of them.',
-  ),
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
-  inSimulation('retry-storm-with-fairness', 'a client got 403', BEFORE_RBAC),
   inSimulation('retry-storm-with-back-off', 'a client got 403', BEFORE_RBAC),
   inSimulation('retry-storm-with-back-off', 'a write hung', EQUAL_SHARES),
-  inSimulation(
-    'retry-storm-with-few-clients',
-    'a client timed out',
-    'Just after its start, the simulated server is slower than kube-apiserver, and a few lists miss their timeout once.',
-  ),
   inSimulation('herd-out-of-memory', 'a client got 403', BEFORE_RBAC),
 ];
 

@@ -1,8 +1,8 @@
 title: After a restart, every client lists at once
 description: |
-  A hundred informers that only watch cost an API server next to nothing, so a small server is enough for them. A server
-  that has just started has no history, though. Every watch gets 410, and every informer lists all its objects again. The
-  server then has to do in seconds the work that it was given over twenty, when the clients started one by one.
+  Two hundred informers that only watch cost an API server next to nothing, so a small server is enough for them. A
+  server that has just started has no history, though. Every watch gets 410, and every informer lists all its objects again.
+  The server then has to do in seconds the work that it was given over twenty, when the clients started one by one.
 
   This herd passes. The clients wait for their answers and back off after errors, so each list that is served is one
   client less. With --mitigation history-at-start they resume their watches, and there is no herd.
@@ -18,7 +18,7 @@ steps:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: data } }, data: { text: $padding } }
     times: 40
     padding: 150
-  - clients: 100
+  - clients: 200
     pattern: informer
     request: /api/v1/namespaces/default/configmaps
     over: 20s
@@ -35,10 +35,10 @@ steps:
     note: a fifth of a core is plenty while they only watch
   - fault: kill
     target: apiserver
-    for: 1s
+    for: 5s
     name: killed
     phase: fault
-    note: The API server is killed, and started again a second later.
+    note: The API server is killed, and started again five seconds later.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
