@@ -10,7 +10,9 @@ import { getJson } from '../../upgrade/stored-objects.ts';
 import { IMAGE, makeImage, manifest, program } from './prometheus.ts';
 
 const twice = ['--apiservers=2', '--schedulers=2', '--controller-managers=2', '--dns=2'];
-const flags = [...twice, ...longTimers, ...longBalancerTimers];
+// Without a request limit, no daemon has the series of its rate limiter.
+const limited = '--kube-controller-manager-arg=kube-api-qps=100';
+const flags = [...twice, limited, ...longTimers, ...longBalancerTimers];
 const cluster = new Cluster({ name: 'monitoring', nodes: 1, port: 17_811, flags });
 
 /** One pod is throttled and has a claim; the other is evicted. */
