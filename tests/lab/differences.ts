@@ -12,8 +12,6 @@ export interface AcceptedDifference {
 
 const BY_LEARNER =
   "An etcd learner refuses the requests that reach it, and kube-apiserver passes that on. Wherry's clients see no error.";
-const SLOW_START =
-  "On two busy cores, a restart of kube-apiserver outlasts the Lease's renew deadline. Wherry's API server starts sooner.";
 const BEFORE_RBAC =
   'A starting API server answers 403 until it has read the roles. With equal shares of a simulated core, none of this herd is answered that soon.';
 const EQUAL_SHARES =
@@ -33,19 +31,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     reason: 'While etcd 3.5 stops, it answers some calls without a gRPC header, and its client does not repeat those.',
   },
   { experiment: 'member-replaced', fact: 'a read got 500', reason: BY_LEARNER },
-  {
-    experiment: 'flood-without-fairness',
-    fact: 'a write hung',
-    reason: "On two busy cores, a write to the flooded kube-apiserver takes over 5 s. Wherry's are faster.",
-  },
-  { experiment: 'expired-certificate', fact: 'controller-manager exited', reason: SLOW_START },
-  { experiment: 'expired-certificate', fact: 'scheduler exited', reason: SLOW_START },
-  {
-    experiment: 'many-watchers',
-    fact: 'a write hung',
-    reason:
-      "On two busy cores, a write to kube-apiserver takes over 5 s at some time in this run. Wherry's are faster.",
-  },
   inSimulation('list-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('list-storm', 'controller-manager exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler exited', EQUAL_SHARES),
