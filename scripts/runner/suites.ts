@@ -88,17 +88,20 @@ const system: readonly Queue[] = [
       packages: nodes,
       needsKubectl: true,
     },
+    // Chromium aborts its requests when an address of its machine changes, and the first queue's nodes change them.
     {
       name: 'lab/console',
       formerName: 'console',
       what: 'the console, a report and `lab watch` in Chromium',
-      packages: ['chromium'],
+      inside: ownEngine('console'),
+      packages: [...nodes, 'chromium'],
     },
     {
       name: 'lab/playground/tour',
       formerName: 'playground-tour',
       what: 'a first visit to the playground',
-      packages: ['chromium'],
+      inside: ownEngine('playground-tour'),
+      packages: [...nodes, 'chromium'],
     },
     identityOracle,
   ],
