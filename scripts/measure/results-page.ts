@@ -71,7 +71,7 @@ function introduction(all: readonly Results[]): string {
 What each experiment showed on the official programs, on Wherry with \`--failures upstream\`, and on Wherry with all its
 [mitigations](mitigations.md). Runs are compared by their [facts](experiment-files.md#facts), and not by their times.
 
-**${withRuns(1)} of the ${all.length} experiments were run on the official programs, ${withRuns(3)} of them three times. Wherry agrees with them in
+**${withRuns(1)} of the ${all.length} experiments were run on the official programs, ${withRuns(3)} of them at least three times. Wherry agrees with them in
 ${compared - different} of ${compared} facts.** Most of those are verdicts of steps. A fact counts if all runs of each side agree on it.
 
 - **Official** is ${runs.length === 0 ? 'not measured yet' : `${programs}, on ${machine}`}. A figure is the median of the runs.
