@@ -78,6 +78,7 @@ export { exponentialBuckets, type Observer, QuickHistogram } from './ops/quick-h
 export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
+export { allSettledOrThrow } from './scope/all-settled.ts';
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';

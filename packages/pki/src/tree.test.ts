@@ -1,4 +1,5 @@
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -99,6 +100,13 @@ test('an unusable CA is an error and is not replaced', async () => {
   await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow(
     /Cannot use .*ca\.crt: key does not match the certificate/,
   );
+});
+
+test('nothing is still being written when a failure is reported', async () => {
+  await writeFile(join(folder, 'etcd'), 'not a folder');
+  await expect(ensureTree(folder, specs, nowMs)).rejects.toThrow('ENOTDIR');
+  const written = ['ca.crt', 'front-proxy-ca.crt', 'sa.pub'].filter((name) => existsSync(join(folder, name)));
+  expect(written).toEqual(['ca.crt', 'front-proxy-ca.crt', 'sa.pub']);
 });
 
 test('a CA with only its key gets its certificate again, and what it has signed stays valid', async () => {

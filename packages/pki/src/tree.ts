@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
+import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import { type AuthorityName, authorities, type CertificateSpec } from './certificate-specs.ts';
 import { checkCertificate, type Pair, RENEW_BEFORE_EXPIRY_MS } from './check-certificate.ts';
 import { readIfExists, readPair, writePair } from './files.ts';
@@ -27,7 +27,10 @@ export async function ensureTree(
   const marginMs = (await applyRotationPhase(folder)) ? 0 : RENEW_BEFORE_EXPIRY_MS;
   const issued: IssuedCertificate[] = [];
   // The RSA key takes longer than all certificates, and is generated on another thread.
-  await Promise.all([ensureCertificates(folder, specs, nowMs, marginMs, issued), ensureSigningKeys(folder, issued)]);
+  await allSettledOrThrow([
+    ensureCertificates(folder, specs, nowMs, marginMs, issued),
+    ensureSigningKeys(folder, issued),
+  ]);
   return issued;
 }
 
@@ -39,7 +42,7 @@ async function ensureCertificates(
   issued: IssuedCertificate[],
 ): Promise<void> {
   const issuers = new Map<AuthorityName, Pair>();
-  await Promise.all(
+  await allSettledOrThrow(
     authorities.map(async (spec) => {
       const name = spec.name as AuthorityName;
       const found = await readAuthority(folder, spec, nowMs, issued);
@@ -57,7 +60,7 @@ async function ensureCertificates(
     }),
   );
   const loaded = new Map<Pair, Issuer>();
-  await Promise.all(
+  await allSettledOrThrow(
     specs.map(async (spec) => {
       const issuer = spec.signedBy === 'itself' ? undefined : issuers.get(spec.signedBy);
       if (issuer === undefined)

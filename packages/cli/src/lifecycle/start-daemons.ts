@@ -1,3 +1,4 @@
+import { allSettledOrThrow } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -6,7 +7,6 @@ import { inStoppingOrder, stopDaemon, stopDaemons } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import type { DaemonSpec } from '../state/daemon-spec.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { allSettledOrThrow } from './all-settled.ts';
 import type { AnchorPids } from './start-nodes.ts';
 import type { Undo } from './undo.ts';
 

@@ -1,3 +1,4 @@
+import { allSettledOrThrow } from '@wherry/daemon';
 import { architectureOf, ensureImages, sandboxImage } from '@wherry/images';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
@@ -7,7 +8,6 @@ import { claimIpv6Gateway, ensureNetwork } from '../nodes/network.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { type ClusterConfig, nodeAddresses, nodeNames, nodeNetworks } from '../state/config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
-import { allSettledOrThrow } from './all-settled.ts';
 import type { Undo } from './undo.ts';
 
 /** The PID of each virtual node's anchor container, by node name. */

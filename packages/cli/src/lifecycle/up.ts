@@ -4,7 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { type Node, resources } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { writeAtomically } from '@wherry/daemon';
+import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { readIfExists } from '@wherry/pki';
@@ -45,7 +45,6 @@ import { hasClusterData, hasRecord, membersWithData, namesIn, readRemains } from
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { writeConfig } from '../state/stored-config.ts';
-import { allSettledOrThrow } from './all-settled.ts';
 import { configure } from './configure.ts';
 import { prepareContainerd, writeContainerdFiles } from './containerd.ts';
 import { removeSurplusNodes, waitForHollowNodes } from './hollow-nodes.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
+import { allSettledOrThrow, writeAtomically } from '@wherry/daemon';
 import { encodePem, parseCertificates } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import {
@@ -104,7 +104,7 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
     ...hollowKubeconfigs(config, layout),
   ];
   const authority = await readFile(join(layout.pki, 'ca.crt'), 'utf8');
-  await Promise.all(
+  await allSettledOrThrow(
     files.map(async ({ path, user, identity, server }) => {
       const pair = await readPair(layout.pki, identity);
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
