@@ -81,13 +81,6 @@ const system: readonly Queue[] = [
     },
   ],
   [
-    {
-      name: 'containers/compose/tour',
-      formerName: 'compose-tour',
-      what: 'docker-compose.yml starts and serves a Deployment',
-      packages: nodes,
-      needsKubectl: true,
-    },
     // Chromium aborts its requests when an address of its machine changes, and the first queue's nodes change them.
     {
       name: 'lab/console',
@@ -104,16 +97,6 @@ const system: readonly Queue[] = [
       packages: [...nodes, 'chromium'],
     },
     identityOracle,
-  ],
-  // These need no package, so they run while those of the others are installed.
-  [
-    { name: 'processes/package', formerName: 'package', what: 'the packed and installed package' },
-    { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
-    {
-      name: 'lab/verdicts',
-      formerName: 'lab-verdicts',
-      what: 'one experiment holds, and a bug makes another one fail',
-    },
     {
       name: 'oracles/apiserver',
       formerName: 'oracle',
@@ -125,6 +108,16 @@ const system: readonly Queue[] = [
       formerName: 'controller-oracle',
       what: "six scenarios with Wherry's and the official controllers and scheduler",
       needsKubectl: true,
+    },
+  ],
+  // These need no package, so they run while those of the others are installed.
+  [
+    { name: 'processes/package', formerName: 'package', what: 'the packed and installed package' },
+    { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
+    {
+      name: 'lab/verdicts',
+      formerName: 'lab-verdicts',
+      what: 'one experiment holds, and a bug makes another one fail',
     },
   ],
 ];
@@ -333,6 +326,13 @@ const full: Queue = [
     name: 'containers/firewalls',
     formerName: 'firewalls',
     what: 'different versions of nft, and flushed rules',
+    packages: nodes,
+    needsKubectl: true,
+  },
+  {
+    name: 'containers/compose/tour',
+    formerName: 'compose-tour',
+    what: 'docker-compose.yml starts and serves a Deployment',
     packages: nodes,
     needsKubectl: true,
   },
