@@ -44,7 +44,9 @@ export async function soon(attempt: () => Promise<unknown>, timeoutMs = 60_000):
   }
 }
 
-async function remove(cluster: Cluster): Promise<void> {
+/** Also stops the Docker engine if this cluster has started it, since the record of that is in its home. */
+export async function remove(cluster: Cluster): Promise<void> {
   await cluster.down();
+  await cluster.wherryOk(['engine', 'stop']);
   rmSync(cluster.home, { recursive: true, force: true });
 }

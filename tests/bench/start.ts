@@ -8,7 +8,7 @@ import { testFolder } from '../harness/test-folder.ts';
 import { bareStartMs } from './bare/bare-daemons.ts';
 import { interleave, interleaveAll, printRows, type Row } from './figures.ts';
 import { loadSleeper, sleeper } from './images.ts';
-import { benchCluster, soon, withCluster } from './session.ts';
+import { benchCluster, remove, soon, withCluster } from './session.ts';
 
 const REPEATS = 5;
 /** Runs that are not counted: they build the bundles and save their compiled code. */
@@ -42,8 +42,18 @@ async function warmedUp(measure: () => Promise<number>): Promise<() => Promise<n
 }
 
 async function firstPod(): Promise<readonly Row[]> {
+  // The engine is started from a home of its own, because each run removes that of its cluster.
+  const engine = benchCluster('engine');
+  try {
+    await engine.wherryOk(['engine', 'start']);
+    return await firstPodOnRunningEngine();
+  } finally {
+    await remove(engine);
+  }
+}
+
+async function firstPodOnRunningEngine(): Promise<readonly Row[]> {
   const cluster = benchCluster('first-pod');
-  await cluster.wherryOk(['engine', 'start']);
   await loadSleeper(new Docker());
   await cluster.down();
   const ours = async (): Promise<number> => {
