@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeForStorage, encodingOf, withOtherRevision, withRevision } from './encoding.ts';
+import { encodeForStorage, encodingOf, partsWithoutTypeMeta, withOtherRevision, withRevision } from './encoding.ts';
 
 const encoding = encodingOf('ConfigMap', 'v1');
 const object = { data: { a: 'ü' }, metadata: { name: 'x', resourceVersion: '7' }, kind: 'ConfigMap', apiVersion: 'v1' };
@@ -22,6 +22,13 @@ describe('encoding', () => {
     expect(JSON.parse(withOtherRevision(served, 1000).toString())).toMatchObject({
       metadata: { name: 'x', resourceVersion: '1000' },
     });
+  });
+
+  it('leaves out kind and apiVersion for a list, without copying the object', () => {
+    const served = withRevision(encoding, encodeForStorage(encoding, object), 42);
+    const parts = partsWithoutTypeMeta(served);
+    expect(parts.join('')).toBe('{"metadata":{"resourceVersion":"42","name":"x"},"data":{"a":"ü"}}');
+    expect(parts.at(-1).buffer).toBe(served.buffer);
   });
 
   it.each([

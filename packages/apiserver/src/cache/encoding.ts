@@ -51,13 +51,11 @@ export function withRevision(encoding: Encoding, stored: Buffer, revision: numbe
 }
 
 const METADATA_KEY = Buffer.from('"metadata":');
+const OPENING_BRACE = Buffer.from('{');
 
-/** Served bytes without `kind` and `apiVersion`, which come before `metadata`. */
-export function bytesWithoutTypeMeta(served: Buffer): Buffer {
-  // The copy starts at the comma before `metadata`, which becomes the opening brace.
-  const rest = Buffer.from(served.subarray(served.indexOf(METADATA_KEY) - 1));
-  rest.write('{');
-  return rest;
+/** Served bytes without `kind` and `apiVersion`, which come before `metadata`. They are in parts, so nothing is copied. */
+export function partsWithoutTypeMeta(served: Buffer): readonly Buffer[] {
+  return [OPENING_BRACE, served.subarray(served.indexOf(METADATA_KEY))];
 }
 
 function reordered(encoding: Encoding, stored: Buffer, revision: number): Buffer {

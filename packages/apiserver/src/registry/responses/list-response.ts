@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
 import { type ListMeta, notAcceptable } from '@wherry/api';
-import { bytesWithoutTypeMeta } from '../../cache/encoding.ts';
+import { partsWithoutTypeMeta } from '../../cache/encoding.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { indentedJson, yamlOf } from '../../codecs/indented.ts';
 import { mediaTypes } from '../../codecs/negotiate.ts';
@@ -19,7 +19,7 @@ const UNCHUNKED_BYTES_MAX = 64 * 1024;
 /** A list as text, in parts that are encoded one item at a time. */
 interface ListText {
   readonly start: string;
-  readonly item: (entry: Entry) => Buffer;
+  readonly item: (entry: Entry) => readonly Buffer[];
   readonly separator: string;
   readonly end: string;
 }
@@ -68,18 +68,18 @@ function listText({ representation, kind }: StoredContext, head: { readonly apiV
   };
   if (representation.encoding === 'yaml') {
     const { apiVersion, ...rest } = head;
-    const item = (entry: Entry) => Buffer.from(yamlItem(objectOf(entry)));
+    const item = (entry: Entry) => [Buffer.from(yamlItem(objectOf(entry)))];
     return { start: `${yamlOf({ apiVersion })}items:\n`, item, separator: '', end: yamlOf(rest) };
   }
   if (representation.pretty) {
     const openHead = indentedJson(head).slice(0, -'\n}'.length);
     const start = `${openHead},\n  "items": [\n    `;
-    const item = (entry: Entry) => Buffer.from(indentedJson(objectOf(entry), '    '));
+    const item = (entry: Entry) => [Buffer.from(indentedJson(objectOf(entry), '    '))];
     return { start, item, separator: ',\n    ', end: '\n  ]\n}' };
   }
-  const item = (entry: Entry): Buffer => {
-    if (isPartial || kind.conversion !== undefined) return Buffer.from(JSON.stringify(objectOf(entry)));
-    return kind.custom === undefined ? bytesWithoutTypeMeta(entry.bytes) : servedBytes(kind, entry);
+  const item = (entry: Entry): readonly Buffer[] => {
+    if (isPartial || kind.conversion !== undefined) return [Buffer.from(JSON.stringify(objectOf(entry)))];
+    return kind.custom === undefined ? partsWithoutTypeMeta(entry.bytes) : [servedBytes(kind, entry)];
   };
   const openHead = JSON.stringify(head).slice(0, -'}'.length);
   return { start: `${openHead},"items":[`, item, separator: ',', end: ']}\n' };
@@ -119,9 +119,11 @@ function* chunks({ start, item, separator, end }: ListText, entries: readonly En
       parts.push(between);
     }
     first = false;
-    const bytes = item(entry);
-    parts.push(bytes);
-    size += bytes.length + 1;
+    for (const part of item(entry)) {
+      parts.push(part);
+      size += part.length;
+    }
+    size += between.length;
     if (size >= CHUNK_BYTES) {
       yield Buffer.concat(parts);
       parts = [];
