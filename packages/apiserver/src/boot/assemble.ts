@@ -25,6 +25,7 @@ import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
 import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
+import { RoleDelay } from '../auth/role-delay.ts';
 import { SecretTokens } from '../auth/secret-tokens.ts';
 import { ServiceAccountTokens, type TokenOptions } from '../auth/service-account-tokens.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
@@ -106,6 +107,7 @@ export interface ApiserverOptions extends Login {
 export interface Apiserver extends ControllerContext {
   readonly handle: Handle;
   readonly watchCache: WatchCache;
+  readonly roleDelay: RoleDelay;
   readonly bookmarks: Bookmarks;
   readonly tokens: ServiceAccountTokens;
   /** Undefined with --enable-priority-and-fairness=false. */
@@ -130,7 +132,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
     external: options.externalTokens,
   });
   const rbac = new RbacAuthorizer(reader);
-  const authorizer = authorizers(options, reader, rbac);
+  const roleDelay = new RoleDelay(clock, parts.roleDelayMs);
+  const authorizer = authorizers(options, reader, rbac, roleDelay);
   const { kubelets } = options;
   const tunnels = options.podsByKubelet && kubelets !== undefined ? { kubelets, reader } : undefined;
   const outbound = platform.outbound(clock, tunnels);
@@ -233,7 +236,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     random,
     logger,
   });
-  return { handle, registry, kinds, customKinds, watchCache, bookmarks, tokens, flowControl, aggregation };
+  return { handle, registry, kinds, customKinds, watchCache, roleDelay, bookmarks, tokens, flowControl, aggregation };
 }
 
 /** Fills the watch cache, then follows the store and the CustomResourceDefinitions until the scope closes. */
@@ -254,13 +257,13 @@ function cachedSize(kinds: KindTable): DataSize {
   return { objects, sizeBytes };
 }
 
-function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer): Authorizer {
+function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, roleDelay: RoleDelay): Authorizer {
   const builtIn = (mode: string): Authorizer => {
     switch (mode) {
       case 'Node':
-        return new NodeAuthorizer(reader);
+        return roleDelay.guard(new NodeAuthorizer(reader));
       case 'RBAC':
-        return rbac;
+        return roleDelay.guard(rbac);
       default:
         throw new Error(`Unknown authorization mode ${JSON.stringify(mode)}: must be Node, RBAC or Webhook`);
     }

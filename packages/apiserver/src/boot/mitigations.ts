@@ -16,7 +16,7 @@ const PAST_REVISIONS = 5_000;
  * kube-apiserver binds its port two to three seconds before it has read the roles, so the clients that come back in that
  * time get 403. This server would have read them before most clients notice that it listens.
  */
-const LOAD_DELAY_MS = 2_000;
+const ROLE_DELAY_MS = 2_000;
 
 /** The parts in which the server can fail as upstream's does, or be gentler. */
 export interface FailureParts {
@@ -29,8 +29,8 @@ export interface FailureParts {
   readonly followsLeases: boolean;
   readonly startup: Startup;
   readonly gate: Gate;
-  /** The time from listening until the server begins to fill its watch cache. */
-  readonly loadDelayMs: number;
+  /** The time from listening until the server authorizes by roles. */
+  readonly roleDelayMs: number;
 }
 
 /** Picks upstream's part for each mitigation that is off; see docs/learn/lab/mitigations.md. */
@@ -53,7 +53,7 @@ export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): Fai
     startup: isMitigated(host, 'wait-for-store') ? waitForStore : exitOnFailure,
     gate: hasGate ? new StartupGate(host.clock) : noGate,
     // A client whose watch gets 403 lists again, so the history would be of no use to it.
-    loadDelayMs: hasGate || hasHistory ? 0 : LOAD_DELAY_MS,
+    roleDelayMs: hasGate || hasHistory ? 0 : ROLE_DELAY_MS,
   };
 }
 

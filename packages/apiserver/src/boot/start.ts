@@ -5,7 +5,7 @@ import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
-import { StartupFailure } from '../startup/startup.ts';
+import { CacheLoad, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
 import { abruptShutdown } from '../transport/shutdown.ts';
 import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
@@ -63,8 +63,9 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   };
   scope.onClose(() => storage.close());
   const watchScope = scopeOfWatches(host);
+  const cacheLoad = new CacheLoad(() => loadFromStore(server, watchScope), host);
   try {
-    await parts.startup.beforeListening(storage, host);
+    await parts.startup.beforeListening(storage, cacheLoad, host);
   } catch (error) {
     giveUp(error);
     return health;
@@ -83,12 +84,11 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const { first, others } = bootstrapHooks(server, bootstrap);
   logger.info({ address: http.address }, 'listening');
   const load = async (): Promise<void> => {
-    await loadFromStore(server, watchScope);
+    await Promise.all([cacheLoad.run(), server.roleDelay.wait(scope.signal)]);
     hooks.loaded();
     parts.gate.loaded();
   };
   scope.run('start', async () => {
-    if (parts.loadDelayMs > 0) await host.clock.sleep(parts.loadDelayMs, scope.signal);
     try {
       await parts.startup.afterListening({ load, first, others, finished: ({ name }) => hooks.finish(name) }, host);
     } catch (error) {

@@ -8,10 +8,10 @@ import { withStatusErrors } from '../resources/object-store.ts';
 
 const ADMISSION_WAIT_MS_MAX = 10_000;
 /**
- * Upstream begins to fill its caches seconds before it listens, so that with a healthy store a read seldom finds them
- * empty. Here a read waits for as long instead.
+ * Upstream begins to fill its caches this long before it listens, so that with a healthy store a read seldom finds them
+ * empty. If a mitigation has the server listen at once, a read waits for the rest of this time instead.
  */
-const HEAD_START_MS = 5_000;
+export const HEAD_START_MS = 5_000;
 /**
  * Upstream reads the roles after it has begun to fill all its caches, so a client that they authorize finds its cache
  * ready as a rule, also after a slow start. Here the custom resources are still missing then, and a read waits for them.

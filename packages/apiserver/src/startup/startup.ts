@@ -1,6 +1,7 @@
 // What a starting server does when the store does not answer, or refuses its writes.
 // Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
 import { type Host, pause } from '@wherry/daemon';
+import { HEAD_START_MS } from '../handler/while-loading.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { BootstrapHook } from './post-start-hooks.ts';
 
@@ -14,9 +15,27 @@ export class StartupFailure extends Error {
   override readonly name = 'StartupFailure';
 }
 
+/** Fills the watch cache, and repeats an attempt that fails. */
+export class CacheLoad {
+  readonly #attempt: () => Promise<void>;
+  readonly #host: StartupHost;
+  #running: Promise<void> | undefined;
+
+  constructor(attempt: () => Promise<void>, host: StartupHost) {
+    this.#attempt = attempt;
+    this.#host = host;
+  }
+
+  /** The first call begins the load. Every call resolves when the cache is filled. */
+  run(): Promise<void> {
+    this.#running ??= retry(this.#attempt, STORE_RETRY_MS, 'cannot load from the store yet', this.#host);
+    return this.#running;
+  }
+}
+
 /** The work between listening and readiness. All of it is idempotent, so a failed attempt is simply repeated. */
 export interface StartupWork {
-  /** Fills the watch cache. */
+  /** Resolves when the watch cache is filled and the roles are read. */
   load(): Promise<void>;
   /** The hook that the others need: it creates the system namespaces. */
   readonly first: BootstrapHook;
@@ -26,7 +45,7 @@ export interface StartupWork {
 
 /** Both methods reject with StartupFailure, or with the reason of the host's scope when that closes. */
 export interface Startup {
-  beforeListening(storage: Pick<Storage, 'status'>, host: StartupHost): Promise<void>;
+  beforeListening(storage: Pick<Storage, 'status'>, load: CacheLoad, host: StartupHost): Promise<void>;
   afterListening(work: StartupWork, host: StartupHost): Promise<void>;
 }
 
@@ -34,11 +53,13 @@ type StartupHost = Pick<Host, 'clock' | 'logger' | 'scope'>;
 
 /** Upstream's way: the server gives up, and whatever supervises it starts it again. */
 export const exitOnFailure: Startup = {
-  // Any member will do, also one without a leader.
-  beforeListening(storage, host) {
+  async beforeListening(storage, load, host) {
+    // Any member will do, also one without a leader.
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
     const message = 'Error creating leases: error creating storage factory: context deadline exceeded';
-    return within(dialed, DIAL_MS_MAX, message, host);
+    await within(dialed, DIAL_MS_MAX, message, host);
+    // Once the server listens, all clients come back and compete with the load for the processor.
+    await waitAtMost(load.run(), HEAD_START_MS, host);
   },
 
   async afterListening(work, host) {
@@ -48,7 +69,7 @@ export const exitOnFailure: Startup = {
       'start-service-ip-repair-controllers',
       'unable to perform initial IP and Port allocation check',
     );
-    await within(load(work, host), LOAD_MS_MAX, message, host);
+    await within(work.load(), LOAD_MS_MAX, message, host);
     await runHook(work.first, startedMs, work, host);
     await Promise.all(work.others.map((hook) => runHook(hook, startedMs, work, host)));
   },
@@ -59,7 +80,7 @@ export const waitForStore: Startup = {
   beforeListening: () => Promise.resolve(),
 
   async afterListening(work, host) {
-    await load(work, host);
+    await work.load();
     const complete = async (hook: BootstrapHook): Promise<void> => {
       await retry(hook.run, STORE_RETRY_MS, 'cannot create the bootstrap objects yet', host);
       work.finished(hook);
@@ -68,10 +89,6 @@ export const waitForStore: Startup = {
     await Promise.all(work.others.map(complete));
   },
 };
-
-function load(work: StartupWork, host: StartupHost): Promise<void> {
-  return retry(work.load, STORE_RETRY_MS, 'cannot load from the store yet', host);
-}
 
 const hookFailed = (name: string, error: string): string => `PostStartHook "${name}" failed: ${error}`;
 
@@ -118,6 +135,14 @@ async function retry(
     }
   }
   signal.throwIfAborted();
+}
+
+/** Resolves when the work is done or the time is over. The work goes on. */
+function waitAtMost(work: Promise<void>, ms: number, { clock }: StartupHost): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const timer = clock.setTimer(ms, resolve);
+    work.then(resolve, reject).finally(() => timer.cancel());
+  });
 }
 
 function within(work: Promise<void>, ms: number, message: string, { clock }: StartupHost): Promise<void> {

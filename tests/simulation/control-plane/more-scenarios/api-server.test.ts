@@ -103,11 +103,27 @@ describe('a starting API server', () => {
     expect(await until(() => cluster.process('apiserver').state === 'gone', 2)).toBeGreaterThan(0.5);
   });
 
-  it('listens without a quorum, and exits after a minute', async () => {
+  // Upstream's cachers start when the server is built, so the clients that come back do not compete with them.
+  it('has filled its caches when it listens, and has yet to read the roles', async () => {
+    const { cluster, kill, start, pause, advance, send, get } = await without('nothing', { mitigations: [] });
+    kill('apiserver');
+    start('apiserver');
+    await advance(1);
+    pause('store');
+    const scheduler = { name: 'system:kube-scheduler', groups: [] };
+    expect((await cluster.run(send('/api/v1/pods', scheduler))).status).toBe(403);
+    const { status, text } = await get(`${CONFIG_MAPS}?resourceVersion=0`);
+    expect(status).toBe(200);
+    expect(text).toContain('kube-root-ca.crt');
+  });
+
+  it('listens after 5 s without a quorum, and exits a minute later', async () => {
     const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
     for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
     start('apiserver');
-    await advance(45);
+    await advance(4);
+    await expect(get('/readyz')).rejects.toThrow(/refused/i);
+    await advance(46);
     expect((await get(CONFIG_MAPS)).status).toBe(429);
     expect((await get('/readyz')).text).toContain('[-]poststarthook/rbac/bootstrap-roles failed');
     expect(await until(() => cluster.process('apiserver').state === 'gone', 10)).toBeGreaterThan(2);
