@@ -1,5 +1,5 @@
 // Upstream: plugin/pkg/auth/authorizer/node/node_authorizer.go.
-import { exactFieldValue, type Pod, resources, splitKey } from '@wherry/api';
+import { exactFieldValue, type Pod, type ResourceSlice, resources, splitKey, type VolumeAttachment } from '@wherry/api';
 import { getOrInsert } from '@wherry/formats';
 import { bootstrapPolicy } from '@wherry/kinds';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -13,12 +13,14 @@ import {
   volumeUsesSecret,
 } from './pod-references.ts';
 import { ruleAllows } from './rbac-rules.ts';
+import type { RoleDelay } from './role-delay.ts';
 import { nodeOf, type UserInfo } from './user.ts';
 
 export const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
 export const LEASE_NAMESPACE = 'kube-node-lease';
 const noOpinion = (reason: string): Decision => ({ kind: 'noOpinion', reason });
 const allowed: Decision = { kind: 'allow', reason: '' };
+const NO_PODS: ReadonlySet<string> = new Set();
 const ownVerbs = ['get', 'create', 'update', 'patch', 'delete'];
 /** The rules for requests that need no relation to the node. They apply even if the system:node role was edited. */
 const nodeRules = bootstrapPolicy.clusterRoles.find(({ metadata }) => metadata?.name === 'system:node')?.rules ?? [];
@@ -32,12 +34,15 @@ type Check = (attributes: AuthorizationAttributes, node: string) => Decision;
  */
 export class NodeAuthorizer implements Authorizer {
   readonly #reader: ObjectReader;
+  readonly #roleDelay: RoleDelay;
   /** Node → keys of the pods bound to it. */
   readonly #pods = new Map<string, Set<string>>();
   readonly #checks: Readonly<Record<string, Check>>;
 
-  constructor(reader: ObjectReader) {
+  /** @param roleDelay while it lasts, upstream's graph is empty, so no object is related to a node */
+  constructor(reader: ObjectReader, roleDelay: RoleDelay) {
     this.#reader = reader;
+    this.#roleDelay = roleDelay;
     reader.onChange(resources.pods, (event) => {
       const before = event.previous?.attributes.fields['spec.nodeName'] ?? '';
       const now = event.current?.attributes.fields['spec.nodeName'] ?? '';
@@ -63,8 +68,8 @@ export class NodeAuthorizer implements Authorizer {
           : canGet(usesClaim)(attributes, node),
       '/persistentvolumes': canGet(({ name }, node) => this.#usesVolume(name, node)),
       'resource.k8s.io/resourceclaims': canGet(isInUse(resourceClaimsOf)),
-      'storage.k8s.io/volumeattachments': canGet(
-        ({ name }, node) => this.#reader.read(resources.volumeattachments, '', name)?.spec.nodeName === node,
+      'storage.k8s.io/volumeattachments': canGet(({ name }, node) =>
+        this.#isOnNode(this.#reader.read(resources.volumeattachments, '', name), node),
       ),
       '/serviceaccounts': (attributes, node) =>
         attributes.verb === 'get' && attributes.subresource === ''
@@ -72,11 +77,11 @@ export class NodeAuthorizer implements Authorizer {
           : canCreateToken(usesAccount)(attributes, node),
       'coordination.k8s.io/leases': ownLease,
       'storage.k8s.io/csinodes': ownCsiNode,
-      'resource.k8s.io/resourceslices': ownSlices(
-        ({ name }, node) => this.#reader.read(resources.resourceslices, '', name)?.spec.nodeName === node,
+      'resource.k8s.io/resourceslices': ownSlices(({ name }, node) =>
+        this.#isOnNode(this.#reader.read(resources.resourceslices, '', name), node),
       ),
       '/nodes': ownNode,
-      '/pods': ownPods(({ namespace, name }, node) => this.#pods.get(node)?.has(`${namespace}/${name}`) === true),
+      '/pods': ownPods(({ namespace, name }, node) => this.#podKeysOf(node).has(`${namespace}/${name}`)),
     };
   }
 
@@ -101,6 +106,15 @@ export class NodeAuthorizer implements Authorizer {
       : { rules: [], incomplete: true, error: 'node authorizer does not support user rule resolution' };
   }
 
+  #podKeysOf(node: string): ReadonlySet<string> {
+    if (this.#roleDelay.isWaiting) return NO_PODS;
+    return this.#pods.get(node) ?? NO_PODS;
+  }
+
+  #isOnNode(object: VolumeAttachment | ResourceSlice | undefined, node: string): boolean {
+    return !this.#roleDelay.isWaiting && object?.spec.nodeName === node;
+  }
+
   #usesVolume(volumeName: string, node: string): boolean {
     const volume = this.#reader.read(resources.persistentvolumes, '', volumeName);
     return volume !== undefined && this.#anyPod(node, (pod) => claimsVolume(pod, volume));
@@ -119,7 +133,7 @@ export class NodeAuthorizer implements Authorizer {
 
   /** Skips mirror pods: a node creates them itself and must not gain access through them. */
   #anyPod(node: string, test: (pod: Pod) => boolean): boolean {
-    for (const key of this.#pods.get(node) ?? []) {
+    for (const key of this.#podKeysOf(node)) {
       const { namespace, name } = splitKey(key);
       const pod = this.#reader.read(resources.pods, namespace, name);
       if (pod !== undefined && pod.metadata?.annotations?.[MIRROR_ANNOTATION] === undefined && test(pod)) {

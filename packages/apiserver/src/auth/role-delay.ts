@@ -5,6 +5,9 @@ import type { Authorizer, Decision, EffectiveRules } from './authorizer.ts';
 const NO_OPINION: Decision = { kind: 'noOpinion', reason: '' };
 const NO_RULES: EffectiveRules = { rules: [], incomplete: false, error: '' };
 
+/** Takes time only in a simulation whose server has a limit. */
+type Payment = (signal: AbortSignal) => Promise<void>;
+
 /**
  * The time in which a starting server listens, but has not read the roles. Upstream's authorizers have informers of
  * their own, which start late. Here they read the watch cache, which may be filled already, so they are told to wait.
@@ -12,11 +15,18 @@ const NO_RULES: EffectiveRules = { rules: [], incomplete: false, error: '' };
 export class RoleDelay {
   readonly #clock: Clock;
   readonly #delayMs: number;
+  readonly #payForRequest: Payment;
   #isWaiting = false;
 
-  constructor(clock: Clock, delayMs: number) {
+  /** @param payForRequest upstream lists the roles from itself, behind the requests of the clients that came first */
+  constructor(clock: Clock, delayMs: number, payForRequest: Payment) {
     this.#clock = clock;
     this.#delayMs = delayMs;
+    this.#payForRequest = payForRequest;
+  }
+
+  get isWaiting(): boolean {
+    return this.#isWaiting;
   }
 
   /** Begins the delay, and resolves at its end. */
@@ -24,6 +34,7 @@ export class RoleDelay {
     if (this.#delayMs === 0) return;
     this.#isWaiting = true;
     await this.#clock.sleep(this.#delayMs, signal);
+    await this.#payForRequest(signal);
     this.#isWaiting = false;
   }
 

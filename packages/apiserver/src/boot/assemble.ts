@@ -132,7 +132,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
     external: options.externalTokens,
   });
   const rbac = new RbacAuthorizer(reader);
-  const roleDelay = new RoleDelay(clock, parts.roleDelayMs);
+  const roleDelay = new RoleDelay(clock, parts.roleDelayMs, async (signal) => {
+    if (platform.meter?.isLimited) await platform.meter.serve(signal);
+  });
   const authorizer = authorizers(options, reader, rbac, roleDelay);
   const { kubelets } = options;
   const tunnels = options.podsByKubelet && kubelets !== undefined ? { kubelets, reader } : undefined;
@@ -261,7 +263,7 @@ function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, r
   const builtIn = (mode: string): Authorizer => {
     switch (mode) {
       case 'Node':
-        return roleDelay.guard(new NodeAuthorizer(reader));
+        return new NodeAuthorizer(reader, roleDelay);
       case 'RBAC':
         return roleDelay.guard(rbac);
       default:

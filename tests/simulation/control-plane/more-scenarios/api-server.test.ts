@@ -117,6 +117,24 @@ describe('a starting API server', () => {
     expect(text).toContain('kube-root-ca.crt');
   });
 
+  it("lets a node read its own Node at once, and its pod's ConfigMap only when the informers have synced", async () => {
+    const { cluster, client, create, kill, start, advance, send } = await without('nothing', { mitigations: [] });
+    await create('mounted');
+    await client.create(resources.nodes, { metadata: { name: 'own' } });
+    const volumes = [{ name: 'data', configMap: { name: 'mounted' } }];
+    const spec = { nodeName: 'own', containers: [{ name: 'app', image: 'app' }], volumes };
+    await client.create(resources.pods, { metadata: { name: 'user', ...inDefault }, spec });
+    const node = { name: 'system:node:own', groups: ['system:nodes'] };
+    const statusOf = async (path) => (await cluster.run(send(path, node))).status;
+    kill('apiserver');
+    start('apiserver');
+    await advance(1);
+    expect(await statusOf('/api/v1/nodes/own')).toBe(200);
+    expect(await statusOf(`${CONFIG_MAPS}/mounted`)).toBe(403);
+    await advance(2);
+    expect(await statusOf(`${CONFIG_MAPS}/mounted`)).toBe(200);
+  });
+
   it('listens after 5 s without a quorum, and exits a minute later', async () => {
     const { cluster, kill, start, advance, get, until } = await without('wait-for-store', { stores: 3 });
     for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
