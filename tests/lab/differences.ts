@@ -10,10 +10,8 @@ export interface AcceptedDifference {
   readonly only?: 'simulated' | 'real';
 }
 
-const BY_LEARNER =
-  "An etcd learner refuses the requests that reach it, and kube-apiserver passes that on. Wherry's clients see no error.";
 const BEFORE_RBAC =
-  'A starting API server answers 403 until it has read the roles. With equal shares of a simulated core, none of this herd is answered that soon.';
+  'A starting API server answers 403 until it has read the roles. In the simulation that takes 2 s, in which none of these clients ends its back-off.';
 const EQUAL_SHARES =
   'A simulated core gives all requests equal shares, so a small one is never slow. A real one can wait for many seconds.';
 
@@ -30,7 +28,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     fact: 'a read got 500',
     reason: 'While etcd 3.5 stops, it answers some calls without a gRPC header, and its client does not repeat those.',
   },
-  { experiment: 'member-replaced', fact: 'a read got 500', reason: BY_LEARNER },
   inSimulation('list-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('list-storm', 'controller-manager exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler exited', EQUAL_SHARES),
@@ -38,7 +35,6 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('retry-storm-with-back-off', 'a client got 403', BEFORE_RBAC),
   inSimulation('retry-storm-with-back-off', 'a write hung', EQUAL_SHARES),
-  inSimulation('herd-out-of-memory', 'a client got 403', BEFORE_RBAC),
 ];
 
 /** The facts in which runs of this kind may differ, and must. */

@@ -10,8 +10,14 @@ steps:
   - run: store member list
     matches: store-3 .*?(https://\S+)
     saveAs: url
-  - run: daemon kill store-3
+  - fault: pause
+    target: store-3
+    for: 1m
     name: lost
+    note: its machine hangs before it dies, so the writes that were sent to it fail
+  - wait: 1s
+  - run: daemon kill store-3
+  - stop: lost
   - until: { run: store member remove store-3, matches: voter }
   - until: { run: 'store member add {{url}} --learner', matches: daemon start }
   - run: daemon start store-3

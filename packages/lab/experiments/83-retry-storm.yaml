@@ -1,8 +1,8 @@
 title: An outage goes on long after its cause has ended
 description: |
-  These informers give up a list after 3 s and try again a second later, and the API server has no Priority and Fairness.
+  These informers give up a list after 6 s and try again a second later, and the API server has no Priority and Fairness.
   All is well for as long as they watch. After a restart they all list at once and share the processor, so none is done
-  in 3 s. All give up, the server's work is lost, and all begin again. The server is fully busy and serves almost nobody.
+  in 6 s. All give up, the server's work is lost, and all begin again. The server is fully busy and serves almost nobody.
 
   The restart is over. What keeps the outage going is the retries, so waiting does not end it, and another restart
   would not either. Less load does. The experiments retry-storm-with-fairness, retry-storm-with-back-off and
@@ -18,12 +18,12 @@ steps:
         subjects: [{ apiGroup: rbac.authorization.k8s.io, kind: User, name: lab-crowd }]
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: data } }, data: { text: $padding } }
-    times: 40
-    padding: 150
+    times: 6
+    padding: 1000
   - clients: 150
     pattern: informer
     request: /api/v1/namespaces/default/configmaps
-    timeout: 3s
+    timeout: 6s
     retry: 1s
     over: 30s
     name: agents

@@ -14,12 +14,12 @@ steps:
         subjects: [{ apiGroup: rbac.authorization.k8s.io, kind: User, name: lab-crowd }]
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: data } }, data: { text: $padding } }
-    times: 40
-    padding: 150
+    times: 6
+    padding: 1000
   - clients: 5
     pattern: informer
     request: /api/v1/namespaces/default/configmaps
-    timeout: 3s
+    timeout: 6s
     retry: 1s
     over: 2s
     name: agents
