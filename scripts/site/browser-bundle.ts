@@ -3,6 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { buildTimeModules } from '../../packages/cli/src/bundles/build-time.ts';
 import { commanderForBrowsers } from './commander.ts';
+import { prometheusForBrowsers } from './prometheus.ts';
 
 export const root = dirname(dirname(import.meta.dirname));
 
@@ -44,7 +45,7 @@ export const browserOptions = (version: string) =>
     target: 'es2023',
     legalComments: 'none',
     banner: { js: DISPOSE_SYMBOLS },
-    plugins: [commanderForBrowsers, nodeModules, buildTimeModules],
+    plugins: [commanderForBrowsers, prometheusForBrowsers, nodeModules, buildTimeModules],
     inject: [join(import.meta.dirname, 'buffer-global.ts')],
     define: { WHERRY_VERSION: JSON.stringify(version) },
     logLevel: 'silent',

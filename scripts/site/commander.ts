@@ -15,7 +15,7 @@ const replacements: Readonly<Record<string, string>> = {
   path: '',
 };
 
-/** commander has no build for browsers. No other code is changed in this way. */
+/** commander has no build for browsers. */
 export const commanderForBrowsers: Plugin = {
   name: 'commander-for-browsers',
   setup(build) {

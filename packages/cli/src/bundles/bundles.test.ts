@@ -82,6 +82,14 @@ test('a bundle holds only the part of undici that the client uses', async () => 
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(450_000);
 });
 
+test("a bundle holds none of the libraries that Prometheus' client loads for unused features", async () => {
+  const program = "import { Registry } from '@prometheus-io/client';\nconsole.log(new Registry().contentType);\n";
+  await writeFile(join(root, 'src/main.ts'), program);
+  const { file, libraries } = await ensureBundle(root, 'x', 'src/main.ts');
+  expect(output(file)).toBe('text/plain; version=0.0.4; charset=utf-8');
+  expect(libraries).toEqual([expect.stringMatching(/@prometheus-io\/client$/)]);
+});
+
 test('compiled code is saved by the first runs, and is replaced if it is cut off or of another bundle', async () => {
   const folder = join(root, 'compiled');
   const env = { NODE_COMPILE_CACHE: folder };

@@ -19,7 +19,7 @@ export interface Bundle {
 /**
  * Increment when build.ts, chunks.ts or lean.ts change their output for the same sources, so that existing bundles are rebuilt.
  */
-export const BUNDLER_VERSION = 8;
+export const BUNDLER_VERSION = 9;
 
 /** The contents of `<name>.json`. Paths are relative to the repository root. */
 export interface BundleManifest {

@@ -4,13 +4,13 @@ import type { Plugin } from 'esbuild';
 
 /**
  * Modules that libraries load eagerly and Wherry never uses; they would be half of a bundle. dockerode: ssh (with
- * native code) and BuildKit sessions (gRPC). prom-client: default metrics, Pushgateway and cluster aggregation. undici:
+ * native code) and BuildKit sessions (gRPC). Prometheus' client: default metrics, Pushgateway and aggregation. undici:
  * HTTP/2 and fetch() bodies.
  */
 const unused: Readonly<Record<string, RegExp>> = {
   dockerode: /^(@grpc\/grpc-js|@grpc\/proto-loader|protobufjs)$/,
   'docker-modem': /^ssh2$/,
-  'prom-client': /^\.\/lib\/(pushgateway|cluster|defaultMetrics|summary)$/,
+  '@prometheus-io/client': /^\.\/lib\/(pushgateway|cluster|worker|defaultMetrics|summary)$/,
   undici: /^(\.\/client-h2\.js|\.\.\/web\/fetch\/body\.js)$/,
 };
 
@@ -31,7 +31,7 @@ export function leanPlugin(root: string): Plugin {
     name: 'lean',
     setup(build) {
       build.onResolve({ filter: /./ }, ({ path, importer }) => {
-        const library = /.*\/node_modules\/([^/]+)\//.exec(importer)?.[1] ?? '';
+        const library = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(importer)?.[1] ?? '';
         return unused[library]?.test(path) === true ? { path, namespace: 'unused' } : undefined;
       });
       build.onLoad({ filter: /.*/, namespace: 'unused' }, ({ path }) => ({

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
-import { Counter, Gauge, type Registry } from 'prom-client';
+import { Counter, Gauge, type Registry } from '@prometheus-io/client';
 
 /**
- * Registers upstream's process metrics and Node's heap metrics, all read at scrape time. prom-client's default set is
+ * Registers upstream's process metrics and Node's heap metrics, all read at scrape time. The library's default set is
  * not used, because its 10 ms timer and GC observer wake an idle daemon 100 times a second.
  */
 export function addProcessMetrics(registry: Registry): void {

@@ -1,11 +1,16 @@
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, Gauge, Histogram, Registry } from '@prometheus-io/client';
 
 /** A daemon's metrics: its own registry, never the library's global one. */
 export interface Metrics {
   readonly registry: Registry;
-  counter(name: string, help: string, labels?: readonly string[]): Counter;
-  gauge(name: string, help: string, labels?: readonly string[]): Gauge;
-  histogram(name: string, help: string, bucketsSeconds: readonly number[], labels?: readonly string[]): Histogram;
+  counter(name: string, help: string, labels?: readonly string[]): Counter<string>;
+  gauge(name: string, help: string, labels?: readonly string[]): Gauge<string>;
+  histogram(
+    name: string,
+    help: string,
+    bucketsSeconds: readonly number[],
+    labels?: readonly string[],
+  ): Histogram<string>;
 }
 
 export function createMetrics(): Metrics {

@@ -1,11 +1,11 @@
-import { Counter, Gauge, Registry } from 'prom-client';
+import { Counter, Gauge, Registry } from '@prometheus-io/client';
 import { expect, it } from 'vitest';
 import { QuickCounter } from './quick-counter.ts';
 
 it.each([
   ['counter', Counter],
   ['gauge', Gauge],
-])("is written as prom-client's %s", async (type, Metric) => {
+])("is written as the library's %s", async (type, Metric) => {
   const ours = new Registry();
   const theirs = new Registry();
   const quick = new QuickCounter(ours, 'things', 'Things.', type);

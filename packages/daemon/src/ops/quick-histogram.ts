@@ -1,5 +1,5 @@
+import type { Registry } from '@prometheus-io/client';
 import { getOrInsert } from '@wherry/formats';
-import type { Registry } from 'prom-client';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -31,7 +31,7 @@ class Series implements Observer {
 }
 
 /**
- * A histogram for hot paths. prom-client's looks up the labels on every observation, which costs ten times as much as
+ * A histogram for hot paths. The library's looks up the labels on every observation, which costs ten times as much as
  * the addition.
  */
 export class QuickHistogram {

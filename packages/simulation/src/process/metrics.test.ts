@@ -24,6 +24,6 @@ function scrape(metrics) {
   return metrics.registry.metrics();
 }
 
-it("is written as prom-client's metrics are", async () => {
+it("is written as the library's metrics are", async () => {
   expect(await scrape(portableMetrics())).toBe(await scrape(createMetrics()));
 });

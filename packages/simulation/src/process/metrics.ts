@@ -1,13 +1,13 @@
+import Registry from '@prometheus-io/client/lib/registry.js';
 import { type Metrics, QuickHistogram } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
-import Registry from 'prom-client/lib/registry.js';
 
 type Labels = Readonly<Record<string, string>>;
-/** The arguments of prom-client's `labels`: an object, or the values in order. */
+/** The arguments of the library's `labels`: an object, or the values in order. */
 type LabelArguments = [Labels] | string[];
 
 /**
- * A daemon's metrics in prom-client's registry. The library's own counters, gauges and histograms import Node's modules,
+ * A daemon's metrics in the registry of Prometheus' client. Its own counters, gauges and histograms need Node.js,
  * so these have the methods of them that daemons use.
  */
 export function portableMetrics(): Metrics {

@@ -1,0 +1,3 @@
+declare module '@prometheus-io/client/lib/registry.js' {
+  export { Registry as default } from '@prometheus-io/client';
+}
