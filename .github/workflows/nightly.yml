@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The rolling upgrade builds an earlier release from its commit.
           fetch-depth: 0
@@ -27,7 +27,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/linux
       - name: Take the suite and its kubectl from upstream's image
         run: |
@@ -36,7 +36,7 @@ jobs:
           docker rm "$container"
       - run: npm ci
       - run: sudo env "PATH=$PATH" npm run conformance -- --e2e "$RUNNER_TEMP/e2e/e2e.test"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: conformance

@@ -5,7 +5,7 @@ runs:
   steps:
     - run: sudo chmod -R a+rX .cache/test-results
       shell: bash
-    - uses: actions/upload-artifact@v4
+    - uses: actions/upload-artifact@v7
       with:
         name: logs-${{ github.job }}
         path: .cache/test-results

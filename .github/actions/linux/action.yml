@@ -3,10 +3,11 @@ description: Node.js, micromamba for the official programs, the programs of a no
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v6
       with:
+        # The oldest that is supported: the suites of the package run the library under it.
         node-version: 20
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends nftables conntrack busybox-static debian-archive-keyring
