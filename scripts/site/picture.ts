@@ -4,7 +4,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { chromium, type Page } from 'playwright-core';
+import { type Page } from 'playwright-core';
+import { launchChromium } from '../../tests/harness/chromium.ts';
 import { root } from './browser-bundle.ts';
 
 const ELECTION_STEPS = 6;
@@ -47,7 +48,7 @@ async function play(page: Page, frame: (seconds: number) => Promise<void>): Prom
 
 const folder = await mkdtemp(join(tmpdir(), 'wherry-picture-'));
 const server = spawn('sh', [join(root, 'wherry'), 'playground'], { stdio: ['ignore', 'pipe', 'inherit'] });
-const browser = await chromium.launch({ executablePath: '/usr/bin/chromium' });
+const browser = await launchChromium();
 try {
   const { value: url } = await createInterface({ input: server.stdout })[Symbol.asyncIterator]().next();
   if (url === undefined) throw new Error('"wherry playground" has failed');

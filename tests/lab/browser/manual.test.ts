@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { chromium } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { ensureSite } from '../../../packages/cli/src/bundles/site.ts';
 import { siteServer } from '../../../packages/cli/src/console/site-server.ts';
+import { launchChromium } from '../../harness/chromium.ts';
 import { repository } from '../../harness/repository.ts';
 
 test("the manual's search and sidebar work below a subpath, at a phone's width, with no other request", async () => {
@@ -10,7 +10,7 @@ test("the manual's search and sidebar work below a subpath, at a phone's width, 
   const server = siteServer(join(folder, '..'));
   onTestFinished(() => server.close());
   const base = `${await server.listen({ host: '127.0.0.1', port: 0 })}/${folder.split('/').at(-1)}/`;
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--disable-gpu'] });
+  const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ viewport: { width: 360, height: 700 } });
   const problems = [];

@@ -1,10 +1,10 @@
-import { chromium } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { commandNames } from '../../../packages/simulation/src/commands/names.ts';
 import { parse } from '../../../packages/simulation/src/sh/parse.ts';
 import { commandsOf, textOf } from '../../../packages/simulation/src/sh/syntax.ts';
 import { argumentsOf } from '../../../packages/simulation/src/shell/command-tree.ts';
 import { browserBundle } from '../../harness/browser-bundle.ts';
+import { launchChromium } from '../../harness/chromium.ts';
 import { play } from './failover-scenario.ts';
 import { playSession, session } from './session-scenario.ts';
 
@@ -12,7 +12,7 @@ const SEED = 7;
 
 /** The time zone and the locale are not those of Node.js, and no run may depend on them. */
 async function inWorker(scenario: string) {
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--disable-gpu'] });
+  const browser = await launchChromium();
   onTestFinished(() => browser.close());
   const page = await browser.newPage({ timezoneId: 'Asia/Kathmandu', locale: 'tr-TR' });
   const { code } = await browserBundle('tests/lab/browser/worker.ts');

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { extname } from 'node:path';
-import { chromium } from 'playwright-core';
 import { playgroundFiles } from '../../../scripts/site/playground.ts';
+import { launchChromium } from '../../harness/chromium.ts';
 import { DEADLINE_MS } from '../../harness/deadline.ts';
 
 export const VERSION = '0.0.0+test';
@@ -27,7 +27,7 @@ export async function serveSite(version = VERSION) {
 
 export async function startSite(version = VERSION) {
   const { url, files, mishaps, close } = await serveSite(version);
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: ['--disable-gpu'] });
+  const browser = await launchChromium();
   return {
     url,
     files,
