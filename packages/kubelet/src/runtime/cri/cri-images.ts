@@ -4,7 +4,7 @@ import { type HeldImage, type ImageInfo, type RegistryAuth, RuntimeError } from 
 import type { CriClient } from './cri-client.ts';
 import type { Image } from './messages.ts';
 
-/** The runtime itself ends a pull that makes no progress. */
+/** The CRI reports no progress, so only the runtime can end a stalled pull. CRI-O needs `pull_progress_timeout` for that. */
 const PULL_MS_MAX = 24 * 3_600_000;
 
 function toImageInfo({ id, tags, digests, size, uid, userName }: Image): ImageInfo {
