@@ -1,17 +1,15 @@
 // Installs the dependencies when node_modules is missing or belongs to another package-lock.json. Needs nothing but Node.
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { accessSync, constants, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
-const stamp = join(root, 'node_modules', '.wherry-lock-hash');
+/** A copy of the lock that the installed modules belong to. The script `wherry` reads it too. */
+const stamp = join(root, 'node_modules', '.wherry-lock');
 
 export function ensureInstalled() {
-  const wanted = createHash('sha256')
-    .update(readFileSync(join(root, 'package-lock.json')))
-    .digest('hex');
+  const wanted = readFileSync(join(root, 'package-lock.json'), 'utf8');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
   if (isInstalled()) {
     // The stamp only saves time, so a user who cannot write to the checkout does without it.
@@ -36,6 +34,12 @@ export function ensureInstalled() {
       stdio: ['ignore', 2, 2],
     },
   );
+  if (done.error !== undefined) {
+    process.stderr.write(
+      `npm is needed to install: it comes with Node.js, see https://nodejs.org (${done.error.message})\n`,
+    );
+    process.exit(1);
+  }
   if (done.status !== 0) {
     process.stderr.write('npm ci failed: see above. Is the npm registry in reach?\n');
     process.exit(1);

@@ -1,16 +1,20 @@
-// Runs the given script under the project's own Node 24, whatever Node started this one.
+// Runs the given script under Node 24, whatever Node started this one.
 import { spawnSync } from 'node:child_process';
-import { dirname, join } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { delimiter, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** The Node 24 binary that npm installed for this platform; falls back to a running Node that is new enough. */
+/**
+ * The Node 24 that npm installed, or the user's if that is a later 24.x, as the script `wherry` chooses. Falls back to a
+ * running Node that is new enough.
+ */
 export function node24() {
-  for (const name of [`node-${process.platform}-${process.arch}`, `node-bin-${process.platform}-${process.arch}`]) {
-    const path = join(root, 'node_modules', name, 'bin', 'node');
-    // On Alpine npm installs the binary for glibc, which exists and cannot run.
-    if (path === process.execPath || spawnSync(path, ['--version']).status === 0) return path;
+  const pinned = pinnedNode();
+  if (pinned !== undefined) {
+    const users = firstOtherNode(pinned);
+    return users !== undefined && isLater24(versionOf(users), versionOf(pinned)) ? users : pinned;
   }
   const [major, minor] = process.versions.node.split('.').map(Number);
   if (major > 24 || (major === 24 && minor >= 9)) return process.execPath;
@@ -19,7 +23,36 @@ export function node24() {
   );
 }
 
+/** The Node that npm installed for this platform, if it runs here. */
+function pinnedNode() {
+  const names = [`node-${process.platform}-${process.arch}`, `node-bin-${process.platform}-${process.arch}`];
+  const paths = names.map((name) => join(root, 'node_modules', name, 'bin', 'node'));
+  // On Alpine npm installs the binary for glibc, which exists and cannot run.
+  return paths.find((path) => versionOf(path) !== '');
+}
+
+/** Leaves out the folders of PATH that depend on the working directory, as those that npm adds do. */
+function firstOtherNode(pinned) {
+  return (process.env.PATH ?? '')
+    .split(delimiter)
+    .filter((folder) => isAbsolute(folder) && !folder.endsWith('/node_modules/.bin'))
+    .map((folder) => join(folder, 'node'))
+    .find((path) => existsSync(path) && realpathSync(path) !== realpathSync(pinned));
+}
+
+/** For example `v24.9.0`. It is empty if the program does not run. */
+function versionOf(node) {
+  if (node === process.execPath) return process.version;
+  const { status, stdout } = spawnSync(node, ['--version'], { encoding: 'utf8' });
+  return status === 0 ? stdout.trim() : '';
+}
+
+function isLater24(version, other) {
+  return /^v24\.\d+\.\d+$/.test(version) && version.localeCompare(other, 'en', { numeric: true }) > 0;
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const done = spawnSync(node24(), process.argv.slice(2), { stdio: 'inherit', cwd: root });
+  const env = { ...process.env, WHERRY_PINNED_NODE: pinnedNode() };
+  const done = spawnSync(node24(), process.argv.slice(2), { stdio: 'inherit', cwd: root, env });
   process.exit(done.status ?? 1);
 }

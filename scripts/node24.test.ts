@@ -1,20 +1,64 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 
-test("as on Alpine, where npm's Node.js lacks its loader, scripts and the command use the user's", () => {
-  const root = mkdtempSync(join(tmpdir(), 'wherry-alpine-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  const write = (path, text) => {
-    mkdirSync(dirname(join(root, path)), { recursive: true });
-    writeFileSync(join(root, path), text, { mode: 0o755 });
-  };
-  write(`node_modules/node-${process.platform}-${process.arch}/bin/node`, '#!/lib/no-such-loader\n');
-  write('lib/programs/cli/main.mjs', 'console.log(process.execPath);');
+const PINNED = `node_modules/node-${process.platform}-${process.arch}/bin`;
+const PROGRAM = 'lib/programs/cli/main.mjs';
+let root: string;
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(join(root, path)), { recursive: true });
+  writeFileSync(join(root, path), text, { mode: 0o755 });
+}
+
+/** In place of running a program, it prints `output`. */
+function writeNode(folder: string, version: string, output: string): void {
+  write(`${folder}/node`, `#!/bin/sh\nif [ "$1" = --version ]; then echo ${version}; else echo "${output}"; fi\n`);
+}
+
+beforeEach(() => {
+  root = realpathSync(mkdtempSync(join(tmpdir(), 'wherry node-')));
+  write(PROGRAM, 'console.log(process.execPath);');
   for (const path of ['wherry', 'scripts/node24.mjs']) cpSync(join(import.meta.dirname, '..', path), join(root, path));
-  const options = { cwd: root, encoding: 'utf8', env: { PATH: `${dirname(process.execPath)}:/usr/bin:/bin` } };
-  for (const line of ['sh wherry', 'node scripts/node24.mjs lib/programs/cli/main.mjs'])
-    expect(execFileSync('sh', ['-c', line], options)).toBe(`${process.execPath}\n`);
+  writeNode(PINNED, 'v24.20.2', 'pinned');
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+describe.each([
+  ['the command', '/bin/sh', ['wherry']],
+  ['a script', process.execPath, ['scripts/node24.mjs', PROGRAM]],
+])('%s', (_, program, args) => {
+  const runWith = (...folders: string[]): string =>
+    execFileSync(program, args, { cwd: root, encoding: 'utf8', env: { PATH: folders.join(':') } }).trim();
+
+  test.each([
+    ['v24.20.10', 'own'],
+    ['v24.100.0', 'own'],
+    ['v24.20.2', 'pinned'],
+    ['v24.9.3', 'pinned'],
+    ['v22.30.0', 'pinned'],
+    ['v26.30.0', 'pinned'],
+    ['v24.30.0-rc.1', 'pinned'],
+    ['', 'pinned'],
+  ])('with 24.20.2 pinned and %j on PATH runs under the %s Node.js', (version, chosen) => {
+    writeNode('own', version, 'own');
+    expect(runWith(join(root, 'own'))).toBe(chosen);
+  });
+
+  test("finds the user's Node.js behind the pinned one, and names that for images", () => {
+    writeNode('own', 'v24.21.0', '$WHERRY_PINNED_NODE');
+    expect(runWith(join(root, PINNED), join(root, 'missing'), join(root, 'own'))).toBe(join(root, PINNED, 'node'));
+  });
+
+  test('prefers no Node.js that only the working directory brings', () => {
+    for (const folder of ['.', 'node_modules/.bin']) writeNode(folder, 'v24.21.0', 'local');
+    expect(runWith('', '.', join(root, 'node_modules/.bin'))).toBe('pinned');
+  });
+
+  test("uses the user's Node.js where the pinned one lacks its loader, as on Alpine", () => {
+    write(`${PINNED}/node`, '#!/lib/no-such-loader\n');
+    expect(runWith(dirname(process.execPath))).toBe(process.execPath);
+  });
 });

@@ -78,9 +78,8 @@ describe('a member of group docker', () => {
 
   test('doctor prints a line for each check, and why shows scheduler decisions and logs', async () => {
     const lines = (await wherry('doctor')).trim().split('\n');
-    const names = 'engine kernel nft cgroups inotify firewall network resolver ports disk daemons nodes service'.split(
-      ' ',
-    );
+    const names =
+      'engine kernel nft cgroups inotify firewall network resolver ports disk node.js daemons nodes service'.split(' ');
     expect(lines.map((line) => line.split(/ +/)[1])).toEqual(names);
     expect(lines.at(-1)).toMatch(/^✓ service +a pod on node-\d reaches/);
     const pod = (await wherry('get pods -o name')).split('\n')[0];

@@ -7,6 +7,7 @@ import {
   checkFirewall,
   checkInotify,
   checkKernel,
+  checkNodeJs,
   checkPacketFilters,
   checkResolver,
 } from './machine-checks.ts';
@@ -50,4 +51,14 @@ test.each([
 
 test('a pod’s output is kept on one line, without control characters', () => {
   expect(describeCheck(fail('service', 'a\n\x1b[2Jb', 'c'))).toBe('a [2Jb. Fix: c');
+});
+
+test.each([
+  ['24.9.0', 'warn'],
+  ['24.24.0', 'warn'],
+  ['24.24.1', 'ok'],
+  ['24.100.0', 'ok'],
+  ['26.1.0', 'ok'],
+])('Node.js %s is "%s" for a release that pins 24.24.1', (version, verdict) => {
+  expect(checkNodeJs(version, '24.24.1')).toMatchObject({ verdict, finding: expect.stringContaining(version) });
 });

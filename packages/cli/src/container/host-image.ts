@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { findSystemProgram } from '@wherry/daemon';
 import type { ImageSource, LayerEntry } from '@wherry/images';
 import type { Context } from '../context/context.ts';
+import { nodeForImages } from '../host/pinned-node.ts';
 import { linkedLibraries } from '../images/linked-libraries.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
@@ -39,7 +40,7 @@ export interface HostImage {
 
 export function hostImage(context: Pick<Context, 'environment' | 'node' | 'signal'>): HostImage {
   const path = `${SYSTEM_PATH}:${context.environment['PATH'] ?? ''}`;
-  const programs = new Map([['node', context.node]]);
+  const programs = new Map([['node', nodeForImages(context)]]);
   for (const name of [...requiredPrograms, ...recommended, ...optional]) {
     const found = findSystemProgram(name, { PATH: path });
     if (found !== undefined) programs.set(name, realpathSync(found));

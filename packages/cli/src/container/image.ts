@@ -11,11 +11,12 @@ import { releaseFiles } from '../bundles/release.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine, unlessMissing } from '../engine/docker.ts';
 import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
+import { nodeForImages, pinnedNodeVersion } from '../host/pinned-node.ts';
 import { runProgram } from '../host/run-program.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
-/** Debian with a Node.js for the engine's architecture. */
-const REGISTRY_BASE = 'node:24-trixie-slim';
+/** Debian with a Node.js for the engine's architecture. An engine would never pull a floating tag again. */
+const registryBase = (root: string): string => `node:${pinnedNodeVersion(root)}-trixie-slim`;
 
 /**
  * Builds the image of a cluster's container: stage `base` of deploy/Dockerfile, which has an engine and the programs
@@ -40,7 +41,7 @@ export async function ensureClusterImage(context: Context, engine: Endpoint, pro
   const host = (await canRunHostPrograms(context, docker)) ? hostImage(context) : undefined;
   if (host?.isComplete) return buildOnHost(host);
   try {
-    return await build(REGISTRY_BASE);
+    return await build(registryBase(context.root));
   } catch (error) {
     context.signal.throwIfAborted();
     if (host?.lacking.length === 0) {
@@ -60,7 +61,7 @@ export async function copyRelease(context: Context, docker: Docker, container: D
   entries.push({ kind: 'link', path: 'bin/wherry', target: '../wherry' });
   // A user-supplied base image may have no Node.js.
   if (context.environment['WHERRY_BASE_IMAGE'] && (await canRunHostPrograms(context, docker)))
-    entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(context.node) });
+    entries.push({ kind: 'file', path: 'bin/node', mode: 0o755, content: await readFile(nodeForImages(context)) });
   await container.putArchive(tarStream(entries), { path: '/opt/wherry' });
 }
 

@@ -6,6 +6,7 @@ import { architectureOf, type ImageSource, type Layer, type LayerEntry } from '@
 import { Failure } from '@wherry/kubectl/failure';
 import { applets, samples } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
+import { nodeForImages } from '../host/pinned-node.ts';
 import { linkedLibraries } from './linked-libraries.ts';
 
 /**
@@ -51,9 +52,10 @@ async function filesToPack(context: Context): Promise<readonly FileToPack[]> {
   if (context.platform !== 'linux')
     throw new Failure(`this is ${context.platform}, and the image needs a Node for Linux`);
   const busybox = findSystemProgram('busybox', context.environment);
-  const libraries = await linkedLibraries(context, [context.node, ...(busybox === undefined ? [] : [busybox])]);
+  const node = nodeForImages(context);
+  const libraries = await linkedLibraries(context, [node, ...(busybox === undefined ? [] : [busybox])]);
   return [
-    { from: context.node, to: 'bin/node' },
+    { from: node, to: 'bin/node' },
     ...(busybox === undefined ? [] : [{ from: busybox, to: 'bin/busybox' }]),
     ...libraries.map((path) => ({ from: path, to: path.slice(1) })),
   ];

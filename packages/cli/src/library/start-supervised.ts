@@ -66,7 +66,7 @@ function supervisorEnvironment(): NodeJS.ProcessEnv {
     NODE_OPTIONS: '',
     NODE_V8_COVERAGE: '',
     ...(home === undefined ? {} : { WHERRY_HOME: resolve(home) }),
-    // If npm installed no Node 24, the launcher uses the one on PATH.
+    // The launcher uses the Node on PATH if npm installed none, or an earlier 24.x.
     PATH: isNode24 ? `${dirname(process.execPath)}${delimiter}${path}` : path,
   };
 }

@@ -15,6 +15,7 @@ import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
 import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
 import { readHostFacts } from '../engine/host-facts.ts';
 import { productOf } from '../engine/products.ts';
+import { pinnedNodeVersion } from '../host/pinned-node.ts';
 import { anchorPid } from '../nodes/anchors.ts';
 import { readJoined } from '../specs/joined-node.ts';
 import { isFree } from '../specs/ports.ts';
@@ -85,7 +86,8 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
   // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
   const ports = await checkPorts(chosenPorts(config, record), isRunning);
-  const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home))];
+  const nodeJs = checks.checkNodeJs(process.versions.node, pinnedNodeVersion(context.root));
+  const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home)), nodeJs];
   if (isRunning) return [...machine, ...cluster];
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
   if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(context, layout)];
