@@ -73,7 +73,7 @@ const podsOn = (count: number) =>
   eventually(`${count} pods are Ready`, async () => {
     const pods = (await echoPods(cluster, namespace)).filter(isReady);
     expect(pods).toHaveLength(count);
-    return pods.toSorted((a, b) => a.spec.nodeName.localeCompare(b.spec.nodeName));
+    return pods.toSorted((a, b) => a.spec.nodeName.localeCompare(b.spec.nodeName, 'en'));
   });
 
 const inPod = (pod, ...command: string[]) =>

@@ -1,4 +1,5 @@
 import { rmSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commandRunner, silentLogger } from '../../../packages/daemon/src/index.ts';
 import { NodeFirewall } from '../../../packages/kubelet/src/network/node-firewall.ts';
@@ -33,7 +34,7 @@ function traces(table, prefix) {
 }
 
 describe('the proxy', () => {
-  const runner = new URL('../../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url).pathname;
+  const runner = fileURLToPath(new URL('../../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url));
   const to = (pod) => ruleTo({ kind: 'forward', endpoints: [{ ip: IPv4[pod], port: 8080 }] });
   const answering = async () => (await world.probe('pod3', 'tcp', '10.96.0.5', 80, 1, 5_000))[0]?.split(' ')[0];
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { resources } from '@wherry/api';
 import { type ApiClient, createClient } from '@wherry/client';
-import { type Browser, type Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { launchChromium } from '../../harness/chromium.ts';
 import { Cluster } from '../../harness/cluster.ts';

@@ -98,7 +98,7 @@ export class Play {
       const pods = this.#items(side)
         .filter(({ kind, metadata }) => kind === 'Pod' && names.test(metadata.name) && !metadata.deletionTimestamp)
         .filter((pod) => at(pod, 'status.phase') === 'Running')
-        .sort((a, b) => orderOf(a).localeCompare(orderOf(b)));
+        .sort((a, b) => orderOf(a).localeCompare(orderOf(b), 'en'));
       for (const { metadata } of pods.slice(0, count)) {
         await side.send(patch === undefined ? 'DELETE' : 'PATCH', this.path(`Pod/${metadata.name}`), patch, [404]);
       }

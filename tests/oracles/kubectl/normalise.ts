@@ -40,7 +40,7 @@ export function normaliseObjects(objects: Record<string, { metadata }>): unknown
   const result = JSON.parse(normalise(JSON.stringify(objects)));
   const keyOf = ({ manager, operation, subresource }) => [manager, operation, subresource].join();
   for (const { metadata } of Object.values(result)) {
-    metadata.managedFields?.sort((a, b) => keyOf(a).localeCompare(keyOf(b)));
+    metadata.managedFields?.sort((a, b) => keyOf(a).localeCompare(keyOf(b), 'en'));
     sortLastApplied(metadata.annotations);
   }
   return withSortedKeys(result);

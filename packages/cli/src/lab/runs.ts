@@ -64,7 +64,7 @@ export function allRuns(context: Context): readonly SavedRun[] {
   const folder = runsFolder(context);
   const runs = existsSync(folder) ? readdirSync(folder).map(readRun(folder)) : [];
   const stamp = ({ name }: SavedRun): string => name.slice(-'20260101-120000'.length);
-  return runs.sort((a, b) => stamp(a).localeCompare(stamp(b)) || a.result.startedMs - b.result.startedMs);
+  return runs.sort((a, b) => stamp(a).localeCompare(stamp(b), 'en') || a.result.startedMs - b.result.startedMs);
 }
 
 /** @param run the run's name; the latest run if undefined */

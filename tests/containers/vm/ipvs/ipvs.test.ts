@@ -1,5 +1,7 @@
 // What IPVS mode does beyond the table of cases of all data planes.
+
 import { once } from 'node:events';
+import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { commandRunner, loadNft } from '../../../../packages/daemon/src/index.ts';
 import { ruleChanges } from '../../../../packages/proxy/src/plan/difference.ts';
@@ -108,7 +110,7 @@ it('leaves the virtual servers of other programs, and none of its own when the m
 });
 
 it('refuses a scheduler that the kernel does not have', async () => {
-  const runner = new URL('../../../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url).pathname;
+  const runner = fileURLToPath(new URL('../../../../packages/proxy/src/testing/netns-runner.mjs', import.meta.url));
   const { stderr } = await run([process.execPath, runner, 'ipvs:nosuch']);
   expect(stderr).toContain(
     'Cannot use --proxy-mode=ipvs: ipvsadm -s nosuch refused: Scheduler or persistence engine not found',

@@ -19,7 +19,7 @@ test('after a reboot, the application starts only when the init containers have 
     const { startedAt, finishedAt } = state.running ?? state.terminated;
     return [[startedAt, `${name} starts`], ...(finishedAt ? [[finishedAt, `${name} ends`]] : [])];
   });
-  const inOrder = story.toSorted(([a], [b]) => a.localeCompare(b)).map(([, what]) => what);
+  const inOrder = story.toSorted(([a], [b]) => a.localeCompare(b, 'en')).map(([, what]) => what);
   expect(inOrder).toEqual(['first starts', 'first ends', 'second starts', 'second ends', 'main starts']);
 });
 

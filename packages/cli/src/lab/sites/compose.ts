@@ -45,7 +45,7 @@ export function composeSite(context: Context, project = defaultProject(context))
         );
       }
       const members = await Promise.all(found.map((container) => toMember(context, container)));
-      members.sort((a, b) => a.name.localeCompare(b.name));
+      members.sort((a, b) => a.name.localeCompare(b.name, 'en'));
       return asUserError(() => planInCompose(request, members, id));
     },
   };
