@@ -9,8 +9,8 @@ export default defineConfig({
       'tests/{structure,harness/linearizability,containers/conformance}/**/*.test.ts',
       'scripts/**/*.test.ts',
     ],
-    // These need root, a kernel or an engine: the suites kubelet and netns run them. The long ones are test:long's.
-    exclude: [...configDefaults.exclude, '**/*.{docker,netns,long}.test.ts'],
+    // These need root, programs of the host, an engine or much time. Other suites run them.
+    exclude: [...configDefaults.exclude, '**/*.{host,docker,netns,long}.test.ts'],
     // Loading the code anew for each file took three quarters of the time. Nothing here keeps state in modules.
     isolate: false,
     // The default leaves one core unused.

@@ -110,7 +110,7 @@ const system: readonly Queue[] = [
       needsKubectl: true,
     },
   ],
-  // These need no package, so they run while those of the others are installed.
+  // The first three need no package, so they run while those of the others are installed.
   [
     { name: 'processes/package', formerName: 'package', what: 'the packed and installed package' },
     { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
@@ -118,6 +118,12 @@ const system: readonly Queue[] = [
       name: 'lab/verdicts',
       formerName: 'lab-verdicts',
       what: 'one experiment holds, and a bug makes another one fail',
+    },
+    {
+      name: 'host',
+      what: 'every `*.host.test.ts`: the tests beside the code that need root or a program of the host',
+      config: 'tests/host.config.ts',
+      packages: ['busybox-static', 'procps'],
     },
   ],
 ];

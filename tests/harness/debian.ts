@@ -38,6 +38,7 @@ const programOf: Readonly<Record<string, string>> = {
   iproute2: 'ip',
   iptables: 'iptables',
   nftables: 'nft',
+  procps: 'ps',
   systemd: 'busctl',
 };
 

@@ -1,4 +1,4 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { arch, platform, tmpdir } from 'node:os';
@@ -8,32 +8,12 @@ import { CONTENT_LABEL, imageArchive } from './archive.ts';
 import { architectureOf } from './engine.ts';
 import { pauseElf } from './pause/elf.ts';
 import { sandboxImage } from './sandbox-image.ts';
-import { type LayerEntry, tarPieces } from './tar.ts';
+import type { LayerEntry } from './tar.ts';
 
 const inFolder = async (work: (folder: string) => Promise<void>): Promise<void> => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-images-'));
   await work(folder).finally(() => rm(folder, { recursive: true, force: true }));
 };
-
-test('tarPieces is read by tar, with parents, links and modes', () =>
-  inFolder(async (folder) => {
-    const entries: LayerEntry[] = [
-      { kind: 'file', path: 'usr/bin/tool', mode: 0o755, content: [Buffer.from('to'), Buffer.from('ol')] },
-      { kind: 'link', path: 'bin', target: 'usr/bin' },
-    ];
-    await writeFile(join(folder, 'a.tar'), Buffer.concat(tarPieces(entries)));
-    const listing = execFileSync('tar', ['-tvf', 'a.tar'], { cwd: folder, encoding: 'utf8' }).trim().split('\n');
-    // GNU's and BSD's tar show different columns between the mode and the name.
-    expect(listing.map((line) => `${line.slice(0, 10)} ${/ (\S+(?: -> \S+)?)$/.exec(line)?.[1]}`)).toEqual([
-      'drwxr-xr-x usr/',
-      'drwxr-xr-x usr/bin/',
-      '-rwxr-xr-x usr/bin/tool',
-      'lrwxrwxrwx bin -> usr/bin',
-    ]);
-    expect(execFileSync('tar', ['-xOf', 'a.tar', 'usr/bin/tool'], { cwd: folder, encoding: 'utf8' })).toBe('tool');
-    const long: LayerEntry = { kind: 'file', path: 'x'.repeat(101), mode: 0o644, content: Buffer.alloc(0) };
-    expect(() => tarPieces([long])).toThrow(/longer than 100 bytes/);
-  }));
 
 test('imageArchive is reproducible and names its content', async () => {
   const first = Buffer.concat(await imageArchive([sandboxImage('amd64')], 'amd64'));

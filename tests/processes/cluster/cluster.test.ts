@@ -1,4 +1,5 @@
 // One cluster of processes with a hollow node, run as any user on Linux or macOS would. The tests run in order.
+import { hash } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -6,9 +7,15 @@ import { identify, stateOf } from '../../../packages/cli/src/host/process-identi
 import { Cluster, onEtcd } from '../../harness/cluster.ts';
 import { eventually, holds } from '../../harness/eventually.ts';
 import { longTimers } from '../../harness/long-timers.ts';
+import { repository } from '../../harness/repository.ts';
+import { freePorts } from '../../harness/store-processes.ts';
+import { testFolder } from '../../harness/test-folder.ts';
 
 const flags = ['--hollow-nodes', '1', ...longTimers];
-const cluster = new Cluster({ name: 'processes', nodes: 0, port: 17_442, flags });
+const [port] = await freePorts(1);
+// Another checkout may run its tests at the same time.
+const home = testFolder(hash('sha256', repository).slice(0, 8));
+const cluster = new Cluster({ name: 'processes', nodes: 0, port, home, flags });
 const store = onEtcd ? [] : ['store'];
 const leaders = ['scheduler', 'controller-manager'];
 let replicas = 1;
@@ -51,7 +58,7 @@ test('status lists every daemon, as text and as JSON', async () => {
     expect(Object.keys(daemon).sort()).toEqual(['addresses', 'healthy', 'kind', 'leader', 'name', 'pid']);
     expect(stateOf(identify(daemon.pid)), daemon.name).toBe('running');
   }
-  expect(daemons.find(({ kind }) => kind === 'apiserver').addresses).toContain('0.0.0.0:17442');
+  expect(daemons.find(({ kind }) => kind === 'apiserver').addresses).toContain(`0.0.0.0:${port}`);
   await eventually('leaders are elected', async () => {
     const kinds = (await cluster.daemons()).flatMap(({ kind, leader }) => (leader ? [kind] : []));
     expect(kinds).toEqual([...store, ...leaders]);

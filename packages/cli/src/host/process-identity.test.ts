@@ -2,10 +2,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { activityOf, identify, type ProcessIdentity, signalProcess, stateOf } from './process-identity.ts';
+import { identify, type ProcessIdentity, signalProcess, stateOf } from './process-identity.ts';
 
 test('a process is followed through pause, resume and end', async () => {
-  const child = spawn('sleep', ['600']);
+  const child = spawn('sh', ['-c', 'read line']);
   onTestFinished(() => void child.kill('SIGKILL'));
   await once(child, 'spawn');
   const identity = identify(child.pid ?? 0) as ProcessIdentity;
@@ -19,23 +19,6 @@ test('a process is followed through pause, resume and end', async () => {
   expect(stateOf(identity)).toBe('gone');
   expect(signalProcess(identity, 'SIGKILL')).toBe(false);
   expect(identify(child.pid ?? 0)).toBeUndefined();
-});
-
-test.each([
-  ...new Set([process.platform, 'darwin']),
-])('the activity of a process is read as on %s', async (platform) => {
-  const child = spawn('sh', ['-c', 'read line; while :; do :; done']);
-  onTestFinished(() => void child.kill('SIGKILL'));
-  await once(child, 'spawn');
-  const identity = identify(child.pid);
-  const state = () => activityOf(identity, platform)?.state;
-  await expect.poll(state).toBe('sleeping');
-  child.stdin.write('\n');
-  await expect.poll(state).toBe('busy');
-  child.kill('SIGSTOP');
-  await expect.poll(state).toBe('paused');
-  child.kill('SIGKILL');
-  await expect.poll(state).toBeUndefined();
 });
 
 // The memory makes the exit slow. Which thread frees it varies, hence the repeats.

@@ -26,7 +26,7 @@ test('waitForHollowNodes keeps its time limit and the last progress when a probe
   const layout = clusterLayout(folder, 'test');
   const probe = { scheme: 'http', host: '127.0.0.1', port: daemon.address().port };
   const spec = { name: 'hollow-nodes', kind: 'hollow-nodes', order: 0, flags: [], files: [], addresses: [], probe };
-  const child = spawn('sleep', ['600']);
+  const child = spawn('sh', ['-c', 'read line']);
   onTestFinished(() => void child.kill('SIGKILL'));
   child.kill('SIGSTOP');
   await expect.poll(() => stateOf(identify(child.pid))).toBe('paused');

@@ -12,14 +12,15 @@ test('imports that overlap, as those of nodes that start together, each keep the
   const layout = clusterLayout(home, 'c');
   mkdirSync(layout.folder);
   // As that of containerd 2.
-  const ctr = 'case "$3 $7" in --help*) echo "  --local" ;; *--local) echo "unpacking $(cat "$8")" ;; esac';
+  const ctr =
+    'case "$3 $7" in --help*) echo "  --local" ;; *--local) read -r text <"$8"; echo "unpacking $text" ;; esac';
   writeFileSync(join(home, 'ctr'), `#!/bin/sh -e\n${ctr}\n`, { mode: 0o755 });
   const environment = { PATH: `${home}:${process.env.PATH}` };
   const context = { environment, pid: process.pid, signal: new AbortController().signal };
   const slow = new PassThrough();
   const first = importArchive(context, layout, ['node-1'], slow);
-  expect(await importArchive(context, layout, ['node-2'], Readable.from(['second']))).toEqual(['second']);
-  slow.end('first');
+  expect(await importArchive(context, layout, ['node-2'], Readable.from(['second\n']))).toEqual(['second']);
+  slow.end('first\n');
   expect(await first).toEqual(['first']);
   expect(readdirSync(layout.folder)).toEqual([]);
 });

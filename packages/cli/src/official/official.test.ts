@@ -12,7 +12,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 /** A folder with one shell script. */
 function folderWith(program, script) {
   const folder = mkdtempSync(join(root, 'bin'));
-  writeFileSync(join(folder, program), `#!/bin/sh\nPATH=/usr/bin:/bin\n${script}\n`, { mode: 0o755 });
+  writeFileSync(join(folder, program), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   return folder;
 }
 const etcd = (version) => folderWith('etcd', `echo etcd Version: ${version}`);
@@ -38,7 +38,8 @@ test('micromamba installs from conda-forge alone, once, and only after a yes', a
   const cache = join(root, 'cache');
   mkdirSync(cache);
   const expected = '[ "$6 $7 $8 $9" = "--override-channels -c conda-forge etcd=3.4.16" ]';
-  const path = folderWith('micromamba', `${expected} && mkdir "$5" && cp -r ${etcd('3.4.16')} "$5/bin"`);
+  const copy = `"${process.execPath}" -e "fs.cpSync(process.argv[1], process.argv[2], { recursive: true })"`;
+  const path = folderWith('micromamba', `${expected} && ${copy} "${etcd('3.4.16')}" "$5/bin"`);
   await expect(find({ official: 'etcd' }, path, { cache, answer: 'n' })).rejects.toThrow('Did not install etcd=3.4.16');
   expect((await find({ official: 'etcd' }, path, { cache, answer: 'y' })).etcd.version).toBe('3.4.16');
   expect(readdirSync(join(cache, 'wherry/official'))).toEqual(['etcd-3.4.16']);

@@ -64,7 +64,7 @@ async function makeCluster(name) {
 }
 
 async function startDaemon(layout, release = 'this') {
-  const child = spawn('sleep', ['600']);
+  const child = spawn('sh', ['-c', 'read line']);
   onTestFinished(() => void child.kill('SIGKILL'));
   await once(child, 'spawn');
   const flags = [`--data-dir=${layout.data}/store-1`];

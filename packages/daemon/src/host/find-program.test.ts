@@ -39,7 +39,7 @@ describe.each([
   });
 
   test('commandRunner says so too', async () => {
-    const run = commandRunner(['env', `PATH=${join(withFolders(), entry)}:/usr/bin:/bin`]);
+    const run = commandRunner(['sh', '-c', 'PATH=$0:$PATH; exec "$@"', join(withFolders(), entry)]);
     expect([await run(['tool']), await run(['tool'], 'input')].map(isNotInstalled)).toEqual([true, true]);
   });
 });

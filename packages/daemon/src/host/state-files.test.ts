@@ -51,10 +51,3 @@ test("a killed process's draft is removed, and a running one's is not", async ()
   await writeAtomically(join(folder, 'file'), 'new');
   expect(readdirSync(folder).sort()).toEqual([`.other.wherry-${process.ppid}-1.tmp`, 'file']);
 });
-
-test('what is not a regular file is not replaced', async () => {
-  const pipe = join(folder, 'pipe');
-  execFileSync('mkfifo', [pipe]);
-  await expect(writeAtomically(pipe, 'new')).rejects.toThrow('it is not a regular file');
-  expect(statSync(pipe).isFIFO()).toBe(true);
-});

@@ -88,10 +88,11 @@ function requests(user, paths, flags = {}) {
 /** Its token counts its runs. */
 function counting(expiry) {
   const calls = write('plugin/calls', '');
-  const status = `{token: $PREFIX$(($(wc -l <"$1"))), expirationTimestamp: '${expiry}'}`;
+  const count = 'while read -r line; do runs=$((runs + 1)); done <"$1"';
+  const status = `{token: $PREFIX$runs, expirationTimestamp: '${expiry}'}`;
   write(
     'plugin/login',
-    `#!/bin/sh\necho "$KUBERNETES_EXEC_INFO" >>"$1"\necho "{apiVersion: ${apiVersion}, status: ${status}}"`,
+    `#!/bin/sh\necho "$KUBERNETES_EXEC_INFO" >>"$1"\n${count}\necho "{apiVersion: ${apiVersion}, status: ${status}}"`,
   );
   const env = [{ name: 'PREFIX', value: 't' }];
   return {
@@ -115,10 +116,10 @@ it('runs an exec plugin again only after expiry or 401, and not beside --token',
   expect(await requests(counting(''), ['/'], { token: 'mine' })).toEqual(['Bearer mine']);
 });
 
-const printing = (status) => ({ command: 'echo', args: [JSON.stringify({ apiVersion, status })] });
+const printing = (status) => ({ command: 'sh', args: ['-c', 'echo "$0"', JSON.stringify({ apiVersion, status })] });
 it.each([
   [{ command: './absent', installHint: 'Install it.' }, 'executable ./absent not found\n\nInstall it.'],
-  [{ command: 'false' }, 'executable false failed with exit code 1'],
+  [{ command: 'sh', args: ['-c', 'exit 1'] }, 'executable sh failed with exit code 1'],
   [{ command: 'true', interactiveMode: undefined }, 'interactiveMode must be specified'],
   [{ command: 'true', interactiveMode: 'Always' }, 'standard input is not a terminal'],
   [{ command: 'true', apiVersion: `${apiVersion}alpha1` }, 'invalid apiVersion'],

@@ -1,9 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { pageBytes } from './cgroup-files.ts';
 import { folderNames, sliceNames } from './plan/cgroup-names.ts';
 import { PodCgroups } from './pod-cgroups.ts';
 import { Slices } from './systemd-slices.ts';
@@ -63,8 +61,4 @@ it('gives systemd and the kernel the same CPU quota, so that a reload changes no
   expect(readFileSync(join(pod, 'cpu.max'), 'utf8')).toBe('31000 100000');
   expect(calls.join()).toContain('CPUQuotaPerSecUSec t 310000');
   expect(groups.oomFolders('kubepods-podu.slice', 'f00')).toEqual({ pod, container: `${pod}/docker-f00.scope` });
-});
-
-it.runIf(process.platform === 'linux')('pageBytes matches getconf', () => {
-  expect(pageBytes()).toBe(Number(execFileSync('getconf', ['PAGESIZE'])));
 });

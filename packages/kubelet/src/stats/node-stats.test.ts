@@ -3,7 +3,7 @@ import { seededRandom, VirtualClock } from '@wherry/daemon';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ResourceUsage } from '../cgroups/plan/resource-usage.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
-import { runCommand } from '../host/commands.ts';
+import { CommandError, type RunCommand } from '../host/commands.ts';
 import type { RuntimeContainer } from '../runtime/plan/runtime-state.ts';
 import { diskStats } from './disk-stats.ts';
 import type { Machine } from './machine.ts';
@@ -81,6 +81,12 @@ const machine: Machine = {
   ownProcess: () => usage(clock.now(), 1, 10),
   disks: () => [{ ...disk, reads: 70, path: '/dev/sda' }],
   interfaces: (pid) => [{ name: pid === 7 ? 'eth0' : 'node0', ...counters }],
+};
+
+/** In the place of `stat` and `du`, which volume-meter.host.test.ts runs. */
+const runCommand: RunCommand = async (program, args) => {
+  if (args.includes('/not/there')) throw new CommandError(`${program} failed`);
+  return program === 'stat' ? '4096 100 50 30 20\n' : `12\t${volumePath}\n`;
 };
 
 beforeEach(() => {

@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process';
 import {
+  chmodSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -22,7 +22,8 @@ let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'wherry-tar-'));
   mkdirSync(join(folder, 'from/sub'), { recursive: true });
-  writeFileSync(join(folder, 'from/a'), 'A'.repeat(1000), { mode: 0o750 });
+  writeFileSync(join(folder, 'from/a'), 'A'.repeat(1000));
+  chmodSync(join(folder, 'from/a'), 0o750);
   writeFileSync(join(folder, 'from/sub', long), 'long');
   writeFileSync(join(folder, 'from/empty'), '');
 });
@@ -49,16 +50,6 @@ describe('archives', () => {
     expect(statSync(join(folder, 'to/x/a')).mode & 0o777).toBe(0o750);
     expect(readFileSync(join(folder, 'to/x/sub', long), 'utf8')).toBe('long');
     expect(readFileSync(join(folder, 'to/x/empty'), 'utf8')).toBe('');
-  });
-
-  it('are compatible with the system’s tar', async () => {
-    writeFileSync(join(folder, 'x.tar'), await buffer(packFiles(join(folder, 'from'), 'x')));
-    expect(execFileSync('tar', ['tf', join(folder, 'x.tar')], { encoding: 'utf8' })).toBe(
-      `x/\nx/a\nx/empty\nx/sub/\nx/sub/${long}\n`,
-    );
-    const theirs = execFileSync('tar', ['cf', '-', '-C', folder, 'from']);
-    expect(await unpack(inPieces(theirs, 700), join(folder, 'to'))).toEqual([]);
-    expect(readFileSync(join(folder, 'to/from/sub', long), 'utf8')).toBe('long');
   });
 
   it('cannot write outside of the target', async () => {

@@ -37,7 +37,7 @@ test('gives up after 100 attempts', () => {
   expect([status, read('pauses').length]).toEqual([1, 100]);
 });
 
-test.runIf(process.platform === 'linux')('a command that is handed over keeps its words, streams and exit code', () => {
+test('a command that is handed over keeps its words, streams and exit code', () => {
   const folder = mkdtempSync(join(tmpdir(), 'wherry-commands-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'functions'), functions.replaceAll('/run/', './'));

@@ -5,11 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runCommand } from '../../host/commands.ts';
-import { mayMount } from '../../testing/may-mount.ts';
 import { unmountBelow } from './mounts.ts';
 import { mountSubPath } from './sub-path.ts';
 
-describe.runIf(mayMount)('mountSubPath', () => {
+describe('mountSubPath', () => {
   let root: string;
   let volume: string;
   let target: string;

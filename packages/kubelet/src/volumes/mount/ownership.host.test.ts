@@ -6,13 +6,12 @@ import { join } from 'node:path';
 import { silentLogger } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { runCommand } from '../../host/commands.ts';
-import { mayMount } from '../../testing/may-mount.ts';
 import { applyFsGroup } from './ownership.ts';
 
 const options = { group: 1234, policy: undefined, readOnly: false, logger: silentLogger };
 
 /** Only root may change ownership. */
-describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('applyFsGroup', () => {
+describe('applyFsGroup', () => {
   let root: string;
   let volume: string;
   let outside: string;
@@ -49,7 +48,7 @@ describe.runIf(process.platform === 'linux' && process.getuid?.() === 0)('applyF
     expect((await stat(join(volume, 'folder/file'))).gid).toBe(group);
   });
 
-  it.runIf(mayMount)('warns of a file that cannot be changed, and changes the others', async () => {
+  it('warns of a file that cannot be changed, and changes the others', async () => {
     const warn = vi.fn();
     const readOnly = join(volume, 'folder');
     await runCommand('mount', ['-t', 'tmpfs', '-o', 'ro', 'tmpfs', readOnly]);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readVolumeFile } from './volume-file.ts';
 
-describe.runIf(process.platform === 'linux')('readVolumeFile', () => {
+describe('readVolumeFile', () => {
   let root: string;
   let volume: string;
 

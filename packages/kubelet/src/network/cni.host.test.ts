@@ -32,21 +32,18 @@ echo '{"interfaces":[{"name":"cni0"},{"name":"eth0"}],"ips":[{"address":"10.0.0.
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-it.runIf(process.platform === 'linux')(
-  'repeats a failed DEL, in reverse order and with the configuration of ADD, until it has succeeded once',
-  async () => {
-    expect(await add(open())).toEqual(['10.0.0.2']);
-    rmSync(join(folder, '5.conflist'));
-    const restarted = open();
-    await restarted.start();
-    write('b.fails', '');
-    await expect(restarted.remove('u')).rejects.toThrow('plugin type="b" failed (delete): no; never');
-    rmSync(join(folder, 'b.fails'));
-    await Promise.all([restarted.remove('u'), restarted.remove('u')]);
-    const deletions = ['b', 'b', 'a'].map((name) => `DEL ${name} prevResult`);
-    expect(calls()).toEqual(['ADD a /proc/1/ns/net', 'ADD b /proc/1/ns/net prevResult', ...deletions]);
-  },
-);
+it('repeats a failed DEL, in reverse order and with the configuration of ADD, until it has succeeded once', async () => {
+  expect(await add(open())).toEqual(['10.0.0.2']);
+  rmSync(join(folder, '5.conflist'));
+  const restarted = open();
+  await restarted.start();
+  write('b.fails', '');
+  await expect(restarted.remove('u')).rejects.toThrow('plugin type="b" failed (delete): no; never');
+  rmSync(join(folder, 'b.fails'));
+  await Promise.all([restarted.remove('u'), restarted.remove('u')]);
+  const deletions = ['b', 'b', 'a'].map((name) => `DEL ${name} prevResult`);
+  expect(calls()).toEqual(['ADD a /proc/1/ns/net', 'ADD b /proc/1/ns/net prevResult', ...deletions]);
+});
 
 it('undoes an ADD that a missing plugin ends', async () => {
   rmSync(join(folder, 'b'));
