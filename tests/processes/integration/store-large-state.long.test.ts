@@ -42,7 +42,7 @@ it('members whose values are in files agree after a failover, a received snapsho
     expect(hashes[0]).toBeDefined();
     return revision;
   };
-  const files = async () => (await readdir(join(store.folder, `store-${first + 1}`, 'slabs'))).length;
+  const files = async () => (await readdir(join(store.folder, `store-${first + 1}`, 'member', 'slabs'))).length;
 
   await write(KEYS);
   await store.stop(first, 'SIGKILL');

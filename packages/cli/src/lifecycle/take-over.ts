@@ -71,7 +71,7 @@ export async function takeOverFolder(
 async function separateStore(layout: ClusterLayout): Promise<void> {
   for (const name of ['etcd', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'])
     await rm(join(layout.pki, name), { recursive: true, force: true });
-  // These name the original's processes.
+  // The locks of releases up to 0.3 name the original's processes.
   for (const member of membersWithData(layout)) await rm(join(layout.data, member, 'LOCK'), { force: true });
 }
 

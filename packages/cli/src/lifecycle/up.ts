@@ -41,7 +41,7 @@ import type { DaemonSpec } from '../state/daemon-spec.ts';
 import { finishDataSwitch } from '../state/data-switch.ts';
 import { ensureEncryptionConfig, newEncryptionKey, usesEncryption } from '../state/encryption-config.ts';
 import { changedKinds, expandShorthands } from '../state/extra-flags.ts';
-import { hasClusterData, hasRecord, membersWithData, namesIn, readRemains } from '../state/folder-contents.ts';
+import { hasClusterData, hasRecord, isStoreEmpty, namesIn, readRemains } from '../state/folder-contents.ts';
 import { removeVersioned } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { writeConfig } from '../state/stored-config.ts';
@@ -211,7 +211,7 @@ class Startup {
     });
     if (!isFirst) await reportLostConfig(layout, recorded !== undefined, progress);
     await writeConfig(layout, config);
-    if (config.etcd === undefined && membersWithData(layout).length === 0 && existsSync(logPath(layout, 'apiserver-1')))
+    if (config.etcd === undefined && isStoreEmpty(layout) && existsSync(logPath(layout, 'apiserver-1')))
       progress.note(`the store has no data in ${layout.data}, and starts empty`);
     await mkdir(layout.data, { recursive: true, mode: 0o700 });
     if (!(await readIfExists(layout.auditPolicy))) await writeAtomically(layout.auditPolicy, auditPolicy);

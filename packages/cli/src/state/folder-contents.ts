@@ -27,6 +27,10 @@ export const membersWithData = ({ data }: ClusterLayout): readonly string[] =>
     .filter((name) => /^store-\d+$/.test(name))
     .sort();
 
+/** Whether each member's data directory is missing or empty. */
+export const isStoreEmpty = (layout: ClusterLayout): boolean =>
+  membersWithData(layout).every((name) => namesIn(join(layout.data, name)).length === 0);
+
 /** Whether a cluster of this host has data here. One on an external etcd has only its daemons' kubeconfigs. */
 export const hasClusterData = (layout: ClusterLayout): boolean =>
   membersWithData(layout).length > 0 || existsSync(join(layout.kubeconfigs, 'controller-manager.conf'));

@@ -1,16 +1,21 @@
 import { ByteReader, MalformedBytes } from '@wherry/formats';
 import { CHECKSUM_BYTES } from '../etcd/bolt/backup.ts';
 import {
+  ALARM_BUCKET,
+  AUTH_BUCKET,
   KEY_BUCKET,
   LEASE_BUCKET,
   META_BUCKET,
   metaKeys,
+  parseAlarm,
   parseLease,
   parseRevisionKey,
+  readUint64,
 } from '../etcd/bolt/etcd-layout.ts';
 import { BoltFile, type ReadAt } from '../etcd/bolt/reader.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Rebuild } from '../mvcc/rebuild.ts';
+import type { RaisedAlarm } from '../replica/cluster-state.ts';
 import { keyValue } from '../schema/kv-codecs.ts';
 import type { KeyValue } from '../schema/messages.ts';
 import { sha256 } from '../wal/checksums.ts';
@@ -30,6 +35,14 @@ export interface BackupStatus {
   /** Items of all buckets. */
   readonly totalKey: number;
   readonly totalSize: number;
+}
+
+/** What etcd's backend holds beside keys and leases. */
+export interface ServerState {
+  /** The index of the last Raft entry that was applied to it. */
+  readonly consistentIndex: number | undefined;
+  readonly isAuthEnabled: boolean;
+  readonly alarms: readonly RaisedAlarm[];
 }
 
 /**
@@ -97,15 +110,42 @@ export class BackupFile implements AsyncDisposable {
         const { id, ttlSeconds } = parseLease(value);
         rebuild.lease(id, ttlSeconds);
       }
+      let bumpedTo = 0;
       for await (const [key, value] of this.#bolt.items(KEY_BUCKET)) {
         const { main: revision, sub, tombstone: deleted } = parseRevisionKey(key);
+        // etcdutl's --bump-revision adds an item without a value.
+        if (value.length === 0) {
+          bumpedTo = revision;
+          continue;
+        }
         const kv = keyValue.read(new ByteReader(value));
         const problem = rebuild.change({ revision, sub, deleted, kv });
         if (problem !== undefined) throw new MalformedBytes(problem);
         onChange?.(kv);
       }
-      return rebuild.finish(await this.#compactRevision(), bumpRevisions);
+      const compactRevision = await this.#compactRevision();
+      // A bump is always marked compacted, which also raises the revision. Any other empty item is damage.
+      if (bumpedTo > compactRevision) throw new MalformedBytes(`change ${bumpedTo} has no key`);
+      return rebuild.finish(compactRevision, bumpRevisions);
     });
+  }
+
+  serverState(): Promise<ServerState> {
+    return withPathInErrors(this.#path, async () => {
+      const alarms: RaisedAlarm[] = [];
+      for await (const [key] of this.#bolt.items(ALARM_BUCKET)) alarms.push(parseAlarm(key));
+      const index = await this.#find(META_BUCKET, metaKeys.consistentIndex);
+      return {
+        consistentIndex: index?.length === 8 ? readUint64(index, 0) : undefined,
+        isAuthEnabled: (await this.#find(AUTH_BUCKET, 'authEnabled'))?.[0] === 1,
+        alarms,
+      };
+    });
+  }
+
+  async #find(bucket: string, name: string): Promise<Buffer | undefined> {
+    for await (const [key, value] of this.#bolt.items(bucket)) if (key.toString() === name) return value;
+    return undefined;
   }
 
   /** A scheduled but unfinished compaction is completed by the restore. */
@@ -120,12 +160,12 @@ export class BackupFile implements AsyncDisposable {
   }
 }
 
-async function withPathInErrors<T>(path: string, work: () => Promise<T>): Promise<T> {
+export async function withPathInErrors<T>(path: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
     if (!(error instanceof MalformedBytes)) throw error;
-    throw new Error(`Cannot read ${path}: ${error.message}`, { cause: error });
+    throw new Error(`Cannot read ${path} in etcd's format: ${error.message}`, { cause: error });
   }
 }
 

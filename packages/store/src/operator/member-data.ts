@@ -25,7 +25,10 @@ export interface MemberData extends State {
  * @returns undefined if the directory has no WAL
  * @throws CorruptFile, ForeignData
  */
-export async function readMemberData(machine: OperatorMachine, dataDir: string): Promise<MemberData | undefined> {
+export async function readMemberData(
+  machine: Pick<OperatorMachine, 'openDataDir'>,
+  dataDir: string,
+): Promise<MemberData | undefined> {
   const disk = await machine.openDataDir(dataDir);
   if (disk === undefined || !(await disk.list()).some((name) => name.endsWith('.wal'))) return undefined;
   const rejectOldFormat = () => {

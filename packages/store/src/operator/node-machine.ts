@@ -1,11 +1,12 @@
-import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { open, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { renameDurably, silentLogger, systemClock, systemRandom, writeAtomically } from '@wherry/daemon';
-import { hasCode } from '@wherry/formats';
 import { networkConnector, type StoreTls } from '../client/connector.ts';
 import { createStoreClient } from '../client/store-client.ts';
+import { listWithoutSystemFiles, MEMBER, readContents, refusal } from '../directory/contents.ts';
+import { lockDirectory } from '../directory/data-lock.ts';
 import { GrpcChannel } from '../etcd/client/channel.ts';
-import { lockDirectory } from '../wal/data-lock.ts';
 import type { Disk } from '../wal/disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import type { OperatorMachine } from './machine.ts';
@@ -36,12 +37,20 @@ export const nodeMachine: OperatorMachine = {
   },
   createFile: (path, fill) => writeAtomically(path, (draft) => fill((bytes) => draft.writeFile(bytes))),
   async openDataDir(dataDir) {
-    const folder = join(dataDir, 'member');
-    return (await listDirectory(folder)).length === 0 ? undefined : openRealDisk(folder);
+    const { kind } = await readContents(dataDir);
+    if (kind === 'etcd') throw refusal(dataDir, "it has etcd's files. If etcdutl restored them, start its member once");
+    return kind === 'empty' ? undefined : openRealDisk(join(dataDir, MEMBER));
   },
   createDataDir,
   removeDataDir,
-  lockDataDir: (dataDir) => lockDirectory(dataDir, process.pid),
+  lockDataDir: (dataDir) =>
+    lockDirectory(dataDir, {
+      pid: process.pid,
+      platform: process.platform,
+      clock: systemClock,
+      random: systemRandom,
+      logger: silentLogger,
+    }),
 };
 
 async function readTls(paths: Connection): Promise<StoreTls> {
@@ -52,15 +61,17 @@ async function readTls(paths: Connection): Promise<StoreTls> {
 }
 
 async function createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void>): Promise<void> {
-  if ((await listDirectory(dataDir)).length > 0) {
+  if ((await listWithoutSystemFiles(dataDir)).some((name) => name !== `${MEMBER}.restoring`)) {
     throw new Error(`Cannot restore into ${dataDir}: it is not empty, and nothing in it may be lost`);
   }
-  const draft = `${dataDir}.restoring`;
+  // An existing directory may be a mount point, which no rename can replace.
+  const exists = existsSync(dataDir);
+  const target = exists ? join(dataDir, MEMBER) : dataDir;
+  const draft = `${target}.restoring`;
   await removeDataDir(draft);
   try {
-    await mkdir(draft, { recursive: true, mode: 0o700 });
-    await fill(await openRealDisk(join(draft, 'member')));
-    await renameDurably(draft, dataDir);
+    await fill(await openRealDisk(exists ? draft : join(draft, MEMBER)));
+    await renameDurably(draft, target);
   } catch (error) {
     // On a full disk, what was written would keep it full.
     await removeDataDir(draft);
@@ -70,13 +81,4 @@ async function createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void
 
 function removeDataDir(dataDir: string): Promise<void> {
   return rm(dataDir, { recursive: true, force: true });
-}
-
-async function listDirectory(path: string): Promise<readonly string[]> {
-  try {
-    return await readdir(path);
-  } catch (error) {
-    if (hasCode(error, 'ENOENT')) return [];
-    throw error;
-  }
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../raft/types.ts';
 import { sha256 } from '../wal/checksums.ts';
 import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
 import { ClusterState, type Member } from './cluster-state.ts';
-import type { Bootstrap, RecoveredMember } from './recovery.ts';
+import type { Bootstrap } from './recovery.ts';
 
 export const INITIAL_CLUSTER_TOKEN = 'etcd-cluster';
 
@@ -68,7 +68,7 @@ export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | und
 }
 
 /** @throws ForeignData if the directory belongs to a member other than the one that the flags name */
-export function checkDirectory(flags: ClusterFlags, { identity, cluster }: RecoveredMember): void {
+export function checkDirectory(flags: ClusterFlags, { identity, cluster }: Bootstrap): void {
   const { name, dataDir, initialClusterToken: token } = flags;
   const own = cluster.member(identity.memberId as NodeId);
   const owner = `member "${own?.name ?? ''}" of cluster ${identity.clusterId.toString(16)}`;

@@ -3,7 +3,7 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { type Entry, type LogIndex, type Persisted, type SnapshotMeta, type Term, votersOnly } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
 import { CorruptFile, type Disk } from '../wal/disk.ts';
-import { type Recovered, recover, type WalIdentity } from '../wal/recovery.ts';
+import { type Recovered, readLog, type WalIdentity } from '../wal/recovery.ts';
 import { removeTemporaryFiles } from '../wal/snapshot-file.ts';
 import { SnapshotReader } from '../wal/snapshot-reader.ts';
 import { Wal } from '../wal/wal.ts';
@@ -25,10 +25,12 @@ export interface Bootstrap {
 }
 
 /**
- * Loads a member's directory: the newest snapshot, then the WAL after it.
+ * Loads a member's directory: the newest snapshot, then the WAL after it. It writes nothing before all checks
+ * have passed.
  * @param bootstrap called for an empty directory, or with the owner of a directory from an earlier version that stores
  *   no cluster state
  * @param files where values go once there are many
+ * @param checkOwner throws if the directory is another member's
  * @throws CorruptFile
  * @throws ForeignData
  */
@@ -37,10 +39,9 @@ export async function recoverMember(
   bootstrap: (known: WalIdentity | undefined) => Bootstrap | Promise<Bootstrap>,
   logger: Logger,
   files?: SlabFiles,
+  checkOwner?: (owner: Bootstrap) => void,
 ): Promise<RecoveredMember> {
-  await removeTemporaryFiles(disk);
-  const recovered = await recover(disk);
-  if (recovered.torn !== undefined) logger.warn(recovered.torn, 'cut off the torn end of the last write');
+  const { recovered, repair } = await readLog(disk);
   const stored = await readSnapshot(disk, recovered.identity, files);
   if (stored !== undefined && recovered.identity === undefined) {
     throw new CorruptFile(disk.path, 0, 'the log is missing, with what this member has voted');
@@ -52,6 +53,9 @@ export async function recoverMember(
       'the log does not begin at its beginning, and the snapshot before it is missing',
     );
   }
+  if (recovered.installed !== undefined && recovered.installed.index > (stored?.meta.index ?? 0)) {
+    throw new CorruptFile(disk.path, 0, `the snapshot of index ${recovered.installed.index} is missing`);
+  }
   const genesis =
     stored?.cluster ?? (recovered.genesis === undefined ? undefined : ClusterState.decode(recovered.genesis));
   const known = genesis !== undefined && recovered.identity !== undefined;
@@ -59,11 +63,13 @@ export async function recoverMember(
   const { identity, cluster } = initial;
   const configuration = votersOnly(cluster.initialMembers.map(({ id }) => id));
   const snapshot = stored?.meta ?? { index: 0 as LogIndex, term: 0 as Term, configuration };
-  if (recovered.installed !== undefined && recovered.installed.index > snapshot.index) {
-    throw new CorruptFile(disk.path, 0, `the snapshot of index ${recovered.installed.index} is missing`);
-  }
+  checkEntries(disk, snapshot, recovered);
+  checkOwner?.(initial);
+  await removeTemporaryFiles(disk);
+  await repair();
+  if (recovered.torn !== undefined) logger.warn(recovered.torn, 'cut off the torn end of the last write');
   const wal = await Wal.open(disk, identity, recovered, stored?.cluster === undefined ? cluster.encode() : undefined);
-  const entries = entriesAfter(disk, snapshot, recovered);
+  const entries = entriesAfter(snapshot, recovered);
   // The next entries follow the snapshot, not the old log. Record that, or the next recovery would join the two.
   if (entries === undefined) await wal.append({ install: snapshot, entries: [], hardState: undefined });
   const persisted = { hardState: recovered.hardState, snapshot, entries: entries ?? [] };
@@ -83,22 +89,26 @@ async function readSnapshot(disk: Disk, identity: WalIdentity | undefined, files
   }
 }
 
-/**
- * Returns the log's entries, or undefined if the snapshot does not belong to their history. That happens after a crash
- * between storing a leader's snapshot and recording it in the WAL: the log then ends before the snapshot or conflicts
- * with it.
- */
-function entriesAfter(disk: Disk, snapshot: SnapshotMeta, recovered: Recovered): readonly Entry[] | undefined {
-  const { entries, hardState } = recovered;
+/** @throws CorruptFile if entries are missing after the snapshot, or before the commit index */
+function checkEntries(disk: Disk, snapshot: SnapshotMeta, { entries, hardState }: Recovered): void {
   const [first] = entries;
   const last = Math.max(snapshot.index, entries.at(-1)?.index ?? 0);
   if (hardState.commit > last) {
     throw new CorruptFile(disk.path, 0, `entries ${last + 1} to ${hardState.commit} are missing`);
   }
-  if (first === undefined) return entries;
-  if (first.index > snapshot.index + 1) {
+  if (first !== undefined && first.index > snapshot.index + 1) {
     throw new CorruptFile(disk.path, 0, `entries ${snapshot.index + 1} to ${first.index - 1} are missing`);
   }
+}
+
+/**
+ * Returns the log's entries, or undefined if the snapshot does not belong to their history. That happens after a crash
+ * between storing a leader's snapshot and recording it in the WAL: the log then ends before the snapshot or conflicts
+ * with it.
+ */
+function entriesAfter(snapshot: SnapshotMeta, { entries }: Recovered): readonly Entry[] | undefined {
+  const [first] = entries;
+  if (first === undefined) return entries;
   const isJoined = first.index === snapshot.index + 1 || entries[snapshot.index - first.index]?.term === snapshot.term;
   return isJoined ? entries : undefined;
 }

@@ -1,22 +1,11 @@
 import { Socket } from 'node:net';
-import { join } from 'node:path';
-import { type FaultInjector, type Logger, TlsClient } from '@wherry/daemon';
+import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
 import { listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
-import { lockDirectory } from '../wal/data-lock.ts';
-import { openRealDisk } from '../wal/real-disk.ts';
-import { RealSlabFiles } from '../wal/slab-files.ts';
-import { withoutSync } from '../wal/without-sync.ts';
 import { listenForClients, listenWithoutTls } from './client-listener.ts';
-import type { MemberData, StorePlatform } from './platform.ts';
-
-interface DataParts extends Pick<StorePlatform, 'onFatal'> {
-  readonly pid: number;
-  readonly logger: Logger;
-  /** --unsafe-no-fsync */
-  readonly skipsSync?: boolean;
-}
+import { type DataParts, openData } from './open-data.ts';
+import type { StorePlatform } from './platform.ts';
 
 export interface NodePlatformParts extends DataParts {
   readonly clientTls: TlsFiles;
@@ -26,12 +15,14 @@ export interface NodePlatformParts extends DataParts {
   readonly faults?: FaultInjector | undefined;
 }
 
+const soleMember = { name: 'default', initialCluster: [], initialClusterToken: undefined };
+
 /** Real files and TLS sockets. */
 export function nodePlatform(parts: NodePlatformParts): StorePlatform {
   const { clientTls, onFatal } = parts;
   return {
     onFatal,
-    openData: (dataDir) => openData(dataDir, parts),
+    openData: (dataDir, flags = soleMember) => openData({ ...flags, dataDir }, parts),
     peers: peerNetwork(parts),
     listenForClients: (address, member) => listenForClients(address, clientTls, member),
   };
@@ -41,7 +32,7 @@ export function nodePlatform(parts: NodePlatformParts): StorePlatform {
 export function platformWithoutTls(parts: DataParts): StorePlatform {
   return {
     onFatal: parts.onFatal,
-    openData: (dataDir) => openData(dataDir, parts),
+    openData: (dataDir, flags = soleMember) => openData({ ...flags, dataDir }, parts),
     peers: {
       connect: () => new Socket().destroy(new Error('a member with --unsafe-no-tls has no peers')),
       listen: async (address) => ({ ...address, close: () => Promise.resolve() }),
@@ -49,19 +40,6 @@ export function platformWithoutTls(parts: DataParts): StorePlatform {
     clientScheme: 'http',
     listenForClients: listenWithoutTls,
   };
-}
-
-async function openData(dataDir: string, { pid, logger, onFatal, skipsSync }: DataParts): Promise<MemberData> {
-  const unlock = await lockDirectory(dataDir, pid);
-  try {
-    const real = await openRealDisk(join(dataDir, 'member'));
-    const disk = skipsSync ? withoutSync(real) : real;
-    const files = new RealSlabFiles(join(dataDir, 'slabs'), logger, onFatal);
-    return { disk, files, mayBlock: true, close: () => files.close().then(unlock) };
-  } catch (error) {
-    await unlock();
-    throw error;
-  }
 }
 
 function peerNetwork({ peerTls, peerCommonName: allowedCommonName, logger, faults }: NodePlatformParts): PeerNetwork {

@@ -1,7 +1,7 @@
 import type { Health } from '@wherry/daemon';
 import type { EtcdApi } from '../etcd/server/etcd-api.ts';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
-import type { Address } from '../replica/identity.ts';
+import type { Address, ClusterFlags } from '../replica/identity.ts';
 import type { ReplicaParts } from '../replica/options.ts';
 import type { Peers } from '../replica/peers.ts';
 import type { Replica } from '../replica/replica.ts';
@@ -12,8 +12,11 @@ import type { Listener } from '../transport/listen.ts';
 
 /** What a member needs of its machine. Implemented by `node-platform.ts` and by the simulation. */
 export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
-  /** @throws Error if another process uses the directory */
-  openData(dataDir: string): Promise<MemberData>;
+  /**
+   * @param flags needed to import a directory that etcdutl made
+   * @throws Error if another process uses the directory, or it has data that cannot be served
+   */
+  openData(dataDir: string, flags?: Omit<ClusterFlags, 'dataDir'>): Promise<MemberData>;
   readonly peers: PeerNetwork;
   /** Lets the simulation observe and lose single Raft messages. */
   wrapPeers?(peers: Peers): Peers;

@@ -93,16 +93,21 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     for (const end of opened.splice(0).reverse()) await end();
   };
   try {
-    const data = await platform.openData(options.dataDir);
+    const data = await platform.openData(options.dataDir, options);
     opened.push(() => data.close());
     const { files, mayBlock } = data;
     const faulty = faults === undefined ? data.disk : faultyDisk(data.disk, faults.registry, clock);
     const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, metrics, () => clock.monotonicMs());
-    const recovered = await recoverMember(disk, (known) => bootstrap(options, known, parts), logger, files);
+    const recovered = await recoverMember(
+      disk,
+      (known) => bootstrap(options, known, parts),
+      logger,
+      files,
+      (owner) => checkDirectory(options, owner),
+    );
     // No closure may refer to `recovered`: its entries would keep the whole WAL in memory.
     const { wal } = recovered;
     opened.push(() => wal.close());
-    checkDirectory(options, recovered);
     const { identity } = recovered;
     const databaseSize = await failures.openDatabaseSize(disk);
     const hub = await openPeers(options, recovered, parts);

@@ -1,5 +1,5 @@
 import { fdatasync, writeSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, rename, statfs, unlink } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rename, stat, statfs, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DirectWriter } from './direct-writer.ts';
 import type { Disk, DiskFile } from './disk.ts';
@@ -10,13 +10,19 @@ const COPY_BYTES_MAX = 256 << 10;
 /** Opens a directory, creating it with mode 0700 if needed. */
 export async function openRealDisk(path: string): Promise<Disk> {
   await mkdir(path, { recursive: true, mode: 0o700 });
+  const { ino } = await stat(path);
+  /** A restore may replace the directory of a running member, which must then leave the new one alone. */
+  const pathOf = async (name: string): Promise<string> => {
+    if ((await stat(path)).ino === ino) return join(path, name);
+    throw new Error(`Cannot use ${path}: it was replaced while this member ran. Start the member again`);
+  };
   return {
     path,
     list: () => readdir(path),
-    read: (name) => readFile(join(path, name)),
-    open: (name) => openFile(join(path, name)),
-    rename: (from, to) => rename(join(path, from), join(path, to)),
-    remove: (name) => unlink(join(path, name)),
+    read: async (name) => readFile(await pathOf(name)),
+    open: async (name) => openFile(await pathOf(name)),
+    rename: async (from, to) => rename(await pathOf(from), join(path, to)),
+    remove: async (name) => unlink(await pathOf(name)),
     syncDirectory: () => syncDirectory(path),
     async freeBytes() {
       const { bavail, bsize } = await statfs(path);

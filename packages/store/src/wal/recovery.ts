@@ -45,6 +45,10 @@ export function segmentName(sequence: number): string {
   return `${sequence.toString(16).padStart(16, '0')}.wal`;
 }
 
+export function isSegmentName(name: string): boolean {
+  return /^[0-9a-f]{16}\.wal$/.test(name);
+}
+
 /** The directory belongs to another member or another version of this program. */
 export class ForeignData extends Error {
   override readonly name = 'ForeignData';
@@ -57,7 +61,17 @@ export class ForeignData extends Error {
  * @throws ForeignData
  */
 export async function recover(disk: Disk, expected?: WalIdentity): Promise<Recovered> {
-  const names = (await disk.list()).filter((name) => /^[0-9a-f]{16}\.wal$/.test(name)).sort();
+  const { recovered, repair } = await readLog(disk, expected);
+  await repair();
+  return recovered;
+}
+
+/** Like `recover`, but it leaves all writing to `repair`, which must be called before the log is used. */
+export async function readLog(
+  disk: Disk,
+  expected?: WalIdentity,
+): Promise<{ readonly recovered: Recovered; readonly repair: () => Promise<void> }> {
+  const names = (await disk.list()).filter(isSegmentName).sort();
   const replay = new Replay(disk.path, expected);
   for (const [i, name] of names.entries()) {
     const sequence = Number.parseInt(name, 16);
@@ -69,8 +83,10 @@ export async function recover(disk: Disk, expected?: WalIdentity): Promise<Recov
     replay.segment({ name, sequence, highestIndex: 0 }, bytes, i === names.length - 1);
   }
   const last = names.at(-1);
-  if (last !== undefined) await syncTail(disk, last, replay);
-  return replay.result();
+  const repair = async (): Promise<void> => {
+    if (last !== undefined) await syncTail(disk, last, replay);
+  };
+  return { recovered: replay.result(), repair };
 }
 
 /**

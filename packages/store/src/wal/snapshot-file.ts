@@ -21,6 +21,15 @@ export function snapshotName(index: LogIndex): string {
   return `${index.toString(16).padStart(16, '0')}.snap`;
 }
 
+export function isSnapshotName(name: string): boolean {
+  return /^[0-9a-f]{16}\.snap$/.test(name);
+}
+
+/** Whether it is one of the store's own temporary files. */
+export function isTemporaryName(name: string): boolean {
+  return /^(new|spare|snapshot|received|database-size)\.tmp$/.test(name);
+}
+
 /**
  * Writes a snapshot to a temporary file and renames it once it is durable. A chunk is u32 length, u32 checksum, bytes.
  * The first chunk holds the metadata, and an empty chunk ends the file.
@@ -96,12 +105,12 @@ export async function removeOldSnapshots(disk: Disk): Promise<void> {
 
 /** Removes the leftovers of interrupted writes. */
 export async function removeTemporaryFiles(disk: Disk): Promise<void> {
-  for (const name of await disk.list()) if (name.endsWith('.tmp')) await disk.remove(name);
+  for (const name of await disk.list()) if (isTemporaryName(name)) await disk.remove(name);
 }
 
 /** Oldest first. */
 export async function snapshotNames(disk: Disk): Promise<string[]> {
-  return (await disk.list()).filter((name) => /^[0-9a-f]{16}\.snap$/.test(name)).sort();
+  return (await disk.list()).filter(isSnapshotName).sort();
 }
 
 function encodeMeta(identity: WalIdentity, meta: SnapshotMeta): Buffer {

@@ -2,10 +2,15 @@
 
 import { ByteReader, ByteWriter, MalformedBytes, varintLength } from '@wherry/formats';
 import type { Version } from '../../mvcc/version.ts';
+import type { NodeId } from '../../raft/types.ts';
+import type { RaisedAlarm } from '../../replica/cluster-state.ts';
 import { encode, int, leaseId, message } from '../../schema/codec.ts';
 import { keyValue } from '../../schema/kv-codecs.ts';
-import type { LeaseId } from '../../schema/messages.ts';
+import type { LeaseId, MemberId } from '../../schema/messages.ts';
+import { alarmMember } from '../protocol/codecs.ts';
 
+export const ALARM_BUCKET = 'alarm';
+export const AUTH_BUCKET = 'auth';
 export const KEY_BUCKET = 'key';
 export const LEASE_BUCKET = 'lease';
 export const META_BUCKET = 'meta';
@@ -13,8 +18,8 @@ export const MEMBERS_BUCKET = 'members';
 
 /** etcd's tools expect all of these buckets to exist, even if empty. */
 export const BUCKETS = [
-  'alarm',
-  'auth',
+  ALARM_BUCKET,
+  AUTH_BUCKET,
   'authRoles',
   'authUsers',
   'cluster',
@@ -134,6 +139,32 @@ export function memberItem(member: StoredMember): readonly [Buffer, Buffer] {
     clientURLs: member.clientUrls,
   };
   return [Buffer.from(member.id.toString(16)), Buffer.from(JSON.stringify(json))];
+}
+
+/** @throws MalformedBytes */
+export function parseMember(json: Buffer): Pick<StoredMember, 'name' | 'peerUrls'> {
+  let member: { readonly name?: unknown; readonly peerURLs?: unknown } | null;
+  try {
+    member = JSON.parse(json.toString());
+  } catch (cause) {
+    throw new MalformedBytes('a member is not JSON', { cause });
+  }
+  if (typeof member?.name !== 'string' || !Array.isArray(member.peerURLs)) {
+    throw new MalformedBytes('a member lacks its name or its peer URLs');
+  }
+  return { name: member.name, peerUrls: member.peerURLs.map(String) };
+}
+
+/** etcd's ID of a member or cluster without its last three hexadecimal digits, since the store's IDs have 52 bits. */
+export function shortId(id: MemberId): number {
+  return Number(BigInt.asUintN(64, BigInt(id)) >> 12n);
+}
+
+/** @throws MalformedBytes */
+export function parseAlarm(key: Buffer): RaisedAlarm {
+  const { memberId, alarm } = alarmMember.read(new ByteReader(key));
+  if (alarm === 'NONE') throw new MalformedBytes('an alarm has no type');
+  return { memberId: shortId(memberId) as NodeId, alarm };
 }
 
 export function uint64(value: number): Buffer {

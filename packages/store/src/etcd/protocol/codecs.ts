@@ -184,7 +184,7 @@ export interface AlarmMember {
   readonly alarm: AlarmName;
 }
 
-const alarmMember = message<AlarmMember>(
+export const alarmMember = message<AlarmMember>(
   { memberId: [1, memberId], alarm: [2, alarmName] },
   { memberId: 0, alarm: 'NONE' },
 );

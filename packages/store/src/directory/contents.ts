@@ -1,0 +1,107 @@
+// Decides from the names in a data directory whether a member may start in it.
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { hasCode } from '@wherry/formats';
+import { ForeignData, isSegmentName } from '../wal/recovery.ts';
+import { isSnapshotName, isTemporaryName } from '../wal/snapshot-file.ts';
+
+/** As in etcd, it has all of a member's files. Without it the data directory is empty, which etcdutl requires. */
+export const MEMBER = 'member';
+export const SLABS = 'slabs';
+/** Exists in `member` from the start of an import to its end. */
+export const IMPORT = 'etcd-import';
+export const ETCD_SNAP = 'snap';
+export const ETCD_WAL = 'wal';
+/** The first group is the holder's pid. */
+export const lockName = /^lock-(\d+)-[0-9a-f]+$/;
+
+const LOST_AND_FOUND = 'lost+found';
+const NAMES_SHOWN_MAX = 5;
+/** What releases up to 0.3 kept beside `member`. */
+const formerName = /^(LOCK(\.\d+\.stale)?|slabs)$/;
+
+export interface Contents {
+  /** `imported`: an import has written all data, but has not removed etcd's files yet. */
+  readonly kind: 'empty' | 'own' | 'etcd' | 'imported';
+  /** Paths within the data directory that the store neither reads nor changes. */
+  readonly unknown: readonly string[];
+}
+
+/**
+ * Changes nothing. A missing directory is empty.
+ * @throws ForeignData if a member that started here could hide data
+ */
+export async function readContents(dataDir: string): Promise<Contents> {
+  const outer = await listWithoutSystemFiles(dataDir);
+  const inner = await listWithoutSystemFiles(join(dataDir, MEMBER));
+  const unknown = [
+    ...outer.filter((name) => name !== MEMBER && !formerName.test(name)),
+    ...inner.filter((name) => !isKnownInMember(name)).map((name) => join(MEMBER, name)),
+  ];
+  const kind = kindOfMember(dataDir, inner);
+  if (kind === 'empty' && unknown.length > 0) {
+    throw refusal(
+      dataDir,
+      `it has no data of this store or of etcd in "${MEMBER}", but it has ${listed(unknown)}. ` +
+        'Correct --data-dir, or empty the directory to start a new store',
+    );
+  }
+  return { kind, unknown };
+}
+
+function kindOfMember(dataDir: string, names: readonly string[]): Contents['kind'] {
+  const hasLog = names.some(isSegmentName);
+  if (names.includes(IMPORT)) return hasLog && !names.includes(ETCD_SNAP) ? 'imported' : 'etcd';
+  if (names.includes(ETCD_SNAP) || names.includes(ETCD_WAL)) {
+    if (!hasLog && !names.some(isSnapshotName)) return 'etcd';
+    throw refusal(
+      dataDir,
+      `"${MEMBER}" has both etcd's data (snap, wal) and this store's (*.snap, *.wal). Move away the one that you do not want`,
+    );
+  }
+  if (hasLog) return 'own';
+  // A first start that was killed leaves new.tmp. All other files are written after the log.
+  const remains = names.filter((name) => isOwnFile(name) && name !== 'new.tmp');
+  if (remains.length === 0) return 'empty';
+  throw refusal(
+    dataDir,
+    `the log is missing in "${MEMBER}", which still has ${listed(remains)}. ` +
+      'Restore a backup, or remove this member from the cluster and add it again with an empty data directory',
+  );
+}
+
+/** Whether the store writes a file of this name to its `Disk`. */
+export function isOwnFile(name: string): boolean {
+  return isSegmentName(name) || isSnapshotName(name) || name === 'database-size' || isTemporaryName(name);
+}
+
+function isKnownInMember(name: string): boolean {
+  return isOwnFile(name) || lockName.test(name) || [SLABS, IMPORT, ETCD_SNAP, ETCD_WAL].includes(name);
+}
+
+export function refusal(dataDir: string, problem: string): ForeignData {
+  return new ForeignData(`Cannot use ${dataDir}: ${problem}. Nothing was changed`);
+}
+
+export function listed(names: readonly string[]): string {
+  const shown = names.slice(0, NAMES_SHOWN_MAX).map((name) => JSON.stringify(name));
+  return shown.join(', ') + (names.length > shown.length ? ` and ${names.length - shown.length} more` : '');
+}
+
+/** The sorted names in a directory, without those that mkfs and the Finder make. None if it is missing. */
+export async function listWithoutSystemFiles(path: string): Promise<readonly string[]> {
+  const names = await listUnless(path, 'ENOENT');
+  // fsck may have moved the data there. Usually only root can look.
+  const hasRecovered =
+    names.includes(LOST_AND_FOUND) && (await listUnless(join(path, LOST_AND_FOUND), 'EACCES')).length > 0;
+  return names.filter((name) => name !== '.DS_Store' && (name !== LOST_AND_FOUND || hasRecovered)).sort();
+}
+
+async function listUnless(path: string, code: string): Promise<readonly string[]> {
+  try {
+    return await readdir(path);
+  } catch (error) {
+    if (hasCode(error, code)) return [];
+    throw error;
+  }
+}

@@ -1,0 +1,48 @@
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
+import { listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
+import { lockDirectory } from '../directory/data-lock.ts';
+import type { ClusterFlags } from '../replica/identity.ts';
+import { openRealDisk } from '../wal/real-disk.ts';
+import { RealSlabFiles } from '../wal/slab-files.ts';
+import { withoutSync } from '../wal/without-sync.ts';
+import type { MemberData, StorePlatform } from './platform.ts';
+
+export interface DataParts extends Pick<StorePlatform, 'onFatal'> {
+  readonly pid: number;
+  readonly logger: Logger;
+  /** --unsafe-no-fsync */
+  readonly skipsSync?: boolean;
+}
+
+/**
+ * Locks a real data directory, and imports it if etcdutl made it.
+ * @throws Error if it is in use, or has data that cannot be served
+ */
+export async function openData(flags: ClusterFlags, parts: DataParts): Promise<MemberData> {
+  const { dataDir } = flags;
+  const { pid, logger, onFatal, skipsSync } = parts;
+  // Refuse a foreign directory before the lock adds anything to it.
+  await readContents(dataDir);
+  const lockParts = { pid, logger, platform: process.platform, clock: systemClock, random: systemRandom };
+  const unlock = await lockDirectory(dataDir, lockParts);
+  try {
+    const { kind, unknown } = await readContents(dataDir);
+    const real = await openRealDisk(join(dataDir, MEMBER));
+    if (kind === 'etcd' || kind === 'imported') {
+      const { importRestored, finishImport } = await import('../import/import.ts');
+      if (kind === 'etcd') await importRestored(real, flags, logger);
+      else await finishImport(real);
+    }
+    if (unknown.length > 0) logger.warn({ dataDir, files: listed(unknown) }, 'ignoring unknown files');
+    // Releases up to 0.3 had the slabs there.
+    await rm(join(dataDir, SLABS), { recursive: true, force: true });
+    const files = new RealSlabFiles(join(real.path, SLABS), logger, onFatal);
+    const disk = skipsSync ? withoutSync(real) : real;
+    return { disk, files, mayBlock: true, close: () => files.close().then(unlock) };
+  } catch (error) {
+    await unlock();
+    throw error;
+  }
+}
