@@ -80,7 +80,8 @@ function relocate(): void {
   const recorded = [...JSON.stringify(used).match(/\d+/g).map(Number), used.hollowNodes + 1, used.hollowProcess + 1];
   const ports = recorded.sort((a, b) => a - b);
   const anyPort = new RegExp(`(?<=[:= ])(${ports.join('|')})\\b`, 'g');
-  for (const file of globSync(['cluster.json', 'kubeconfig', 'kubeconfigs/*', 'run/*'], { cwd: cluster.path() })) {
+  const files = ['cluster.json', 'cluster.json.copy', 'location.json', 'kubeconfig', 'kubeconfigs/*', 'run/*'];
+  for (const file of globSync(files, { cwd: cluster.path() })) {
     const moved = cluster.read(file).replace(anyPort, (port) => String(FIRST_PORT + ports.indexOf(Number(port))));
     writeFileSync(cluster.path(file), moved.replaceAll(recordedHome, home));
   }

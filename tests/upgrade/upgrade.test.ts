@@ -37,11 +37,13 @@ const ofApiServer = /^(services|endpoints|endpointslices\.discovery\.k8s\.io)\/d
 const metricsApi = 'apiservices.apiregistration.k8s.io//v1beta1.metrics.k8s.io';
 const withoutPort = ({ metadata, spec }) => [metadata.uid, { ...spec, service: { ...spec.service, port: undefined } }];
 
-/** A starting API server adds the rights to Leases to these default roles, which the releases lacked. */
+/** A starting API server adds the rights to Leases to these default roles, which the releases before 0.3 lacked. */
 const leaderLocking = /^roles\.rbac\.authorization\.k8s\.io\/kube-system\/system::leader-locking-/;
 const leaseRights = ['leasecandidates', 'leases'].flatMap((resource) =>
   ['create', 'get', 'list', 'update', 'watch'].map((verb) => `coordination.k8s.io ${resource} ${verb}`),
 );
+
+const hasLeaseRights = ({ rules }) => rules.some(({ resources }) => resources.includes('leases'));
 
 function expectLeaseRightsAdded(role, before) {
   expect(role.metadata.uid).toBe(before.metadata.uid);
@@ -60,7 +62,7 @@ async function expectReleasedObjects(view = (object, _key) => object, expected =
   for (const [key, object] of expected) {
     if (ofApiServer.test(key)) expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
     else if (key === metricsApi) expect(withoutPort(found[key])).toEqual(withoutPort(object));
-    else if (leaderLocking.test(key)) expectLeaseRightsAdded(found[key], object);
+    else if (leaderLocking.test(key) && !hasLeaseRights(object)) expectLeaseRightsAdded(found[key], object);
     else expect.soft(view(found[key], key), key).toEqual(view(object, key));
   }
 }
@@ -159,6 +161,9 @@ describe.each([
   { fixture: '52e32b72-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: 'a9a5644c', formatVersion: 1, isEncrypted: false },
   { fixture: 'a9a5644c-encrypted', formatVersion: 2, isEncrypted: true },
+  { fixture: '6a494236', formatVersion: 1, isEncrypted: false },
+  // Also with --failures upstream.
+  { fixture: '6a494236-encrypted', formatVersion: 2, isEncrypted: true },
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
@@ -185,8 +190,8 @@ describe.each([
   });
 });
 
-it('a playground link of a9a5644c is played with its commands and files', async () => {
-  const fragment = readFileSync(join(import.meta.dirname, 'release', 'a9a5644c.link'), 'utf8').trim();
+it.each(['a9a5644c', '6a494236'])('a playground link of %s is played with its commands and files', async (release) => {
+  const fragment = readFileSync(join(import.meta.dirname, 'release', `${release}.link`), 'utf8').trim();
   const terminal = await wherry('playground', '--replay', `#${fragment}`);
   expect(terminal).toContain('$ wherry daemon kill store-1\nstore-1 killed\n');
   expect(terminal).toContain('$ kubectl get configmap greeting -o yaml\napiVersion: v1\ndata:\n  text: grüß dich\n');
