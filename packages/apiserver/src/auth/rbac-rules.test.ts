@@ -1,4 +1,5 @@
 import type { PolicyRule } from '@wherry/api';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AuthorizationAttributes } from './authorizer.ts';
 import { ruleAllows, uncovered } from './rbac-rules.ts';
@@ -70,5 +71,47 @@ describe('uncovered', () => {
     ['all names cover one', [pods], [{ ...pods, resourceNames: ['a'] }], 0],
   ])('%s', (_name, owned, wanted, count) => {
     expect(uncovered(owned, wanted)).toHaveLength(count);
+  });
+});
+
+describe('the escalation check', () => {
+  const some = (minLength: number, ...words: string[]) => fc.subarray(words, { minLength, maxLength: 2 });
+  const verbs = some(1, 'get', 'list', '*');
+  const anyRule = fc.oneof(
+    fc.record({
+      verbs,
+      apiGroups: some(1, '', 'apps', '*'),
+      resources: some(1, 'pods', 'pods/log', 'pods/*', '*/log', '*/*', '*'),
+      resourceNames: some(0, 'web', 'web*', '', '*'),
+    }),
+    fc.record({ verbs, nonResourceURLs: some(1, '/a', '/a*', '/a**', '/a/*', '/a/b', '/*/b', '*') }),
+  );
+  // Each word of the rules, and one that no rule has.
+  const requests = ['get', 'list', '*', 'other'].flatMap((verb) => [
+    ...['/a', '/a*', '/ab', '/a/b', '/a/c', '/*/b', '/other'].map((path) =>
+      asking({ verb, path, isResourceRequest: false }),
+    ),
+    ...['', 'apps', '*', 'other'].flatMap((group) =>
+      ['pods', '*', 'other'].flatMap((resource) =>
+        ['', 'log', '*', 'other'].flatMap((subresource) =>
+          ['web', 'web*', '', '*', 'other'].map((name) => asking({ verb, group, resource, subresource, name })),
+        ),
+      ),
+    ),
+  ]);
+
+  it('accepts only roles that allow no request which their author could not make', () => {
+    const property = fc.property(fc.array(anyRule, { minLength: 1, maxLength: 4 }), anyRule, (owned, wanted) => {
+      fc.pre(uncovered(owned, [wanted]).length === 0);
+      const gained = requests.find(
+        (request) => ruleAllows(wanted, request) && !owned.some((rule) => ruleAllows(rule, request)),
+      );
+      expect(gained).toBeUndefined();
+    });
+    fc.assert(property, { numRuns: 1_000 });
+  });
+
+  it('accepts the rules that the author has', () => {
+    fc.assert(fc.property(fc.array(anyRule), (rules) => uncovered(rules, rules).length === 0));
   });
 });

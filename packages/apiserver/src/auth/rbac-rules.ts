@@ -86,9 +86,14 @@ function covers(owner: PolicyRule, part: PolicyRule): boolean {
   return (
     includesAll(owner.apiGroups, part.apiGroups) &&
     (part.resources ?? []).every((resource) => coversResource(owner.resources, resource)) &&
-    ((owner.resourceNames ?? []).length === 0 ||
-      ((part.resourceNames ?? []).length > 0 && includesAll(owner.resourceNames, part.resourceNames)))
+    coversNames(owner.resourceNames ?? [], part.resourceNames ?? [])
   );
+}
+
+/** An empty list stands for all names. `*` is a name like any other. */
+function coversNames(owned: readonly string[], wanted: readonly string[]): boolean {
+  if (wanted.length === 0) return owned.length === 0;
+  return wanted.every((name) => nameMatches(owned, name));
 }
 
 function includesAll(owned: readonly string[] | undefined, wanted: readonly string[] | undefined): boolean {
