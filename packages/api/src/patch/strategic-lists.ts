@@ -111,6 +111,23 @@ export function takeSpecialElements(
   return { original: original.filter((item) => deleted.of(item) < 0), patch: rest, replaced };
 }
 
+/**
+ * The server's order, as `$setElementOrder` sees it. Upstream merges within the original array, so for each deleted
+ * item a new one counts as the server's last. That decides, for example, the order of environment variables.
+ */
+export function serverOrderAfter(original: readonly Json[], patch: readonly Json[], mergeKey: string): readonly Json[] {
+  const special = takeSpecialElements(original, patch, mergeKey);
+  const order = [...special.original];
+  const positions = new Positions(order, mergeKey);
+  for (const item of special.replaced ? [] : special.patch) {
+    if (order.length === original.length) break;
+    if (positions.of(item) >= 0) continue;
+    positions.add(item, order.length);
+    order.push(item);
+  }
+  return order;
+}
+
 export function keyOf(item: JsonObject, mergeKey: string): Json {
   const value = item[mergeKey];
   if (value === undefined) {

@@ -8,6 +8,9 @@ const node = facts.ofKind('', 'v1', 'Pod');
 const podFacts = node === undefined ? undefined : patchMeta(node);
 const merge = (original: JsonObject, patch: Json): JsonObject => applyStrategicMerge(original, patch, podFacts);
 const containers = (...items: JsonObject[]): JsonObject => ({ spec: { containers: items } });
+const ordered = (names: string[], ...items: JsonObject[]): JsonObject => ({
+  spec: { '$setElementOrder/containers': names.map((name) => ({ name })), containers: items },
+});
 
 describe('applyStrategicMerge', () => {
   it.each<[string, JsonObject, Json, JsonObject]>([
@@ -83,6 +86,30 @@ describe('applyStrategicMerge', () => {
       containers({ name: 'b' }, { name: 'a', image: '2' }, { name: 'server' }),
     ],
     [
+      'merges items with one key into the first, if the order names the key as often',
+      containers({ name: 'a', image: '1' }, { name: 'a', image: '2' }),
+      ordered(['a', 'a'], { name: 'a', image: '3' }, { name: 'a', tty: true }),
+      containers({ name: 'a', image: '3', tty: true }, { name: 'a', image: '2' }),
+    ],
+    [
+      'finds an item at a later place of its key in the order',
+      containers({ name: 'a' }, { name: 'b' }, { name: 'a' }),
+      ordered(['a', 'b', 'a'], { name: 'b', image: '1' }, { name: 'a', image: '2' }),
+      containers({ name: 'a', image: '2' }, { name: 'a' }, { name: 'b', image: '1' }),
+    ],
+    [
+      'accepts an empty order',
+      containers({ name: 'a' }),
+      ordered([], { name: 'a', image: '1' }),
+      containers({ name: 'a', image: '1' }),
+    ],
+    [
+      "puts the successor of a deleted item after the server's items",
+      containers({ name: 'old' }, { name: 'server' }),
+      ordered(['new'], { name: 'new' }, { name: 'old', $patch: 'delete' }),
+      containers({ name: 'server' }, { name: 'new' }),
+    ],
+    [
       'keeps only $retainKeys of a union',
       { spec: { volumes: [{ name: 'v', emptyDir: {} }] } },
       { spec: { volumes: [{ name: 'v', $retainKeys: ['name', 'hostPath'], hostPath: { path: '/x' } }] } },
@@ -112,6 +139,7 @@ describe('applyStrategicMerge', () => {
         },
       },
     ],
+    ['a key more often than the order has it', ordered(['a'], { name: 'a' }, { name: 'a' })],
     ['fields outside $retainKeys', { spec: { $retainKeys: ['a'], b: 1 } }],
   ])('refuses %s', (_name, patch) => {
     expect(() => merge(containers({ name: 'a' }), patch)).toThrow(expect.objectContaining({ kind: 'malformed' }));

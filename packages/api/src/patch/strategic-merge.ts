@@ -1,7 +1,14 @@
 // Upstream: k8s.io/apimachinery/pkg/util/strategicpatch/patch.go.
 import { isList, isObject, type Json, type JsonObject, setOwn } from '@wherry/formats';
 import { PatchError } from './patch-error.ts';
-import { keyOf, orderList, Positions, takeSpecialElements, unionOfScalars } from './strategic-lists.ts';
+import {
+  keyOf,
+  orderList,
+  Positions,
+  takeSpecialElements,
+  unionOfScalars,
+  serverOrderAfter,
+} from './strategic-lists.ts';
 
 /** The patch strategies of an object's fields. A field without any is merged as plain JSON. */
 export interface PatchMeta {
@@ -132,30 +139,31 @@ function mergeOrdered(
   if (!isList(original) && !isList(items)) {
     return;
   }
-  const server = isList(original) ? original : [];
+  let server = isList(original) ? original : [];
   let merged = server;
-  if (isList(items)) {
-    merged = isList(original) ? mergeList(original, items, field) : (dropDirectives(items) as readonly Json[]);
+  if (isList(items) && isList(original)) {
+    merged = mergeList(original, items, field);
+    if (mergeKey !== undefined) server = serverOrderAfter(original, items, mergeKey);
+  } else if (isList(items)) {
+    merged = dropDirectives(items) as readonly Json[];
   }
   setOwn(result, name, orderList(merged, order, server, mergeKey));
 }
 
-/** Every item of the patch must be named in the order list, in the same order. */
+/** The order list must name the items of the patch in their order, and a repeated merge key as often as they have it. */
 function checkOrder(items: readonly Json[], order: readonly Json[], mergeKey: string | undefined, name: string): void {
+  if (order.length === 0) return;
   const positions = new Positions(order, mergeKey);
-  let last = -1;
-  for (const item of items) {
-    if (isObject(item) && item[PATCH] !== undefined) {
-      continue;
-    }
-    const at = positions.of(item);
-    if (at <= last) {
-      throw new PatchError(
-        'malformed',
-        `The order in patch list:\n${JSON.stringify(items)}\n doesn't match $setElementOrder list:\n${JSON.stringify(order)}\n for ${name}`,
-      );
-    }
-    last = at;
+  const wanted = items.filter((item) => !isObject(item) || item[PATCH] === undefined).map((item) => positions.of(item));
+  let foundCount = 0;
+  for (const named of order) {
+    if (positions.of(named) === wanted[foundCount]) foundCount += 1;
+  }
+  if (foundCount < wanted.length) {
+    throw new PatchError(
+      'malformed',
+      `The order in patch list:\n${JSON.stringify(items)}\n doesn't match $setElementOrder list:\n${JSON.stringify(order)}\n for ${name}`,
+    );
   }
 }
 
