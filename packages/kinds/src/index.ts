@@ -17,6 +17,7 @@ export {
 export { compareVersionPriority } from './crd/definition/version-priority.ts';
 export { type CoercionMode, SchemaCoercer } from './crd/schema/pruning-defaulting.ts';
 export { type StructuralSchema, toStructuralSchema } from './crd/schema/structural.ts';
+export * from './deprecated.ts';
 export {
   AUTO_UPDATE,
   mandatoryLevels,
@@ -28,7 +29,7 @@ export { bootstrapPolicy } from './rbac/bootstrap/policy.ts';
 export { systemPriorityClasses } from './scheduling/priority-class.ts';
 export { defaultStrategy } from './strategy/define.ts';
 export type { Column, Strategy, StrategyContext } from './strategy/strategy.ts';
-export { semanticEqual } from './validation/equality.ts';
+export { metadataSchema, schemaOf } from './validation/equality.ts';
 export { forbidden, withErrorLimit } from './validation/errors.ts';
 export { isQualifiedFinalizer } from './validation/finalizers.ts';
 export { dns1123Label, dns1123Subdomain } from './validation/names.ts';

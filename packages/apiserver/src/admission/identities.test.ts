@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import 'reflect-metadata';
 import * as x509 from '@peculiar/x509';
-import type { ApiObject } from '@wherry/api';
+import { type ApiObject, resourceTable } from '@wherry/api';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Authorizer } from '../auth/authorizer.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
@@ -28,7 +28,7 @@ function attributesFor({ of, ...given }: Given): AdmissionAttributes {
     user: { name: 'system:node:n1', uid: '', groups: ['system:nodes'], extra: {} },
     dryRun: false,
     warnings: [],
-    storedKind: { group, resource },
+    storedKind: resourceTable.find((each) => each.group === group && each.resource === resource),
     ...given,
   } as unknown as AdmissionAttributes;
 }

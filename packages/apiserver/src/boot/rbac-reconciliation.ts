@@ -1,8 +1,20 @@
 // Reconciles the default roles and bindings with those found at startup.
 // Upstream: k8s.io/component-helpers/auth/rbac/reconciliation.
-import type { ClusterRole, LabelSelector, ObjectMeta, Role, RoleBinding, Subject } from '@wherry/api';
-import { semanticEqual } from '@wherry/kinds';
+import {
+  type ClusterRole,
+  type LabelSelector,
+  type ObjectMeta,
+  type Role,
+  type RoleBinding,
+  resources,
+  type Subject,
+} from '@wherry/api';
+import { metadataSchema, schemaOf } from '@wherry/kinds';
 import { uncovered } from '../auth/rbac-rules.ts';
+
+const roleSchema = schemaOf(resources.clusterroles);
+const roleRefSchema = schemaOf(resources.rolebindings).field('roleRef');
+const selectorSchema = roleSchema.field('aggregationRule').field('clusterRoleSelectors').item();
 
 const AUTO_UPDATE = 'rbac.authorization.kubernetes.io/autoupdate';
 
@@ -21,7 +33,7 @@ export function reconciledRole(existing: ClusterRole | Role, desired: ClusterRol
     ...(rules === undefined ? {} : { rules }),
     ...(selectors === undefined ? {} : { aggregationRule: { clusterRoleSelectors: selectors } }),
   };
-  return semanticEqual(next, existing) ? undefined : next;
+  return roleSchema.equal(next, existing) ? undefined : next;
 }
 
 /** A binding with a different roleRef is recreated, since roleRef is immutable. */
@@ -32,13 +44,13 @@ export function reconciledBinding<T extends Pick<RoleBinding, 'metadata' | 'role
   if (isProtected(existing)) {
     return undefined;
   }
-  if (!semanticEqual(existing.roleRef, desired.roleRef)) {
+  if (!roleRefSchema.equal(existing.roleRef, desired.roleRef)) {
     return 'recreate';
   }
   const subjects = existing.subjects ?? [];
   const missing = (desired.subjects ?? []).filter((subject) => !subjects.some((other) => sameSubject(subject, other)));
   const metadata = withMissing(existing.metadata, desired.metadata);
-  return missing.length === 0 && semanticEqual(metadata, existing.metadata)
+  return missing.length === 0 && metadataSchema.equal(metadata, existing.metadata)
     ? undefined
     : { ...existing, metadata, ...(missing.length === 0 ? {} : { subjects: [...subjects, ...missing] }) };
 }
@@ -66,7 +78,7 @@ function mergedSelectors(
   }
   const selectors = existing?.clusterRoleSelectors ?? [];
   const missing = (desired.clusterRoleSelectors ?? []).filter(
-    (selector) => !selectors.some((other) => semanticEqual(selector, other)),
+    (selector) => !selectors.some((other) => selectorSchema.equal(selector, other)),
   );
   return [...selectors, ...missing];
 }

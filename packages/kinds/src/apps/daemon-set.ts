@@ -1,10 +1,18 @@
 // Upstream: pkg/registry/apps/daemonset/strategy.go; pkg/apis/apps/validation/validation.go, ValidateDaemonSet.
-import type { ControllerRevision, DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy, ObjectMeta } from '@wherry/api';
-import { controllerOf, parseGroupVersion } from '@wherry/api';
+import {
+  type ControllerRevision,
+  controllerOf,
+  type DaemonSet,
+  type DaemonSetSpec,
+  type DaemonSetUpdateStrategy,
+  type ObjectMeta,
+  parseGroupVersion,
+  resources,
+} from '@wherry/api';
 import { templateWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, labelsText, NONE, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
@@ -17,6 +25,8 @@ import {
   validateNotDecremented,
 } from '../validation/fields.ts';
 import { validateSelectorImmutable, validateWorkloadTemplate } from './workload.ts';
+
+const templateSchema = schemaOf(resources.daemonsets).field('spec').field('template');
 
 /** Counts changes of the template. Older tools compare it with a label on the pods. */
 export const TEMPLATE_GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation';
@@ -38,7 +48,7 @@ export const daemonSetStrategy = defineStrategy<DaemonSet>({
   validationOnUpdate: 'change first',
   prepareForCreate: (set) => withTemplateGeneration(set, Math.max(1, templateGeneration(set.metadata))),
   prepareForUpdate: (next, old) => {
-    const changed = !semanticEqual(next.spec?.template, old.spec?.template);
+    const changed = !templateSchema.equal(next.spec?.template, old.spec?.template);
     return withTemplateGeneration(next, templateGeneration(old.metadata) + (changed ? 1 : 0));
   },
   validateObject: (errors, set) => {
@@ -83,7 +93,7 @@ export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
     validateNonNegative(errors, revision, 'revision');
   },
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.data, old.data, 'data');
+    validateImmutable(errors, schemaOf(resources.controllerrevisions).field('data'), next.data, old.data, 'data');
   },
   columns: [
     nameColumn,

@@ -17,7 +17,7 @@ import { workloadWarnings } from '../core/pod/warnings.ts';
 import { ageColumn, count, nameColumn, podColumns, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { withOldMetadataFields } from '../strategy/old-metadata.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { metadataSchema } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
@@ -38,7 +38,7 @@ export const deploymentStrategy = defineStrategy<Deployment>({
   validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
   // Annotations are copied to the ReplicaSets, so changing them increments the generation too.
   prepareForUpdate: (next, old) => {
-    if (semanticEqual(next.metadata?.annotations, old.metadata?.annotations, 'annotations')) return next;
+    if (metadataSchema.field('annotations').equal(next.metadata?.annotations, old.metadata?.annotations)) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   prepareForStatus: (next, old) => withOldMetadataFields(next, old, 'labels'),

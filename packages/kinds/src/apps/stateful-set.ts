@@ -1,12 +1,18 @@
 // Upstream: pkg/apis/apps/validation/validation.go, ValidateStatefulSet.
-import type { PodTemplateSpec, StatefulSet, StatefulSetSpec, StatefulSetUpdateStrategy } from '@wherry/api';
+import {
+  type PodTemplateSpec,
+  resources,
+  type StatefulSet,
+  type StatefulSetSpec,
+  type StatefulSetUpdateStrategy,
+} from '@wherry/api';
 import { templateWarnings } from '../core/pod/warnings.ts';
 import { validateClaimSpec } from '../core/volume/claim-spec.ts';
 import { claimWarnings } from '../core/volume/warnings.ts';
 import { ageColumn, nameColumn, podColumns, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
@@ -20,6 +26,8 @@ import {
 import { asPrefix, dns1123Label } from '../validation/names.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validateWorkloadSelector, validateWorkloadTemplate } from './workload.ts';
+
+const specSchema = schemaOf(resources.statefulsets).field('spec');
 
 const mutableFields = [
   'replicas',
@@ -41,7 +49,7 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
   validateCreate: (errors, { spec }) => validateStatefulSetSpec(errors, spec, true),
   validateChange: (errors, next, old) => {
     validateStatefulSetSpec(errors, next.spec, false);
-    if (semanticEqual(immutableFields(next.spec), immutableFields(old.spec))) return;
+    if (specSchema.equal(immutableFields(next.spec), immutableFields(old.spec))) return;
     const names = mutableFields.map((field) => `'${field}'`);
     const list = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
     errors.push(forbidden('spec', `updates to statefulset spec for fields other than ${list} are forbidden`));

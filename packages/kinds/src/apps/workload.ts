@@ -7,10 +7,14 @@ import {
   labelSelectorErrors,
   labelsMatch,
   type PodTemplateSpec,
+  resources,
 } from '@wherry/api';
 import { validatePodTemplate } from '../core/pod/validation.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { isEmptySelector, validateImmutable, validateLabelSelector } from '../validation/fields.ts';
+
+const selectorSchema = schemaOf(resources.deployments).field('spec').field('selector');
 
 /** `owner` is the kind in upstream's message, which says "deployment" for a ReplicaSet too. */
 export function validateWorkloadSelector(errors: ErrorList, selector: LabelSelector | undefined, owner: string): void {
@@ -71,7 +75,7 @@ export function validateSelectorImmutable(
   next: { readonly selector?: LabelSelector } | undefined,
   old: { readonly selector?: LabelSelector } | undefined,
 ): void {
-  validateImmutable(errors, next?.selector, old?.selector, 'spec.selector');
+  validateImmutable(errors, selectorSchema, next?.selector, old?.selector, 'spec.selector');
 }
 
 /** Undefined for an invalid selector, which the caller reports. A missing selector matches nothing. */

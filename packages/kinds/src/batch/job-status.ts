@@ -1,10 +1,12 @@
 // Validation of a Job's status and its transitions. External controllers may write it (`managedBy`, KEP-4368).
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateJobUpdateStatus.
-import { isConditionTrue, type Job, type JobSpec, type JobStatus } from '@wherry/api';
-import { semanticEqual } from '../validation/equality.ts';
+import { isConditionTrue, type Job, type JobSpec, type JobStatus, resources } from '@wherry/api';
+import { schemaOf } from '../validation/equality.ts';
 import { duplicate, type ErrorList, invalid, invalidWithoutValue, required } from '../validation/errors.ts';
 import { validateNonNegative } from '../validation/fields.ts';
 import { countIndexes, firstSharedIndex } from './indexes.ts';
+
+const statusSchema = schemaOf(resources.jobs).field('status');
 
 /** Most rules apply only to fields that the update changes, so a Job that predates a rule can still finish. */
 export function validateJobStatus(errors: ErrorList, next: Job, old: Job): void {
@@ -14,7 +16,7 @@ export function validateJobStatus(errors: ErrorList, next: Job, old: Job): void 
   const isTrue = (type: string): boolean => isConditionTrue(status.conditions, type);
   const wasTrue = (type: string): boolean => isConditionTrue(oldStatus.conditions, type);
   const changed: Changed = {
-    field: (...fields) => fields.some((field) => !semanticEqual(status[field], oldStatus[field])),
+    field: (...fields) => fields.some((field) => !statusSchema.field(field).equal(status[field], oldStatus[field])),
     condition: (...types) => types.some((type) => isTrue(type) !== wasTrue(type)),
   };
   validateCounters(errors, status);

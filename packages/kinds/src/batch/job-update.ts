@@ -1,10 +1,12 @@
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateJobSpecUpdate.
 
-import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec } from '@wherry/api';
+import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
+
+const specSchema = schemaOf(resources.jobs).field('spec');
 
 const immutableFields = [
   'completionMode',
@@ -18,16 +20,23 @@ const immutableFields = [
 export function validateJobUpdate(errors: ErrorList, next: Job, old: Job): void {
   if (next.spec === undefined || old.spec === undefined) return;
   validateCompletions(errors, next.spec, old.spec);
-  validateImmutable(errors, next.spec.selector, old.spec.selector, 'spec.selector');
-  validateImmutable(errors, templateToCompare(next.spec, old), old.spec.template, 'spec.template');
-  for (const field of immutableFields) validateImmutable(errors, next.spec[field], old.spec[field], `spec.${field}`);
+  validateImmutable(errors, specSchema.field('selector'), next.spec.selector, old.spec.selector, 'spec.selector');
+  validateImmutable(
+    errors,
+    specSchema.field('template'),
+    templateToCompare(next.spec, old),
+    old.spec.template,
+    'spec.template',
+  );
+  for (const field of immutableFields)
+    validateImmutable(errors, specSchema.field(field), next.spec[field], old.spec[field], `spec.${field}`);
 }
 
 /** Only an Indexed Job may change `completions`, and only together with `parallelism`. */
 function validateCompletions(errors: ErrorList, next: JobSpec, old: JobSpec): void {
   if (next.completions === old.completions) return;
   if (next.completionMode !== 'Indexed') {
-    validateImmutable(errors, next.completions, old.completions, 'spec.completions');
+    validateImmutable(errors, specSchema.field('completions'), next.completions, old.completions, 'spec.completions');
   } else if (next.completions === undefined || next.completions !== next.parallelism) {
     const detail = 'can only be modified in tandem with spec.parallelism';
     errors.push(invalid('spec.completions', next.completions, detail));
@@ -45,7 +54,8 @@ function templateToCompare(next: JobSpec, old: Job): PodTemplateSpec {
     old.spec?.suspend === true &&
     old.status?.startTime === undefined &&
     !isConditionTrue(old.status?.conditions, 'Complete');
-  if (!mayChangeScheduling || before === undefined || semanticEqual(template, before)) return template;
+  if (!mayChangeScheduling || before === undefined || specSchema.field('template').equal(template, before))
+    return template;
   const {
     affinity,
     nodeSelector: _selector,

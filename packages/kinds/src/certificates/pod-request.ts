@@ -2,18 +2,21 @@
 // new request nor an issued chain.
 // Upstream: pkg/registry/certificates/podcertificaterequest/strategy.go; pkg/apis/certificates/validation/validation.go,
 // ValidatePodCertificateRequestStatusUpdate.
-import type { Condition, PodCertificateRequest } from '@wherry/api';
+import { type Condition, type PodCertificateRequest, resources } from '@wherry/api';
 import { defineStrategy } from '../strategy/define.ts';
 import { validateConditions } from '../validation/conditions.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, invalidWithoutValue, notSupported } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
+
+const requestSchema = schemaOf(resources.podcertificaterequests);
 
 const outcomes = ['Issued', 'Denied', 'Failed'];
 
 export const podCertificateRequestStrategy = defineStrategy<PodCertificateRequest>({
   allowUnconditionalUpdate: false,
-  validateChange: (errors, next, old) => validateImmutable(errors, next.spec, old.spec, 'spec'),
+  validateChange: (errors, next, old) =>
+    validateImmutable(errors, requestSchema.field('spec'), next.spec, old.spec, 'spec'),
   statusKeepsMetadata: true,
   validateStatus: validateStatusChange,
 });
@@ -26,7 +29,7 @@ function validateStatusChange(errors: ErrorList, next: PodCertificateRequest, ol
   validateConditions(errors, conditions, 'status.conditions');
   if (errors.length > 0) return;
   const expectStatus = (wanted: object | undefined, detail: string): void => {
-    if (!semanticEqual(status, wanted ?? {})) errors.push(invalidWithoutValue('status', detail));
+    if (!requestSchema.field('status').equal(status, wanted ?? {})) errors.push(invalidWithoutValue('status', detail));
   };
   const outcome = conditions[0]?.type;
   const oldConditions = old.status?.conditions ?? [];

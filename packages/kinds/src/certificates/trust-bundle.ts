@@ -1,12 +1,15 @@
 // Upstream: pkg/apis/certificates/validation/validation.go, ValidateClusterTrustBundle.
 
-import type { ClusterTrustBundle } from '@wherry/api';
+import { type ClusterTrustBundle, resources } from '@wherry/api';
 import { decodePem, type PemBlock, parseCertificate, utf8Length } from '@wherry/formats';
 import { NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, tooLong } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
 import { trustBundleName, validateSignerName } from '../validation/signer-names.ts';
+
+const specSchema = schemaOf(resources.clustertrustbundles).field('spec');
 
 const BUNDLE_SIZE_BYTES_MAX = 1024 * 1024;
 
@@ -25,7 +28,13 @@ export const clusterTrustBundleStrategy = defineStrategy<ClusterTrustBundle>({
   validateChange: (errors, next, old) => {
     const bundle = next.spec.trustBundle ?? '';
     if (bundle !== old.spec.trustBundle) validateTrustBundle(errors, bundle, 'spec.trustBundle');
-    validateImmutable(errors, next.spec.signerName, old.spec.signerName, 'spec.signerName');
+    validateImmutable(
+      errors,
+      specSchema.field('signerName'),
+      next.spec.signerName,
+      old.spec.signerName,
+      'spec.signerName',
+    );
   },
   fieldSelectors: { 'spec.signerName': ({ spec }) => spec.signerName ?? '' },
   columns: [nameColumn, text('SignerName', ({ spec }) => spec.signerName || NONE)],

@@ -1,12 +1,14 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateConfigMap, ValidateSecret.
-import type { ConfigMap, Secret } from '@wherry/api';
+import { type ConfigMap, resources, type Secret } from '@wherry/api';
 import { jsonSyntaxProblem, messageOf, parseKeyPair, utf8Length } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import { type StringMap, validateImmutable, validateWith } from '../validation/fields.ts';
 import { configMapKey } from '../validation/names.ts';
+
+const dataSchema = schemaOf(resources.configmaps).field('data');
 
 const DATA_SIZE_BYTES_MAX = 1024 * 1024;
 const IMMUTABLE_MESSAGE = 'field is immutable when `immutable` is set';
@@ -29,7 +31,7 @@ export const secretStrategy = defineStrategy<Secret>({
   validateObject: validateSecret,
   validationOnUpdate: 'change first',
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.type, old.type, 'type');
+    validateImmutable(errors, schemaOf(resources.secrets).field('type'), next.type, old.type, 'type');
     validateImmutableData(errors, next, old, ['data']);
   },
   warnings: certificateWarnings,
@@ -146,7 +148,7 @@ function validateImmutableData(
   if (old.immutable !== true) return;
   if (next.immutable !== true) errors.push(forbidden('immutable', IMMUTABLE_MESSAGE));
   for (const field of fields) {
-    if (!semanticEqual(next[field], old[field], 'annotations')) errors.push(forbidden(field, IMMUTABLE_MESSAGE));
+    if (!dataSchema.equal(next[field], old[field])) errors.push(forbidden(field, IMMUTABLE_MESSAGE));
   }
 }
 

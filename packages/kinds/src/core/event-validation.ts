@@ -1,11 +1,13 @@
 // Upstream: pkg/apis/core/validation/events.go.
 
-import type { Event } from '@wherry/api';
+import { type Event, resources } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateImmutable, validateQualifiedName, validateRequired, validateWith } from '../validation/fields.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
+
+const eventSchema = schemaOf(resources.events);
 
 const lengthsMax = { reportingInstance: 128, action: 128, reason: 128, message: 1024 } as const;
 const immutable = [
@@ -72,11 +74,24 @@ export function validateStrictCreate(errors: ErrorList, event: Event): void {
 }
 
 export function validateStrictUpdate(errors: ErrorList, next: Event, old: Event): void {
-  if (!semanticEqual(next.series, old.series)) validateSeries(errors, next);
-  for (const field of immutable) validateImmutable(errors, next[field] ?? '', old[field] ?? '', field);
-  validateImmutable(errors, next.related ?? null, old.related ?? null, 'related');
-  validateImmutable(errors, next.reportingComponent ?? '', old.reportingComponent ?? '', 'reportingController');
-  validateImmutable(errors, next.reportingInstance ?? '', old.reportingInstance ?? '', 'reportingInstance');
+  if (!eventSchema.field('series').equal(next.series, old.series)) validateSeries(errors, next);
+  for (const field of immutable)
+    validateImmutable(errors, eventSchema.field(field), next[field] ?? '', old[field] ?? '', field);
+  validateImmutable(errors, eventSchema.field('related'), next.related ?? null, old.related ?? null, 'related');
+  validateImmutable(
+    errors,
+    eventSchema.field('reportingComponent'),
+    next.reportingComponent ?? '',
+    old.reportingComponent ?? '',
+    'reportingController',
+  );
+  validateImmutable(
+    errors,
+    eventSchema.field('reportingInstance'),
+    next.reportingInstance ?? '',
+    old.reportingInstance ?? '',
+    'reportingInstance',
+  );
 }
 
 function validateSeries(errors: ErrorList, { series }: Event): void {

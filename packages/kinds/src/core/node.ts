@@ -1,16 +1,18 @@
 // Upstream: pkg/registry/core/node/strategy.go; pkg/apis/core/validation/validation.go, ValidateNode.
 
-import type { Node } from '@wherry/api';
+import { type Node, resources } from '@wherry/api';
 import { isIpv6, parseCidr } from '@wherry/formats';
 import { ageColumn, NONE, nameColumn, text, wide } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, internal, invalid } from '../validation/errors.ts';
 import { NOT_POSITIVE } from '../validation/fields.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
 import { validateResourceQuantity } from '../validation/resource-names.ts';
 import { validateTaints } from './scheduling/constraints.ts';
+
+const specSchema = schemaOf(resources.nodes).field('spec');
 
 const ROLE_PREFIX = 'node-role.kubernetes.io/';
 const ONLY_ONCE = 'except from "" to valid';
@@ -92,7 +94,7 @@ function validateNodeUpdate(errors: ErrorList, next: Node, old: Node): void {
   }
   validatePodCidrs(errors, next.spec?.podCIDRs ?? []);
   const oldCidrs = old.spec?.podCIDRs ?? [];
-  if (oldCidrs.length > 0 && !semanticEqual(next.spec?.podCIDRs, oldCidrs)) {
+  if (oldCidrs.length > 0 && !specSchema.field('podCIDRs').equal(next.spec?.podCIDRs, oldCidrs)) {
     errors.push(forbidden('spec.podCIDRs', `node updates may not change podCIDR ${ONLY_ONCE}`));
   }
   const oldProvider = old.spec?.providerID ?? '';

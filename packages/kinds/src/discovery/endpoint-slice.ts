@@ -1,9 +1,9 @@
 // Upstream: pkg/registry/discovery/endpointslice/strategy.go; pkg/apis/discovery/validation/validation.go.
-import type { EndpointSlice } from '@wherry/api';
+import { type EndpointSlice, resources } from '@wherry/api';
 import { isIpv6 } from '@wherry/formats';
 import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { metadataSchema, schemaOf } from '../validation/equality.ts';
 import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
 import {
   validateDnsLabel,
@@ -18,6 +18,8 @@ import {
 import { validateIp, validateNonSpecialIp } from '../validation/ip.ts';
 import { ipWarnings, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { dns1123Subdomain, labelValue, type NameRule } from '../validation/names.ts';
+
+const sliceSchema = schemaOf(resources.endpointslices);
 
 type SliceEndpoint = EndpointSlice['endpoints'][number];
 type SlicePort = NonNullable<EndpointSlice['ports']>[number];
@@ -38,13 +40,15 @@ export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
   warnings: sliceWarnings,
   // A label names the slice's Service, so a change of labels increments the generation too.
   prepareForUpdate: (updated, old) => {
-    const next = semanticEqual(updated.endpoints, old.endpoints) ? updated : withoutTopology(updated);
-    if (semanticEqual(next.metadata?.labels, old.metadata?.labels, 'labels')) return next;
+    const next = sliceSchema.field('endpoints').equal(updated.endpoints, old.endpoints)
+      ? updated
+      : withoutTopology(updated);
+    if (metadataSchema.field('labels').equal(next.metadata?.labels, old.metadata?.labels)) return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   validateChange: (errors, next, old) => {
     validateSlice(errors, next, old);
-    validateImmutable(errors, next.addressType, old.addressType, 'addressType');
+    validateImmutable(errors, sliceSchema.field('addressType'), next.addressType, old.addressType, 'addressType');
   },
   columns: [
     nameColumn,
@@ -80,7 +84,7 @@ function validateSlice(errors: ErrorList, slice: EndpointSlice, old?: EndpointSl
   else validatePorts(errors, ports);
   const endpoints = slice.endpoints ?? [];
   // Unchanged endpoints are not validated again, because they may predate a rule.
-  if (old !== undefined && semanticEqual(endpoints, old.endpoints)) return;
+  if (old !== undefined && sliceSchema.field('endpoints').equal(endpoints, old.endpoints)) return;
   if (endpoints.length > ENDPOINTS_MAX) errors.push(tooMany('endpoints', endpoints.length, ENDPOINTS_MAX));
   else {
     for (const [index, endpoint] of endpoints.entries()) {

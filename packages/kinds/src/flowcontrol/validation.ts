@@ -1,16 +1,17 @@
 // Validation of FlowSchema and PriorityLevelConfiguration.
 // Upstream: pkg/apis/flowcontrol/validation/validation.go.
-import type {
-  FlowSchemaSpec,
-  LimitedPriorityLevelConfiguration,
-  LimitResponse,
-  NonResourcePolicyRule,
-  PolicyRulesWithSubjects,
-  PriorityLevelConfigurationSpec,
-  QueuingConfiguration,
-  ResourcePolicyRule,
+import {
+  type FlowSchemaSpec,
+  type LimitedPriorityLevelConfiguration,
+  type LimitResponse,
+  type NonResourcePolicyRule,
+  type PolicyRulesWithSubjects,
+  type PriorityLevelConfigurationSpec,
+  type QueuingConfiguration,
+  type ResourcePolicyRule,
+  resources,
 } from '@wherry/api';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
@@ -21,6 +22,9 @@ import {
 } from '../validation/fields.ts';
 import { dns1123Label } from '../validation/names.ts';
 import { mandatoryLevels, mandatorySchemas } from './bootstrap-objects.ts';
+
+const flowSpecSchema = schemaOf(resources.flowschemas).field('spec');
+const levelSpecSchema = schemaOf(resources.prioritylevelconfigurations).field('spec');
 
 type FlowSubject = PolicyRulesWithSubjects['subjects'][number];
 
@@ -53,7 +57,7 @@ export function validateFlowSchema(errors: ErrorList, spec: FlowSchemaSpec | und
   }
   for (const [index, rule] of (spec?.rules ?? []).entries()) validateRules(errors, rule, `spec.rules[${index}]`);
   const mandatory = mandatorySchemas.find(({ metadata }) => metadata?.name === name);
-  if (mandatory !== undefined && !semanticEqual(spec, mandatory.spec)) {
+  if (mandatory !== undefined && !flowSpecSchema.equal(spec, mandatory.spec)) {
     errors.push(invalid('spec', spec, `spec of '${name}' must equal the fixed value`));
   }
 }
@@ -82,7 +86,9 @@ export function validatePriorityLevel(
   if (mandatory === undefined) return;
   // An administrator may change `spec.exempt` of the exempt level, and nothing else.
   const isSame =
-    name === EXEMPT ? semanticEqual({ ...spec, exempt: mandatory.exempt }, mandatory) : semanticEqual(spec, mandatory);
+    name === EXEMPT
+      ? levelSpecSchema.equal({ ...spec, exempt: mandatory.exempt ?? {} }, mandatory)
+      : levelSpecSchema.equal(spec, mandatory);
   if (isSame) return;
   const exception = name === EXEMPT ? " except the 'spec.exempt' field" : '';
   errors.push(invalid('spec', spec, `spec of '${name}'${exception} must equal the fixed value`));

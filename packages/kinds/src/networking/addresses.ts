@@ -1,14 +1,16 @@
 // Upstream: pkg/apis/networking/validation/validation.go, ValidateIPAddress, ValidateServiceCIDR.
-import type { IPAddress, ServiceCIDR } from '@wherry/api';
+import { type IPAddress, resources, type ServiceCIDR } from '@wherry/api';
 import { isIpv6, parseCidr, parseIp } from '@wherry/formats';
 import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { FIELD_IS_IMMUTABLE, validateDnsSubdomain, validateRequired, validateWith } from '../validation/fields.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { nonCanonicalCidrMessage, nonCanonicalIpMessage } from '../validation/ip-format.ts';
 import { pathSegment } from '../validation/names.ts';
+
+const parentSchema = schemaOf(resources.ipaddresses).field('spec').field('parentRef');
 
 const NOT_AN_ADDRESS = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 
@@ -37,7 +39,7 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
     if (generateName && parseIp(generateName) === undefined) {
       errors.push(invalid('metadata.generateName', generateName, NOT_AN_ADDRESS));
     }
-    if (!semanticEqual(next.spec?.parentRef, old.spec?.parentRef)) {
+    if (!parentSchema.equal(next.spec?.parentRef, old.spec?.parentRef)) {
       errors.push(invalid('spec.parentRef', next.spec?.parentRef, FIELD_IS_IMMUTABLE));
     }
   },

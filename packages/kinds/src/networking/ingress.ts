@@ -1,9 +1,18 @@
 // Upstream: pkg/apis/networking/validation/validation.go, ValidateIngressCreate, ValidateIngressClass.
-import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass, IngressRule, IngressSpec } from '@wherry/api';
+import {
+  type HTTPIngressPath,
+  type Ingress,
+  type IngressBackend,
+  type IngressClass,
+  type IngressRule,
+  type IngressSpec,
+  resources,
+} from '@wherry/api';
 import { parseIp } from '@wherry/formats';
 import { ingressPointsText, ingressPointWarnings, validateIngressPoints } from '../core/service/load-balancer.ts';
 import { ageColumn, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
@@ -22,6 +31,8 @@ import {
   wildcardSubdomain,
 } from '../validation/names.ts';
 import { validateDomainPath } from '../validation/signer-names.ts';
+
+const controllerSchema = schemaOf(resources.ingressclasses).field('spec').field('controller');
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const pathTypes = ['Exact', 'ImplementationSpecific', 'Prefix'];
@@ -66,7 +77,13 @@ export const ingressClassStrategy = defineStrategy<IngressClass>({
   validateObject: validateIngressClass,
   validationOnUpdate: 'change first',
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.spec?.controller ?? '', old.spec?.controller ?? '', 'spec.controller');
+    validateImmutable(
+      errors,
+      controllerSchema,
+      next.spec?.controller ?? '',
+      old.spec?.controller ?? '',
+      'spec.controller',
+    );
   },
   columns: [
     nameColumn,

@@ -1,10 +1,11 @@
 // Upstream: pkg/apis/node/validation/validation.go.
-import type { RuntimeClass } from '@wherry/api';
+import { type RuntimeClass, resources } from '@wherry/api';
 import { validateOverhead } from '../core/pod/resources.ts';
 import { validateTolerations } from '../core/scheduling/constraints.ts';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { duplicate } from '../validation/errors.ts';
 import { validateImmutable, validateLabels, validateWith } from '../validation/fields.ts';
 import { dns1123Label } from '../validation/names.ts';
@@ -28,7 +29,13 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
     }
   },
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.handler, old.handler, 'handler');
+    validateImmutable(
+      errors,
+      schemaOf(resources.runtimeclasses).field('handler'),
+      next.handler,
+      old.handler,
+      'handler',
+    );
   },
   warnings: ({ scheduling }) =>
     Object.keys(scheduling?.nodeSelector ?? {}).flatMap((key) => {

@@ -1,7 +1,14 @@
 // Upstream: pkg/apis/rbac/validation/validation.go.
-import type { ClusterRole, PolicyRule, RoleBinding, RoleRef, Subject } from '@wherry/api';
+import {
+  type ClusterRole,
+  type PolicyRule,
+  type RoleBinding,
+  type RoleRef,
+  resources,
+  type Subject,
+} from '@wherry/api';
 import { readSelector } from '../apps/workload.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
@@ -11,6 +18,8 @@ import {
   validateWith,
 } from '../validation/fields.ts';
 import { pathSegment } from '../validation/names.ts';
+
+const roleRefSchema = schemaOf(resources.rolebindings).field('roleRef');
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
@@ -57,7 +66,7 @@ export function validateBinding(
  * `roleRef` is immutable, so that permission to edit a binding's subjects is not permission to change what it grants.
  */
 export function validateRoleRefImmutable(errors: ErrorList, next: RoleRef, old: RoleRef): void {
-  if (!semanticEqual(next, old)) errors.push(invalid('roleRef', next, 'cannot change roleRef'));
+  if (!roleRefSchema.equal(next, old)) errors.push(invalid('roleRef', next, 'cannot change roleRef'));
 }
 
 function validateRule(errors: ErrorList, rule: PolicyRule, isNamespaced: boolean, path: string): void {

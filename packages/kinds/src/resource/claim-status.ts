@@ -1,16 +1,18 @@
 // The status of a ResourceClaim: its allocation, its consumers and the drivers' device status.
 // Upstream: pkg/apis/resource/validation/validation.go, ValidateResourceClaimStatusUpdate.
-import type {
-  AllocatedDeviceStatus,
-  AllocationResult,
-  DeviceRequestAllocationResult,
-  NetworkDeviceData,
-  ResourceClaim,
+import {
+  type AllocatedDeviceStatus,
+  type AllocationResult,
+  type DeviceRequestAllocationResult,
+  type NetworkDeviceData,
+  type ResourceClaim,
+  resources,
 } from '@wherry/api';
 import { parseCidr, utf8Length } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { validateConditions } from '../validation/conditions.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, tooLong, tooMany } from '../validation/errors.ts';
 import { validateDnsLabel, validateImmutable, validateOneOf, validateRequired } from '../validation/fields.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
@@ -26,6 +28,8 @@ import {
 } from './claim-spec.ts';
 import { validateList, validateSet } from './lists.ts';
 import { validatePoolName, validateShareId } from './names.ts';
+
+const allocationSchema = schemaOf(resources.resourceclaims).field('status').field('allocation');
 
 const CONSUMERS_MAX = 256;
 const RESULTS_MAX = 32;
@@ -58,7 +62,7 @@ export function validateClaimStatus(errors: ErrorList, next: ResourceClaim, old:
   }
   if (allocation === undefined) return;
   if (old.status?.allocation !== undefined) {
-    validateImmutable(errors, allocation, old.status.allocation, 'status.allocation');
+    validateImmutable(errors, allocationSchema, allocation, old.status.allocation, 'status.allocation');
   } else {
     validateAllocation(errors, allocation, collectRequestNames(next.spec.devices), 'status.allocation');
   }

@@ -1,18 +1,20 @@
 // The spec of a ResourceSlice: the devices that a driver publishes.
 // Upstream: pkg/apis/resource/validation/validation.go, validateResourceSliceSpec.
 
-import type {
-  Counter,
-  Device,
-  DeviceAttribute,
-  DeviceCounterConsumption,
-  NodeSelector,
-  ResourcePool,
-  ResourceSliceSpec,
+import {
+  type Counter,
+  type Device,
+  type DeviceAttribute,
+  type DeviceCounterConsumption,
+  type NodeSelector,
+  type ResourcePool,
+  type ResourceSliceSpec,
+  resources,
 } from '@wherry/api';
 import { parseSemver, utf8Length } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, required, tooLong } from '../validation/errors.ts';
 import { validateDnsLabel, validateDnsSubdomain, validateImmutable, validateRequired } from '../validation/fields.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
@@ -20,6 +22,8 @@ import { validateCapacity } from './capacity.ts';
 import { validateList, validateSet } from './lists.ts';
 import { validateAttributeName, validatePoolName } from './names.ts';
 import { validateTaint } from './taints.ts';
+
+const specSchema = schemaOf(resources.resourceslices).field('spec');
 
 const DEVICES_MAX = 128;
 const PROPERTIES_MAX = 32;
@@ -33,9 +37,9 @@ export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: 
   validateCsiDriverName(errors, spec.driver, 'spec.driver');
   validatePool(errors, spec.pool);
   if (old !== undefined) {
-    validateImmutable(errors, spec.pool.name, old.pool.name, 'spec.pool.name');
-    validateImmutable(errors, spec.driver, old.driver, 'spec.driver');
-    validateImmutable(errors, spec.nodeName, old.nodeName, 'spec.nodeName');
+    validateImmutable(errors, specSchema.field('pool').field('name'), spec.pool.name, old.pool.name, 'spec.pool.name');
+    validateImmutable(errors, specSchema.field('driver'), spec.driver, old.driver, 'spec.driver');
+    validateImmutable(errors, specSchema.field('nodeName'), spec.nodeName, old.nodeName, 'spec.nodeName');
   }
   validateNodeSelection(errors, spec);
   const devices = spec.devices ?? [];

@@ -1,12 +1,19 @@
 // The strategies of resource.k8s.io (dynamic resource allocation). They receive v1 objects.
 // Upstream: pkg/apis/resource/validation/validation.go.
-import type { DeviceClass, DeviceTaintRule, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from '@wherry/api';
+import {
+  type DeviceClass,
+  type DeviceTaintRule,
+  type ResourceClaim,
+  type ResourceClaimTemplate,
+  type ResourceSlice,
+  resources,
+} from '@wherry/api';
 import { since } from '@wherry/formats';
 import { validateTemplateMetadata } from '../core/volume/claim-spec.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { invalid } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
 import { isExtendedResource } from '../validation/resource-names.ts';
@@ -15,6 +22,9 @@ import { validateClaimStatus, withoutDeallocatedDevices } from './claim-status.t
 import { validateList } from './lists.ts';
 import { validateSlice } from './slice.ts';
 import { validateTaint, validateTaintSelector, withTimeAdded } from './taints.ts';
+
+const claimSpecSchema = schemaOf(resources.resourceclaims).field('spec');
+const templateSpecSchema = schemaOf(resources.resourceclaimtemplates).field('spec');
 
 export const deviceClassStrategy = defineStrategy<DeviceClass>({
   generation: true,
@@ -33,7 +43,7 @@ export const resourceClaimStrategy = defineStrategy<ResourceClaim>({
   statusKeepsMetadata: true,
   validateObject: (errors, { spec }) => validateDeviceClaim(errors, spec.devices, 'spec.devices'),
   validateChange: (errors, next, old) => {
-    if (!semanticEqual(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!claimSpecSchema.equal(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
   },
   prepareForStatus: withoutDeallocatedDevices,
   validateStatus: validateClaimStatus,
@@ -46,7 +56,7 @@ export const resourceClaimTemplateStrategy = defineStrategy<ResourceClaimTemplat
     validateDeviceClaim(errors, spec.spec.devices, 'spec.spec.devices');
   },
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.spec, old.spec, 'spec');
+    validateImmutable(errors, templateSpecSchema, next.spec, old.spec, 'spec');
   },
   columns: [nameColumn, ageColumn],
 });

@@ -1,9 +1,12 @@
 // Upstream: pkg/apis/scheduling/validation/validation.go; pkg/apis/scheduling/v1/helpers.go.
-import type { PriorityClass } from '@wherry/api';
+import { type PriorityClass, resources } from '@wherry/api';
 import { ageColumn, count, flag, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, forbidden, required } from '../validation/errors.ts';
 import { validateImmutable, validateSupported } from '../validation/fields.ts';
+
+const policySchema = schemaOf(resources.priorityclasses).field('preemptionPolicy');
 
 const SYSTEM_PREFIX = 'system-';
 const USER_PRIORITY_MAX = 1_000_000_000;
@@ -28,7 +31,7 @@ export const priorityClassStrategy = defineStrategy<PriorityClass>({
   validationOnUpdate: 'change only',
   validateChange: (errors, next, old) => {
     if (next.value !== old.value) errors.push(forbidden('value', 'may not be changed in an update.'));
-    validateImmutable(errors, next.preemptionPolicy, old.preemptionPolicy, 'preemptionPolicy');
+    validateImmutable(errors, policySchema, next.preemptionPolicy, old.preemptionPolicy, 'preemptionPolicy');
   },
   columns: [
     nameColumn,

@@ -1,12 +1,12 @@
 // Upstream: pkg/apis/storage/validation/validation.go, ValidateCSIDriver, ValidateCSINode, ValidateCSIStorageCapacity.
 
-import type { CSIDriver, CSINode, CSIStorageCapacity } from '@wherry/api';
+import { type CSIDriver, type CSINode, type CSIStorageCapacity, resources } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, count, flag, NONE, nameColumn, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { duplicate, invalid, required } from '../validation/errors.ts';
 import {
   NOT_NEGATIVE,
@@ -20,6 +20,10 @@ import {
 } from '../validation/fields.ts';
 import { dns1123Subdomain } from '../validation/names.ts';
 import { isNegativeQuantity } from '../validation/quantities.ts';
+
+const driverSchema = schemaOf(resources.csidrivers).field('spec');
+const nodeDriverSchema = schemaOf(resources.csinodes).field('spec').field('drivers').item();
+const capacitySchema = schemaOf(resources.csistoragecapacities);
 
 const NODE_ID_LENGTH_MAX = 256;
 const UPDATE_SECONDS_MIN = 10;
@@ -64,9 +68,16 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
     }
   },
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.spec.attachRequired, old.spec.attachRequired, 'spec.attachedRequired');
     validateImmutable(
       errors,
+      driverSchema.field('attachRequired'),
+      next.spec.attachRequired,
+      old.spec.attachRequired,
+      'spec.attachedRequired',
+    );
+    validateImmutable(
+      errors,
+      driverSchema.field('volumeLifecycleModes'),
       next.spec.volumeLifecycleModes,
       old.spec.volumeLifecycleModes,
       'spec.volumeLifecycleModes',
@@ -74,7 +85,8 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
   },
   warnings: ({ spec }, old) => {
     const isNewlyRequested =
-      (spec.tokenRequests ?? []).length > 0 && !semanticEqual(spec.tokenRequests, old?.spec.tokenRequests);
+      (spec.tokenRequests ?? []).length > 0 &&
+      !driverSchema.field('tokenRequests').equal(spec.tokenRequests, old?.spec.tokenRequests);
     if (!isNewlyRequested || spec.serviceAccountTokenInSecrets !== undefined) return [];
     const advice =
       'if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes';
@@ -119,7 +131,7 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
       if (updated === undefined) continue;
       const { allocatable: _allocatable, ...immutable } = updated;
       const { allocatable: _oldAllocatable, ...oldImmutable } = driver;
-      if (!semanticEqual(immutable, oldImmutable))
+      if (!nodeDriverSchema.equal(immutable, oldImmutable))
         errors.push(invalid('spec.drivers', immutable, 'field is immutable'));
     }
   },
@@ -137,8 +149,20 @@ export const csiStorageCapacityStrategy = defineStrategy<CSIStorageCapacity>({
     }
   },
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.nodeTopology, old.nodeTopology, 'nodeTopology');
-    validateImmutable(errors, next.storageClassName, old.storageClassName, 'storageClassName');
+    validateImmutable(
+      errors,
+      capacitySchema.field('nodeTopology'),
+      next.nodeTopology,
+      old.nodeTopology,
+      'nodeTopology',
+    );
+    validateImmutable(
+      errors,
+      capacitySchema.field('storageClassName'),
+      next.storageClassName,
+      old.storageClassName,
+      'storageClassName',
+    );
   },
   warnings: topologyWarnings,
 });

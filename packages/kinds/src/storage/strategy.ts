@@ -1,18 +1,19 @@
 // Upstream: pkg/apis/storage/validation/validation.go, ValidateStorageClass, ValidateVolumeAttachment.
 
-import type {
-  StorageClass,
-  TopologySelectorTerm,
-  VolumeAttachment,
-  VolumeAttachmentSource,
-  VolumeAttributesClass,
+import {
+  resources,
+  type StorageClass,
+  type TopologySelectorTerm,
+  type VolumeAttachment,
+  type VolumeAttachmentSource,
+  type VolumeAttributesClass,
 } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { ageColumn, flag, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { semanticEqual } from '../validation/equality.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
@@ -23,6 +24,10 @@ import {
   validateSupported,
 } from '../validation/fields.ts';
 import { qualifiedName } from '../validation/names.ts';
+
+const classSchema = schemaOf(resources.storageclasses);
+const attributesSchema = schemaOf(resources.volumeattributesclasses).field('parameters');
+const attachmentSchema = schemaOf(resources.volumeattachments).field('spec');
 
 const PARAMETERS_MAX = 512;
 const PARAMETERS_SIZE_BYTES_MAX = 256 * 1024;
@@ -50,11 +55,17 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
   },
   validateChange: (errors, next, old) => {
     for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
-      if (!semanticEqual(next[field], old[field], field)) {
+      if (!classSchema.field(field).equal(next[field], old[field])) {
         errors.push(forbidden(field, `updates to ${field} are forbidden.`));
       }
     }
-    validateImmutable(errors, next.volumeBindingMode, old.volumeBindingMode, 'volumeBindingMode');
+    validateImmutable(
+      errors,
+      classSchema.field('volumeBindingMode'),
+      next.volumeBindingMode,
+      old.volumeBindingMode,
+      'volumeBindingMode',
+    );
   },
   warnings: ({ allowedTopologies = [] }) =>
     allowedTopologies.flatMap(({ matchLabelExpressions = [] }, index) =>
@@ -86,7 +97,7 @@ export const volumeAttributesClassStrategy = defineStrategy<VolumeAttributesClas
     if (next.driverName !== old.driverName) {
       errors.push(forbidden('driverName', 'updates to driverName are forbidden.'));
     }
-    if (!semanticEqual(next.parameters, old.parameters, 'parameters')) {
+    if (!attributesSchema.equal(next.parameters, old.parameters)) {
       errors.push(forbidden('parameters', 'updates to parameters are forbidden.'));
     }
   },
@@ -120,7 +131,7 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
     }
   },
   validateChange: (errors, next, old) => {
-    if (!semanticEqual(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!attachmentSchema.equal(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
   },
   columns: [
     nameColumn,

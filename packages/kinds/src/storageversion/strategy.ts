@@ -1,11 +1,15 @@
 // StorageVersion (internal.apiserver.k8s.io) and StorageVersionMigration (storagemigration.k8s.io).
 // Upstream: pkg/apis/apiserverinternal/validation/validation.go; pkg/apis/storagemigration/validation/validation.go.
-import { isConditionTrue, type StorageVersion, type StorageVersionMigration } from '@wherry/api';
+import { isConditionTrue, resources, type StorageVersion, type StorageVersionMigration } from '@wherry/api';
 import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable, validateRequired } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
+
+const resourceSchema = schemaOf(resources.storageversionmigrations).field('spec').field('resource');
+const revisionSchema = schemaOf(resources.storageversionmigrations).field('status').field('resourceVersion');
 
 const SHOWN_MAX = 3;
 
@@ -32,7 +36,7 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
   statusKeepsMetadata: true,
   validateStatus: validateMigrationStatus,
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, next.spec?.resource, old.spec?.resource, 'spec.resource');
+    validateImmutable(errors, resourceSchema, next.spec?.resource, old.spec?.resource, 'spec.resource');
   },
   columns: [
     nameColumn,
@@ -46,7 +50,13 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
 /** A migration keeps the revision at which it began, and its outcome. */
 function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigration, old: StorageVersionMigration): void {
   if (old.status?.resourceVersion) {
-    validateImmutable(errors, next.status?.resourceVersion ?? '', old.status.resourceVersion, 'status.resourceVersion');
+    validateImmutable(
+      errors,
+      revisionSchema,
+      next.status?.resourceVersion ?? '',
+      old.status.resourceVersion,
+      'status.resourceVersion',
+    );
   }
   const conditions = next.status?.conditions;
   const refuse = (detail: string) => errors.push(invalid('status.conditions', conditions, detail));

@@ -3,7 +3,7 @@
 
 import { type LabelSelector, labelSelectorErrors } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
-import { semanticEqual } from './equality.ts';
+import type { ValueSchema } from './equality.ts';
 import { type ErrorList, invalid, notSupported, required, tooLong } from './errors.ts';
 import {
   dns1123Label,
@@ -93,10 +93,14 @@ export function validateRange(
   return false;
 }
 
-/** The last segment of `path` decides how the values compare: see {@link semanticEqual}. */
-export function validateImmutable(errors: ErrorList, next: unknown, old: unknown, path: string): boolean {
-  const field = path.slice(path.lastIndexOf('.') + 1);
-  if (semanticEqual(next, old, field)) return true;
+export function validateImmutable<T>(
+  errors: ErrorList,
+  schema: ValueSchema<T>,
+  next: NoInfer<T> | null | undefined,
+  old: NoInfer<T> | null | undefined,
+  path: string,
+): boolean {
+  if (schema.equal(next, old)) return true;
   errors.push(invalid(path, next, FIELD_IS_IMMUTABLE));
   return false;
 }

@@ -7,13 +7,17 @@ import {
   invalid,
   type PodCertificateRequest,
   quote,
+  resources,
   type StatusError,
 } from '@wherry/api';
 import { messageOf, parseRequest } from '@wherry/formats';
-import { semanticEqual } from '@wherry/kinds';
+import { schemaOf } from '@wherry/kinds';
 import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, isCreate, objectName } from '../chain.ts';
 import { changesOnlyGcFields } from './gc-fields.ts';
+
+const conditionsSchema = schemaOf(resources.certificatesigningrequests).field('status').field('conditions');
+const podStatusSchema = schemaOf(resources.podcertificaterequests).field('status');
 
 const GROUP = 'certificates.k8s.io';
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client';
@@ -53,7 +57,7 @@ export function certificateSigning(authorizer: Authorizer): AdmissionPlugin {
       const signer = old.spec.signerName;
       const isUnchanged =
         next.status?.certificate === old.status?.certificate &&
-        semanticEqual(next.status?.conditions ?? [], old.status?.conditions ?? []);
+        conditionsSchema.equal(next.status?.conditions ?? [], old.status?.conditions ?? []);
       if (!isUnchanged && !isAuthorizedForSigner(attributes, 'sign', signer, authorizer)) {
         throw deny(attributes, `user not permitted to sign requests with signerName ${JSON.stringify(signer)}`);
       }
@@ -76,7 +80,7 @@ export function podCertificateSigning(authorizer: Authorizer): AdmissionPlugin {
       const next = attributes.object as PodCertificateRequest;
       const old = attributes.old as PodCertificateRequest;
       const signer = old.spec.signerName;
-      const isUnchanged = semanticEqual(next.status ?? {}, old.status ?? {});
+      const isUnchanged = podStatusSchema.equal(next.status ?? {}, old.status ?? {});
       if (!isUnchanged && !isAuthorizedForSigner(attributes, 'sign', signer, authorizer)) {
         const text = `User ${quote(attributes.user.name)} is not permitted to "sign" for signer ${quote(signer)}`;
         throw invalid(attributes.storedKind, attributes.name, [forbiddenField('spec.signerName', text)]);
@@ -123,7 +127,7 @@ export function clusterTrustBundleAttest(authorizer: Authorizer): AdmissionPlugi
       if (old !== undefined && (old.spec.signerName ?? '') !== signer) {
         throw deny(attributes, 'changing signerName is forbidden');
       }
-      const isGcUpdate = changesOnlyGcFields(attributes.object, old);
+      const isGcUpdate = changesOnlyGcFields(attributes);
       if (signer !== '' && !isGcUpdate && !isAuthorizedForSigner(attributes, 'attest', signer, authorizer)) {
         throw deny(attributes, `user not permitted to attest for signerName ${JSON.stringify(signer)}`);
       }

@@ -1,12 +1,13 @@
 // Upstream: pkg/registry/rbac/helpers.go, IsOnlyMutatingGCFields.
 import type { ApiObject } from '@wherry/api';
-import { semanticEqual } from '@wherry/kinds';
+import { schemaOf } from '@wherry/kinds';
+import type { AdmissionAttributes } from '../chain.ts';
 
 /**
  * Whether an update changes only finalizers and owner references, which the garbage collector must be able to write.
  */
-export function changesOnlyGcFields(next: ApiObject | undefined, old: ApiObject | undefined): boolean {
-  return old !== undefined && semanticEqual(withoutGcFields(old), withoutGcFields(next));
+export function changesOnlyGcFields({ storedKind, object, old }: AdmissionAttributes): boolean {
+  return old !== undefined && schemaOf(storedKind).equal(withoutGcFields(old), withoutGcFields(object));
 }
 
 function withoutGcFields(object: ApiObject | undefined): object {

@@ -12,7 +12,7 @@ import {
   resources,
 } from '@wherry/api';
 import { messageOf, parseRequest } from '@wherry/formats';
-import { semanticEqual } from '@wherry/kinds';
+import { metadataSchema, schemaOf } from '@wherry/kinds';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import { LEASE_NAMESPACE } from '../../auth/node-authorizer.ts';
 import { nodeOf } from '../../auth/user.ts';
@@ -21,6 +21,9 @@ import { type AdmissionAttributes, type AdmissionPlugin, isCreate } from '../cha
 import { checkMirrorPod } from './mirror-pod.ts';
 import { changedLabels, isForbiddenNodeLabel } from './node-labels.ts';
 import { tokenProblem } from './node-tokens.ts';
+
+const podStatusSchema = schemaOf(resources.pods).field('status');
+const nodeSpecSchema = schemaOf(resources.nodes).field('spec');
 
 const KUBELET_SIGNERS = new Set(['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet']);
 
@@ -114,13 +117,21 @@ function checkPodStatus(attributes: AdmissionAttributes, node: string): Problem 
   if (old.spec?.nodeName !== node) {
     return `node ${quote(node)} can only update pod status for pods with spec.nodeName set to itself`;
   }
-  if (!semanticEqual(old.metadata?.labels ?? {}, next.metadata?.labels ?? {})) {
+  if (!metadataSchema.field('labels').equal(old.metadata?.labels ?? {}, next.metadata?.labels ?? {})) {
     return `node ${quote(node)} cannot update labels through pod status`;
   }
-  if (!semanticEqual(old.status?.resourceClaimStatuses ?? [], next.status?.resourceClaimStatuses ?? [])) {
+  if (
+    !podStatusSchema
+      .field('resourceClaimStatuses')
+      .equal(old.status?.resourceClaimStatuses ?? [], next.status?.resourceClaimStatuses ?? [])
+  ) {
     return `node ${quote(node)} cannot update resource claim statues`;
   }
-  if (!semanticEqual(old.status?.extendedResourceClaimStatus, next.status?.extendedResourceClaimStatus)) {
+  if (
+    !podStatusSchema
+      .field('extendedResourceClaimStatus')
+      .equal(old.status?.extendedResourceClaimStatus, next.status?.extendedResourceClaimStatus)
+  ) {
     return `node ${quote(node)} cannot update extended resource claim status`;
   }
   return undefined;
@@ -144,14 +155,18 @@ function checkNode(attributes: AdmissionAttributes, node: string): Problem {
       : `node ${quote(node)} is not allowed to set the following labels: ${labels.join(', ')}`;
   }
   const source = next.spec?.configSource;
-  if (source !== undefined && !semanticEqual(source, old?.spec?.configSource)) {
+  if (source !== undefined && !nodeSpecSchema.field('configSource').equal(source, old?.spec?.configSource)) {
     return `node ${quote(node)} is not allowed to update configSource to a new non-nil configSource`;
   }
-  if (!semanticEqual(old?.spec?.taints ?? [], next.spec?.taints ?? [])) {
+  if (!nodeSpecSchema.field('taints').equal(old?.spec?.taints ?? [], next.spec?.taints ?? [])) {
     return `node ${quote(node)} is not allowed to modify taints`;
   }
   // Otherwise a kubelet could have the garbage collector delete its Node.
-  if (!semanticEqual(old?.metadata?.ownerReferences ?? [], next.metadata?.ownerReferences ?? [])) {
+  if (
+    !metadataSchema
+      .field('ownerReferences')
+      .equal(old?.metadata?.ownerReferences ?? [], next.metadata?.ownerReferences ?? [])
+  ) {
     return `node ${quote(node)} is not allowed to modify ownerReferences`;
   }
   return labels.length === 0 ? undefined : `is not allowed to modify labels: ${labels.join(', ')}`;
@@ -162,7 +177,8 @@ function checkClaim({ subresource, operation, object, old }: AdmissionAttributes
   if (subresource !== 'status') {
     return 'may only update PVC status';
   }
-  return operation === 'UPDATE' && semanticEqual(withoutResizeStatus(old), withoutResizeStatus(object))
+  return operation === 'UPDATE' &&
+    schemaOf(resources.persistentvolumeclaims).equal(withoutResizeStatus(old), withoutResizeStatus(object))
     ? undefined
     : `node ${quote(node)} is not allowed to update fields other than status.quantity and status.conditions`;
 }

@@ -1,6 +1,6 @@
 // Upstream: plugin/pkg/admission/gc/gc_admission.go.
 import { forbidden, type OwnerReference, type StatusError } from '@wherry/api';
-import { semanticEqual } from '@wherry/kinds';
+import { metadataSchema } from '@wherry/kinds';
 import { type Authorizer, type Decision, forResource, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { KindTable } from '../../resources/served-kind.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../chain.ts';
@@ -18,7 +18,7 @@ export function ownerReferencesPermissionEnforcement(kinds: KindTable, authorize
       if (operation === 'DELETE' || isPodStatus) return;
       const owners = attributes.object?.metadata?.ownerReferences ?? [];
       const oldOwners = operation === 'UPDATE' ? (attributes.old?.metadata?.ownerReferences ?? []) : [];
-      if (semanticEqual(owners, oldOwners)) return;
+      if (metadataSchema.field('ownerReferences').equal(owners, oldOwners)) return;
       const blocked = owners.filter((owner) => blocks(owners, owner.uid) && !blocks(oldOwners, owner.uid));
       await retryUntilWebhooksAnswer(authorizer, () => {
         if (operation === 'UPDATE') checkDelete(attributes, authorizer);

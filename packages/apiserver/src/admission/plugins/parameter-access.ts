@@ -8,7 +8,7 @@ import {
   type ValidatingAdmissionPolicy,
   type ValidatingAdmissionPolicyBinding,
 } from '@wherry/api';
-import { forbidden, semanticEqual } from '@wherry/kinds';
+import { forbidden, schemaOf } from '@wherry/kinds';
 import {
   type AuthorizationAttributes,
   type Authorizer,
@@ -21,6 +21,8 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { KindTable } from '../../resources/served-kind.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, objectName } from '../chain.ts';
 import { ADMISSION_GROUP } from '../matching/admission-request.ts';
+
+const paramKindSchema = schemaOf(resources.validatingadmissionpolicies).field('spec').field('paramKind');
 
 export interface ParameterAccessDependencies {
   readonly reader: ObjectReader;
@@ -66,7 +68,7 @@ async function policyProblem(
 ): Promise<string | undefined> {
   const paramKind = (object as ValidatingAdmissionPolicy).spec?.paramKind;
   const oldParamKind = (old as ValidatingAdmissionPolicy | undefined)?.spec?.paramKind;
-  if (paramKind === undefined || semanticEqual(paramKind, oldParamKind)) return undefined;
+  if (paramKind === undefined || paramKindSchema.equal(paramKind, oldParamKind)) return undefined;
   const check = forResource(user, 'get', { ...targetOf(paramKind, kinds), namespace: '*', name: '*' });
   const decision = await decide(check, authorizer);
   if (decision.kind === 'allow') return undefined;

@@ -24,8 +24,8 @@ export function escalationCheck(rbac: RbacAuthorizer, authorizer: Authorizer, re
     name: 'RBACEscalation',
     resources: ['roles', 'clusterroles', 'rolebindings', 'clusterrolebindings'].map((name) => `${RBAC_GROUP}/${name}`),
     async validate(attributes) {
-      const { storedKind, operation, user, object, old } = attributes;
-      if (operation === 'DELETE' || user.groups.includes(groups.masters) || changesOnlyGcFields(object, old)) {
+      const { storedKind, operation, user } = attributes;
+      if (operation === 'DELETE' || user.groups.includes(groups.masters) || changesOnlyGcFields(attributes)) {
         return;
       }
       if (storedKind.resource === 'roles' || storedKind.resource === 'clusterroles') {

@@ -1,9 +1,11 @@
 // Upstream: plugin/pkg/admission/runtimeclass/admission.go.
 import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, type Toleration } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { sameQuantity, semanticEqual } from '@wherry/kinds';
+import { sameQuantity, schemaOf } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, displayName, isCreate } from '../chain.ts';
+
+const tolerationSchema = schemaOf(resources.pods).field('spec').field('tolerations').item();
 
 const OVERHEAD_MISMATCH = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
@@ -117,7 +119,7 @@ function mergedTolerations(first: readonly Toleration[], second: readonly Tolera
     const isKnown = merged.some((other) => includes(other, toleration));
     const isPartOfLater = all
       .slice(index + 1)
-      .some((other) => !semanticEqual(other, toleration) && includes(other, toleration));
+      .some((other) => !tolerationSchema.equal(other, toleration) && includes(other, toleration));
     if (!isKnown && !isPartOfLater) {
       merged.push(toleration);
     }
@@ -126,7 +128,7 @@ function mergedTolerations(first: readonly Toleration[], second: readonly Tolera
 }
 
 function includes(larger: Toleration, smaller: Toleration): boolean {
-  if (semanticEqual(larger, smaller)) {
+  if (tolerationSchema.equal(larger, smaller)) {
     return true;
   }
   const { key = '', operator = '', effect = '', value = '', tolerationSeconds } = larger;

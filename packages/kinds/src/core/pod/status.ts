@@ -1,7 +1,16 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
 
-import type { ContainerStatus, Pod, PodCondition, PodSpec, PodStatus, ResourceRequirements } from '@wherry/api';
+import {
+  type ContainerStatus,
+  type Pod,
+  type PodCondition,
+  type PodSpec,
+  type PodStatus,
+  type ResourceRequirements,
+  resources,
+} from '@wherry/api';
 import { isIpv6, ownValue, parseIp } from '@wherry/formats';
+import { schemaOf } from '../../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, internal, invalid, required } from '../../validation/errors.ts';
 import {
   validateDnsSubdomain,
@@ -18,6 +27,8 @@ import { dns1123Label } from '../../validation/names.ts';
 import { mayRestart } from './restart.ts';
 import { ID_MAX } from './security.ts';
 import { validateAnnotationUpdates } from './update.ts';
+
+const statusSchema = schemaOf(resources.pods).field('status');
 
 const systemConditions = new Set(['PodScheduled', 'Ready', 'Initialized']);
 
@@ -46,7 +57,7 @@ export function validatePodStatusUpdate(errors: ErrorList, next: Pod, old: Pod):
   }
   validateObservedGeneration(errors, status.observedGeneration, 'status.observedGeneration');
   if (oldStatus.qosClass !== undefined)
-    validateImmutable(errors, status.qosClass, oldStatus.qosClass, 'status.qosClass');
+    validateImmutable(errors, statusSchema.field('qosClass'), status.qosClass, oldStatus.qosClass, 'status.qosClass');
   for (const field of statusFields) validateTransitions(errors, status[field], oldStatus[field], spec, field);
   validateClaimStatuses(errors, status, spec);
   validateExtendedClaimStatus(errors, status, spec);

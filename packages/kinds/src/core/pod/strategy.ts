@@ -1,20 +1,21 @@
 // Upstream: pkg/registry/core/pod/strategy.go.
-import type {
-  Container,
-  LabelSelector,
-  LabelSelectorRequirement,
-  ObjectMeta,
-  Pod,
-  PodAffinity,
-  PodAffinityTerm,
-  PodSpec,
-  PodStatus,
+import {
+  type Container,
+  type LabelSelector,
+  type LabelSelectorRequirement,
+  type ObjectMeta,
+  type Pod,
+  type PodAffinity,
+  type PodAffinityTerm,
+  type PodSpec,
+  type PodStatus,
+  resources,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { defineStrategy } from '../../strategy/define.ts';
 import { withOldMetadataFields } from '../../strategy/old-metadata.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
-import { semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import type { StringMap } from '../../validation/fields.ts';
 import { APP_ARMOR_ANNOTATION_PREFIX, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
@@ -24,6 +25,8 @@ import { ephemeralContainersSubresource, resizeSubresource } from './subresource
 import { validatePodUpdate } from './update.ts';
 import { validateNewPod } from './validation.ts';
 import { podWarnings } from './warnings.ts';
+
+const profileSchema = schemaOf(resources.pods).field('spec').field('securityContext').field('appArmorProfile');
 
 export const podStrategy = defineStrategy<Pod>({
   generation: true,
@@ -133,7 +136,7 @@ function withAppArmor(spec: PodSpec, metadata: ObjectMeta | undefined): PodSpec 
   const fill = (container: Container): Container => {
     const appArmorProfile = appArmorOfAnnotation(annotations, container);
     const differsFromPod =
-      appArmorProfile !== undefined && !semanticEqual(appArmorProfile, spec.securityContext?.appArmorProfile);
+      appArmorProfile !== undefined && !profileSchema.equal(appArmorProfile, spec.securityContext?.appArmorProfile);
     if (!differsFromPod || container.securityContext?.appArmorProfile !== undefined) return container;
     return { ...container, securityContext: { ...container.securityContext, appArmorProfile } };
   };

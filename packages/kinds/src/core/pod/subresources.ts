@@ -1,15 +1,19 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodEphemeralContainersUpdate, ValidatePodResize.
 
-import type { Container, EphemeralContainer, Pod } from '@wherry/api';
+import { type Container, type EphemeralContainer, type Pod, resources } from '@wherry/api';
 import { ownValue, pick } from '@wherry/formats';
 import type { SubresourceOptions } from '../../strategy/define.ts';
 import { withOldMetadata } from '../../strategy/old-metadata.ts';
-import { describeDifference, semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid } from '../../validation/errors.ts';
 import { MIRROR_POD_ANNOTATION } from './annotations.ts';
 import { podQosClass } from './qos.ts';
 import { validatePod } from './validation.ts';
 import { isSidecar } from './visit-containers.ts';
+
+const specSchema = schemaOf(resources.pods).field('spec');
+const containerSchema = specSchema.field('containers').item();
+const ephemeralSchema = specSchema.field('ephemeralContainers').item();
 
 const none: readonly EphemeralContainer[] = [];
 
@@ -28,8 +32,8 @@ export const ephemeralContainersSubresource: SubresourceOptions<Pod> = {
       const at = 'spec.ephemeralContainers';
       if (kept === undefined) {
         errors.push(forbidden(at, `existing ephemeral containers "${before.name}" may not be removed\n`));
-      } else if (!semanticEqual(kept, before)) {
-        const difference = describeDifference(before, kept);
+      } else if (!ephemeralSchema.equal(kept, before)) {
+        const difference = ephemeralSchema.describeDifference(before, kept);
         const detail = `existing ephemeral containers "${before.name}" may not be changed\n${difference}`;
         errors.push(forbidden(at, detail));
       }
@@ -62,7 +66,7 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
     const containers = validateResized(errors, next, old, 'containers');
     if (errors.length > 0) return;
     const rest = { ...next.spec, containers, ...(sidecars.length === 0 ? {} : { initContainers: sidecars }) };
-    if (!semanticEqual(rest, old.spec)) errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+    if (!specSchema.equal(rest, old.spec)) errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
   },
 };
 
@@ -111,7 +115,7 @@ function validateResized(errors: ErrorList, next: Pod, old: Pod, field: 'contain
     const isPlainInit = field === 'initContainers' && !isSidecar(container);
     if (!isPlainInit) validateNothingRemoved(errors, container, previous, `spec.${field}[${index}].resources`);
     const rest = isPlainInit ? container : withOldComputeResources(container, previous);
-    if (!semanticEqual(rest, previous)) errors.push(forbidden('spec', immutableMessage(field, isPlainInit)));
+    if (!containerSchema.equal(rest, previous)) errors.push(forbidden('spec', immutableMessage(field, isPlainInit)));
     return rest;
   });
 }

@@ -1,13 +1,28 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodUpdate.
 
-import type { Container, NodeAffinity, NodeSelectorTerm, Pod, PodSpec, Toleration } from '@wherry/api';
+import {
+  type Container,
+  type NodeAffinity,
+  type NodeSelectorTerm,
+  type Pod,
+  type PodSpec,
+  resources,
+  type Toleration,
+} from '@wherry/api';
 import { pick } from '@wherry/formats';
-import { describeDifference, semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import { inclusiveRange, type StringMap } from '../../validation/fields.ts';
 import { validateTolerations } from '../scheduling/constraints.ts';
 import { APP_ARMOR_ANNOTATION_PREFIX, MIRROR_POD_ANNOTATION, validatePodAnnotations } from './annotations.ts';
 import { validatePod } from './validation.ts';
+
+const specSchema = schemaOf(resources.pods).field('spec');
+const affinitySchema = specSchema.field('affinity').field('nodeAffinity');
+const termSchema = affinitySchema
+  .field('requiredDuringSchedulingIgnoredDuringExecution')
+  .field('nodeSelectorTerms')
+  .item();
 
 const INT32_MAX = 2_147_483_647;
 
@@ -30,10 +45,10 @@ export function validatePodUpdate(errors: ErrorList, next: Pod, old: Pod): void 
   if (!validateDeadline(errors, spec, oldSpec)) return;
   validateOnlyAddedTolerations(errors, spec.tolerations, oldSpec.tolerations);
   validateOnlyRemovedGates(errors, spec, oldSpec);
-  if (semanticEqual(spec, oldSpec)) return;
+  if (specSchema.equal(spec, oldSpec)) return;
   const rest = withMutableFieldsReset(errors, spec, oldSpec);
-  if (semanticEqual(rest, oldSpec)) return;
-  const difference = describeDifference(oldSpec, rest);
+  if (specSchema.equal(rest, oldSpec)) return;
+  const difference = specSchema.describeDifference(oldSpec, rest);
   errors.push(forbidden('spec', `pod updates may not change fields other than ${updatableFields}\n${difference}`));
 }
 
@@ -152,14 +167,14 @@ function withOldImages(containers: readonly Container[], old: readonly Container
 /** While a pod has scheduling gates, its node selector and node affinity may be narrowed. */
 function withSchedulingDirectivesReset(errors: ErrorList, spec: PodSpec, old: PodSpec): PodSpec {
   let rest = spec;
-  if (!semanticEqual(spec.nodeSelector, old.nodeSelector, 'nodeSelector')) {
+  if (!specSchema.field('nodeSelector').equal(spec.nodeSelector, old.nodeSelector)) {
     validateNarrowedSelector(errors, spec.nodeSelector, old.nodeSelector);
     const { nodeSelector: _selector, ...others } = rest;
     rest = old.nodeSelector === undefined ? others : { ...others, nodeSelector: old.nodeSelector };
   }
   const next = spec.affinity?.nodeAffinity;
   const before = old.affinity?.nodeAffinity;
-  if (semanticEqual(next, before)) return rest;
+  if (affinitySchema.equal(next, before)) return rest;
   validateNarrowedAffinity(errors, next, before);
   const { nodeAffinity: _affinity, ...affinity } = rest.affinity ?? {};
   const kept = before === undefined ? affinity : { ...affinity, nodeAffinity: before };
@@ -202,7 +217,7 @@ function onlyAdds(next: NodeSelectorTerm, old: NodeSelectorTerm): boolean {
   // An empty term matches no node, so adding to it would widen it.
   if (oldExpressions.length + oldFields.length === 0) return expressions.length + fields.length === 0;
   return (
-    semanticEqual(expressions.slice(0, oldExpressions.length), oldExpressions) &&
-    semanticEqual(fields.slice(0, oldFields.length), oldFields)
+    termSchema.field('matchExpressions').equal(expressions.slice(0, oldExpressions.length), oldExpressions) &&
+    termSchema.field('matchFields').equal(fields.slice(0, oldFields.length), oldFields)
   );
 }

@@ -1,11 +1,14 @@
 // Resolves a Service's IP families from its spec and from the families that the cluster has.
 // Upstream: pkg/registry/core/service/storage/alloc.go, initIPFamilyFields.
-import type { ServiceSpec } from '@wherry/api';
+import { resources, type ServiceSpec } from '@wherry/api';
 import { type IpFamily, isIpv6 } from '@wherry/formats';
-import { semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, invalid } from '../../validation/errors.ts';
 import { clusterIpErrors } from './cluster-ips.ts';
 import { isHeadless, needsClusterIp } from './types.ts';
+
+const addressesSchema = schemaOf(resources.services).field('spec').field('clusterIPs');
+const familiesSchema = schemaOf(resources.services).field('spec').field('ipFamilies');
 
 export type Resolution =
   | { readonly kind: 'resolved'; readonly spec: ServiceSpec }
@@ -57,8 +60,8 @@ function isUnchangedPreferDualStack(spec: ServiceSpec, oldSpec: ServiceSpec): bo
     spec.ipFamilyPolicy === 'PreferDualStack' &&
     [spec.ipFamilyPolicy, undefined].includes(oldSpec.ipFamilyPolicy) &&
     spec.type === oldSpec.type &&
-    semanticEqual(spec.clusterIPs, oldSpec.clusterIPs) &&
-    semanticEqual(spec.ipFamilies, oldSpec.ipFamilies)
+    addressesSchema.equal(spec.clusterIPs, oldSpec.clusterIPs) &&
+    familiesSchema.equal(spec.ipFamilies, oldSpec.ipFamilies)
   );
 }
 
@@ -84,8 +87,8 @@ function requestedAddresses(
     if (isReduced(ipFamilies, old.ipFamilies)) addError("must be 'SingleStack' to release the secondary IP family");
     return { clusterIPs, ipFamilies };
   }
-  if (oldSpec !== undefined && semanticEqual(clusterIPs, old.clusterIPs)) clusterIPs = clusterIPs.slice(0, 1);
-  if (oldSpec !== undefined && semanticEqual(ipFamilies, old.ipFamilies)) ipFamilies = ipFamilies.slice(0, 1);
+  if (oldSpec !== undefined && addressesSchema.equal(clusterIPs, old.clusterIPs)) clusterIPs = clusterIPs.slice(0, 1);
+  if (oldSpec !== undefined && familiesSchema.equal(ipFamilies, old.ipFamilies)) ipFamilies = ipFamilies.slice(0, 1);
   const several = (plural: string) =>
     `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${plural} are specified`;
   if (clusterIPs.length === 2) addError(several('cluster IPs'));

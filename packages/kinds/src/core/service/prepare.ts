@@ -1,8 +1,8 @@
 // Normalizes a Service on create and update, before cluster IPs and node ports are allocated.
 // Upstream: pkg/registry/core/service/storage/storage.go; pkg/registry/core/service/strategy.go.
-import type { Service, ServicePort, ServiceSpec } from '@wherry/api';
+import { resources, type Service, type ServicePort, type ServiceSpec } from '@wherry/api';
 import type { IpFamily } from '@wherry/formats';
-import { semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { resolveIpFamilies } from './families.ts';
 import {
   isExternallyAccessible,
@@ -12,6 +12,8 @@ import {
   needsNodePort,
   specOf,
 } from './types.ts';
+
+const specSchema = schemaOf(resources.services).field('spec');
 
 export function prepareNewService(service: Service, clusterFamilies: readonly IpFamily[]): Service {
   const spec = withSharedNodePorts(withClusterIps(specOf(service)));
@@ -52,7 +54,8 @@ function withOldClusterIps(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec
   const clusterIP = isKept && first === '' ? old.first : first;
   let clusterIPs = isKept && all.length === 0 ? old.all : all;
   // An old client changes `clusterIP` and sends `clusterIPs` back unchanged.
-  if (clusterIP !== old.first && semanticEqual(clusterIPs, old.all)) clusterIPs = clusterIP === '' ? [] : [clusterIP];
+  if (clusterIP !== old.first && specSchema.field('clusterIPs').equal(clusterIPs, old.all))
+    clusterIPs = clusterIP === '' ? [] : [clusterIP];
   return { ...rest, ...(clusterIP !== '' && { clusterIP }), ...(clusterIPs.length > 0 && { clusterIPs }) };
 }
 
@@ -75,7 +78,7 @@ function withOldNodePorts(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec 
 function withoutTypeDependentFields(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   const drop = new Set<keyof ServiceSpec>();
   const dropIfUnchanged = (...fields: (keyof ServiceSpec)[]): void => {
-    for (const field of fields) if (semanticEqual(spec[field], oldSpec[field])) drop.add(field);
+    for (const field of fields) if (specSchema.field(field).equal(spec[field], oldSpec[field])) drop.add(field);
   };
   if (needsClusterIp(oldSpec) && !needsClusterIp(spec)) {
     dropIfUnchanged('clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy');

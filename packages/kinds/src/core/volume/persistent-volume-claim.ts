@@ -5,10 +5,11 @@ import {
   type PersistentVolumeClaimSpec,
   type PersistentVolumeClaimStatus,
   quantityValue,
+  resources,
 } from '@wherry/api';
 import { ageColumn, nameColumn, text, UNSET, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
-import { describeDifference, semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { FIELD_IS_IMMUTABLE, type StringMap, validateImmutable, validateWith } from '../../validation/fields.ts';
 import { qualifiedName } from '../../validation/names.ts';
@@ -17,6 +18,8 @@ import { isNativeResource } from '../../validation/resource-names.ts';
 import { validateClaimSpec } from './claim-spec.ts';
 import { accessModesText, CLASS_ANNOTATION, classAnnotationWarning } from './texts.ts';
 import { claimWarnings } from './warnings.ts';
+
+const specSchema = schemaOf(resources.persistentvolumeclaims).field('spec');
 
 const emptySpec: PersistentVolumeClaimSpec = {};
 const resizeStates = [
@@ -122,8 +125,8 @@ function validateClaimUpdate(errors: ErrorList, next: PersistentVolumeClaim, old
   }
   const isFilledIn = oldSpec.storageClassName === undefined && (isMoved || oldAnnotated === undefined);
   const comparable = withMutableFieldsReset(spec, oldSpec, isFilledIn, next.status?.phase === 'Bound');
-  if (!semanticEqual(comparable, oldSpec)) {
-    const difference = describeDifference(oldSpec, comparable);
+  if (!specSchema.equal(comparable, oldSpec)) {
+    const difference = specSchema.describeDifference(oldSpec, comparable);
     const detail =
       'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
     errors.push(forbidden('spec', `${detail}\n${difference}`));
@@ -134,7 +137,7 @@ function validateClaimUpdate(errors: ErrorList, next: PersistentVolumeClaim, old
   if (isSmaller && compareQuantities(size, capacity) <= 0) {
     errors.push(forbidden('spec.resources.requests.storage', 'field can not be less than status.capacity'));
   }
-  validateImmutable(errors, spec.volumeMode, oldSpec.volumeMode, 'volumeMode');
+  validateImmutable(errors, specSchema.field('volumeMode'), spec.volumeMode, oldSpec.volumeMode, 'volumeMode');
   const isApplied = old.status?.currentVolumeAttributesClassName !== undefined;
   validateAttributesClass(errors, spec.volumeAttributesClassName, oldSpec.volumeAttributesClassName, isApplied);
 }

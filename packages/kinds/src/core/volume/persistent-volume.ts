@@ -6,13 +6,14 @@ import {
   type PersistentVolume,
   type PersistentVolumeSpec,
   quantityValue,
+  resources,
   type SecretReference,
   type VolumeNodeAffinity,
 } from '@wherry/api';
 import { omit } from '@wherry/formats';
 import { ageColumn, nameColumn, text, UNSET, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
-import { describeDifference, semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
   FIELD_IS_IMMUTABLE,
@@ -41,6 +42,9 @@ import {
 } from './sources.ts';
 import { accessModesText, CLASS_ANNOTATION, classAnnotationWarning } from './texts.ts';
 import { deprecatedSourceWarnings } from './warnings.ts';
+
+const specSchema = schemaOf(resources.persistentvolumes).field('spec');
+const affinitySchema = specSchema.field('nodeAffinity');
 
 const MOUNT_OPTIONS_ANNOTATION = 'volume.beta.kubernetes.io/mount-options';
 const reclaimPolicies = ['Delete', 'Recycle', 'Retain'];
@@ -266,13 +270,16 @@ function validateVolumeUpdate(errors: ErrorList, next: PersistentVolumeSpec, old
         return [[field, rest]];
       }),
     );
-  if (!semanticEqual(comparableSource(next), comparableSource(old))) {
-    const difference = describeDifference(comparableSource(old), comparableSource(next));
+  if (!specSchema.equal(comparableSource(next), comparableSource(old))) {
+    const difference = specSchema.describeDifference(comparableSource(old), comparableSource(next));
     const detail = `spec.persistentvolumesource is immutable after creation\n${difference}`;
     errors.push(forbidden('spec.persistentvolumesource', detail));
   }
-  validateImmutable(errors, next.volumeMode, old.volumeMode, 'volumeMode');
-  if (old.nodeAffinity !== undefined && !semanticEqual(next.nodeAffinity, withStableKeys(old.nodeAffinity, next))) {
+  validateImmutable(errors, specSchema.field('volumeMode'), next.volumeMode, old.volumeMode, 'volumeMode');
+  if (
+    old.nodeAffinity !== undefined &&
+    !affinitySchema.equal(next.nodeAffinity, withStableKeys(old.nodeAffinity, next))
+  ) {
     const detail = `${FIELD_IS_IMMUTABLE}, except for updating from beta label to GA`;
     errors.push(invalid('nodeAffinity', next.nodeAffinity, detail));
   }

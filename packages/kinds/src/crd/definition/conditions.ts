@@ -2,14 +2,17 @@
 // Upstream: k8s.io/apiextensions-apiserver/pkg/controller/status/naming_controller.go;
 // k8s.io/apiextensions-apiserver/pkg/controller/establish/establishing_controller.go;
 // k8s.io/apiextensions-apiserver/pkg/controller/apiapproval/apiapproval_controller.go.
-import type {
-  CustomResourceDefinition,
-  CustomResourceDefinitionCondition,
-  CustomResourceDefinitionNames,
-  CustomResourceDefinitionStatus,
+import {
+  type CustomResourceDefinition,
+  type CustomResourceDefinitionCondition,
+  type CustomResourceDefinitionNames,
+  type CustomResourceDefinitionStatus,
+  resources,
 } from '@wherry/api';
 import { messageOf, parseBundle } from '@wherry/formats';
-import { semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
+
+const statusSchema = schemaOf(resources.customresourcedefinitions).field('status');
 
 /** Keeps a CRD until its custom resources are deleted. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
@@ -46,7 +49,7 @@ export function nextCrdStatus(
   const approval = approvalCondition(definition);
   if (approval !== undefined) set(approval);
   const next = { ...status, acceptedNames: names, conditions, storedVersions: status?.storedVersions ?? [] };
-  return status !== undefined && semanticEqual(next, status) ? undefined : next;
+  return status !== undefined && statusSchema.equal(next, status) ? undefined : next;
 }
 
 function establishedCondition(definition: CustomResourceDefinition, hasNames: boolean): CrdCondition {
@@ -80,7 +83,7 @@ export function withCrdCondition(
   const lastTransitionTime = old?.status === next.status ? (old.lastTransitionTime ?? now) : now;
   const stamped = { ...next, lastTransitionTime };
   if (old === undefined) return [...conditions, stamped];
-  return semanticEqual(old, stamped)
+  return statusSchema.field('conditions').item().equal(old, stamped)
     ? conditions
     : conditions.map((condition) => (condition === old ? stamped : condition));
 }

@@ -1,15 +1,23 @@
 // A CRD's schema must be structural, so that objects can be pruned and defaulted: it specifies the type of every field
 // outside the logical junctors (allOf, anyOf, oneOf, not), which may only validate values.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/validation.go, ValidateStructural.
-import type { JSONSchemaProps } from '@wherry/api';
+import { type JSONSchemaProps, resources } from '@wherry/api';
 import { patternProblem } from '@wherry/cel';
 import { ownValue } from '@wherry/formats';
-import { semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
 import { isList } from '../schema/structural.ts';
 import { validateExpressions } from './cel-rules.ts';
 import { validateDefaults } from './defaults.ts';
 import { validateKeywords } from './schema-keywords.ts';
+
+const anyOfSchema = schemaOf(resources.customresourcedefinitions)
+  .field('spec')
+  .field('versions')
+  .item()
+  .field('schema')
+  .field('openAPIV3Schema')
+  .field('anyOf');
 
 type Schema = JSONSchemaProps;
 type Level = 'root' | 'item' | 'field';
@@ -118,12 +126,12 @@ const intOrStringAnyOf: readonly Schema[] = [{ type: 'integer' }, { type: 'strin
 function validateValueValidations(errors: ErrorList, schema: Schema, path: string): void {
   const { allOf = [], anyOf = [], oneOf = [], not, pattern } = schema;
   // These two patterns are allowed, because they spell out x-kubernetes-int-or-string.
-  if (!semanticEqual(anyOf, intOrStringAnyOf)) {
+  if (!anyOfSchema.equal(anyOf, intOrStringAnyOf)) {
     for (const [index, nested] of anyOf.entries()) validateNestedSchema(errors, nested, `${path}.anyOf[${index}]`);
   }
   for (const [index, nested] of allOf.entries()) {
     const { anyOf: alternatives, ...rest } = nested;
-    const isIntOrString = index === 0 && semanticEqual(alternatives, intOrStringAnyOf);
+    const isIntOrString = index === 0 && anyOfSchema.equal(alternatives, intOrStringAnyOf);
     validateNestedSchema(errors, isIntOrString ? rest : nested, `${path}.allOf[${index}]`);
   }
   for (const [index, nested] of oneOf.entries()) validateNestedSchema(errors, nested, `${path}.oneOf[${index}]`);

@@ -1,19 +1,24 @@
 // Validation of a CustomResourceDefinition. Its versions are in versions.ts, its schemas in structural-schema.ts.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 
-import type {
-  CustomResourceDefinition,
-  CustomResourceDefinitionNames,
-  CustomResourceDefinitionSpec,
-  CustomResourceDefinitionVersion,
-  JSONSchemaProps,
+import {
+  type CustomResourceDefinition,
+  type CustomResourceDefinitionNames,
+  type CustomResourceDefinitionSpec,
+  type CustomResourceDefinitionVersion,
+  type JSONSchemaProps,
+  resources,
 } from '@wherry/api';
+import { schemaOf } from '../../validation/equality.ts';
 import { type ErrorList, forbidden, invalid, invalidWithoutValue, required } from '../../validation/errors.ts';
 import { validateImmutable, validateOneOf, validateRequired } from '../../validation/fields.ts';
 import { dns1035Label, dns1123Subdomain, type NameRule } from '../../validation/names.ts';
 import { validateReviewVersions, validateWebhookClientConfig } from '../../validation/webhook-client-config.ts';
 import { APPROVAL_ANNOTATION, approvalCondition, caBundleProblem, isCrdConditionTrue } from './conditions.ts';
 import { validateVersions } from './versions.ts';
+
+const specSchema = schemaOf(resources.customresourcedefinitions).field('spec');
+const namesSchema = specSchema.field('names');
 
 export function validateNewDefinition(errors: ErrorList, definition: CustomResourceDefinition): void {
   const { metadata, spec } = definition;
@@ -82,11 +87,17 @@ export function validateDefinitionUpdate(
   const isEstablished = isCrdConditionTrue(old, 'Established');
   // Once the CRD is established, objects may be stored under its scope and kind.
   if (isEstablished) {
-    validateImmutable(errors, next.spec.scope, old.spec.scope, 'spec.scope');
-    validateImmutable(errors, next.spec.names.kind, old.spec.names.kind, 'spec.names.kind');
+    validateImmutable(errors, specSchema.field('scope'), next.spec.scope, old.spec.scope, 'spec.scope');
+    validateImmutable(errors, namesSchema.field('kind'), next.spec.names.kind, old.spec.names.kind, 'spec.names.kind');
   }
-  validateImmutable(errors, next.spec.group, old.spec.group, 'spec.group');
-  validateImmutable(errors, next.spec.names.plural, old.spec.names.plural, 'spec.names.plural');
+  validateImmutable(errors, specSchema.field('group'), next.spec.group, old.spec.group, 'spec.group');
+  validateImmutable(
+    errors,
+    namesSchema.field('plural'),
+    next.spec.names.plural,
+    old.spec.names.plural,
+    'spec.names.plural',
+  );
   // Until the CRD is established, its bundle may be a placeholder that is replaced later.
   const detail = isEstablished ? caBundleProblem(next) : undefined;
   if (detail !== undefined && caBundleProblem(old) === undefined) {

@@ -2,19 +2,22 @@
 // of the spec, so its errors have that path.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go,
 // validateCustomResourceDefinitionVersion.
-import type {
-  CustomResourceColumnDefinition,
-  CustomResourceDefinitionVersion,
-  CustomResourceSubresourceScale,
-  JSONSchemaProps,
-  SelectableField,
+import {
+  type CustomResourceColumnDefinition,
+  type CustomResourceDefinitionVersion,
+  type CustomResourceSubresourceScale,
+  type JSONSchemaProps,
+  resources,
+  type SelectableField,
 } from '@wherry/api';
 import { ownValue, utf8Length } from '@wherry/formats';
-import { semanticEqual } from '../../validation/equality.ts';
+import { schemaOf } from '../../validation/equality.ts';
 import { duplicate, type ErrorList, forbidden, invalid, required, tooMany } from '../../validation/errors.ts';
 import { validateRequired } from '../../validation/fields.ts';
 import { schemaSizeProblem } from './schema-size.ts';
 import { validateSchema } from './structural-schema.ts';
+
+const versionSchema = schemaOf(resources.customresourcedefinitions).field('spec').field('versions').item();
 
 type Version = CustomResourceDefinitionVersion;
 
@@ -43,7 +46,9 @@ export function validateVersions(errors: ErrorList, versions: readonly Version[]
     if (users.some(({ subresources }) => subresources?.status !== undefined)) {
       validateRootWithStatus(errors, value.openAPIV3Schema, at);
     }
-    const isUnchanged = old.some(({ name, schema }) => name === version.name && semanticEqual(schema, value));
+    const isUnchanged = old.some(
+      ({ name, schema }) => name === version.name && versionSchema.field('schema').equal(schema, value),
+    );
     if (!isUnchanged) validateSchema(errors, value.openAPIV3Schema, at);
   }
   for (const { value, path } of versionFields(versions, 'subresources')) {
@@ -114,7 +119,10 @@ function versionFields<K extends keyof Version>(
 ): VersionField<K>[] {
   const [first] = versions;
   const isShared =
-    first?.[field] !== undefined && versions.every((version) => semanticEqual(version[field], first[field]));
+    first?.[field] !== undefined &&
+    versions.every((version) =>
+      versionSchema.field<keyof CustomResourceDefinitionVersion>(field).equal(version[field], first[field]),
+    );
   return isShared
     ? [{ value: first[field], path: `spec.${shared}`, version: first }]
     : versions.map((version, index) => ({ value: version[field], path: `spec.versions[${index}].${field}`, version }));
