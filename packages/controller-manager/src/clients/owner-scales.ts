@@ -57,10 +57,8 @@ export class OwnerScales {
         const set = caches.of(resources.replicasets).get(key);
         // A ReplicaSet that belongs to a Deployment uses the Deployment's scale.
         const parent = controllerOf(set?.metadata);
-        const deployment =
-          parent?.kind === 'Deployment'
-            ? caches.of(resources.deployments).get(`${namespace}/${parent.name}`)
-            : undefined;
+        const named = parent && caches.of(resources.deployments).get(`${namespace}/${parent.name}`);
+        const deployment = named?.metadata.uid === parent?.uid ? named : undefined;
         return set?.metadata.uid === owner.uid ? scaleOf(deployment ?? set) : undefined;
       }
       case 'apps/v1 StatefulSet':
@@ -77,6 +75,8 @@ export class OwnerScales {
     const resource = await this.#resourceOf(owner, signal);
     const options = { namespace, subresource: 'scale', signal };
     const scale = await client.get(resource, owner.name, options).catch((error: unknown) => {
+      // Its CustomResourceDefinition may have changed, so the next attempt asks discovery again.
+      this.#scalable.delete(`${owner.apiVersion} ${owner.kind}`);
       if (isNotFound(error)) return undefined;
       throw signal.aborted ? error : new UnknownScale(messageOf(error));
     });

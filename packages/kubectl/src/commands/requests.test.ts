@@ -23,6 +23,7 @@ const resources = kinds.map((kind) => ({
 const groups = [
   ['', 'v1'],
   ['autoscaling', 'v2'],
+  ['shop.example', 'v1'],
 ].map(([name, version]) => ({ metadata: { name }, versions: [{ version, resources }] }));
 const fieldsV1 = { 'f:metadata': { 'f:annotations': { [`f:${LAST_APPLIED}`]: {} } } };
 const stored = {
@@ -46,6 +47,7 @@ const server = createServer({ keepAliveTimeout: 0 }, async (message, response) =
 });
 let folder: string;
 let printed: string;
+let errors: string;
 beforeAll(async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   folder = mkdtempSync(join(tmpdir(), 'wherry-requests-'));
@@ -66,12 +68,15 @@ afterAll(() => {
 async function run(line: string): Promise<typeof requests> {
   requests = [];
   printed = '';
+  errors = '';
   // Without `machine`, as a program for 0.1 builds it.
   const context = {
     environment: { KUBECONFIG: join(folder, 'kubeconfig') },
     terminal: {
       out() {},
-      err() {},
+      err(text) {
+        errors += text;
+      },
       async write(text) {
         printed += text;
       },
@@ -185,4 +190,12 @@ it.each([
 
 it('fails on an index beyond a list', async () => {
   await expect(run('get pods -o jsonpath={.items[0].kind}')).rejects.toThrow('index 0, length 0');
+});
+
+it.each([
+  ['expose services.shop.example web --port=80', 'cannot expose a Service.shop.example'],
+  ['taint nodes.shop.example web a=b:NoSchedule', 'only node types are supported'],
+])('%s does not take the custom resource for a built-in one', async (line, message) => {
+  expect(await fieldManagers(line)).toEqual([]);
+  expect(errors).toContain(message);
 });

@@ -3,6 +3,7 @@ import type { ApiObject, LabelSelector, Pod } from '@wherry/api';
 import { isPodTerminal, resources } from '@wherry/api';
 import type { FileFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
+import { distinctKind } from '../objects/kinds.ts';
 import { scopeOf } from '../objects/manifest-mapping.ts';
 import type { Target } from '../objects/targets.ts';
 import { fetchTarget, resolveTargets } from '../objects/targets.ts';
@@ -34,7 +35,7 @@ export async function podsOf(
 ): Promise<readonly [Pod, ...Pod[]]> {
   const { resource, name, namespace } = target;
   const object = await fetchTarget(session, target);
-  if (resource.kind === 'Pod') return [object as Pod];
+  if (distinctKind(resource) === 'Pod') return [object as Pod];
   const labelSelector = selectorText((object as OwnerOfPods).spec?.selector);
   if (labelSelector === '') throw new CommandError(`${resource.resource}/${name} selects no pods`);
   const untilMs = deadlineAfter(session, podRunningTimeout);

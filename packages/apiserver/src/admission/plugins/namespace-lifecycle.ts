@@ -5,16 +5,13 @@ import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../
 
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Access reviews are allowed in any namespace, so that they do not reveal which ones exist. */
-const reviews = new Set(['localsubjectaccessreviews']);
-
 /** Rejects creates in missing or terminating namespaces, and the deletion of the three system namespaces. */
 export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'NamespaceLifecycle',
     admit(attributes, object) {
       const { operation, storedKind, namespace } = attributes;
-      if (namespace === '' || !storedKind.namespaced || operation !== 'CREATE' || reviews.has(storedKind.resource)) {
+      if (namespace === '' || !storedKind.namespaced || operation !== 'CREATE') {
         return object;
       }
       const cached = reader.read(resources.namespaces, '', namespace);

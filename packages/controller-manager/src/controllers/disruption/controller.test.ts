@@ -33,6 +33,22 @@ it('reads the scale subresource of a custom owner', async () => {
   expect(status).toMatchObject({ expectedPods: 2, desiredHealthy: 1, disruptionsAllowed: 1 });
 });
 
+it('does not take a custom kind named Deployment for the built-in one', async () => {
+  world = new World('disruption-controller');
+  const metadata = { name: 'web', namespace: 'ns' };
+  const spec = { selector: {}, template: { spec: { containers: [] } } };
+  await world.client.create(resources.deployments, { metadata, spec: { ...spec, replicas: 9 } });
+  const ownerReferences = [
+    { apiVersion: 'shop.example/v1', kind: 'Deployment', name: 'web', uid: 'c', controller: true },
+  ];
+  const set = await world.client.create(resources.replicasets, {
+    metadata: { ...metadata, ownerReferences },
+    spec: { ...spec, replicas: 2 },
+  });
+  const status = await statusWith({ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'web', uid: set.metadata.uid });
+  expect(status).toMatchObject({ expectedPods: 2 });
+});
+
 it('allows no disruptions when the owner has no scale subresource', async () => {
   world = new World('disruption-controller');
   const status = await statusWith({ apiVersion: 'batch/v1', kind: 'Job', name: 'work', uid: 'j' });

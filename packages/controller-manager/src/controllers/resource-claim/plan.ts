@@ -104,7 +104,8 @@ export function planClaim(claim: Stored<ResourceClaim>, podNamed: (name: string)
     isUnused && hasFinalizer(claim, RESOURCE_CLAIM_FINALIZER) && (hasLostConsumer || isBeingDeleted(claim));
   const owner = controllerOf(claim.metadata);
   // If the owner is not in the cache, the garbage collector decides.
-  const isOwnerOver = owner?.kind === 'Pod' && podNamed(owner.name) !== undefined && isOver(owner);
+  const isOwnerOver =
+    owner?.apiVersion === 'v1' && owner.kind === 'Pod' && podNamed(owner.name) !== undefined && isOver(owner);
   const deletes = isUnused && isOwnerOver && !isBeingDeleted(claim);
   if (releases) {
     const status = claim.status?.allocation === undefined ? undefined : {};

@@ -83,7 +83,10 @@ export function findBlockingClaim({ set, claimOf }: ClaimInput, pod: Pod, ordina
   for (const template of claimTemplates(set)) {
     const metadata = claimOf(claimName(set, template, ordinal))?.metadata;
     if (metadata?.deletionTimestamp !== undefined) return { error: `pvc ${metadata.name} is being deleted` };
-    const isStale = metadata?.ownerReferences?.some((owner) => owner.kind === 'Pod' && owner.name === name) ?? false;
+    const isStale =
+      metadata?.ownerReferences?.some(
+        (owner) => owner.apiVersion === 'v1' && owner.kind === 'Pod' && owner.name === name,
+      ) ?? false;
     if (deletedWithPod && isStale) return { error: undefined };
   }
   return undefined;

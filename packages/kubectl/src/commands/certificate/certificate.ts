@@ -2,6 +2,7 @@
 import { type CertificateSigningRequest, resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, forEachTarget } from '../../objects/targets.ts';
 import type { CertificateFlags } from './command.ts';
@@ -21,7 +22,7 @@ export function decide(
   const { type, reason, done } = decisions[verb];
   const args = names.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`));
   return forEachTarget(context, args, flags, async (session, target) => {
-    if (target.resource.kind !== 'CertificateSigningRequest')
+    if (distinctKind(target.resource) !== 'CertificateSigningRequest')
       throw new CommandError(`can only handle certificate signing requests, not a ${target.resource.kind}`);
     let request = await fetchTarget<CertificateSigningRequest>(session, target);
     const conditions = request.status?.conditions ?? [];

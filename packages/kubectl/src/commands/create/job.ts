@@ -3,6 +3,7 @@ import type { ApiObject } from '@wherry/api';
 import { resources } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { withSession } from '../../session/session.ts';
 import type { CreateFlags } from './command.ts';
 import { createOne } from './create.ts';
@@ -38,8 +39,8 @@ function jobFromImage(name: string, image: string, command: readonly string[]): 
 function jobFromCronJob(context: Context, name: string, from: string, flags: JobFlags): Promise<ApiObject> {
   return withSession(context, flags, async ({ client, discovery, namespace }) => {
     const [type = '', cronJobName = ''] = from.split('/');
-    const { resource } = await discovery.find(type);
-    if (resource !== 'cronjobs')
+    const resource = await discovery.find(type);
+    if (distinctKind(resource) !== 'CronJob')
       throw new CommandError(`unknown object type ${type}: from must be an existing cronjob`);
     const { metadata, spec } = await client.get(resources.cronjobs, cronJobName, { namespace });
     const template = spec?.jobTemplate;

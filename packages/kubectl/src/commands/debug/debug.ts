@@ -78,7 +78,7 @@ async function start(
   const { group, version, kind } = target.resource;
   const say = (text: string) => options.quiet !== true && session.terminal.out(text);
   const original = await fetchTarget<Pod>(session, target);
-  if (kind === 'Node') {
+  if (group === '' && kind === 'Node') {
     const { container = 'debugger' } = options;
     const podName = `node-debugger-${target.name}-${randomSuffix(systemRandom)}`;
     say(`Creating debugging pod ${podName} with container ${container} on node ${target.name}.`);
@@ -87,7 +87,8 @@ async function start(
       pod: await client.create(resources.pods, nodePod(target.name, podName, container, options), { namespace }),
     };
   }
-  if (kind !== 'Pod') throw new CommandError(`"${group}/${version}, Kind=${kind}" not supported by debug`);
+  if (group !== '' || kind !== 'Pod')
+    throw new CommandError(`"${group}/${version}, Kind=${kind}" not supported by debug`);
   if (options.target !== undefined)
     say(
       `Targeting container "${options.target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,

@@ -5,6 +5,7 @@ import type { Context } from '../../command-line/context.ts';
 import { intOrString, parseInteger } from '../../command-line/integers.ts';
 import { parseLabelPairs } from '../../command-line/label-pairs.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { overridden } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
@@ -32,7 +33,8 @@ export function expose(context: Context, args: readonly string[], flags: ExposeF
 }
 
 async function exposeOne(session: Session, target: Target, flags: ExposeFlags): Promise<void> {
-  if (!KINDS.includes(target.resource.kind)) throw new CommandError(`cannot expose a ${target.resource.kind}`);
+  if (!KINDS.includes(distinctKind(target.resource)))
+    throw new CommandError(`cannot expose a ${distinctKind(target.resource)}`);
   const object = await fetchTarget<Exposed>(session, target);
   const { type, clusterIp, externalIp, sessionAffinity } = flags;
   const labels = flags.labels === undefined ? object.metadata?.labels : parseLabelPairs(flags.labels);

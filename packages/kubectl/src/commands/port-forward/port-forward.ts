@@ -9,6 +9,7 @@ import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { errorText, isServerError } from '../../errors/error-text.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import type { Target } from '../../objects/targets.ts';
 import { fetchTarget } from '../../objects/targets.ts';
 import { podsOf, podTarget } from '../../pods/choose-pods.ts';
@@ -41,7 +42,7 @@ export function portForward(
   return withSession(context, flags, async (session) => {
     const named = await podTarget(session, [target]);
     const pod = await runningPod(session, named, flags);
-    const service = named.resource.kind === 'Service' ? await fetchTarget<Service>(session, named) : undefined;
+    const service = distinctKind(named.resource) === 'Service' ? await fetchTarget<Service>(session, named) : undefined;
     const ports = parsePorts(args, (text) =>
       service === undefined ? podPort(pod, text) : servicePort(service, pod, text),
     );

@@ -13,6 +13,7 @@ import { parseInteger } from '../../command-line/integers.ts';
 import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { patchLocally, typed } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target } from '../../objects/targets.ts';
@@ -71,7 +72,7 @@ const KINDS = ['Deployment', 'DaemonSet', 'StatefulSet'];
 
 export async function history(session: Session, target: Target, flags: RolloutFlags): Promise<void> {
   const { resource, name } = target;
-  if (!KINDS.includes(resource.kind)) {
+  if (!KINDS.includes(distinctKind(resource))) {
     throw new CommandError(`no history viewer has been implemented for "${resource.kind}"`);
   }
   const revisions = await listRevisions(session, target, await fetchTarget(session, target));
@@ -101,7 +102,7 @@ export async function history(session: Session, target: Target, flags: RolloutFl
 
 export async function undo(session: Session, target: Target, flags: RolloutFlags): Promise<void> {
   const { resource, name } = target;
-  if (!KINDS.includes(resource.kind)) {
+  if (!KINDS.includes(distinctKind(resource))) {
     throw new CommandError(`no rollbacker has been implemented for "${resource.kind}"`);
   }
   const owner = await fetchTarget<Deployment>(session, target);

@@ -5,6 +5,7 @@ import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
 import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import { patchAndReport } from '../../objects/write.ts';
 import { deadlineAfter } from '../../session/poll.ts';
@@ -46,9 +47,9 @@ const status: Subcommand = async (session, target, flags) => {
   const isComplete = (object: Workload | undefined): boolean => {
     if (object === undefined) throw new CommandError('object has been deleted');
     const running = object.metadata?.annotations?.[REVISION];
-    if (wanted > 0 && target.resource.kind === 'Deployment' && wanted !== Number(running))
+    if (wanted > 0 && distinctKind(target.resource) === 'Deployment' && wanted !== Number(running))
       throw new CommandError(`desired revision (${wanted}) is different from the running revision (${running ?? 0})`);
-    const { message, complete } = rolloutStatus(target.resource.kind, object);
+    const { message, complete } = rolloutStatus(distinctKind(target.resource), object);
     if (message !== lastMessage) session.terminal.out(message);
     lastMessage = message;
     return complete;
@@ -59,7 +60,7 @@ const status: Subcommand = async (session, target, flags) => {
 
 const restart: Subcommand = async (session, target, flags) => {
   const { resource, name } = target;
-  if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(resource.kind)) {
+  if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(distinctKind(resource))) {
     throw new CommandError(`${resource.resource} "${name}" restarting is not supported`);
   }
   const object = await fetchTarget<Deployment>(session, target);
@@ -87,7 +88,7 @@ function setPaused(paused: boolean): Subcommand {
   return async (session, target, flags) => {
     const { resource, name } = target;
     const done = paused ? 'paused' : 'resumed';
-    if (resource.kind !== 'Deployment') {
+    if (distinctKind(resource) !== 'Deployment') {
       throw new CommandError(`${resource.resource} "${name}" ${paused ? 'pausing' : 'resuming'} is not supported`);
     }
     const object = await fetchTarget<Deployment>(session, target);

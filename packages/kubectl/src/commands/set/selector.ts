@@ -3,6 +3,7 @@ import type { Service } from '@wherry/api';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { typed } from '../../objects/patches.ts';
 import { fetchTarget, forEachTarget } from '../../objects/targets.ts';
 import { patchAndReport, recorded } from '../../objects/write.ts';
@@ -19,7 +20,8 @@ export function setSelector(context: Context, args: readonly string[], flags: Se
   const selector = Object.fromEntries(pairs);
   return forEachTarget(context, args.slice(0, -1), flags, async (session, target) => {
     const object = typed(await fetchTarget<Service>(session, target));
-    if (target.resource.kind !== 'Service') throw new CommandError('setting a selector is only supported for Services');
+    if (distinctKind(target.resource) !== 'Service')
+      throw new CommandError('setting a selector is only supported for Services');
     const { resourceVersion } = flags;
     const body = recorded(
       { metadata: withoutUndefined({ resourceVersion }), spec: { selector: { ...selector, $patch: 'replace' } } },

@@ -2,6 +2,7 @@
 import type { Node } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
+import { distinctKind } from '../../objects/kinds.ts';
 import { fetchTarget, forEachTarget, type Target } from '../../objects/targets.ts';
 import { patchAndReport } from '../../objects/write.ts';
 import type { Session } from '../../session/session.ts';
@@ -20,7 +21,7 @@ export function taint(context: Context, type: string, args: readonly string[], f
 }
 
 async function taintOne(session: Session, target: Target, changes: TaintChanges, flags: TaintFlags): Promise<void> {
-  if (target.resource.resource !== 'nodes')
+  if (distinctKind(target.resource) !== 'Node')
     throw new CommandError(`invalid resource type ${target.resource.resource}, only node types are supported`);
   const node = await fetchTarget<Node>(session, target);
   const taints = changedTaints(target.name, node.spec?.taints ?? [], changes, flags.overwrite === true);
