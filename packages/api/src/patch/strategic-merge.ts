@@ -5,9 +5,9 @@ import {
   keyOf,
   orderList,
   Positions,
+  serverOrderAfter,
   takeSpecialElements,
   unionOfScalars,
-  serverOrderAfter,
 } from './strategic-lists.ts';
 
 /** The patch strategies of an object's fields. A field without any is merged as plain JSON. */

@@ -41,6 +41,29 @@ export function decodeObject(
   return error === undefined ? { object, strictProblems } : { object, strictProblems, error, conversionError };
 }
 
+/**
+ * Whether a value can be used without `decodeObject`: its fields are known and of the right types, and no required one
+ * is missing. It changes nothing.
+ */
+export function fitsSchema(node: SchemaNode, value: unknown): boolean {
+  if (node.type === 'any' || needsNoDecoding(node.type, value)) return true;
+  if (value === null) return node.type === 'time' || node.type === 'microTime';
+  if (node.type === 'object') return isObject(value) && fieldsFit(node, value);
+  if (node.type === 'array') return Array.isArray(value) && value.every((item) => fitsSchema(node.items, item));
+  if (node.type === 'map')
+    return isObject(value) && Object.values(value).every((each) => fitsSchema(node.values, each));
+  const decoder = new Decoder(false);
+  return typeof decoder.decode(node, value) === typeof value && decoder.error === undefined;
+}
+
+function fieldsFit({ fields, alwaysWritten }: ObjectNode, value: JsonObject): boolean {
+  for (const key in value) {
+    const field = fields.get(key);
+    if (field === undefined || !fitsSchema(field.node, value[key])) return false;
+  }
+  return alwaysWritten.every(({ name, required }) => !required || value[name] !== undefined);
+}
+
 /** The API server's error message for a body with unknown or duplicate fields. */
 export function strictDecodingText(problems: readonly string[]): string {
   return `strict decoding error: ${problems.join(', ')}`;

@@ -38,7 +38,7 @@ export function encodeForStorage(encoding: Encoding, object: ApiObject): Buffer 
 /** The bytes to serve: the stored ones with `metadata.resourceVersion`. */
 export function withRevision(encoding: Encoding, stored: Buffer, revision: number): Buffer {
   const { prefix } = encoding;
-  if (stored.compare(prefix, 0, prefix.length, 0, prefix.length) !== 0 || stored[prefix.length] !== 0x22) {
+  if (stored[prefix.length] !== 0x22 || stored.compare(prefix, 0, prefix.length, 0, prefix.length) !== 0) {
     // Written by another tool, or with empty metadata: re-encode it in the fixed order.
     return reordered(encoding, stored, revision);
   }
@@ -61,11 +61,13 @@ export function partsWithoutTypeMeta(served: Buffer): readonly Buffer[] {
 function reordered(encoding: Encoding, stored: Buffer, revision: number): Buffer {
   const object = parseJson(stored.toString()) as ApiObject;
   const { kind: _kind, apiVersion: _apiVersion, metadata, ...rest } = object;
+  const { resourceVersion: _stored, ...otherMetadata } = metadata ?? {};
   return Buffer.from(
     JSON.stringify({
       kind: encoding.kind,
       apiVersion: encoding.apiVersion,
-      metadata: { ...metadata, resourceVersion: String(revision) },
+      // First, because `withOtherRevision` must not find a label of that name.
+      metadata: { resourceVersion: String(revision), ...otherMetadata },
       ...rest,
     }),
   );

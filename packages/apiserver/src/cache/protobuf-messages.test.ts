@@ -1,3 +1,4 @@
+import { silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { describe, expect, it } from 'vitest';
 import { encodingOf } from './encoding.ts';
@@ -17,7 +18,12 @@ const resource = {
 };
 
 function fill(messages: ProtobufMessages, count: number): { cache: ResourceCache; entries: readonly Entry[] } {
-  const cache = new ResourceCache(resource, stallFreeClock, messages, (start) => new History(start, retentionByAge));
+  const cache = new ResourceCache(
+    resource,
+    { clock: stallFreeClock, logger: silentLogger },
+    messages,
+    (start) => new History(start, retentionByAge),
+  );
   cache.reset(
     Array.from({ length: count }, (_, index) => stored(`n${index}`, index + 1)),
     count,

@@ -1,6 +1,6 @@
-import { type ApiObject, internalError, quote } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
-import { assert } from '@wherry/formats';
+import type { ApiObject } from '@wherry/api';
+import type { Clock, Logger } from '@wherry/daemon';
+import { assert, messageOf } from '@wherry/formats';
 import { decryptionProblem, type StorageEvent, type StoredValue } from '../storage/storage.ts';
 import { type Encoding, encodeForStorage, withRevision } from './encoding.ts';
 import { type Attributes, Entry } from './entry.ts';
@@ -9,7 +9,8 @@ import type { History } from './history.ts';
 import { PagedLists, type Snapshot } from './paged-lists.ts';
 import type { ProtobufMessages } from './protobuf-messages.ts';
 import { SortedEntries } from './sorted-entries.ts';
-import { readStored } from './stored-object.ts';
+import { checkIdentity, readStored } from './stored-object.ts';
+import { isWithin, type UnreadableObject, UnreadableObjects, unreadableError } from './unreadable-objects.ts';
 
 export interface CachedResource {
   /** With a trailing slash: `/registry/pods/`. */
@@ -17,6 +18,11 @@ export interface CachedResource {
   readonly namespaced: boolean;
   readonly encoding: Encoding;
   attributesOf(object: ApiObject): Attributes;
+  /**
+   * Checks an object that this server has not written itself. Returns the same object if it can be served as it is.
+   * @throws Error if it is not one of this resource
+   */
+  decode?(object: ApiObject): ApiObject;
   /** For kinds whose objects are stored in several versions. */
   encodingOf?(object: ApiObject): Encoding;
   /**
@@ -65,6 +71,7 @@ export class ResourceCache {
   #resource: CachedResource;
   readonly #newHistory: (startRevision: number) => History;
   readonly #clock: Clock;
+  readonly #logger: Logger;
   readonly protobuf: ProtobufMessages;
   history: History;
   readonly pagedLists: PagedLists;
@@ -75,8 +82,8 @@ export class ResourceCache {
    * collection.
    */
   readonly #pendingWrites = new Map<string, { write: PendingWrite | undefined }>();
-  /** Why a stored object cannot be decrypted, by key. It has no entry. */
-  readonly #unreadable = new Map<string, string>();
+  /** Their entries, if they have any, are their last readable versions. */
+  readonly unreadable = new UnreadableObjects();
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
   readonly #newest: Entry[] = [];
   /** The events that the watchers have not been woken for. */
@@ -91,13 +98,14 @@ export class ResourceCache {
   /** @param protobuf shared by all caches of a server */
   constructor(
     resource: CachedResource,
-    clock: Clock,
+    { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
     protobuf: ProtobufMessages,
     newHistory: (startRevision: number) => History,
   ) {
     this.#newHistory = newHistory;
     this.#resource = resource;
     this.#clock = clock;
+    this.#logger = logger;
     this.protobuf = protobuf;
     this.history = newHistory(0);
     this.pagedLists = new PagedLists(clock);
@@ -125,18 +133,6 @@ export class ResourceCache {
     return this.#namespaces.get(namespace)?.get(name);
   }
 
-  /**
-   * Call before answering a client, which must not take an object that cannot be decrypted for absent.
-   * @throws StatusError InternalError if there is one: of this name, or else in this namespace, or else anywhere
-   */
-  checkReadable(namespace?: string, name?: string): void {
-    for (const [key, problem] of this.#unreadable) {
-      const found = this.#split(key);
-      if ((namespace ?? found.namespace) !== found.namespace || (name ?? found.name) !== found.name) continue;
-      throw internalError(name === undefined ? `unable to transform key ${quote(key)}: ${problem}` : problem);
-    }
-  }
-
   /** All entries, or those of one namespace, in key order. The arrays are never modified. */
   snapshot(namespace: string | undefined): Snapshot {
     if (namespace !== undefined) {
@@ -162,9 +158,10 @@ export class ResourceCache {
   reset(items: readonly StoredValue[], revision: number, resource = this.#resource): void {
     this.#resource = resource;
     this.#forgetHistory(revision);
-    this.#unreadable.clear();
-    const previousEntries = [...this.entries()];
-    for (const entry of previousEntries) {
+    // Their entries may follow the former definition.
+    this.#pendingWrites.clear();
+    const previousEntries = new Map([...this.entries()].map((entry) => [entry.key, entry]));
+    for (const entry of previousEntries.values()) {
       this.protobuf.forget(entry);
     }
     this.#namespaces.clear();
@@ -172,58 +169,72 @@ export class ResourceCache {
     this.#count = 0;
     this.#sizeBytes = 0;
     this.#filledAt = revision;
+    const unreadable: UnreadableObject[] = [];
     for (const item of items) {
       assert(item.revision <= revision, () => `The list at revision ${revision} has ${item.key} of ${item.revision}`);
-      if (this.#noteUnreadable(item)) continue;
-      const entry = this.#makeEntry(item.key, item.value, item.revision);
+      const read = this.#tryDecode(item);
+      if ('problem' in read) unreadable.push(read);
+      const entry = 'problem' in read ? previousEntries.get(item.key) : read;
+      if (entry === undefined) continue;
       this.#store(entry);
       this.#notify(new ChangeEvent(item.revision, entry, undefined));
     }
-    for (const entry of previousEntries) {
+    this.unreadable.replace(unreadable);
+    for (const entry of previousEntries.values()) {
       if (this.get(entry.namespace, entry.name) === undefined) {
         this.#notify(new ChangeEvent(revision, undefined, entry));
       }
     }
   }
 
-  apply(event: StorageEvent): void {
+  /** @param isBeforeStart whether the event is of the history that a starting server loads */
+  apply(event: StorageEvent, isBeforeStart = false): void {
     if (event.revision <= this.#filledAt) {
       return;
     }
     assert(event.revision >= this.#changedAt, () => `${event.key} of ${event.revision} follows ${this.#changedAt}`);
-    const { namespace, name } = this.#split(event.key);
-    const wasUnreadable = this.#unreadable.size > 0 && this.#unreadable.delete(event.key);
-    const isUnreadable = this.#noteUnreadable(event);
-    // No watch event can describe such a change, so watchers must list again.
-    if (wasUnreadable || isUnreadable) this.#forgetHistory(event.revision);
-    let change: ChangeEvent;
-    if (event.kind === 'delete' || isUnreadable) {
-      const previous = this.#remove(namespace, name);
-      if (previous === undefined) {
-        return;
-      }
-      change = new ChangeEvent(event.revision, undefined, previous);
-    } else {
-      const entry = this.#makeEntry(event.key, event.value, event.revision);
-      change = new ChangeEvent(event.revision, entry, this.#store(entry));
-    }
     this.#changedAt = event.revision;
+    const wasUnreadable = this.unreadable.has(event.key);
+    const change = event.kind === 'delete' ? this.#applyDelete(event) : this.#applyPut(event, isBeforeStart);
+    // The history lacks the unreadable versions, which a client may have got from another server.
+    if (wasUnreadable && !this.unreadable.has(event.key)) this.#forgetHistory(event.revision);
+    if (change === undefined) return;
     this.pagedLists.expire();
-    if (!wasUnreadable && !isUnreadable)
-      this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
+    if (!wasUnreadable) this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
     this.#unsent.push(change);
     this.#notify(change);
+  }
+
+  #applyDelete({ key, revision }: StorageEvent): ChangeEvent | undefined {
+    const { namespace, name } = this.#split(key);
+    this.unreadable.delete(key);
+    const previous = this.#remove(namespace, name);
+    return previous && new ChangeEvent(revision, undefined, previous);
+  }
+
+  #applyPut(event: StorageEvent, isBeforeStart: boolean): ChangeEvent | undefined {
+    const read = this.#tryDecode(event, this.#takeOwnWrite(event));
+    if (!('problem' in read)) {
+      this.unreadable.delete(event.key);
+      return new ChangeEvent(event.revision, read, this.#store(read));
+    }
+    // Unlike a damaged value, one whose encryption key is lost was in force until this start.
+    this.unreadable.add(read, isBeforeStart && read.failedStep === 'decryption');
+    if (!isBeforeStart) this.#logUnreadable(read);
+    // No watch event can describe such a change, so the watchers that it concerns must list again.
+    for (const watcher of [...this.watchers]) {
+      if (isWithin(read, watcher.scope.namespace, watcher.scope.name)) watcher.cutOff();
+    }
+    return undefined;
+  }
+
+  #logUnreadable({ key, problem }: UnreadableObject): void {
+    this.#logger.warn({ key, problem }, 'failed to prepare current and previous objects');
   }
 
   /** The events since the last call. Drop their frames once the watchers have advanced. */
   takeUnsent(): readonly ChangeEvent[] {
     return this.#unsent.splice(0);
-  }
-
-  #noteUnreadable(item: StoredValue): boolean {
-    const problem = decryptionProblem(item);
-    if (problem !== undefined) this.#unreadable.set(item.key, problem);
-    return problem !== undefined;
   }
 
   #forgetHistory(revision: number): void {
@@ -238,8 +249,10 @@ export class ResourceCache {
     for (const watcher of [...this.watchers]) watcher.terminate('reinitializing');
   }
 
-  /** Drops expired history and list snapshots, also when no events arrive. */
+  /** Drops expired history and list snapshots, also when no events arrive, and reminds of an unreadable object. */
   sweep(): void {
+    const unreadable = this.unreadable.find();
+    if (unreadable !== undefined) this.#logUnreadable(unreadable);
     this.pagedLists.expire();
     this.history.sweep(this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
   }
@@ -267,13 +280,32 @@ export class ResourceCache {
 
   /**
    * Decodes a value that was read directly from the store, outside the watch.
-   * @throws StatusError without its key
+   * @throws StatusError 500
    */
-  decode(item: StoredValue): Entry {
+  decode(item: StoredValue, request: 'object' | 'list' = 'object'): Entry {
+    const read = this.#tryDecode(item);
+    if ('problem' in read) throw unreadableError(read, request);
+    return read;
+  }
+
+  /** The entries of those values that are readable. */
+  decodeReadable(items: readonly StoredValue[]): readonly Entry[] {
+    return items.map((item) => this.#tryDecode(item)).filter((read) => read instanceof Entry);
+  }
+
+  #tryDecode(item: StoredValue, ownWrite?: PendingWrite): Entry | UnreadableObject {
+    const { key, revision } = item;
     const problem = decryptionProblem(item);
-    if (problem !== undefined) throw internalError(problem);
-    const { json, object } = readStored(item.key, item.value);
-    return this.#normalized(item.key, json, item.revision, object, item.isStale);
+    if (problem !== undefined) return { ...this.#split(key), failedStep: 'decryption', problem };
+    try {
+      if (ownWrite !== undefined) return this.commitWrite(ownWrite, revision);
+      const { json, object } = readStored(item.value);
+      const decoded = this.resource.decode?.(object) ?? object;
+      checkIdentity(decoded, key.slice(this.resource.prefix.length), this.resource.namespaced);
+      return this.#normalized(key, decoded === object ? json : this.encode(decoded), revision, decoded, item.isStale);
+    } catch (error) {
+      return { ...this.#split(key), failedStep: 'decoding', problem: messageOf(error) };
+    }
   }
 
   /** Also applied to this server's own writes, which may lack defaults, such as the status of a new custom object. */
@@ -299,13 +331,11 @@ export class ResourceCache {
     return this.resource.namespaced ? `${this.resource.prefix}${namespace}/${name}` : `${this.resource.prefix}${name}`;
   }
 
-  #makeEntry(key: string, stored: Buffer, revision: number): Entry {
+  #takeOwnWrite({ key, value }: StoredValue): PendingWrite | undefined {
     const pending = this.#pendingWrites.get(key)?.write;
-    if (pending?.stored.equals(stored)) {
-      this.forgetWrite(pending);
-      return this.commitWrite(pending, revision);
-    }
-    return this.decode({ key, value: stored, revision });
+    if (!pending?.stored.equals(value)) return undefined;
+    this.forgetWrite(pending);
+    return pending;
   }
 
   #build(key: string, stored: Buffer, revision: number, object: ApiObject, isOutdated: boolean): Entry {
@@ -320,7 +350,7 @@ export class ResourceCache {
 
   #split(key: string): { key: string; namespace: string; name: string } {
     const rest = key.slice(this.resource.prefix.length);
-    const slash = rest.indexOf('/');
+    const slash = this.resource.namespaced ? rest.indexOf('/') : -1;
     return slash === -1
       ? { key, namespace: '', name: rest }
       : { key, namespace: rest.slice(0, slash), name: rest.slice(slash + 1) };

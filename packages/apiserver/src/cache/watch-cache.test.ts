@@ -139,8 +139,8 @@ it('reads wait until the caches have caught up', async () => {
   await scope.close();
 });
 
-describe('a batch that cannot be applied', () => {
-  const put = (name, revision, value = '{"kind":"Thing","apiVersion":"v1","metadata":{"name":"a"}}') => ({
+describe('a faulty batch', () => {
+  const put = (name, revision, value = `{"kind":"Thing","apiVersion":"v1","metadata":{"name":"${name}"}}`) => ({
     kind: 'put',
     key: `/registry/things/${name}`,
     value: Buffer.from(value),
@@ -174,9 +174,9 @@ describe('a batch that cannot be applied', () => {
     return { things, outcome: await Promise.race([failed.promise, resumed.promise]) };
   }
 
-  it('is resumed at the value that cannot be decoded, so that no event is sent twice', async () => {
-    const { things, outcome } = await follow(put('a', 11), put('b', 12), put('c', 13, 'not JSON'));
-    expect([outcome, things.history.end]).toEqual([13, 2]);
+  it('is followed past a value that cannot be decoded', async () => {
+    const { things, outcome } = await follow(put('a', 11), put('b', 12, 'not JSON'), put('c', 13));
+    expect([outcome, things.history.end]).toEqual([21, 2]);
     expect(() => things.reset([put('a', 11)], 10)).toThrow('The list at revision 10 has /registry/things/a of 11');
   });
 

@@ -13,6 +13,8 @@
 // Without that wait, a client that changes to another API server can list the past:
 // `wherry lab run apiserver-lags --simulate --bug list-from-stale-cache`.
 //
+// No stored value can stop the watch. One that cannot be read is recorded in its own cache: see unreadable-objects.ts.
+//
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/cacher.go, which has one cacher and one watch for each resource.
 
 import { type Clock, type FaultRegistry, type Logger, pause, type Scope } from '@wherry/daemon';
@@ -111,9 +113,9 @@ export class WatchCache {
   }
 
   #newCache(resource: CachedResource): ResourceCache {
-    const { clock, compression, rules } = this.#options;
+    const { compression, rules } = this.#options;
     const newHistory = (startRevision: number) => new History(startRevision, rules.newRetention(), compression);
-    return new ResourceCache(resource, clock, this.protobuf, newHistory);
+    return new ResourceCache(resource, this.#options, this.protobuf, newHistory);
   }
 
   get slowWatchers(): SlowWatchers {
@@ -154,10 +156,10 @@ export class WatchCache {
     return newest;
   }
 
-  /** Lists a resource from the store, for use during startup while the caches still show the past. */
+  /** Lists the readable objects from the store, for use during startup while the caches still show the past. */
   async listFromStore(cache: ResourceCache, signal: AbortSignal): Promise<readonly Entry[]> {
     const { items } = await this.#list(cache.resource.prefix, 0, signal);
-    return items.map((item) => cache.decode(item));
+    return cache.decodeReadable(items);
   }
 
   /** Has the caches of some prefixes filled from the store again, soon. Their watchers get 410. */
@@ -310,12 +312,10 @@ export class WatchCache {
 
   #apply(batch: StorageBatch): void {
     for (const event of batch.events) {
-      // If this value cannot be decoded, the watch resumes here, and does not apply the earlier events again.
-      this.#revision = Math.max(this.#revision, event.revision - 1);
       if (this.#missed.size > 0) this.#bufferMissed(event);
       const cache = this.#cacheOf(event.key);
       if (cache !== undefined) {
-        cache.apply(event);
+        cache.apply(event, event.revision <= this.#startRevision);
         this.#touched.add(cache);
       }
     }
@@ -371,7 +371,7 @@ export class WatchCache {
   /**
    * A consistent read of one object. Upstream always asks the store. The cache gives the same answer for less, so it is
    * used while it keeps up.
-   * @throws StorageError; StatusError if the object cannot be decrypted
+   * @throws StorageError; StatusError if the object is unreadable
    */
   async current(
     cache: ResourceCache,
@@ -381,7 +381,7 @@ export class WatchCache {
   ): Promise<Entry | undefined> {
     const keepsUp = this.notReadyForMs === undefined && this.#overdueRevision <= this.#revision;
     if (keepsUp && (await this.#mirrorsStore(signal))) {
-      cache.checkReadable(namespace, name);
+      cache.unreadable.check(namespace, name);
       return cache.get(namespace, name);
     }
     const found = await this.#options.storage.get(cache.key(namespace, name), { signal });

@@ -13,10 +13,11 @@ import {
   withCrdCondition,
 } from '@wherry/kinds';
 import { aggregated } from '../auth/authorizer.ts';
+import { unreadableError } from '../cache/unreadable-objects.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
 import { removeObject } from '../registry/verbs/delete.ts';
 import { isFinished } from '../registry/verbs/deletion-plan.ts';
-import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
+import type { StoredKind } from '../resources/served-kind.ts';
 import type { ControllerContext } from './context.ts';
 import { changeIfPresent } from './loopback-writes.ts';
 import { Wakeups } from './wakeups.ts';
@@ -86,8 +87,6 @@ async function reconcile(server: ControllerContext, definition: Crd, now: string
 
 async function finalize(server: ControllerContext, definition: Crd, now: string): Promise<boolean> {
   const { spec, status } = definition;
-  const resource = status?.acceptedNames?.plural ?? '';
-  const storage = spec.versions.find((version) => version.storage)?.name ?? '';
   if (status?.conditions?.some(({ reason }) => reason === 'InstanceDeletionPending') === true) {
     await updateCrd(server, definition, (current) => withCondition(current, deletionInProgress, now));
   }
@@ -99,7 +98,7 @@ async function finalize(server: ControllerContext, definition: Crd, now: string)
   } else {
     await server.registry.objects.fresh();
     await server.customKinds.settled();
-    const storedKind = findStoredKind(server, spec.group, resource, storage);
+    const storedKind = server.customKinds.storedKindOf(definition.metadata?.name ?? '');
     const failure = storedKind === undefined ? undefined : await removeAll(server, storedKind);
     condition = failure ?? notTerminating('InstanceDeletionCompleted', 'removed all instances');
     if (failure === undefined && storedKind !== undefined && storedKind.cache.count > 0) return false;
@@ -127,21 +126,11 @@ function notTerminating(reason: string, message: string): CrdCondition {
   return { type: 'Terminating', status: 'False', reason, message };
 }
 
-/** Any served version will do, since all share the same storage. */
-function findStoredKind(
-  { kinds }: ControllerContext,
-  group: string,
-  resource: string,
-  storage: string,
-): StoredKind | undefined {
-  const exact = kinds.find(group, storage, resource);
-  const isSameResource = ({ resource: served }: ServedKind): boolean =>
-    served.group === group && served.resource === resource;
-  return (exact ?? [...kinds.all()].find(isSameResource))?.storedKind;
-}
-
 /** Returns a condition on failure. Objects with finalizers may remain after success. */
 async function removeAll({ registry }: ControllerContext, storedKind: StoredKind): Promise<CrdCondition | undefined> {
+  const unreadable = storedKind.cache.unreadable.find();
+  if (unreadable !== undefined)
+    return deletionFailed(`could not list instances: ${unreadableError(unreadable, 'list').message}`);
   const remaining = [...storedKind.cache.entries()].filter(
     (entry) => entry.object().metadata?.deletionTimestamp === undefined,
   );
@@ -155,8 +144,10 @@ async function removeAll({ registry }: ControllerContext, storedKind: StoredKind
     }
   });
   if (problems.size === 0) return undefined;
+  return deletionFailed(`could not issue all deletes: ${aggregated([...problems])}`);
+}
 
-  const message = `could not issue all deletes: ${aggregated([...problems])}`;
+function deletionFailed(message: string): CrdCondition {
   return { type: 'Terminating', status: 'True', reason: 'InstanceDeletionFailed', message };
 }
 

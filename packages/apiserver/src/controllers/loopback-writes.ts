@@ -19,7 +19,8 @@ export async function createIfMissing(
   const kind = kinds.storedVersion(group, resource);
   const storedKind = kinds.storedKind(group, resource);
   const { namespace = '', name = '' } = object.metadata ?? {};
-  if (storedKind.cache.get(namespace, name) !== undefined) {
+  const { cache } = storedKind;
+  if (cache.get(namespace, name) !== undefined || cache.unreadable.has(cache.key(namespace, name))) {
     return false;
   }
   try {
@@ -84,6 +85,8 @@ export async function changeExisting(
   change: (object: ApiObject) => ApiObject | 'remove' | undefined,
 ): Promise<void> {
   const storedKind = kinds.storedKind(group, resource);
+  // The cache has logged it. An error here would keep the server from starting, or from reconciling other objects.
+  if (storedKind.cache.unreadable.has(storedKind.cache.key(namespace, name))) return;
   const write = { kind: kinds.storedVersion(group, resource), storedKind, namespace, name };
   await registry.objects.update(storedKind, namespace, name, { dryRun: false }, async (current) => {
     const old = current.object();

@@ -32,10 +32,10 @@ import type { Entry } from '../cache/entry.ts';
 import { type PendingWrite, UNSTORED } from '../cache/resource-cache.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { sameEntries } from '../managedfields/managers.ts';
+import { genericError } from '../request/generic-error.ts';
 import { isStorageError, type Storage, StorageError, type StoredValue, type WriteOutcome } from '../storage/storage.ts';
 import { isUnknownOutcome } from '../storage/store-errors.ts';
 import { withFieldFault } from './field-fault.ts';
-import { genericError } from './generic-error.ts';
 import type { StoredKind } from './served-kind.ts';
 
 /** An update that conflicts this many times in a row fails with 409. */
@@ -101,7 +101,8 @@ export class ObjectStore {
     const pending = cache.beginWrite(key, bytes, object);
     const outcome = await this.#write(storedKind, pending, undefined, signal);
     if (!outcome.done) {
-      const existing = await this.#read(storedKind, key, signal);
+      const found = await withStatusErrors(this.#storage.get(key, { signal }));
+      const [existing] = cache.decodeReadable(found === undefined ? [] : [found]);
       throw existing === undefined ? alreadyExists(storedKind, name) : existsError(storedKind, existing);
     }
     return cache.commitWrite(pending, outcome.revision);
@@ -135,9 +136,10 @@ export class ObjectStore {
     options: UpdateOptions,
     change: (current: Entry) => Change | Promise<Change>,
   ): Promise<Updated> {
-    const key = storedKind.cache.key(namespace, name);
+    const { cache } = storedKind;
+    const key = cache.key(namespace, name);
     const { signal } = options;
-    const cached = options.newest ?? storedKind.cache.get(namespace, name);
+    const cached = options.newest ?? (cache.unreadable.has(key) ? undefined : cache.get(namespace, name));
     let entry = cached ?? (await this.#read(storedKind, key, signal));
     let isFromStore = cached === undefined;
     for (let round = 0; round < ATTEMPTS_MAX; round += 1) {

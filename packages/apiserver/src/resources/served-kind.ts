@@ -24,6 +24,7 @@ import type { ResourceCache } from '../cache/resource-cache.ts';
 import { REGISTRY_PREFIX, type WatchCache } from '../cache/watch-cache.ts';
 import { storagePath } from '../storage/resource-paths.ts';
 import { type Conversion, conversionBetween } from './conversion.ts';
+import { decodeBuiltIn } from './decode-stored.ts';
 
 export interface CustomConverter {
   /** Returns a promise if `read` needs a conversion for any of the entries. It rejects with a StatusError. */
@@ -254,6 +255,7 @@ export class KindTable {
       namespaced: resource.namespaced,
       encoding: encodingOf(resource.kind, groupVersion(resource)),
       attributesOf: attributeExtractor(strategy),
+      decode: (object) => decodeBuiltIn(resource, object),
     });
     const storedKind: StoredKind = {
       group: resource.group,

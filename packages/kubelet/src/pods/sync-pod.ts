@@ -192,7 +192,9 @@ async function executeActions(
     );
     await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
     await environment.network.release(state.identity.uid, runtime.sandboxes);
-    if (!actions.createSandbox) return 0;
+    // If there was nothing to kill, as for a damaged pod without containers, the next sync would plan the same.
+    const hasChanged = runtime.sandboxes.length + runtime.containers.length > 0;
+    if (!actions.createSandbox) return hasChanged ? 0 : environment.resyncMs;
   }
   const now = await killContainers(state, pod, runtime, actions, environment, signal);
   // Step 5: Set up or refresh the volumes. A container that starts later than the pod gets current ConfigMaps and Secrets.

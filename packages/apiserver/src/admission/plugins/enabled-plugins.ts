@@ -146,7 +146,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     mutatingAdmissionWebhook(reader, selection, caller),
     validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'validating')),
     validatingAdmissionWebhook(reader, selection, caller),
-    resourceQuota(new QuotaReservations({ reader, objects, quotas, clock, limitedResources })),
+    resourceQuota(new QuotaReservations({ reader, objects, quotas, clock, limitedResources }), quotas.cache),
   ];
 }
 

@@ -19,6 +19,7 @@ import { ownValue } from '@wherry/formats';
 import { aggregated } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionPlugin, isCreate, objectName } from '../chain.ts';
+import { checkRulesAreKnown } from '../matching/known-rules.ts';
 
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 
@@ -49,6 +50,7 @@ export function limitRanger(reader: ObjectReader): AdmissionPlugin {
       if (object === undefined || !isChecked || old?.metadata?.deletionTimestamp !== undefined) {
         return;
       }
+      checkRulesAreKnown(attributes, reader.cacheOf(resources.limitranges), attributes.namespace);
       for (const range of reader.all(resources.limitranges, attributes.namespace)) {
         const problems = limitProblems(object, range, storedKind.resource);
         if (problems.length > 0) {

@@ -17,6 +17,7 @@ import type { Clock } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, objectName } from '../chain.ts';
+import { checkRulesAreKnown } from '../matching/known-rules.ts';
 import { detailText, podViolations } from './checks.ts';
 import { existingPodWarnings } from './existing-pods.ts';
 import { isSignificantUpdate } from './pod-update.ts';
@@ -69,9 +70,11 @@ export function podSecurity(
     if (exemptions.namespaces.has(namespace) || exemptions.usernames.has(user.name) || object === undefined) {
       return;
     }
-    const labels = reader.cacheOf(resources.namespaces).get('', namespace)?.attributes.labels ?? noLabels;
+    const namespaces = reader.cacheOf(resources.namespaces);
+    const labels = namespaces.get('', namespace)?.attributes.labels ?? noLabels;
     const { policy, errors } = policyOf(labels, options.defaults);
     const isPod = storedKind.resource === 'pods';
+    if (isPod) checkRulesAreKnown(attributes, namespaces, '', namespace);
     if (errors.length === 0 && isFullyPrivileged(policy, isPod)) {
       return;
     }

@@ -1,5 +1,7 @@
 import type { Resource, Stored, ValidatingAdmissionPolicyBinding } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
+import type { RequestAttributes } from '../chain.ts';
+import { checkRulesAreKnown } from '../matching/known-rules.ts';
 import { compileSelectors, type Selectors } from '../matching/selectors.ts';
 import type { CompiledPolicy, PolicyObject } from './compiled-policy.ts';
 
@@ -48,7 +50,10 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
     reader.onChange(kind.bindings, changed);
   }
 
-  all(): readonly BoundPolicy<C>[] {
+  /** @throws StatusError Forbidden for the request, if a policy or binding has never been readable */
+  all(request: RequestAttributes): readonly BoundPolicy<C>[] {
+    checkRulesAreKnown(request, this.#reader.cacheOf(this.#kind.policies));
+    checkRulesAreKnown(request, this.#reader.cacheOf(this.#kind.bindings));
     this.#bound ??= this.#read();
     return this.#bound;
   }

@@ -57,6 +57,9 @@ export class Parameters {
     namespace: string,
   ): Promise<readonly Entry[]> {
     const cache = this.#reader.cacheOf(resource);
+    if (cache.unreadable.findNeverRead(namespace, name || undefined) !== undefined) {
+      throw new ConfigurationError(`paramKind kind \`${resource.kind}\` not yet synced to use for admission`);
+    }
     if (name !== '') {
       // The parameter may have been created a moment ago.
       await this.#reader.readFresh(resource, namespace, name);

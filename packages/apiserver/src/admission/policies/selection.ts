@@ -56,10 +56,9 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
 
   /** Undefined when no policy's rules match. */
   match(attributes: RequestAttributes): MatchedPolicies<C> | undefined {
-    const policies = this.#catalog.all();
-    const request = policies.length === 0 ? undefined : admissionRequestOf(attributes, POLICIES);
+    const request = admissionRequestOf(attributes, POLICIES);
     if (request === undefined || REVIEW_GROUPS.has(request.context.info.group)) return undefined;
-    const matched = policies.flatMap((bound) => {
+    const matched = this.#catalog.all(attributes).flatMap((bound) => {
       const target = matchResources(bound.policy.constraints, request);
       return target === undefined ? [] : [{ ...bound, target }];
     });

@@ -1,5 +1,6 @@
 import { resources } from '@wherry/api';
 import { expect, it } from 'vitest';
+import { UnreadableObjects } from '../../cache/unreadable-objects.ts';
 import type { AdmissionAttributes } from '../chain.ts';
 import { resourceQuota } from './plugin.ts';
 import type { QuotaReservations } from './reservations.ts';
@@ -18,7 +19,9 @@ it.each([
   };
   const [old, object] = [before, after].map((activeDeadlineSeconds) => ({ spec: { activeDeadlineSeconds } }));
   const attributes = { storedKind: resources.pods, namespace: 'ns', operation: 'UPDATE', subresource, old, object };
-  const plugin = resourceQuota({ isNeeded: () => true, reserve } as unknown as QuotaReservations);
+  const plugin = resourceQuota({ isNeeded: () => true, reserve } as unknown as QuotaReservations, {
+    unreadable: new UnreadableObjects(),
+  });
   await plugin.validate?.(attributes as unknown as AdmissionAttributes);
   expect(isCharged).toBe(expected);
 });

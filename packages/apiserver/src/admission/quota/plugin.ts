@@ -1,6 +1,8 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/resourcequota/admission.go.
 import { forbidden, type Pod, quotaEvaluatorOf } from '@wherry/api';
+import type { ResourceCache } from '../../cache/resource-cache.ts';
 import type { AdmissionAttributes, AdmissionPlugin } from '../chain.ts';
+import { checkRulesAreKnown } from '../matching/known-rules.ts';
 import type { QuotaReservations } from './reservations.ts';
 
 /** Events are never counted against quota. */
@@ -10,7 +12,7 @@ const ignored = new Set(['/events', 'events.k8s.io/events']);
  * Enforces ResourceQuotas. It runs last, because a reservation is not released if the write then fails; the quota
  * controller's next recount corrects that.
  */
-export function resourceQuota(reservations: QuotaReservations): AdmissionPlugin {
+export function resourceQuota(reservations: QuotaReservations, quotas: ResourceCache): AdmissionPlugin {
   return {
     name: 'ResourceQuota',
     validate(attributes) {
@@ -19,9 +21,9 @@ export function resourceQuota(reservations: QuotaReservations): AdmissionPlugin 
         return undefined;
       }
       const resource = `${storedKind.group}/${storedKind.resource}`;
-      if (ignored.has(resource) || !reservations.isNeeded(namespace)) {
-        return undefined;
-      }
+      if (ignored.has(resource)) return undefined;
+      checkRulesAreKnown(attributes, quotas, namespace);
+      if (!reservations.isNeeded(namespace)) return undefined;
       const request = { evaluator: quotaEvaluatorOf(storedKind), resource, operation, subresource, object, old };
       return reservations.reserve(namespace, request, dryRun).then((reason) => {
         if (reason !== '') throw forbidden(storedKind, name, reason);

@@ -13,6 +13,7 @@ import type { ServedKind } from '../../resources/served-kind.ts';
 import type { RequestAttributes } from '../chain.ts';
 import { type AdmissionRequest, admissionRequestOf, type TargetVersion } from '../matching/admission-request.ts';
 import { compileConditions } from '../matching/compiled-conditions.ts';
+import { checkRulesAreKnown } from '../matching/known-rules.ts';
 import { matchingVersion } from '../matching/match-policy.ts';
 import { compileSelectors, type Selectors } from '../matching/selectors.ts';
 
@@ -61,8 +62,10 @@ export class WebhookConfigurations {
 
   /** The webhooks whose rules match, in call order; undefined when there are none. */
   match(attributes: RequestAttributes): MatchedWebhooks | undefined {
-    const request = this.#all().length === 0 ? undefined : admissionRequestOf(attributes);
+    const request = admissionRequestOf(attributes);
     if (request === undefined) return undefined;
+    checkRulesAreKnown(attributes, this.#reader.cacheOf(this.#resource));
+    if (this.#all().length === 0) return undefined;
     const byOperation = getOrInsert(this.#matched, request.original.served, () => new Map());
     const matched = getOrInsert(byOperation, `${attributes.operation}/${request.subresource}`, () =>
       this.#all().flatMap((hook) => {

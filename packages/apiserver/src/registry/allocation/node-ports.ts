@@ -1,7 +1,9 @@
 // Upstream: pkg/registry/core/service/portallocator/allocator.go.
 import { serviceUnavailable } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { readStored } from '../../cache/stored-object.ts';
+import { unreadableError } from '../../cache/unreadable-objects.ts';
 import { withStatusErrors } from '../../resources/object-store.ts';
 import type { Storage } from '../../storage/storage.ts';
 import { freeOffset } from './free-offset.ts';
@@ -127,7 +129,7 @@ export class NodePorts {
     const bytes = Math.ceil((this.range.to - this.range.from + 1) / 8);
     const bits = new Uint8Array(bytes);
     if (value !== undefined) {
-      const record = readStored(KEY, value).object as Partial<RangeAllocation>;
+      const record = readAllocation(value);
       // A bitmap of another range is ignored; the next repair rebuilds it.
       if (record.range === this.#rangeText() && record.data !== undefined) {
         bits.set(Buffer.from(record.data, 'base64').subarray(0, bytes));
@@ -155,6 +157,15 @@ export class NodePorts {
 interface RangeAllocation {
   readonly range: string;
   readonly data: string;
+}
+
+/** @throws StatusError 500 */
+function readAllocation(value: Buffer): Partial<RangeAllocation> {
+  try {
+    return readStored(value).object as Partial<RangeAllocation>;
+  } catch (error) {
+    throw unreadableError({ key: KEY, failedStep: 'decoding', problem: messageOf(error) }, 'object');
+  }
 }
 
 function has(bits: Uint8Array, index: number): boolean {

@@ -270,6 +270,8 @@ export class ServiceAllocation {
         ports.add(port);
       }
     }
+    // The address and ports of an unreadable Service would look leaked.
+    reader.cacheOf(resources.services).unreadable.check();
     const orphans: string[] = [];
     for (const address of reader.all(resources.ipaddresses)) {
       const name = address.metadata.name;

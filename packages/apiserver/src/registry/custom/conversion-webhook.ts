@@ -10,7 +10,7 @@ import {
 } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { isJsonNumber, isObject, type Json, type JsonObject } from '@wherry/formats';
-import { genericError } from '../../resources/generic-error.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { reviewOf } from '../../webhook-client/review-type.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';

@@ -5,9 +5,8 @@ import { type CustomResourceDefinition, type GroupResource, resources } from '@w
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { isCrdConditionTrue, isCrdServed } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { ResourceCache } from '../../cache/resource-cache.ts';
 import type { WatchCache } from '../../cache/watch-cache.ts';
-import type { KindTable, ServedKind } from '../../resources/served-kind.ts';
+import type { KindTable, ServedKind, StoredKind } from '../../resources/served-kind.ts';
 import { StorageError } from '../../storage/storage.ts';
 import { type ConversionOptions, conversionOf } from './conversion-webhook.ts';
 import { type ServedDefinition, servedDefinition } from './served-definition.ts';
@@ -16,11 +15,12 @@ import { type ServedDefinition, servedDefinition } from './served-definition.ts'
 const FRESH_MS_MAX = 3_000;
 const STORE_RETRY_MS = 1_000;
 
-interface Installed extends GroupResource {
+interface Installed {
   /** The fingerprint of the CRD that it was built from. */
   readonly fingerprint: string;
+  readonly isTerminating: boolean;
   readonly served: ServedDefinition;
-  readonly cache: ResourceCache;
+  readonly storedKind: StoredKind;
 }
 
 export interface CustomKindsOptions {
@@ -76,12 +76,21 @@ export class CustomKinds {
 
   /** Looks a kind up after catching up with the store, since another API server may have just created its CRD. */
   async find(group: string, version: string, resource: string): Promise<ServedKind | undefined> {
-    const { kinds, watchCache } = this.#options;
+    const { kinds, watchCache, reader } = this.#options;
     // A CRD's group must contain a dot.
     if (!group.includes('.')) return undefined;
     await watchCache.fresh(FRESH_MS_MAX);
     await this.settled();
-    return kinds.find(group, version, resource);
+    const found = kinds.find(group, version, resource);
+    // A client would conclude from 404 that the objects are gone.
+    if (found === undefined)
+      reader.cacheOf(resources.customresourcedefinitions).unreadable.check('', `${resource}.${group}`);
+    return found;
+  }
+
+  /** The storage of a CRD's objects, also if it serves no version. */
+  storedKindOf(definitionName: string): StoredKind | undefined {
+    return this.#installed.get(definitionName)?.storedKind;
   }
 
   #scheduleInstall(scope: Scope): void {
@@ -91,11 +100,12 @@ export class CustomKinds {
   async #installChanged({ signal }: Scope): Promise<void> {
     const { reader, clock } = this.#options;
     for (const name of this.#changed) {
+      // Before the install, so that a change during it queues the name again.
+      this.#changed.delete(name);
       const current = () => reader.read(resources.customresourcedefinitions, '', name);
       while (!(await this.#tryInstall(name, current(), signal))) {
         if (!(await pause(clock, STORE_RETRY_MS, signal))) return;
       }
-      this.#changed.delete(name);
     }
   }
 
@@ -124,17 +134,20 @@ export class CustomKinds {
       return;
     }
     const fingerprint = fingerprintOf(definition);
-    if (old?.fingerprint === fingerprint) return;
+    const isTerminating = isCrdConditionTrue(definition, 'Terminating');
+    if (old?.fingerprint === fingerprint && old.isTerminating === isTerminating) return;
     const served = servedDefinition(definition, conversionOf(definition, this.#options.conversion));
     const isCacheValid = old?.served.cacheFingerprint === served.cacheFingerprint;
-    const cache = isCacheValid ? old.cache : await watchCache.fill(served.cached, signal);
-    const { group, resource } = groupResource(definition);
-    reader.register({ group, resource }, cache);
-    kinds.serve({ group, resource }, served.versions(cache));
-    this.#installed.set(name, { group, resource, fingerprint, served, cache });
+    const cache = isCacheValid ? old.storedKind.cache : await watchCache.fill(served.cached, signal);
+    // An open watch has the former versions, conversion and columns. As upstream, its client must open it again.
+    if (old?.fingerprint !== fingerprint) cache.terminateWatchers();
+    const storedKind = served.storedKind(cache);
+    reader.register(storedKind, cache);
+    kinds.serve(storedKind, [...storedKind.versions.values()]);
+    this.#installed.set(name, { fingerprint, isTerminating, served, storedKind });
   }
 
-  #remove(name: string, { group, resource, cache }: Installed): void {
+  #remove(name: string, { storedKind: { group, resource, cache } }: Installed): void {
     const { kinds, watchCache, reader } = this.#options;
     kinds.serve({ group, resource }, []);
     reader.forget({ group, resource });
@@ -147,8 +160,7 @@ function groupResource({ spec }: CustomResourceDefinition): GroupResource {
   return { group: spec.group, resource: spec.names.plural };
 }
 
-/** Everything that serving depends on. Of the conditions, only Terminating matters. */
-function fingerprintOf(definition: CustomResourceDefinition): string {
-  const { spec, status, metadata } = definition;
-  return JSON.stringify([metadata?.uid, spec, status?.acceptedNames, isCrdConditionTrue(definition, 'Terminating')]);
+/** Everything that serving depends on, apart from the condition Terminating. */
+function fingerprintOf({ spec, status, metadata }: CustomResourceDefinition): string {
+  return JSON.stringify([metadata?.uid, spec, status?.acceptedNames]);
 }

@@ -21,6 +21,7 @@ import {
 import { encodingOf } from '../../cache/encoding.ts';
 import type { CachedResource, ResourceCache } from '../../cache/resource-cache.ts';
 import { REGISTRY_PREFIX } from '../../cache/watch-cache.ts';
+import { decodeCustom } from '../../resources/decode-stored.ts';
 import { attributeExtractor, type ServedKind, type StoredKind } from '../../resources/served-kind.ts';
 import type { Convert } from './conversion-webhook.ts';
 import { noneConverter } from './none-converter.ts';
@@ -31,7 +32,8 @@ export interface ServedDefinition {
   readonly cached: CachedResource;
   /** When this changes, the cached objects must be decoded again. */
   readonly cacheFingerprint: string;
-  versions(cache: ResourceCache): readonly ServedKind[];
+  /** The resource with its served versions, of which there may be none. */
+  storedKind(cache: ResourceCache): StoredKind;
 }
 
 interface VersionParts extends CodedVersion {
@@ -67,6 +69,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     namespaced,
     encoding: storage.encoding,
     attributesOf: attributeExtractor({ fieldSelectors }),
+    decode: decodeCustom,
     ...(convert === undefined
       ? { normalize: (object) => normalized(storage, object) }
       : {
@@ -80,12 +83,13 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     cached,
     cacheFingerprint: JSON.stringify([
       names,
+      namespaced,
       storage.version.name,
       (convert === undefined ? [storage] : all).map(({ version }) => version.schema),
       Object.keys(fieldSelectors),
       convert === undefined,
     ]),
-    versions: (cache) => {
+    storedKind: (cache) => {
       const storedKind: StoredKind = {
         group,
         version: storage.version.name,
@@ -123,7 +127,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
         };
         storedKind.versions.set(kind.apiVersion, kind);
       }
-      return [...storedKind.versions.values()];
+      return storedKind;
     },
   };
 }

@@ -136,6 +136,7 @@ async function checkBudget(
   if (isPodTerminal(pod) || isBeingDeleted(pod)) return 'allowed';
   if (pod.status?.phase === 'Pending') return 'while pending';
   const { registry, info } = context;
+  budgets.cache.unreadable.check(info.namespace);
   const all = [...registry.reader.all(resources.poddisruptionbudgets, info.namespace)];
   const matching = all.filter(({ spec }) => labelSelectorMatches(spec?.selector, pod.metadata?.labels));
   const [budget] = matching;

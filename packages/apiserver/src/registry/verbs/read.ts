@@ -45,7 +45,7 @@ async function findEntry(context: StoredContext, revision: number | undefined): 
     return registry.objects.current(storedKind, namespace, info.name, context.signal);
   }
   await awaitRevision(context, revision);
-  storedKind.cache.checkReadable(namespace, info.name);
+  storedKind.cache.unreadable.check(namespace, info.name);
   return storedKind.cache.get(namespace, info.name);
 }
 
@@ -155,7 +155,7 @@ async function findInCache(
   limit: number,
 ): Promise<Page> {
   const { cache } = context.storedKind;
-  cache.checkReadable(selection.namespace, selection.name);
+  cache.unreadable.check(selection.namespace, selection.name);
   if (selection.name !== undefined && selection.namespace !== undefined) {
     const entry = cache.get(selection.namespace, selection.name);
     if (entry !== undefined) await selection.prepare?.([entry]);
@@ -236,7 +236,9 @@ async function findInStore(
   for (;;) {
     const page = await listAt(context, prefix, { ...token, revision }, start);
     revision = page.revision;
-    const decoded = page.items.map((item) => cache.decode(item));
+    // A list of one name must not fail for another object.
+    const named = page.items.filter(({ key }) => selection.name === undefined || key.endsWith(`/${selection.name}`));
+    const decoded = named.map((item) => cache.decode(item, 'list'));
     await selection.prepare?.(decoded);
     for (const [index, entry] of decoded.entries()) {
       if (!selection.matches(entry)) {

@@ -26,7 +26,7 @@ export async function watch(context: StoredContext, bookmarks: Bookmarks): Promi
   const selection = selectionOf(context, options);
   checkCacheIsReady(context);
   const lag = await awaitInitialState(context, options);
-  context.storedKind.cache.checkReadable(selection.namespace, selection.name);
+  context.storedKind.cache.unreadable.check(selection.namespace, selection.name);
   const encoder = watchEncoder(context);
   if (options.sendInitialEvents === true) await prepareInitial(context, selection);
   // The cache may have stopped during the waits, and has then ended only the watches that it had.

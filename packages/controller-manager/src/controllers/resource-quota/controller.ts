@@ -55,16 +55,15 @@ async function reconcile(sync: Sync, served: ServedResources): Promise<Outcome |
   const counted = countedResources(names, namespaced);
   const unsynced = new Set<Resource>();
   for (const resource of counted) {
-    // A custom or aggregated resource may never sync; count the others anyway.
-    if (!customCaches.has(resource)) await cacheOf(resource).synced(signal);
-    else if (!(await waitForSync(cacheOf(resource), clock, signal))) unsynced.add(resource);
+    // An aggregated resource, or one with an unreadable object, may never sync; count the others anyway.
+    if (!(await waitForSync(cacheOf(resource), clock, signal))) unsynced.add(resource);
   }
   const quota = quotas.get(key);
   if (quota === undefined) return undefined;
   const namespace = quota.metadata.namespace ?? '';
-  const objectsOf = (resource: Resource): readonly ApiObject[] => objectsIn(namespace, resource, cacheOf(resource));
-  const custom = namespaced.filter((resource) => !unsynced.has(resource));
-  const status = planQuota(quota, objectsOf, clock.now(), custom);
+  const objectsOf = (resource: Resource): readonly ApiObject[] | undefined =>
+    unsynced.has(resource) ? undefined : objectsIn(namespace, resource, cacheOf(resource));
+  const status = planQuota(quota, objectsOf, clock.now(), namespaced);
   // The counted resource may be defined later.
   const isUnknown = unsynced.size > 0 || names.some((name) => name.startsWith('count/') && !isServed(name, counted));
   const requeueAfterMs = isUnknown ? UNKNOWN_RETRY_MS : options.resourceQuotaSyncPeriodMs;

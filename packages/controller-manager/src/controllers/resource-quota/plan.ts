@@ -53,7 +53,8 @@ const quotable: readonly Resource[] = resourceTable.filter(
  */
 export function planQuota(
   quota: ResourceQuota,
-  objectsOf: (resource: Resource) => readonly ApiObject[],
+  /** Undefined for a resource that cannot be listed, whose usage stays as it is. */
+  objectsOf: (resource: Resource) => readonly ApiObject[] | undefined,
   nowMs: number,
   custom: readonly Resource[] = [],
 ): ResourceQuotaStatus | undefined {
@@ -62,7 +63,8 @@ export function planQuota(
   // Usage that no evaluator covers keeps its stored value: another controller may maintain it.
   let used: QuotaAmounts = maskAmounts(parseAmounts(quota.status?.used), names);
   for (const resource of countedResources(names, custom)) {
-    used = new Map([...used, ...usageOf(quota, names, resource, objectsOf(resource), nowMs)]);
+    const objects = objectsOf(resource);
+    if (objects !== undefined) used = new Map([...used, ...usageOf(quota, names, resource, objects, nowMs)]);
   }
   const isUnchanged =
     quota.status?.hard !== undefined &&
