@@ -45,7 +45,11 @@ const excluded: Readonly<Record<string, readonly string[]>> = {
 
 export const everything: WriteFilter = { skipped: noneSkipped, skipsOnly: true, apply: (set) => set };
 
-const filters = new Map<string, WriteFilter>();
+const exceptions: ReadonlyMap<string, WriteFilter> = new Map(
+  Object.entries(excluded).map(([id, paths]) => [id, excluding(paths)]),
+);
+const withoutSpec = excluding(['spec']);
+const withoutStatus = excluding(['status']);
 
 export interface WriteTarget {
   readonly group: string;
@@ -58,17 +62,10 @@ export interface WriteTarget {
 
 export function writeFilter({ group, resource, subresource, hasStatus }: WriteTarget): WriteFilter {
   const id = `${group}/${resource}${subresource === '' ? '' : `/${subresource}`}`;
-  let filter = filters.get(id);
-  if (filter === undefined) {
-    filter = makeFilter(id, subresource, hasStatus);
-    filters.set(id, filter);
-  }
-  return filter;
-}
-
-function makeFilter(id: string, subresource: string, hasStatus: boolean): WriteFilter {
-  const byRule = subresource === 'status' ? ['spec'] : hasStatus ? ['status'] : [];
-  return excluding(excluded[id] ?? byRule);
+  const exception = exceptions.get(id);
+  if (exception !== undefined) return exception;
+  if (subresource === 'status') return withoutSpec;
+  return hasStatus ? withoutStatus : everything;
 }
 
 function excluding(paths: readonly string[]): WriteFilter {

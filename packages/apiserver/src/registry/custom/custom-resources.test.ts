@@ -292,3 +292,81 @@ it('has the default of its status from the start, though a create cannot set one
   // The default is applied on reading, so a later default shows in objects whose status was never written.
   expect((await api.storage.get('/registry/shop.example/gates/default/a'))?.value.toString()).not.toContain('waiting');
 });
+
+describe('a changed definition', () => {
+  const merge = 'application/merge-patch+json';
+  async function change(plural: string, version: object, others: CustomResourceDefinitionVersion[] = []) {
+    const body = { spec: definition(plural, version, others).spec };
+    const response = await api.request('PATCH', `${definitions}/${plural}.shop.example`, { body, contentType: merge });
+    expect(response.status, response.text).toBe(200);
+    await api.server.registry.objects.fresh();
+  }
+  const settled = () => api.server.customKinds.settled();
+  const withSize = (size: number) => ({
+    schema: { openAPIV3Schema: schemaOf({ type: 'object', properties: { size: { type: 'integer', default: size } } }) },
+  });
+
+  it('decides anew whether a writer owns the status', async () => {
+    const create = (name: string) =>
+      api.request('POST', path('kites'), { body: { ...object('Kite', name), status: { size: 1 } } });
+    await define(definition('kites', { subresources: { status: {} } }));
+    expect((await create('a')).text).not.toContain('f:status');
+    await change('kites', {});
+    await settled();
+    expect((await create('b')).text).toContain('f:status');
+  });
+
+  it('ends the watches that were opened under the former one', async () => {
+    const second = { name: 'v2', served: true, storage: false, ...withSize(1) };
+    await define(definition('yoyos', {}, [second]));
+    const watch = await api.watch(`${path('yoyos', 'v2')}?watch=1`);
+    await change('yoyos', {}, [{ ...second, served: false }]);
+    await settled();
+    await api.request('POST', path('yoyos'), { body: object('Yoyo', 'a') });
+    expect(await watch.next()).toBeUndefined();
+  });
+
+  it('is served although it arrived while the one before was being installed', async () => {
+    await define(definition('ropes'));
+    await settled();
+    const { watchCache } = api.server;
+    const release = Promise.withResolvers<void>();
+    const fill = watchCache.fill.bind(watchCache);
+    vi.spyOn(watchCache, 'fill').mockImplementationOnce((...args) => release.promise.then(() => fill(...args)));
+    await change('ropes', withSize(1));
+    await change('ropes', withSize(2));
+    release.resolve();
+    await settled();
+    expect((await api.request('POST', path('ropes'), { body: object('Rope', 'a') })).json.spec).toEqual({ size: 2 });
+  });
+
+  it('stores objects under its own scope, if it replaces one of the same name at once', async () => {
+    await define(definition('hoops'));
+    await settled();
+    const { key, value, revision } = await api.storage.get(
+      '/registry/apiextensions.k8s.io/customresourcedefinitions/hoops.shop.example',
+    );
+    await api.storage.update(key, Buffer.from(String(value).replace('"Namespaced"', '"Cluster"')), revision);
+    await api.server.registry.objects.fresh();
+    await settled();
+    await api.request('POST', '/apis/shop.example/v1/hoops', { body: object('Hoop', 'a') });
+    expect(await api.storage.get('/registry/shop.example/hoops/a')).toBeDefined();
+  });
+
+  it('takes its objects with it, also if it serves no version', async () => {
+    await define(definition('sleds'));
+    expect((await api.request('POST', path('sleds'), { body: object('Sled', 'a') })).status).toBe(201);
+    await change('sleds', { served: false });
+    const target = `${definitions}/sleds.shop.example`;
+    await api.request('DELETE', target);
+    await vi.waitFor(async () => expect((await api.request('GET', target)).status).toBe(404), 60_000);
+    expect(await api.storage.get('/registry/shop.example/sleds/default/a')).toBeUndefined();
+  });
+});
+
+it('a custom resource with the name of a review needs its namespace', async () => {
+  await define(definition('localsubjectaccessreviews'));
+  const target = path('localsubjectaccessreviews').replace('default', 'absent');
+  const { json } = await api.request('POST', target, { body: object('Localsubjectaccessreview', 'a') });
+  expect(json.message).toBe('namespaces "absent" not found');
+});
