@@ -98,7 +98,7 @@ describe('a volume is attached', () => {
   const start = async (node) => {
     world = new World('persistentvolume-attach-detach-controller');
     await create(nodes, 'n', node);
-    await create(claims, 'a', claim('a', { volumeName: 'v' }));
+    await create(claims, 'a', { ...claim('a', { volumeName: 'v' }), status: { phase: 'Bound' } });
     const mounts = [{ name: 'v', persistentVolumeClaim: { claimName: 'a' } }];
     await create(pods, 'p', { spec: { ...template.spec, nodeName: 'n', volumes: mounts } });
   };

@@ -125,6 +125,7 @@ it('a volume is detached from a deleted node once its kubelet can be presumed de
   const bound = await createClaim('a', { volumeName: 'v' });
   const claimRef = { namespace: 'ns', name: 'a', uid: bound.metadata?.uid ?? '' };
   await createVolume(volume('v', { csi, claimRef }));
+  await world.client.patch(resources.persistentvolumeclaims, 'a', { status: { phase: 'Bound' } }, { namespace: 'ns' });
   const annotations = { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' };
   await world.client.create(resources.nodes, {
     metadata: { name: 'n', annotations },

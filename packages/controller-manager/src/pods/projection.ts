@@ -96,6 +96,7 @@ function projectStatus(status: PodStatus): PodStatus {
     resourceClaimStatuses,
     containerStatuses: status.containerStatuses?.map(projectContainerStatus),
     initContainerStatuses: status.initContainerStatuses?.map(projectContainerStatus),
+    ephemeralContainerStatuses: status.ephemeralContainerStatuses?.map(projectContainerStatus),
   });
 }
 
@@ -110,5 +111,6 @@ function projectContainerStatus(status: ContainerStatus): ContainerStatus {
     imageID: '',
     ...pick(status, 'resources', 'allocatedResources'),
   };
+  if (state?.waiting !== undefined) return { ...kept, state: { waiting: {} } };
   return state?.terminated === undefined ? kept : { ...kept, state: { terminated: state.terminated } };
 }

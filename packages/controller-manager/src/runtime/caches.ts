@@ -109,7 +109,7 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   }),
   ...cached(resources.persistentvolumes, { indexers: { [BY_CLAIM]: claimRefKeys } }),
   ...cached(resources.storageclasses, {}),
-  ...cached(resources.volumeattachments, {}),
+  ...cached(resources.volumeattachments, { indexers: { [BY_NODE]: ({ spec }) => [spec.nodeName] } }),
   ...cached(resources.csidrivers, {}),
   ...cached(resources.resourceclaims, { indexers: { [BY_CONTROLLER]: byController } }),
   ...cached(resources.resourceclaimtemplates, {}),

@@ -1,6 +1,8 @@
 // Upstream: pkg/controller/volume/attachdetach/attach_detach_controller.go.
 
 import {
+  claimNameOf,
+  foreignClaimProblem,
   ignoreErrors,
   isAlreadyExists,
   isNotFound,
@@ -11,25 +13,20 @@ import {
   resources,
   type Stored,
 } from '@wherry/api';
-import { jsonEqual, sha256 } from '@wherry/formats';
+import { jsonEqual } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
-import { BY_CLAIM, BY_NODE, claimRefKeys } from '../../runtime/caches.ts';
+import { BY_CLAIM, BY_NODE, type Caches, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { planAttachments } from './plan.ts';
+import type { Sync } from '../../runtime/sync.ts';
+import { type AttachPlan, isInUse, planAttachments } from './plan.ts';
+import { type ActualInput, type NodeVolumes, recordedVolumes } from './volumes.ts';
 
-/** Retry delay for a node that the API server has but the cache does not yet. */
-const CACHE_LAG_MS = 1_000;
 const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
-
-function attachmentName({ spec }: Stored<PersistentVolume>, node: string): string {
-  const text = `${spec?.csi?.volumeHandle ?? ''}${spec?.csi?.driver ?? ''}${node}`;
-  return `csi-${sha256(text).toString('hex')}`;
-}
 
 /** Creates and deletes the VolumeAttachments that CSI attachers act on. Keys are node names. */
 export function startAttachDetach(context: ControllerContext): void {
-  const { caches, client, clock } = context;
+  const { caches, clock } = context;
   const { pods } = caches;
   const nodes = caches.of(resources.nodes);
   const claims = caches.of(resources.persistentvolumeclaims);
@@ -40,26 +37,13 @@ export function startAttachDetach(context: ControllerContext): void {
   const recorder = context.recorder('attachdetach-controller');
 
   const nodesOfClaim = (key: string) => pods.byIndex(BY_CLAIM, key).map((pod) => pod.spec?.nodeName || undefined);
-  const nodesOf = (volume: PersistentVolume = {}) => claimRefKeys(volume).flatMap(nodesOfClaim);
-  const usesOf = (pod: Stored<Pod>) =>
-    claimsOf(pod).flatMap((name) => {
-      const claim = claims.get(`${pod.metadata.namespace ?? ''}/${name}`);
-      const volume = volumes.get(claim?.spec?.volumeName ?? '');
-      const driver = volume?.spec?.csi?.driver;
-      const isBound = volume !== undefined && volume.spec?.claimRef?.uid === claim?.metadata.uid;
-      // A driver without a CSIDriver object requires attachment.
-      if (!isBound || driver === undefined || drivers.get(driver)?.spec.attachRequired === false) return [];
-      return [{ pod, volume }];
-    });
-  controller.watch(pods, ({ object }) => (claimsOf(object).length > 0 ? [object.spec?.nodeName || undefined] : []));
+  controller.watch(pods, ({ object, previous = object }) =>
+    [previous, object].filter((pod) => claimsOf(pod).length > 0).map((pod) => pod.spec?.nodeName || undefined),
+  );
   controller.watch(claims, ({ key, object }) => (object.spec?.volumeName ? nodesOfClaim(key) : []));
-  controller.watch(volumes, ({ object }) => nodesOf(object));
+  controller.watch(volumes, ({ object }) => claimRefKeys(object).flatMap(nodesOfClaim));
   controller.watch(drivers, () => nodes.list().map(objectKey));
-  // When an exclusive volume detaches from one node, pods on another node may be waiting for it.
-  controller.watch(attachments, ({ kind, object }) => {
-    const volume = volumes.get(object.spec.source.persistentVolumeName ?? '');
-    return [object.spec.nodeName, ...(kind === 'deleted' ? nodesOf(volume) : [])];
-  });
+  controller.watch(attachments, ({ object }) => [object.spec.nodeName]);
   /** Last state of deleted nodes, which are not ready: their mounted volumes may stay in use for a while. */
   const deletedNodes = new Map<string, Stored<Node>>();
   controller.watch(nodes, ({ kind, key, object, previous }) => {
@@ -69,56 +53,97 @@ export function startAttachDetach(context: ControllerContext): void {
     return jsonEqual(attachFields(previous), attachFields(object)) ? [] : [key];
   });
 
-  /** By node. As upstream, a new leader begins the wait for a forced detachment again. */
-  const unneededSinceMs = new Map<string, ReadonlyMap<string, number>>();
-  const all = [pods, nodes, claims, volumes, attachments, drivers];
-  controller.run(2, all, async (key, sync) => {
-    const { signal } = sync;
-    const cached = nodes.get(key);
-    if (cached !== undefined && cached.metadata.annotations?.[MANAGED_ANNOTATION] !== 'true') return undefined;
-    if (cached === undefined && !attachments.list().some(({ spec }) => spec.nodeName === key)) {
-      deletedNodes.delete(key);
-      unneededSinceMs.delete(key);
-      return undefined;
-    }
-    const node = cached ?? deletedNodes.get(key) ?? { metadata: { name: key } };
-    const fullPlan = planAttachments({
-      node,
-      uses: pods.byIndex(BY_NODE, key).flatMap(usesOf),
-      attachments: attachments.list(),
-      volume: (name) => volumes.get(name),
-      usersOf: ({ spec }) => pods.byIndex(BY_CLAIM, `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`),
-      nameOf: attachmentName,
-      unneededSinceMs: unneededSinceMs.get(key) ?? new Map(),
+  const actualOf = (name: string): ActualInput => ({
+    node: nodes.get(name) ?? deletedNodes.get(name) ?? { metadata: { name } },
+    attachments: attachments.byIndex(BY_NODE, name),
+    volume: (volumeName) => volumes.get(volumeName),
+  });
+  const recover = (): Map<string, NodeVolumes> => {
+    const names = new Set([...nodes.list().map(objectKey), ...attachments.list().map(({ spec }) => spec.nodeName)]);
+    const found = [...names].map((name) => [name, recordedVolumes(actualOf(name))] as const);
+    return new Map(found.filter(([, ofNode]) => ofNode.size > 0));
+  };
+  /** By node, for those that have volumes. */
+  let recovered: Map<string, NodeVolumes> | undefined;
+  controller.run(2, [pods, nodes, claims, volumes, attachments, drivers], async (key, sync) => {
+    recovered ??= recover();
+    const known = recovered;
+    const actual = actualOf(key);
+    const isDeleted = nodes.get(key) === undefined;
+    const isManaged = actual.node.metadata?.annotations?.[MANAGED_ANNOTATION] !== undefined;
+    if (!isDeleted && !isManaged && !known.has(key)) return undefined;
+    const plan = planAttachments({
+      ...actual,
+      isDeleted,
+      pods: pods.byIndex(BY_NODE, key),
+      volumesOf: (pod) => boundVolumes(caches, pod),
+      // A driver without a CSIDriver object requires attachment.
+      isAttachable: ({ spec }) =>
+        spec?.csi !== undefined && drivers.get(spec.csi.driver)?.spec.attachRequired !== false,
+      known: known.get(key) ?? new Map(),
+      elsewhere: (name) => [...known].filter(([node]) => node !== key).flatMap(([, ofNode]) => ofNode.get(name) ?? []),
       nowMs: clock.now(),
     });
-    unneededSinceMs.set(key, fullPlan.unneededSinceMs);
-    // A deleted node only has volumes detached, and only after the API server confirms the deletion.
-    const plan = cached === undefined ? { ...fullPlan, attached: undefined, create: [], events: [] } : fullPlan;
-    if (cached === undefined && plan.remove.length > 0) {
-      const live = await sync.get(resources.nodes, key).catch(ignoreErrors(isNotFound));
-      if (live !== undefined) return { requeueAfterMs: CACHE_LAG_MS };
-    }
-    // Update status.volumesAttached first, so that the kubelet does not mount a volume that is being detached.
-    if (plan.attached !== undefined) {
-      const status = { volumesAttached: plan.attached };
-      const written = await client.patch(resources.nodes, key, { status }, { subresource: 'status', signal });
-      controller.ownWrites.wrote(key, nodes, written.metadata.resourceVersion);
-    }
-    for (const attachment of plan.create) {
-      await sync.create(resources.volumeattachments, attachment).catch(ignoreErrors(isAlreadyExists));
-    }
-    for (const attachment of plan.remove) {
-      await sync.delete(resources.volumeattachments, attachment).catch(ignoreErrors(isNotFound));
-    }
+    // Before any write, so that the plan for another node cannot attach the same exclusive volume.
+    for (const node of remember(known, key, plan.known)) controller.enqueue(node, undefined);
+    if (plan.known.size === 0) deletedNodes.delete(key);
     for (const { pod, type, reason, message } of plan.events) {
       recorder.event(referenceTo(resources.pods, pod), type, reason, message);
     }
-    sync.logPlan([node], 'attachments must match the volumes of the pods on the node');
+    await execute(plan, sync);
+    sync.logPlan([actual.node], 'attachments must match the volumes of the pods on the node');
     return { requeueAfterMs: plan.requeueAfterMs };
   });
 }
 
-function attachFields({ metadata, status }: Stored<Node>): readonly unknown[] {
-  return [metadata.annotations?.[MANAGED_ANNOTATION], status?.volumesInUse, status?.volumesAttached];
+/** @returns the other nodes that may be waiting for a volume whose state has changed */
+function remember(known: Map<string, NodeVolumes>, node: string, next: NodeVolumes): readonly string[] {
+  const changed = [...(known.get(node) ?? [])].filter(([name, { state }]) => next.get(name)?.state !== state);
+  if (next.size === 0) known.delete(node);
+  else known.set(node, next);
+  const concerned = changed.flatMap(([name]) => [...known].filter(([, ofNode]) => ofNode.has(name)));
+  return concerned.map(([other]) => other).filter((other) => other !== node);
+}
+
+/**
+ * The kubelet reports a volume in use, and then reads whether it is attached. This does the reverse, so at least one of
+ * the two sees the other's write, and no volume is mounted while it is detached.
+ */
+async function execute({ attached, create, remove }: AttachPlan, sync: Sync): Promise<void> {
+  const { context, key, signal } = sync;
+  if (attached !== undefined) {
+    const status = { volumesAttached: attached };
+    const written = await context.client.patch(resources.nodes, key, { status }, { subresource: 'status', signal });
+    sync.controller.ownWrites.wrote(key, context.caches.of(resources.nodes), written.metadata.resourceVersion);
+  }
+  const live = remove.length === 0 ? undefined : await sync.get(resources.nodes, key).catch(ignoreErrors(isNotFound));
+  const safe = remove.filter(
+    ({ uniqueName, isForced }) => isForced || live === undefined || !isInUse(live, uniqueName),
+  );
+  // A write that is refused does not hold back the node's other volumes.
+  const outcomes = await Promise.allSettled([
+    ...safe.map(({ attachment }) =>
+      sync.delete(resources.volumeattachments, attachment).catch(ignoreErrors(isNotFound)),
+    ),
+    ...create.map((attachment) =>
+      sync.create(resources.volumeattachments, attachment).catch(ignoreErrors(isAlreadyExists)),
+    ),
+  ]);
+  const failed = outcomes.find((outcome) => outcome.status === 'rejected');
+  if (failed !== undefined) throw failed.reason;
+}
+
+function boundVolumes(caches: Caches, pod: Pod): readonly Stored<PersistentVolume>[] {
+  return (pod.spec?.volumes ?? []).flatMap((podVolume) => {
+    const key = `${pod.metadata?.namespace ?? ''}/${claimNameOf(pod, podVolume) ?? ''}`;
+    const claim = caches.of(resources.persistentvolumeclaims).get(key);
+    if (claim?.status?.phase !== 'Bound') return [];
+    if (podVolume.ephemeral !== undefined && foreignClaimProblem(pod, claim) !== undefined) return [];
+    const volume = caches.of(resources.persistentvolumes).get(claim.spec?.volumeName ?? '');
+    return volume !== undefined && volume.spec?.claimRef?.uid === claim.metadata.uid ? [volume] : [];
+  });
+}
+
+function attachFields({ metadata, spec, status }: Stored<Node>): readonly unknown[] {
+  return [metadata.annotations?.[MANAGED_ANNOTATION], spec?.taints, status?.volumesInUse, status?.volumesAttached];
 }

@@ -3,161 +3,205 @@
 import {
   type AttachedVolume,
   isConditionTrue,
-  isPodTerminal,
   type Node,
-  type PersistentVolume,
   type Pod,
   type Stored,
   type VolumeAttachment,
 } from '@wherry/api';
+import { jsonEqual, parseApiTime } from '@wherry/formats';
 import type { PlannedEvent } from '../../status/events.ts';
+import {
+  type ActualInput,
+  attachmentName,
+  type DesiredInput,
+  type Need,
+  type NodeVolume,
+  type NodeVolumes,
+  neededVolumes,
+  recordedVolumes,
+} from './volumes.ts';
 
-export interface AttachInput {
-  readonly node: Node;
-  /** Each pod on the node, paired with each attachable volume that it claims. */
-  readonly uses: readonly { readonly pod: Pod; readonly volume: Stored<PersistentVolume> }[];
-  /** All VolumeAttachments of the cluster. */
-  readonly attachments: readonly Stored<VolumeAttachment>[];
-  readonly volume: (name: string) => Stored<PersistentVolume> | undefined;
-  /** The pods on any node that use the volume's claim. */
-  readonly usersOf: (volume: Stored<PersistentVolume>) => readonly Pod[];
-  /** The name of a volume's attachment to a node. It must equal upstream's, because the kubelet computes it too. */
-  readonly nameOf: (volume: Stored<PersistentVolume>, node: string) => string;
-  /** From the last plan for this node. */
-  readonly unneededSinceMs: ReadonlyMap<string, number>;
+export interface AttachInput extends ActualInput, DesiredInput {
+  /** Nothing is attached to a deleted node. */
+  readonly isDeleted: boolean;
+  /** The volume on all other nodes, from their last plans. */
+  readonly elsewhere: (uniqueName: string) => readonly NodeVolume[];
   readonly nowMs: number;
 }
 
-export interface AttachEvent extends PlannedEvent {
+interface AttachEvent extends PlannedEvent {
   readonly pod: Pod;
+}
+
+interface Detachment {
+  readonly uniqueName: string;
+  readonly attachment: Stored<VolumeAttachment>;
+  /** It happens even if the kubelet reports the volume in use. */
+  readonly isForced: boolean;
 }
 
 export interface AttachPlan {
   readonly create: readonly VolumeAttachment[];
-  readonly remove: readonly Stored<VolumeAttachment>[];
+  readonly remove: readonly Detachment[];
   /** New value of status.volumesAttached; undefined if unchanged. */
   readonly attached: readonly AttachedVolume[] | undefined;
   readonly events: readonly AttachEvent[];
-  /** Since when no pod has needed each attachment that is to be removed, by name. */
-  readonly unneededSinceMs: ReadonlyMap<string, number>;
-  /** Set while a volume waits to be unmounted or fails to attach. */
+  readonly known: NodeVolumes;
+  /** Set while a volume waits for something that can time out. */
   readonly requeueAfterMs: number | undefined;
+}
+
+interface VolumePlan extends NodeVolume {
+  readonly create?: VolumeAttachment;
+  readonly remove?: Detachment;
+  readonly events?: readonly AttachEvent[];
 }
 
 /** Upstream's ReconcilerMaxWaitForUnmountDuration: a volume that is unneeded this long is force-detached from an unready node. */
 const UNMOUNT_MS_MAX = 360_000;
+/** Upstream's csiTimeout. */
+const ATTACHER_MS_MAX = 120_000;
 const RECHECK_MS = 5_000;
 /** Set by an administrator to confirm that the node is shut down. */
 const OUT_OF_SERVICE_TAINT = 'node.kubernetes.io/out-of-service';
 
-export function uniqueName({ spec }: Stored<PersistentVolume>): string {
-  return `kubernetes.io/csi/${spec?.csi?.driver ?? ''}^${spec?.csi?.volumeHandle ?? ''}`;
-}
-
-const volumeNameOf = ({ spec }: Stored<VolumeAttachment>): string => spec.source.persistentVolumeName ?? '';
-
 /** Attaches the volumes that the node's pods need, and detaches those that are unneeded and unmounted. */
 export function planAttachments(input: AttachInput): AttachPlan {
-  const { node, uses, attachments, volume: find, nameOf } = input;
-  const nodeName = node.metadata?.name ?? '';
-  const needed = new Map<string, { readonly pod: Pod; readonly volume: Stored<PersistentVolume> }>();
-  for (const use of uses) if (!isPodTerminal(use.pod)) needed.set(nameOf(use.volume, nodeName), use);
-  const onNode = new Map<string, Stored<VolumeAttachment>>();
-  for (const attachment of attachments) {
-    if (attachment.spec.nodeName !== nodeName) continue;
-    const volume = find(volumeNameOf(attachment));
-    const name = attachment.metadata.name;
-    // Attachments under any other name were not made by this controller.
-    if (volume !== undefined && nameOf(volume, nodeName) === name) onNode.set(name, attachment);
+  const { node } = input;
+  const needs = neededVolumes(input);
+  const attachments = new Map(input.attachments.map((attachment) => [attachment.metadata.name, attachment]));
+  const names = new Set([...needs.keys(), ...input.known.keys(), ...recordedVolumes(input).keys()]);
+  const known = new Map<string, VolumePlan>();
+  for (const name of [...names].sort()) {
+    const need = needs.get(name);
+    const attachment = attachments.get(attachmentName(name, node));
+    if (need !== undefined) known.set(name, { ...planNeeded(input, name, need, attachment), need });
+    else if (attachment !== undefined) known.set(name, planUnneeded(input, name, attachment));
   }
-  const create: VolumeAttachment[] = [];
-  const events: AttachEvent[] = [];
-  for (const [name, { pod, volume }] of needed) {
-    const present = onNode.get(name);
-    const problem = present === undefined ? multiAttachError(input, volume) : present.status?.attachError?.message;
-    const label = `"${volume.metadata.name}"`;
-    if (problem !== undefined) {
-      const prefix = present === undefined ? 'Multi-Attach error' : 'AttachVolume.Attach failed';
-      const message = `${prefix} for volume ${label}${present === undefined ? '' : ' :'} ${problem}`;
-      events.push({ pod, type: 'Warning', reason: 'FailedAttachVolume', message });
-    } else if (present === undefined) create.push(newAttachment(name, volume, nodeName));
-    else if (present.status?.attached === true && !isInNodeStatus(node, volume)) {
-      const message = `AttachVolume.Attach succeeded for volume ${label} `;
-      events.push({ pod, type: 'Normal', reason: 'SuccessfulAttachVolume', message });
-    }
-  }
-  const idle = [...onNode].filter(([name, { metadata }]) => !needed.has(name) && !metadata.deletionTimestamp);
-  const remove: Stored<VolumeAttachment>[] = [];
-  const unneededSinceMs = new Map<string, number>();
-  for (const [name, attachment] of idle) {
-    const sinceMs = input.unneededSinceMs.get(name) ?? input.nowMs;
-    unneededSinceMs.set(name, sinceMs);
-    if (!isMounted(node, find(volumeNameOf(attachment)), input.nowMs - sinceMs)) remove.push(attachment);
-  }
-  const attached = attachedVolumes(onNode, remove, find);
-  const isSame = JSON.stringify(attached) === JSON.stringify(node.status?.volumesAttached ?? []);
-  const waits = remove.length < idle.length || events.some(({ type }) => type === 'Warning');
+  const plans = [...known.values()];
+  const attached = [...known]
+    .filter(([, { state }]) => state === 'attached')
+    .map(([name]) => ({ name, devicePath: '' }));
+  const isSettled = plans.every(({ state, need }) => state === 'attached' && need !== undefined);
   return {
-    create,
-    remove,
-    attached: isSame ? undefined : attached,
-    events,
-    unneededSinceMs,
-    requeueAfterMs: waits ? RECHECK_MS : undefined,
+    create: plans.flatMap(({ create }) => create ?? []),
+    remove: plans.flatMap(({ remove }) => remove ?? []),
+    attached: input.isDeleted || jsonEqual(attached, node.status?.volumesAttached ?? []) ? undefined : attached,
+    events: plans.flatMap(({ events }) => events ?? []),
+    known,
+    requeueAfterMs: isSettled ? undefined : RECHECK_MS,
   };
 }
 
-/** The multi-attach error if an exclusive volume is attached to another node; otherwise undefined. */
-function multiAttachError(
-  { node, attachments, usersOf }: AttachInput,
-  volume: Stored<PersistentVolume>,
-): string | undefined {
-  const isShared = (volume.spec?.accessModes ?? []).some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
-  const others = attachments
-    .filter((attachment) => volumeNameOf(attachment) === volume.metadata.name)
-    .map(({ spec }) => spec.nodeName)
-    .filter((name) => name !== node.metadata?.name);
-  if (isShared || others.length === 0) return undefined;
-  const users = usersOf(volume).filter((pod) => others.includes(pod.spec?.nodeName ?? '') && !isPodTerminal(pod));
-  return users.length > 0
-    ? `Volume is already used by pod(s) ${users.map(({ metadata }) => metadata?.name).join(', ')}`
-    : "Volume is already exclusively attached to one node and can't be attached to another";
+function planNeeded(
+  input: AttachInput,
+  name: string,
+  need: Need,
+  attachment: Stored<VolumeAttachment> | undefined,
+): VolumePlan {
+  const before = input.known.get(name)?.state;
+  if (before === 'attached' && attachment?.status?.attached === true) return { state: 'attached' };
+  const { accessModes = [] } = need.volume.spec ?? {};
+  const isShared = accessModes.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
+  const others = isShared ? [] : input.elsewhere(name);
+  const holders = others.filter(({ state }) => state === 'attached');
+  if (holders.length > 0)
+    return { state: 'refused', events: before === 'refused' ? [] : multiAttachEvents(need, holders) };
+  if (attachment !== undefined) return followAttacher(need, attachment, input.nowMs);
+  // As upstream, an uncertain attachment does not hold the volume back. The driver refuses if it is still attached.
+  const isBusy = others.some(({ state }) => state === 'attaching' || state === 'detaching');
+  if (isBusy || input.isDeleted) return { state: 'waiting' };
+  return { state: 'attaching', create: newAttachment(name, need, input.node) };
 }
 
-function newAttachment(name: string, { metadata, spec }: Stored<PersistentVolume>, nodeName: string): VolumeAttachment {
+function followAttacher({ volume, pods }: Need, attachment: Stored<VolumeAttachment>, nowMs: number): VolumePlan {
+  const { metadata, spec, status } = attachment;
+  const failed = (problem: string): VolumePlan => {
+    const message = `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${problem}`;
+    return { state: 'uncertain', events: pods.map((pod) => failure(pod, message)) };
+  };
+  if (metadata.deletionTimestamp !== undefined) {
+    return hasDetachFailed(attachment, nowMs) ? failed('volume attachment is being deleted') : { state: 'detaching' };
+  }
+  if (status?.attached === true) {
+    const message = `AttachVolume.Attach succeeded for volume "${volume.metadata.name}" `;
+    return {
+      state: 'attached',
+      events: pods.map((pod) => ({ pod, type: 'Normal', reason: 'SuccessfulAttachVolume', message })),
+    };
+  }
+  if (status?.attachError !== undefined) return failed(status.attachError.message ?? '');
+  if (!hasTimedOut(metadata.creationTimestamp, nowMs)) return { state: 'attaching' };
+  const handle = volume.spec?.csi?.volumeHandle ?? '';
+  return failed(`timed out waiting for external-attacher of ${spec.attacher} CSI driver to attach volume ${handle}`);
+}
+
+function planUnneeded(
+  { node, known, nowMs }: AttachInput,
+  name: string,
+  attachment: Stored<VolumeAttachment>,
+): VolumePlan {
+  const { state: before, unneededSinceMs = nowMs } = known.get(name) ?? {};
+  const isForced = mayForceDetach(node, nowMs - unneededSinceMs);
+  const isKept = isInUse(node, name) && !isForced;
+  const isAttached = attachment.status?.attached === true;
+  if (isKept && isAttached && before === 'attached') return { state: 'attached', unneededSinceMs };
+  if (attachment.metadata.deletionTimestamp !== undefined) {
+    return { state: hasDetachFailed(attachment, nowMs) ? 'uncertain' : 'detaching', unneededSinceMs };
+  }
+  if (!isKept) return { state: 'detaching', unneededSinceMs, remove: { uniqueName: name, attachment, isForced } };
+  const hasAttachFailed =
+    attachment.status?.attachError !== undefined || hasTimedOut(attachment.metadata.creationTimestamp, nowMs);
+  return { state: !isAttached && hasAttachFailed ? 'uncertain' : 'detaching', unneededSinceMs };
+}
+
+export function isInUse(node: Node, uniqueName: string): boolean {
+  return node.status?.volumesInUse?.includes(uniqueName) === true;
+}
+
+function mayForceDetach(node: Node, waitedMs: number): boolean {
+  if (node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true) return true;
+  return !isConditionTrue(node.status?.conditions, 'Ready') && waitedMs > UNMOUNT_MS_MAX;
+}
+
+function hasDetachFailed({ metadata, status }: Stored<VolumeAttachment>, nowMs: number): boolean {
+  return status?.detachError !== undefined || hasTimedOut(metadata.deletionTimestamp, nowMs);
+}
+
+function hasTimedOut(since: string | undefined, nowMs: number): boolean {
+  return nowMs - (parseApiTime(since ?? '') ?? nowMs) > ATTACHER_MS_MAX;
+}
+
+function failure(pod: Pod, message: string): AttachEvent {
+  return { pod, type: 'Warning', reason: 'FailedAttachVolume', message };
+}
+
+function multiAttachEvents({ volume, pods }: Need, holders: readonly NodeVolume[]): readonly AttachEvent[] {
+  const users = holders.flatMap(({ need }) => need?.pods ?? []);
+  return pods.map((pod) =>
+    failure(pod, `Multi-Attach error for volume "${volume.metadata.name}" ${describeUsers(users, pod)}`),
+  );
+}
+
+/** Pods of other namespaces are only counted, since the reader of the event may not see them. */
+function describeUsers(users: readonly Pod[], reader: Pod): string {
+  if (users.length === 0) return "Volume is already exclusively attached to one node and can't be attached to another";
+  const visible = users.filter(({ metadata }) => metadata?.namespace === reader.metadata?.namespace);
+  const parts: string[] = [];
+  if (visible.length > 0) parts.push(`pod(s) ${visible.map(({ metadata }) => metadata?.name).join(', ')}`);
+  if (visible.length < users.length) parts.push(`${users.length - visible.length} pod(s) in different namespaces`);
+  return `Volume is already used by ${parts.join(' and ')}`;
+}
+
+function newAttachment(name: string, { volume }: Need, node: Node): VolumeAttachment {
   return {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'VolumeAttachment',
-    metadata: { name },
+    metadata: { name: attachmentName(name, node) },
     spec: {
-      attacher: spec?.csi?.driver ?? '',
-      nodeName,
-      source: { persistentVolumeName: metadata.name },
+      attacher: volume.spec?.csi?.driver ?? '',
+      nodeName: node.metadata?.name ?? '',
+      source: { persistentVolumeName: volume.metadata.name },
     },
   };
-}
-
-function isInNodeStatus({ status }: Node, volume: Stored<PersistentVolume>): boolean {
-  return status?.volumesAttached?.some(({ name }) => name === uniqueName(volume)) === true;
-}
-
-/** Whether the kubelet reports the volume in use. Ignored if the node is out of service, or unready after a long wait. */
-function isMounted(node: Node, volume: Stored<PersistentVolume> | undefined, waitedMs: number): boolean {
-  if (volume === undefined || node.status?.volumesInUse?.includes(uniqueName(volume)) !== true) return false;
-  if (node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true) return false;
-  return isConditionTrue(node.status.conditions, 'Ready') || waitedMs <= UNMOUNT_MS_MAX;
-}
-
-function attachedVolumes(
-  onNode: ReadonlyMap<string, Stored<VolumeAttachment>>,
-  leaving: readonly Stored<VolumeAttachment>[],
-  find: AttachInput['volume'],
-): readonly AttachedVolume[] {
-  return [...onNode]
-    .filter(([, attachment]) => attachment.status?.attached === true && !leaving.includes(attachment))
-    .flatMap(([, attachment]) => {
-      const volume = find(volumeNameOf(attachment));
-      return volume === undefined ? [] : [{ name: uniqueName(volume), devicePath: '' }];
-    })
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
