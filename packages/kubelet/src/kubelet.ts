@@ -63,7 +63,9 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const status = new StatusManager({ client: () => client, pods, uidInApi, clock, logger, scope, ...choices.status });
   let pressures = (): readonly string[] => [];
   let isShuttingDown = (): boolean => false;
+  let reportStatus = (): Promise<void> => Promise.resolve();
   const shared = {
+    reportStatus: () => reportStatus(),
     pods,
     statics,
     Pleg: choices.Pleg,
@@ -119,6 +121,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
         ].filter((problem) => problem !== undefined),
       }),
   });
+  reportStatus = () => nodeStatus.reportNow();
   if (devices !== undefined) devices.onChange = () => nodeStatus.checkNow();
   informers.nodes.onChange(({ kind, key, object }) => {
     if (key !== config.nodeName) return;

@@ -2,7 +2,7 @@
 import type { Node, Service } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
-import type { PodEvents } from '../apiclient/pod-events.ts';
+import type { EventSink, PodEvents } from '../apiclient/pod-events.ts';
 import type { DeviceManager } from '../devices/device-manager.ts';
 import type { MachineInfo } from '../host/plan/machine.ts';
 import type { StateFile } from '../host/state-file.ts';
@@ -56,6 +56,12 @@ export interface KubeletAdapters extends NodeAdapters, Mitigated {
 export interface ServiceParts {
   readonly description: NodeDescription;
   readonly events: PodEvents;
+  /** For events about other objects than pods. */
+  readonly eventSink: EventSink;
+  /** Queues a sync of the pod. */
+  readonly wake: (podUid: string) => void;
+  /** Sends the node's status now. */
+  readonly reportStatus: () => Promise<void>;
   readonly services: () => readonly Service[];
   /** Whether the pod has ended and has no containers left. */
   readonly isOver: (podUid: string) => boolean;

@@ -33,6 +33,8 @@ export interface SharedDependencies {
   readonly timings: PodTimings;
   readonly statics?: StaticPods | undefined;
   readonly apiReady?: (signal: AbortSignal) => Promise<void>;
+  /** Absent on nodes that attach no volumes. */
+  readonly reportStatus?: () => Promise<void>;
   /** Undefined when every bound pod is accepted (hollow nodes). */
   readonly admission: PodAdmission | undefined;
 }
@@ -58,9 +60,10 @@ export async function assemble(
   const { services, status, counts, timings } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
-  const parts = { description, events, services, isOver, pulls: config.pulls, scope };
-  const { relistMs, lastAddress, devices, ...containerServices } = await adapters.startServices(parts);
   const wake = (uid: string): void => workers.wake(uid);
+  const { events: eventSink, reportStatus = () => Promise.resolve() } = shared;
+  const parts = { description, events, eventSink, wake, reportStatus, services, isOver, pulls: config.pulls, scope };
+  const { relistMs, lastAddress, devices, ...containerServices } = await adapters.startServices(parts);
   const complete = cni && ((pod: RuntimePod) => cni.withAddresses(pod));
   const cache = new shared.Pleg(
     { runtime, clock: routineClock(clock), logger, scope, counts, timings, complete, onChange: wake },

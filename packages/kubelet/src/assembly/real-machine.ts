@@ -2,7 +2,6 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Scope } from '@wherry/daemon';
 import { claimedDevices } from '../claims/cdi.ts';
 import { ClaimManager } from '../claims/claim-manager.ts';
 import { DraDrivers } from '../claims/dra-drivers.ts';
@@ -18,6 +17,7 @@ import { nodeSockets } from '../probes/node-sockets.ts';
 import { realProber } from '../probes/prober.ts';
 import { diskStats } from '../stats/disk-stats.ts';
 import { linuxMachine } from '../stats/machine.ts';
+import { realCsiDisk } from '../volumes/csi/csi-disk.ts';
 import { publishDrivers } from '../volumes/csi/csi-node.ts';
 import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
 import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
@@ -89,7 +89,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
   return {
     ...services,
     logs,
-    volumes: await diskVolumes(config, base, sources, drivers, scope),
+    volumes: await diskVolumes(config, base, sources, drivers, parts),
     claims,
     devices,
     files: diskPodFiles(rootDirectory, config.resolvConf),
@@ -105,7 +105,7 @@ async function diskVolumes(
   { client, clock, runtime, logger, metrics, run }: Base,
   sources: PayloadSources,
   draDrivers: DraDrivers,
-  scope: Scope,
+  { eventSink, wake, reportStatus, scope }: ServiceParts,
 ): Promise<PodVolumes> {
   const { references, tokens } = sources;
   const { rootDirectory, nodeName } = config;
@@ -113,7 +113,21 @@ async function diskVolumes(
   const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
   const registerDra = draDrivers.register.bind(draDrivers);
   const registry = new PluginRegistry({ rootDirectory, publish, registerDra, clock, logger, scope });
-  const csi = new CsiVolumes({ rootDirectory, nodeName, registry, references, objects, tokens, run, logger });
+  const csi = new CsiVolumes({
+    rootDirectory,
+    nodeName,
+    registry,
+    references,
+    objects,
+    tokens,
+    disk: realCsiDisk(rootDirectory, run, logger),
+    events: eventSink,
+    wake,
+    reportStatus,
+    clock,
+    logger,
+    scope,
+  });
   const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
   const volumes = new DiskVolumes({
     rootDirectory,

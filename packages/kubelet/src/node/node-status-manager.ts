@@ -68,7 +68,7 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   readonly runtimeWaitMs?: number | undefined;
   readonly health: () => Promise<NodeHealth>;
   /**
-   * Attachable volumes that are mounted and must not be detached.
+   * Attachable volumes that must not be detached.
    * @default none
    */
   readonly volumesInUse?: () => readonly string[];
@@ -93,6 +93,7 @@ export class NodeStatusManager {
   #isUnschedulable = false;
   #hasReportedReboot = false;
   #wake = Promise.withResolvers<void>();
+  #nextReport = Promise.withResolvers<void>();
   readonly #registration = Promise.withResolvers<void>();
 
   constructor(options: NodeStatusManagerOptions) {
@@ -126,6 +127,12 @@ export class NodeStatusManager {
     this.#wake.resolve();
   }
 
+  /** Resolves when a status that is computed after this call has been sent, has failed or has proved unchanged. */
+  reportNow(): Promise<void> {
+    this.checkNow();
+    return this.#nextReport.promise;
+  }
+
   async run(signal: AbortSignal): Promise<void> {
     const { clock, checkMs, logger } = this.#options;
     await this.#register(signal);
@@ -135,6 +142,8 @@ export class NodeStatusManager {
     while (!signal.aborted) {
       // Reset before the report, so that a change during the report triggers another one.
       this.#wake = Promise.withResolvers<void>();
+      const report = this.#nextReport;
+      this.#nextReport = Promise.withResolvers<void>();
       let waitMs = checkMs;
       try {
         await this.#report();
@@ -145,10 +154,12 @@ export class NodeStatusManager {
         hasFailed = true;
         waitMs = Math.min(checkMs, REPORT_RETRY_MS);
       }
+      report.resolve();
       const tick = routineClock(clock).setTimer(waitMs, this.#wake.resolve);
       await this.#wake.promise;
       tick.cancel();
     }
+    this.#nextReport.resolve();
   }
 
   async #register(signal: AbortSignal): Promise<void> {

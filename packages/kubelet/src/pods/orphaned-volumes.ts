@@ -18,8 +18,8 @@ export async function removeOrphanedVolumes(
   let remaining = [...new Set([...(await volumes.pods()), ...(await claims.pods())])];
   do {
     const failed: string[] = [];
-    for (const uid of remaining) {
-      if (isKnown(uid)) continue;
+    const remove = async (uid: string): Promise<void> => {
+      if (isKnown(uid)) return;
       try {
         // First, since only the pod's directory shows that these logs are this kubelet's.
         await logs?.removePod(uid);
@@ -29,7 +29,9 @@ export async function removeOrphanedVolumes(
         logger.warn({ err: error, podUid: uid }, 'cannot remove the volumes of a pod that is gone yet');
         failed.push(uid);
       }
-    }
+    };
+    // Side by side, so that a driver that hangs for one pod does not hold the volumes of the others.
+    await Promise.all(remaining.map(remove));
     remaining = failed;
   } while (remaining.length > 0 && (await pause(clock, RETRY_MS, signal)));
 }

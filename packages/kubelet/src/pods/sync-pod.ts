@@ -25,7 +25,7 @@ import { probeOf } from '../probes/plan/probe-state.ts';
 import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
-import { VolumePending } from '../volumes/plan/volume-payload.ts';
+import { VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { withReported } from './plan/pod-status.ts';
@@ -373,6 +373,7 @@ async function setUpVolumes(
   const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - SHARE_MS);
   const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
   for (const error of failures) {
+    if (error.cause instanceof VolumeInProgress) continue;
     const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
     const message = 'cannot bring the volumes of a pod up to date';
     logger[isEventDue ? 'warn' : 'info']({ err: error, pod: state.identity }, message);

@@ -4,11 +4,14 @@ import { mkdir, stat } from 'node:fs/promises';
 import type { PersistentVolume, Stored } from '@wherry/api';
 import { hasCode } from '@wherry/formats';
 import type { RunCommand } from '../host/commands.ts';
+import { namesIn } from '../host/files.ts';
 import type { DeviceVolume } from './device-mounts.ts';
 import { hostPath } from './host-path.ts';
 import { files, type HostVolume } from './mount/host-volume.ts';
 import { mountsBelow } from './mount/mounts.ts';
+import { podPaths, podsRoot } from './mount/paths.ts';
 import { VolumeError } from './plan/volume-payload.ts';
+import { IN_USE_BY_ANOTHER_POD } from './plan/volume-use.ts';
 
 /** Each returns the mount point. */
 interface Mounter {
@@ -41,6 +44,20 @@ export async function localVolume(
     return at(await mount.device({ name: metadata.name, device: path, fsType: spec?.local?.fsType, mountOptions }));
   }
   return at(stats.isDirectory() && mountOptions.length > 0 ? await mount.directory(path, mountOptions) : path);
+}
+
+/**
+ * Gives a ReadWriteOncePod volume to a pod. The pod's folder for the volume records that, also for a later kubelet.
+ * @throws VolumeError while another pod has it
+ */
+export async function reserveForPod(rootDirectory: string, podUid: string, name: string): Promise<void> {
+  const folderOf = (uid: string, volume: string) => podPaths(rootDirectory, uid).volume('local-volume', volume);
+  const hasVolume = async (uid: string) => (await namesIn(folderOf(uid, ''))).includes(name);
+  if (await hasVolume(podUid)) return;
+  for (const uid of await namesIn(podsRoot(rootDirectory))) {
+    if (await hasVolume(uid)) throw new VolumeError(IN_USE_BY_ANOTHER_POD);
+  }
+  await mkdir(folderOf(podUid, name), { recursive: true, mode: 0o750 });
 }
 
 /** A bind mount takes options only by a remount. */

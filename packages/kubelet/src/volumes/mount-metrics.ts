@@ -75,16 +75,17 @@ export class MountMetrics {
     const tracked = getOrInsert(ofPod, volume.name, () => ({ plugin: pluginOf(volume), mounted: undefined }));
     // As upstream, only the volumes whose files the kubelet writes are mounted again.
     const isMount = tracked.mounted === undefined || tracked.mounted.hasPayload === true;
-    const work = () =>
-      setUp((spec) => {
+    const work = async () => {
+      tracked.mounted = await setUp((spec) => {
         tracked.plugin = pluginOf(spec);
       });
-    tracked.mounted = await timed(this.#clock, work, (seconds, failure) => {
+      return tracked.mounted;
+    };
+    return timed(this.#clock, work, (seconds, failure) => {
       if (isMount && !(failure?.error instanceof VolumePending)) {
-        this.#observe('volume_mount', tracked, seconds, failure);
+        this.#observe('volume_mount', tracked, tracked.mounted?.mountSeconds ?? seconds, failure);
       }
     });
-    return tracked.mounted;
   }
 
   /** A pod's volumes are released together, so each is recorded with the time for all. */

@@ -1,7 +1,7 @@
 // Fetches the contents of configMap, secret, downwardAPI and projected volumes.
 // Upstream: pkg/volume/projected/projected.go, collectData.
 
-import { type BoundPod, StatusError, type Volume, type VolumeProjection } from '@wherry/api';
+import type { BoundPod, Volume, VolumeProjection } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
@@ -12,6 +12,7 @@ import {
   configMapPayload,
   DEFAULT_FILE_MODE,
   downwardPayload,
+  isExpectedWait,
   type KeyedSource,
   mergePayloads,
   type Payload,
@@ -114,8 +115,8 @@ export async function volumePayload(
 /** The error for a pod's FailedMount event. */
 export function setUpFailure(volume: Volume, error: unknown): VolumeError {
   const reason = messageOf(error);
-  // The Node authorizer may learn of a new pod slightly later than its node does.
-  const isPending = error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
   const message = `MountVolume.SetUp failed for volume "${volume.name}" : ${reason}`;
-  return isPending ? new VolumePending(message, { cause: error }) : new VolumeError(message, { cause: error });
+  return isExpectedWait(error)
+    ? new VolumePending(message, { cause: error })
+    : new VolumeError(message, { cause: error });
 }

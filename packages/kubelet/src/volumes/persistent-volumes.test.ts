@@ -11,27 +11,46 @@ const bound: PersistentVolumeClaim = {
   status: { phase: 'Bound' },
 };
 
-it('PersistentVolumes expands a volume with its claim, and keeps it for the pod while the claim is being deleted', async () => {
-  let claim = bound;
-  const persistent: PersistentVolume = { metadata: { name: 'pv' }, spec: { claimRef: { uid: 'c' } } };
-  const there = { path: '/v', kind: 'files', readOnly: false, grows: true } as const;
-  let looks = 0;
-  const options = {
-    rootDirectory: '/root',
-    objects: { claim: async () => claim, volume: async () => persistent, node: async () => undefined },
-    csi: { persistent: async () => there, grow: async () => void looks++, refresh: async () => undefined },
-    run: async () => '',
+it('a claim that a pod names twice is published writable, and is read-only where the pod says so', async () => {
+  const persistent = { metadata: { name: 'pv' }, spec: { claimRef: { uid: 'c' }, csi: {} } };
+  const published: boolean[] = [];
+  const setUp = (_, { source }) => {
+    published.push(source.readOnly);
+    return { path: '/v', readOnly: source.readOnly };
   };
-  const volumes = new PersistentVolumes(options as unknown as PersistentVolumesOptions);
-  const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
-  const pod: Pod = { metadata: { uid: 'u' }, spec: { containers: [], volumes: [volume] } };
-  await volumes.setUp(pod, volume, 0);
-  await volumes.setUp(pod, volume, 0);
-  expect(looks).toBe(1);
-  claim = { ...claim, metadata: { ...claim.metadata, deletionTimestamp: '2026-01-01T00:00:00Z' } };
-  expect(await volumes.setUp(pod, volume, 0)).toBe(there);
-  expect(looks).toBe(1);
+  const objects = { claim: async () => bound, volume: async () => persistent, node: async () => undefined };
+  const own = new PersistentVolumes({ objects, csi: { setUp } });
+  const volumes = [true, false].map((readOnly) => ({
+    name: `${readOnly}`,
+    persistentVolumeClaim: { claimName: 'c', readOnly },
+  }));
+  const pod: Pod = { metadata: { uid: 'u' }, spec: { containers: [], volumes } };
+  const mounted = await Promise.all(volumes.map((volume) => own.setUp(pod, volume, 0)));
+  expect(mounted.map(({ readOnly }) => readOnly)).toEqual([true, false]);
+  expect(published).toEqual([false, false]);
 });
+
+it.runIf(process.platform === 'linux')(
+  'a local ReadWriteOncePod volume has one pod, also after a restart',
+  async () => {
+    const rootDirectory = mkdtempSync(join(tmpdir(), 'wherry-local-'));
+    onTestFinished(() => rmSync(rootDirectory, { recursive: true }));
+    const spec = { claimRef: { uid: 'c' }, accessModes: ['ReadWriteOncePod'], local: { path: rootDirectory } };
+    const objects = {
+      claim: async () => bound,
+      volume: async () => ({ metadata: { name: 'pv' }, spec }),
+      node: async () => undefined,
+    };
+    const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
+    const setUp = (uid: string) =>
+      new PersistentVolumes({ rootDirectory, objects, run: async () => '' }).setUp({ metadata: { uid } }, volume, 0);
+    await setUp('first');
+    await expect(setUp('second')).rejects.toThrow('already in use by another pod');
+    await setUp('first');
+    rmSync(join(rootDirectory, 'pods/first/volumes'), { recursive: true });
+    expect(await setUp('second')).toMatchObject({ path: rootDirectory });
+  },
+);
 
 it.each([
   ['777', 777],
@@ -39,11 +58,11 @@ it.each([
 ])('a PersistentVolume annotated with gid "%s" gives its pods the group %s', async (gid, group) => {
   const persistent = {
     metadata: { annotations: { 'pv.beta.kubernetes.io/gid': gid } },
-    spec: { claimRef: { uid: 'c' } },
+    spec: { claimRef: { uid: 'c' }, csi: {} },
   };
   const options = {
     objects: { claim: async () => bound, volume: async () => persistent, node: async () => undefined },
-    csi: { persistent: async () => ({ path: '/v', kind: 'files', readOnly: false }) },
+    csi: { setUp: () => ({ path: '/v', kind: 'files', readOnly: false }) },
   };
   const volume: Volume = { name: 'v', persistentVolumeClaim: { claimName: 'c' } };
   const pod: Pod = { metadata: { uid: 'u' }, spec: { containers: [], volumes: [volume] } };

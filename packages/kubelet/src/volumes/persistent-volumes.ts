@@ -8,7 +8,7 @@ import type { RunCommand } from '../host/commands.ts';
 import { numericId } from '../podspec/security.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';
 import { mountDevice, releaseDevices } from './device-mounts.ts';
-import { bindWithOptions, localVolume } from './local-volume.ts';
+import { bindWithOptions, localVolume, reserveForPod } from './local-volume.ts';
 import type { HostVolume, HostVolumes } from './mount/host-volume.ts';
 import { assertResponsive } from './mount/network-filesystem.ts';
 import { applyFsGroup } from './mount/ownership.ts';
@@ -16,8 +16,9 @@ import { podPaths } from './mount/paths.ts';
 import { nfsVolume } from './nfs-volume.ts';
 import { type ClaimedVolume, claimedVolume } from './objects/claimed-volume.ts';
 import type { StorageObjects } from './objects/storage-objects.ts';
+import { inlineSource, persistentSource } from './plan/csi-request.ts';
 import { VolumeError } from './plan/volume-payload.ts';
-import { volumeModeMismatch, volumeUse } from './plan/volume-use.ts';
+import { onlyReadsClaim, volumeModeMismatch, volumeUse } from './plan/volume-use.ts';
 
 export interface PersistentVolumesOptions {
   readonly rootDirectory: string;
@@ -32,6 +33,7 @@ export type OnClaimed = (spec: PersistentVolume['spec']) => void;
 
 /** The mutex key that keeps one pod from mounting a device while another releases it. */
 const DEVICES = 'devices';
+const RESERVATIONS = 'reservations';
 
 export class PersistentVolumes {
   readonly #options: PersistentVolumesOptions;
@@ -56,8 +58,7 @@ export class PersistentVolumes {
     const { uid } = pod.metadata;
     const known = this.#mounted.get(uid)?.get(volume.name);
     if (known !== undefined) {
-      await this.#options.csi.refresh(pod, known.path, notOlderThanMs);
-      if (known.grows === true) await this.#grow(pod, volume, known, notOlderThanMs);
+      this.#options.csi.refresh(known.path, notOlderThanMs);
       return known;
     }
     const mounted = await this.#make(pod, volume, notOlderThanMs, onClaimed);
@@ -68,7 +69,8 @@ export class PersistentVolumes {
 
   async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed?: OnClaimed): Promise<HostVolume> {
     const { csi, run, objects } = this.#options;
-    if (volume.csi !== undefined) return csi.ephemeral(pod, volume.name, notOlderThanMs);
+    if (volume.csi !== undefined)
+      return csi.setUp(volume.name, { pod, source: inlineSource(pod, volume.name, volume.csi) });
     if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume));
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs);
     if (claimed === undefined) throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
@@ -76,23 +78,23 @@ export class PersistentVolumes {
     const misused = volumeModeMismatch(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
     if (misused !== undefined) throw new VolumeError(misused);
     const group = annotatedGroup(claimed.volume);
-    const mounted = await this.#persistent(pod, volume, claimed, notOlderThanMs);
+    const mounted = await this.#persistent(pod, volume, claimed);
     return group === undefined ? mounted : { ...mounted, group };
   }
 
-  async #persistent(
-    pod: BoundPod,
-    volume: Volume,
-    claimed: ClaimedVolume,
-    notOlderThanMs: number,
-  ): Promise<HostVolume> {
+  async #persistent(pod: BoundPod, volume: Volume, claimed: ClaimedVolume): Promise<HostVolume> {
     const { csi, run } = this.#options;
     const { nfs, mountOptions = [] } = claimed.volume.spec ?? {};
     if (nfs !== undefined) {
       const readOnly = claimed.readOnly || nfs.readOnly === true;
       return nfsVolume(run, { ...nfs, readOnly }, mountOptions, this.#nfsFolder(pod, volume));
     }
-    const found = (await csi.persistent(pod, claimed, notOlderThanMs)) ?? (await this.#local(pod, claimed));
+    const source = persistentSource(claimed.volume, onlyReadsClaim(pod, volume));
+    if (source !== undefined) {
+      const mounted = csi.setUp(claimed.volume.metadata.name, { pod, source, claimed });
+      return { ...mounted, readOnly: mounted.readOnly || claimed.readOnly };
+    }
+    const found = await this.#local(pod, claimed);
     if (found !== undefined) return found;
     throw new VolumeError(`no volume plugin matched: ${sourceOf(claimed.volume)}`);
   }
@@ -102,6 +104,9 @@ export class PersistentVolumes {
     const { uid } = pod.metadata;
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
     if (place !== undefined) await assertResponsive(run, [place]);
+    if (volume.spec?.local !== undefined && volume.spec.accessModes?.includes('ReadWriteOncePod') === true) {
+      await this.#mutex.run(RESERVATIONS, () => reserveForPod(rootDirectory, uid, volume.metadata.name));
+    }
     const target = podPaths(rootDirectory, uid).volume('local-volume', volume.metadata.name);
     const found = await localVolume(volume, readOnly, {
       device: (device) => this.#mutex.run(DEVICES, () => mountDevice(run, rootDirectory, uid, device)),
@@ -114,17 +119,6 @@ export class PersistentVolumes {
       await applyFsGroup(run, await realpath(found.path), { group, policy, readOnly, logger: this.#options.logger });
     }
     return found;
-  }
-
-  /** An expanded volume may need its file system resized on the node. */
-  async #grow(pod: BoundPod, volume: Volume, known: HostVolume, notOlderThanMs: number): Promise<void> {
-    const { csi, objects } = this.#options;
-    const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs).catch((error: unknown) => {
-      // The claim may be being deleted. The pod then keeps its volume as it is.
-      if (error instanceof VolumeError) return undefined;
-      throw error;
-    });
-    if (claimed !== undefined) await csi.grow(claimed, known.path);
   }
 
   #nfsFolder({ metadata }: BoundPod, { name }: Volume): string {

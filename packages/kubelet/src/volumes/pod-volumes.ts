@@ -49,7 +49,7 @@ export interface PodVolumes {
    * @throws RuntimeError when the runtime cannot provide its files
    */
   mountImage(pod: BoundPod, name: string, image: ImageInfo): Promise<HostVolume>;
-  /** The attached volumes that are mounted, for the node's `volumesInUse`. */
+  /** The attachable volumes that are wanted or may be mounted, for the node's `volumesInUse`. */
   readonly inUse: readonly string[];
 }
 
@@ -88,7 +88,7 @@ export class DiskVolumes implements PodVolumes {
     await shareMounts(run, rootDirectory).catch(
       warn(rootDirectory, 'cannot share mounts: mount propagation from pods will not work'),
     );
-    await this.#options.csi.refreshUse();
+    await this.#options.csi.reconstruct();
     const memory = secretRoot(rootDirectory);
     await mkdir(memory, { recursive: true, mode: 0o755 });
     await mountTmpfs(run, memory, undefined).catch(
@@ -200,8 +200,18 @@ export class DiskVolumes implements PodVolumes {
 
   async #release(podUid: string): Promise<void> {
     const { rootDirectory, run, persistentVolumes, runtime } = this.#options;
-    const { root, volumes } = podPaths(rootDirectory, podUid);
-    await persistentVolumes.tearDown(podUid);
+    const { root, volumes, volume, subPaths } = podPaths(rootDirectory, podUid);
+    // A driver cannot release a disk while a part of it is mounted elsewhere.
+    await unmountBelow(run, subPaths);
+    try {
+      await persistentVolumes.tearDown(podUid);
+    } catch (error) {
+      // Other pods may be waiting for the local disks, which do not depend on that driver.
+      const local = volume('local-volume', '');
+      await unmountBelow(run, local);
+      await removeUnmounted(local);
+      throw error;
+    }
     await unmountBelow(run, root);
     await runtime.releaseImages(podUid);
     await persistentVolumes.releaseDevices();

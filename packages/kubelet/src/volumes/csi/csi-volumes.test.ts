@@ -1,194 +1,279 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, open, rm, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { CSIDriver, PersistentVolume, Pod } from '@wherry/api';
-import { ApiClient } from '@wherry/client';
-import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
-import { FakeApi } from '../../testing/fake-api.ts';
-import { ServiceAccountTokens } from '../objects/service-account-tokens.ts';
-import type { StorageObjects } from '../objects/storage-objects.ts';
-import { CsiVolumes } from './csi-volumes.ts';
-import type { CsiDriver } from './driver.ts';
-import type { ExpandRequest, PublishRequest } from './messages.ts';
+import { type Call, CsiWorld, type Fault } from '../../testing/csi-world.ts';
+import { inlineSource } from '../plan/csi-request.ts';
 
-const nothing = () => Promise.resolve(undefined);
+const TOKENS = 'csi.storage.k8s.io/serviceAccount.tokens';
+const hang = { code: 4, afterMs: 120_000 };
+let world: CsiWorld;
 
-describe.runIf(process.platform === 'linux')('CsiVolumes', () => {
-  let rootDirectory: string;
-  let told: string[];
-  let published: PublishRequest | undefined;
-  let isThere: boolean;
-  let description: CSIDriver | undefined;
-  let attached: StorageObjects['attachment'];
+beforeEach(() => {
+  world = new CsiWorld();
+});
+afterEach(() => expect(world.violations).toEqual([]));
 
-  /** Records the calls, and creates the directories that a real driver would mount. */
-  const driver = {
-    can: async () => true,
-    expand: async ({ capacityRange }: ExpandRequest) => void told.push(`expand to ${capacityRange.requiredBytes}`),
-    stage: async ({ volumeId }: { volumeId: string }) => void told.push(`stage ${volumeId}`),
-    unstage: async (volumeId: string) => void told.push(`unstage ${volumeId}`),
-    publish: async (request: PublishRequest) => {
-      published = request;
-      told.push(`publish ${request.volumeId}`);
-      await mkdir(request.targetPath, { recursive: true });
-    },
-    unpublish: async (volumeId: string) => void told.push(`unpublish ${volumeId}`),
-  } as unknown as CsiDriver;
+async function start(...pod: Parameters<CsiWorld['addPod']>): Promise<void> {
+  world.addPod(...pod);
+  await world.run(10_000);
+}
 
-  const volumes = (tokens = new ServiceAccountTokens(new ApiClient(new FakeApi()), systemClock, seededRandom(1))) => {
-    const info = { nodeId: 'n', maxVolumesPerNode: 0 };
-    const registered = { name: 'd', driver, info, driverPath: (path: string) => path };
-    return new CsiVolumes({
-      rootDirectory,
-      nodeName: 'n1',
-      registry: { find: () => (isThere ? registered : undefined) },
-      references: { configMap: nothing, secret: nothing },
-      objects: {
-        claim: nothing,
-        volume: nothing,
-        node: nothing,
-        driver: async () => description,
-        resized: async (claim, size) => void told.push(`${claim.metadata?.name} has ${size}`),
-        attachment: (name, notOlderThanMs) => attached(name, notOlderThanMs),
-      },
-      tokens,
-      run: async () => '',
-      logger: silentLogger,
-    });
+async function stop(uid: string): Promise<void> {
+  world.deletePod(uid);
+  await world.run(10_000);
+}
+
+async function refresh(): Promise<void> {
+  world.volumes.refresh(world.pods.get('p').path, 0);
+  await world.run(2_000);
+}
+
+function fail(call: Call, fault: Fault | undefined): void {
+  world.fault = (name, handle) => (name === call && handle === 'h' ? fault : undefined);
+}
+
+it('a volume is staged before its first pod, and unstaged after its last', async () => {
+  await start('p');
+  await start('q');
+  expect(world.woken).toEqual(['p', 'q']);
+  await stop('p');
+  expect(world.calls).toEqual(['stage', 'publish', 'publish', 'unpublish']);
+  await stop('q');
+  expect(world.calls.slice(4)).toEqual(['unpublish', 'unstage']);
+  expect(world.isClean).toBe(true);
+});
+
+it.each([
+  ['the Node does not list it', { attachment: 'attached', isListed: false }, true, 'not attached to the node yet'],
+  ['it is being detached', { attachment: 'detaching', isListed: true }, true, 'volume attachment is being deleted'],
+  [
+    'its attachment is not attached',
+    { attachment: 'none', isListed: true },
+    true,
+    'not attached for volume attachment',
+  ],
+  ['it is not reported in use', { attachment: 'attached', isListed: true }, false, 'volumesInUse'],
+])('a volume is not mounted while %s', async (_, disk, acceptsStatus, message) => {
+  Object.assign(world, { controllerRuns: false, acceptsStatus });
+  Object.assign(world.disk(), disk);
+  await start('p');
+  expect(world.calls).toEqual([]);
+  expect(world.pods.get('p').error.message).toContain(message);
+  expect(world.volumes.inUse).toEqual(['kubernetes.io/csi/d^h']);
+});
+
+it('a waiting volume is mounted once its driver no longer attaches', async () => {
+  world.controllerRuns = false;
+  await start('p');
+  world.driverSpec = { attachRequired: false };
+  await world.run(5_000);
+  expect(world.runs('p')).toBe(true);
+  expect(world.volumes.inUse).toEqual([]);
+});
+
+it.each([
+  ['stage', 13, ['stage']],
+  ...[1, 4, 8, 10, 14].map((code) => ['stage', code, ['stage', 'unstage']]),
+  ['publish', 13, ['stage', 'publish', 'unstage']],
+  ['publish', 4, ['stage', 'publish', 'unpublish', 'unstage']],
+])('after %s has failed with code %i, a deleted pod has caused %j', async (call, code, expected) => {
+  fail(call, { code });
+  await start('p');
+  await stop('p');
+  expect([...new Set(world.calls)]).toEqual(expected);
+  expect(world.isClean).toBe(true);
+});
+
+it.each([
+  'stage',
+  'publish',
+])('a final error of %s after a restart does not mean that nothing is mounted', async (call) => {
+  await start('p');
+  fail(call, { code: 13 });
+  world.kill();
+  await world.run(5_000);
+  await stop('p');
+  expect(world.isClean).toBe(true);
+});
+
+it('a pod does not wait for its volume to be unstaged, which is retried with a back-off', async () => {
+  await start('p');
+  fail('unstage', { code: 13 });
+  await stop('p');
+  expect(world.pods.size).toBe(0);
+  await world.run(380_000);
+  // After 0.5 s, doubling to 64 s, and then every 122 s.
+  expect(world.calls.filter((call) => call === 'unstage')).toHaveLength(11);
+  expect(world.inUse).toHaveLength(1);
+});
+
+it.each([
+  ['its driver is away', { isRegistered: false }, { isRegistered: true }],
+  ['it is mounted elsewhere', { otherMounts: ['/mnt'] }, { otherMounts: [] }],
+])('a volume stays staged and in use while %s', async (_, obstacle, repair) => {
+  await start('p');
+  Object.assign(world, obstacle);
+  await stop('p');
+  expect([world.disk().isStaged, world.inUse.length]).toEqual([true, 1]);
+  Object.assign(world, repair);
+  await world.until('it is released', () => world.isClean);
+});
+
+it('a call that hangs holds up neither another volume nor the deletion of its pod', async () => {
+  fail('stage', hang);
+  await start('p');
+  await start('q', { csi: { volumeHandle: 'other' } });
+  await stop('p');
+  expect([world.runs('q'), world.pods.has('p')]).toEqual([true, false]);
+});
+
+it('a volume is unpublished from one pod while that hangs for another', async () => {
+  await start('p');
+  await start('q');
+  fail('unpublish', hang);
+  await stop('p');
+  fail('unpublish', undefined);
+  await stop('q');
+  expect([...world.pods.keys()]).toEqual(['p']);
+});
+
+it('a ReadWriteOncePod volume goes to the next pod when the first has lost it, also over a restart', async () => {
+  const spec = { accessModes: ['ReadWriteOncePod'] };
+  await start('p', spec);
+  await start('q', spec);
+  world.kill();
+  await world.run(300_000);
+  expect(world.pods.get('p').error).toBeUndefined();
+  expect(world.pods.get('q').error.message).toContain('already in use by another pod');
+  await stop('p');
+  expect(world.runs('q')).toBe(true);
+});
+
+it.each([
+  [false, 'ReadWriteOnce', 1, undefined, [7]],
+  [true, 'ReadWriteOnce', 7, '7', []],
+  [true, 'ReadWriteOncePod', 6, '7', []],
+])('a driver gets what its capabilities ask for (all: %s, %s)', async (hasAll, accessMode, mode, group, applied) => {
+  Object.assign(world.capabilities, { countsWriters: hasAll, mountGroup: hasAll });
+  world.volumeSize = '2Ki';
+  world.driverSpec = { podInfoOnMount: true };
+  const csi = {
+    nodeStageSecretRef: { name: 's' },
+    nodePublishSecretRef: { name: 'p' },
+    nodeExpandSecretRef: { name: 'e' },
   };
+  await start('p', { accessModes: [accessMode], csi });
+  const { stage, publish, expand } = world.lastRequests;
+  expect([stage, publish, expand].map(({ secrets }) => secrets.from)).toEqual(['s', 'p', 'e']);
+  for (const request of [stage, publish]) {
+    expect(request).toMatchObject({ publishContext: { lun: '7' }, volumeCapability: { accessMode: { mode } } });
+    expect(request.volumeCapability.mount.volumeMountGroup).toBe(group);
+  }
+  expect(publish.volumeContext['csi.storage.k8s.io/pod.name']).toBe('p');
+  expect(world.groups).toEqual(applied);
+});
 
-  beforeEach(async () => {
-    rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-csi-'));
-    told = [];
-    isThere = true;
-    description = { metadata: { name: 'd' }, spec: { attachRequired: false, podInfoOnMount: true } };
-    attached = nothing;
-  });
-  afterEach(() => rm(rootDirectory, { recursive: true, force: true }));
+it('a volume is published again with fresh tokens where the driver requires it, and survives a failure of that', async () => {
+  world.driverSpec = { tokenRequests: [{ audience: 'vault' }] };
+  await start('p');
+  const first = world.lastRequests.publish.volumeContext[TOKENS];
+  await refresh();
+  expect(world.calls).toEqual(['stage', 'publish']);
+  Object.assign(world.driverSpec, { requiresRepublish: true, serviceAccountTokenInSecrets: true });
+  await refresh();
+  const { secrets, volumeContext } = world.lastRequests.publish;
+  expect(JSON.parse(secrets[TOKENS]).vault.token).not.toBe(JSON.parse(first).vault.token);
+  expect(volumeContext).toEqual({});
+  fail('publish', { code: 13 });
+  await refresh();
+  await expect(refresh()).rejects.toThrow('publish failed');
+  await stop('p');
+  expect(world.isClean).toBe(true);
+});
 
-  const volume: PersistentVolume = {
-    metadata: { name: 'pv' },
-    spec: { accessModes: ['ReadWriteOnce'], csi: { driver: 'd', volumeHandle: 'v', volumeAttributes: { a: 'b' } } },
-  };
-  const claimed = { claim: {}, volume, readOnly: false };
-  const pod = (uid: string): Pod => ({
-    metadata: { name: uid, namespace: 'ns', uid },
-    spec: { containers: [], volumes: [{ name: 'i', csi: { driver: 'd' } }] },
-  });
+it('a driver gets only the kinds of volume that it supports', async () => {
+  const pod = { metadata: { uid: 'i' } };
+  world.controllerRuns = false;
+  world.pods.set('i', { request: { pod, source: inlineSource(pod, 'v', { driver: 'd' }) }, isDeleted: false });
+  await world.run(2_000);
+  expect(world.pods.get('i').error.message).toContain('(only supports ["Persistent"])');
+  world.driverSpec = { attachRequired: false, volumeLifecycleModes: ['Ephemeral'] };
+  await start('p');
+  expect(world.pods.get('p').error.message).toContain('volume mode "Persistent" not supported');
+  await stop('i');
+  expect(world.calls).toEqual(['publish', 'unpublish']);
+});
 
-  it('stages a volume before its first pod and unstages it after its last, also over a restart', async () => {
-    await volumes().persistent(pod('p1'), claimed, 0);
-    await volumes().persistent(pod('p2'), claimed, 0);
-    expect(published?.volumeContext).toMatchObject({ a: 'b', 'csi.storage.k8s.io/pod.name': 'p2' });
-    await volumes().tearDown('p1');
-    expect(told).toEqual(['stage v', 'publish v', 'stage v', 'publish v', 'unpublish v']);
-    await volumes().tearDown('p2');
-    await volumes().tearDown('p2');
-    expect(told.slice(5)).toEqual(['unpublish v', 'unstage v']);
-    expect(existsSync(join(rootDirectory, 'pods/p2/volumes/kubernetes.io~csi/pv'))).toBe(false);
-  });
+describe('a volume that has grown', () => {
+  function grow(step: string | undefined, capacity = '1Ki', spec = {}): void {
+    world.volumeSize = '2Ki';
+    const status = {
+      capacity: { storage: capacity },
+      allocatedResources: { storage: '2Ki' },
+      allocatedResourceStatuses: { storage: step },
+    };
+    world.claim = { ...world.claim, spec, status: { ...status, conditions: [{ type: 'FileSystemResizePending' }] } };
+  }
 
-  it('keeps vol_data.json until the driver has unpublished the volume', async () => {
-    await volumes().persistent(pod('p1'), claimed, 0);
-    isThere = false;
-    await expect(volumes().tearDown('p1')).rejects.toThrow('driver name d not found');
-    isThere = true;
-    await volumes().tearDown('p1');
-    expect(told.slice(2)).toEqual(['unpublish v', 'unstage v']);
-  });
-
-  it('waits until a volume is attached, and passes on the publish context', async () => {
-    description = undefined;
-    await expect(volumes().persistent(pod('p1'), claimed, 0)).rejects.toThrow('not attached to the node yet');
-    attached = async (name) => ({
-      metadata: { name },
-      spec: { attacher: 'd', nodeName: 'n1', source: {} },
-      status: { attached: true, attachmentMetadata: { lun: '7' } },
-    });
-    const own = volumes();
-    await own.persistent(pod('p1'), claimed, 0);
-    expect(published?.publishContext).toEqual({ lun: '7' });
-    expect(own.inUse).toEqual(['kubernetes.io/csi/d^v']);
-    await own.tearDown('p1');
-    expect(own.inUse).toEqual([]);
-  });
-
-  it('replaces vol_data.json atomically', async () => {
-    const note = join(rootDirectory, 'pods/p1/volumes/kubernetes.io~csi/pv/vol_data.json');
-    await volumes().persistent(pod('p1'), claimed, 0);
-    const before = await stat(note);
-    await volumes().persistent(pod('p1'), claimed, 0);
-    expect((await stat(note)).ino).not.toBe(before.ino);
-  });
-
-  it('does not miss a volume that is published during a scan for volumes in use', async () => {
-    const folder = join(rootDirectory, 'pods/p0/volumes/kubernetes.io~csi/slow');
-    const note = join(folder, 'vol_data.json');
-    await mkdir(folder, { recursive: true });
-    // Reading a pipe blocks until it is written.
-    execFileSync('mkfifo', [note]);
-    const own = volumes();
-    const looking = own.refreshUse();
-    const pipe = await open(note, 'w');
-    await rm(note);
-    description = undefined;
-    attached = async (name) => ({
-      metadata: { name },
-      spec: { attacher: 'd', nodeName: 'n1', source: {} },
-      status: { attached: true },
-    });
-    const publishing = own.persistent(pod('p1'), claimed, 0);
-    await Promise.race([publishing, systemClock.sleep(500)]);
-    await pipe.writeFile('{}');
-    await pipe.close();
-    await Promise.all([looking, publishing]);
-    expect(own.inUse).toEqual(['kubernetes.io/csi/d^v']);
+  it('is expanded once, before its pod starts', async () => {
+    grow('NodeResizePending');
+    await start('p');
+    expect(world.claimPatches).toEqual([
+      { allocatedResourceStatuses: { storage: 'NodeResizeInProgress' } },
+      { allocatedResourceStatuses: null, capacity: { storage: '2Ki' }, conditions: [] },
+    ]);
+    await refresh();
+    expect(world.lastRequests.expand.capacityRange).toEqual({ requiredBytes: 2048 });
+    expect(world.events).toEqual([
+      'Pod FileSystemResizeSuccessful',
+      'PersistentVolumeClaim FileSystemResizeSuccessful',
+    ]);
   });
 
-  it('republishes with fresh tokens where the driver requires it', async () => {
-    const api = new FakeApi();
-    const own = volumes(new ServiceAccountTokens(new ApiClient(api), systemClock, seededRandom(1)));
-    const tokenRequests = [{ audience: 'vault', expirationSeconds: 600 }];
-    description = { metadata: { name: 'd' }, spec: { attachRequired: false, tokenRequests } };
-    const { path } = (await own.persistent(pod('p1'), claimed, 0)) as { path: string };
-    await own.refresh(pod('p1'), path, 0);
-    expect(told).toEqual(['stage v', 'publish v']);
-    description = { ...description, spec: { ...description.spec, requiresRepublish: true } };
-    published = undefined;
-    await own.refresh(pod('p1'), path, 0);
-    expect(told.slice(2)).toEqual(['publish v']);
-    expect(published).toMatchObject({ targetPath: path, stagingTargetPath: expect.stringContaining('globalmount') });
-    const tokens = (published as PublishRequest | undefined)?.volumeContext['csi.storage.k8s.io/serviceAccount.tokens'];
-    expect(JSON.parse(tokens ?? '')).toMatchObject({ vault: { token: expect.stringMatching(/./) } });
-    description = { ...description, spec: { ...description.spec, serviceAccountTokenInSecrets: true } };
-    await own.refresh(pod('p1'), path, 0);
-    const { secrets, volumeContext } = published as unknown as PublishRequest;
-    expect(secrets['csi.storage.k8s.io/serviceAccount.tokens']).toBe(tokens);
-    expect(volumeContext).not.toHaveProperty('csi.storage.k8s.io/serviceAccount.tokens');
-    await own.tearDown('p1');
-    await own.refresh(pod('p1'), path, 0);
-    expect(told.slice(4)).toEqual(['unpublish v', 'unstage v']);
+  it.each([
+    ['ControllerResizeInProgress', '1Ki', 'ReadWriteOnce', false],
+    ['NodeResizeInProgress', '1Ki', 'ReadWriteOnce', true],
+    [undefined, '2Ki', 'ReadWriteOnce', false],
+    [undefined, '2Ki', 'ReadWriteMany', true],
+  ])('in use, at step %s with a claim of %s for %s, is expanded: %s', async (step, capacity, mode, expected) => {
+    await start('p');
+    grow(step, capacity, { accessModes: [mode] });
+    await refresh();
+    expect(world.calls.includes('expand')).toBe(expected);
   });
 
-  it('expands a volume with its claim, once', async () => {
-    const grown = { ...volume, spec: { ...volume.spec, capacity: { storage: '2Ki' } } };
-    const claim = (storage: string) => ({ metadata: { name: 'c' }, status: { capacity: { storage } } });
-    await volumes().grow({ claim: claim('1Ki'), volume: grown, readOnly: false }, '/v');
-    await volumes().grow({ claim: claim('2Ki'), volume: grown, readOnly: false }, '/v');
-    expect(told).toEqual(['expand to 2048', 'c has 2Ki']);
+  it('is not expanded for a pod that only reads', async () => {
+    grow('NodeResizePending');
+    await start('p', {}, true);
+    expect(world.calls).toEqual(['stage', 'publish']);
+    expect(world.events).toContain('Pod FileSystemResizeFailed');
   });
 
-  it('allows inline volumes only where the driver supports them', async () => {
-    await expect(volumes().ephemeral(pod('p1'), 'i', 0)).rejects.toThrow('(only supports ["Persistent"])');
-    description = { metadata: { name: 'd' }, spec: { volumeLifecycleModes: ['Ephemeral'] } };
-    const { path } = await volumes().ephemeral(pod('p1'), 'i', 0);
-    expect(path).toBe(join(rootDirectory, 'pods/p1/volumes/kubernetes.io~csi/i/mount'));
-    await volumes().tearDown('p1');
-    expect(told.map((line) => line.split(' ')[0])).toEqual(['publish', 'unpublish']);
+  it.each([
+    ['Internal', 13, 'NodeResizeInProgress', 'NodeResizeError', false],
+    ['Unavailable', 14, 'NodeResizeInProgress', 'FileSystemResizePending', false],
+    ['OutOfRange', 11, 'NodeResizeInfeasible', 'NodeResizeError', true],
+    ['FailedPrecondition', 9, 'NodeResizeInProgress', 'NodeResizeError', true],
+  ])('shows the error %s in its claim', async (_, code, step, condition, runs) => {
+    grow('NodeResizePending');
+    fail('expand', { code });
+    await start('p');
+    const { allocatedResourceStatuses, conditions } = world.claim.status;
+    expect([allocatedResourceStatuses.storage, conditions.at(-1).type, world.runs('p')]).toEqual([
+      step,
+      condition,
+      runs,
+    ]);
+  });
+
+  it('stays with its running pod while the expansion fails, which is retried', async () => {
+    await start('p');
+    grow('NodeResizePending');
+    fail('expand', { code: 13 });
+    await refresh();
+    await refresh();
+    expect(world.events).toContain('Pod VolumeResizeFailed');
+    fail('expand', undefined);
+    await world.until('the claim has grown', () => world.claim.status.capacity.storage === '2Ki');
   });
 });
 

@@ -3,7 +3,8 @@
 
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { methodsOf, PluginClient } from '../../plugins/plugin-client.ts';
+import { type Method, methodsOf, PluginClient } from '../../plugins/plugin-client.ts';
+import type { NodeCapabilities } from '../plan/csi-request.ts';
 import {
   csiMessages,
   type ExpandRequest,
@@ -26,51 +27,67 @@ const methods = {
 };
 
 /** Upstream's csiTimeout. */
-const VOLUME_MS_MAX = 120_000;
+const CALL_MS_MAX = 120_000;
 const QUERY_MS_MAX = 15_000;
-/** Some of NodeServiceCapability: STAGE_UNSTAGE_VOLUME, EXPAND_VOLUME. */
-const capabilities = { stage: 1, expand: 3 };
+/** By default gRPC would wait up to two minutes before it connects to a driver that is back. */
+const RECONNECT_MS_MAX = 1_000;
+/** Values of NodeServiceCapability. */
+const STAGE_UNSTAGE_VOLUME = 1;
+const EXPAND_VOLUME = 3;
+const SINGLE_NODE_MULTI_WRITER = 5;
+const VOLUME_MOUNT_GROUP = 6;
 
 export class CsiDriver implements Disposable {
   readonly #client: PluginClient;
-  #capabilities: ReadonlySet<number> | undefined;
+  readonly #signal: AbortSignal;
 
-  constructor(socketPath: string, clock: Clock) {
-    this.#client = new PluginClient(socketPath, csiMessages, clock);
+  /** @param signal cancels all calls */
+  constructor(socketPath: string, clock: Clock, signal: AbortSignal) {
+    // With the shared pool, a new socket at the same path would get the connection to the old one.
+    const options = { 'grpc.max_reconnect_backoff_ms': RECONNECT_MS_MAX, 'grpc.use_local_subchannel_pool': 1 };
+    this.#client = new PluginClient(socketPath, csiMessages, clock, options);
+    this.#signal = signal;
+  }
+
+  #call<T>(method: Method, request: object): Promise<T> {
+    return this.#client.call(method, request, CALL_MS_MAX, this.#signal);
   }
 
   info(): Promise<NodeInfo> {
-    return this.#client.call(methods.info, {}, QUERY_MS_MAX);
+    return this.#call(methods.info, {});
   }
 
-  /** Whether the driver has a node capability. The list is read once. */
-  async can(capability: keyof typeof capabilities): Promise<boolean> {
-    if (this.#capabilities === undefined) {
-      type Answer = { readonly capabilities: readonly { readonly rpc?: { readonly type: number } }[] };
-      const answer = await this.#client.call<Answer>(methods.capabilities, {}, QUERY_MS_MAX);
-      this.#capabilities = new Set(answer.capabilities.flatMap(({ rpc }) => rpc?.type ?? []));
-    }
-    return this.#capabilities.has(capabilities[capability]);
+  /** They are not cached, since a driver can be replaced without registering again. */
+  async capabilities(): Promise<NodeCapabilities> {
+    type Answer = { readonly capabilities: readonly { readonly rpc?: { readonly type: number } }[] };
+    const answer = await this.#call<Answer>(methods.capabilities, {});
+    const types = new Set(answer.capabilities.map(({ rpc }) => rpc?.type));
+    return {
+      stage: types.has(STAGE_UNSTAGE_VOLUME),
+      expand: types.has(EXPAND_VOLUME),
+      countsWriters: types.has(SINGLE_NODE_MULTI_WRITER),
+      mountGroup: types.has(VOLUME_MOUNT_GROUP),
+    };
   }
 
   async stage(request: StageRequest): Promise<void> {
-    await this.#client.call(methods.stage, request, VOLUME_MS_MAX);
+    await this.#call(methods.stage, request);
   }
 
   async unstage(volumeId: string, stagingTargetPath: string): Promise<void> {
-    await this.#client.call(methods.unstage, { volumeId, stagingTargetPath }, VOLUME_MS_MAX);
+    await this.#call(methods.unstage, { volumeId, stagingTargetPath });
   }
 
   async publish(request: PublishRequest): Promise<void> {
-    await this.#client.call(methods.publish, request, VOLUME_MS_MAX);
+    await this.#call(methods.publish, request);
   }
 
   async unpublish(volumeId: string, targetPath: string): Promise<void> {
-    await this.#client.call(methods.unpublish, { volumeId, targetPath }, VOLUME_MS_MAX);
+    await this.#call(methods.unpublish, { volumeId, targetPath });
   }
 
   async expand(request: ExpandRequest): Promise<void> {
-    await this.#client.call(methods.expand, request, VOLUME_MS_MAX);
+    await this.#call(methods.expand, request);
   }
 
   [Symbol.dispose](): void {
@@ -87,17 +104,18 @@ const registration = methodsOf('pluginregistration.Registration');
 export async function registerPlugin(
   socketPath: string,
   clock: Clock,
+  signal: AbortSignal,
   accept: (info: PluginInfo) => Promise<void>,
 ): Promise<void> {
   using client = new PluginClient(socketPath, csiMessages, clock);
   const getInfo = registration('GetInfo', 'Nothing', 'PluginInfo');
   const notify = registration('NotifyRegistrationStatus', 'RegistrationStatus');
-  const info = await client.call<PluginInfo>(getInfo, {}, QUERY_MS_MAX);
+  const info = await client.call<PluginInfo>(getInfo, {}, QUERY_MS_MAX, signal);
   try {
     await accept(info);
   } catch (error) {
-    await client.call(notify, { pluginRegistered: false, error: messageOf(error) }, QUERY_MS_MAX);
+    await client.call(notify, { pluginRegistered: false, error: messageOf(error) }, QUERY_MS_MAX, signal);
     throw error;
   }
-  await client.call(notify, { pluginRegistered: true, error: '' }, QUERY_MS_MAX);
+  await client.call(notify, { pluginRegistered: true, error: '' }, QUERY_MS_MAX, signal);
 }

@@ -38,6 +38,7 @@ const csi: Messages = {
     capacityRange: [3, 'CapacityRange'],
     stagingTargetPath: [4, 'string'],
     volumeCapability: [5, 'VolumeCapability'],
+    secrets: [6, 'text-map'],
   },
   NodeGetInfoResponse: {
     nodeId: [1, 'string'],
@@ -59,7 +60,11 @@ export type TextMap = Readonly<Record<string, string>>;
 
 export interface VolumeCapability {
   readonly block?: object;
-  readonly mount?: { readonly fsType: string; readonly mountFlags: readonly string[] };
+  readonly mount?: {
+    readonly fsType: string;
+    readonly mountFlags: readonly string[];
+    readonly volumeMountGroup?: string;
+  };
   readonly accessMode: { readonly mode: number };
 }
 
@@ -83,6 +88,7 @@ export interface ExpandRequest {
   readonly stagingTargetPath: string;
   readonly volumeCapability: VolumeCapability;
   readonly capacityRange: { readonly requiredBytes: number };
+  readonly secrets: TextMap;
 }
 
 export interface NodeInfo {

@@ -163,3 +163,23 @@ it('finds drivers by its periodic scan when no inotify instance is left', async 
   await startDraDriver(root);
   await expect.poll(() => timers.advance(10_000).then(() => registerDra.mock.calls.length)).toBe(1);
 });
+
+it('registers a driver while the registration of another hangs', async () => {
+  const hanging = Promise.withResolvers<Disposable>();
+  const registerDra = vi.fn(() => hanging.promise);
+  const { root } = await startRegistry('c', { registerDra });
+  try {
+    await startDraDriver(root);
+    await until('the first hangs', () => registerDra.mock.calls.length === 1);
+    const info = () => ({ type: 'DRAPlugin', name: 'other' });
+    await serve(
+      'own/plugins_registry/e.sock',
+      'pluginregistration.Registration/GetInfo',
+      ['Nothing', 'PluginInfo'],
+      info,
+    );
+    await until('the second is asked', () => registerDra.mock.calls.length === 2);
+  } finally {
+    hanging.resolve(new DisposableStack());
+  }
+});

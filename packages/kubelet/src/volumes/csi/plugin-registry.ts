@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { isNotFound } from '@wherry/api';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
+import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import type { CsiDriver } from './driver.ts';
 import type { NodeInfo } from './messages.ts';
@@ -43,13 +44,21 @@ const SETTLE_MS = 100;
 /** The first retry delay. It doubles up to `SCAN_MS`, because a killed driver leaves its socket behind forever. */
 const RETRY_MS = 1_000;
 
+interface PluginSocket {
+  /** Identifies the socket, since a restarted driver creates a new one at the same path. */
+  readonly file: string;
+  /** Closing it deregisters the plugin. */
+  readonly scope: Scope;
+}
+
 export class PluginRegistry {
   readonly #options: PluginRegistryOptions;
   readonly #folder: string;
-  /** By socket path. `file` identifies the socket that registered, since a restarted driver creates a new one. */
-  readonly #sockets = new Map<string, { readonly file: string; readonly registered: RegisteredDriver | undefined }>();
-  /** By socket path. */
-  readonly #draPlugins = new Map<string, Disposable>();
+  /** By path. */
+  readonly #sockets = new Map<string, PluginSocket>();
+  /** In the order of registration. */
+  readonly #registered = new Set<RegisteredDriver>();
+  readonly #mutex = new KeyedMutex();
   #hint = new AbortController();
   /** A node without drivers also publishes its CSINode, once. */
   #isPublished = false;
@@ -80,8 +89,9 @@ export class PluginRegistry {
     scope.run('plugins', (signal) => this.#follow(signal));
   }
 
+  /** Of two drivers with one name, the newer counts. */
   #drivers(): readonly RegisteredDriver[] {
-    return [...this.#sockets.values()].flatMap(({ registered }) => (registered === undefined ? [] : [registered]));
+    return [...new Map([...this.#registered].map((driver) => [driver.name, driver])).values()];
   }
 
   async #follow(signal: AbortSignal): Promise<void> {
@@ -89,52 +99,71 @@ export class PluginRegistry {
     let failures = 0;
     while (!signal.aborted) {
       this.#hint = new AbortController();
-      const allRegistered = await this.#scan().catch((error: unknown) => {
+      let waitMs = SCAN_MS;
+      try {
+        await this.#scan();
+        failures = 0;
+      } catch (error) {
         // At startup the Node object may not exist yet.
         logger[isNotFound(error) ? 'debug' : 'warn']({ err: error }, 'cannot sync the list of plugins');
-        return false;
-      });
-      const waitMs = allRegistered ? SCAN_MS : exponentialBackoffMs(RETRY_MS, SCAN_MS, failures);
-      failures = allRegistered ? 0 : failures + 1;
+        waitMs = exponentialBackoffMs(RETRY_MS, SCAN_MS, failures);
+        failures++;
+      }
       await pause(clock, waitMs, AbortSignal.any([signal, this.#hint.signal]));
       // Changes come in bursts, and a socket exists shortly before its server listens.
       await pause(clock, SETTLE_MS, signal);
     }
   }
 
-  /** @returns whether all sockets are registered */
-  async #scan(): Promise<boolean> {
-    const { logger, publish } = this.#options;
+  async #scan(): Promise<void> {
     const found = await this.#find();
-    for (const [path, { file, registered }] of this.#sockets) {
+    for (const [path, { file, scope }] of this.#sockets) {
       if (found.get(path) === file) continue;
-      registered?.driver[Symbol.dispose]();
-      this.#deregisterDra(path);
       this.#sockets.delete(path);
-      if (registered !== undefined) this.#isPublished = false;
-      logger.info({ socket: path, driver: registered?.name }, 'a plugin was removed');
+      await scope.close();
+      this.#options.logger.info({ socket: path }, 'a plugin was removed');
     }
-    let allRegistered = true;
-    for (const [path, file] of found) {
-      if (this.#sockets.has(path)) continue;
-      try {
-        const registered = await this.#register(path);
-        this.#sockets.set(path, { file, registered });
-        if (registered !== undefined) this.#isPublished = true;
-      } catch (error) {
-        this.#deregisterDra(path);
-        allRegistered = false;
-        logger.warn({ err: error, socket: path }, 'cannot register a plugin, will try again');
-      }
+    const added = [...found].filter(([path]) => !this.#sockets.has(path));
+    for (const [path, file] of added) {
+      const scope = this.#options.scope.child('plugin');
+      this.#sockets.set(path, { file, scope });
+      // Each by itself, so that a plugin that hangs does not keep the others from registering.
+      scope.run('register a plugin', () => this.#keepRegistering(path, scope));
     }
-    if (!this.#isPublished) await publish(this.#drivers());
-    this.#isPublished = true;
-    return allRegistered;
+    // The drivers of a restarted kubelet stay in the CSINode while they register again.
+    if (added.length === 0) await this.#publish();
   }
 
-  #deregisterDra(path: string): void {
-    this.#draPlugins.get(path)?.[Symbol.dispose]();
-    this.#draPlugins.delete(path);
+  #publish(): Promise<void> {
+    return this.#mutex.run('publish', async () => {
+      if (this.#isPublished) return;
+      this.#isPublished = true;
+      try {
+        await this.#options.publish(this.#drivers());
+      } catch (error) {
+        this.#isPublished = false;
+        throw error;
+      }
+    });
+  }
+
+  async #keepRegistering(path: string, scope: Scope): Promise<void> {
+    const { clock, logger } = this.#options;
+    for (let failures = 0; !scope.signal.aborted; failures++) {
+      try {
+        using attempt = new DisposableStack();
+        await this.#register(path, attempt, scope.signal);
+        const registration = attempt.move();
+        scope.onClose(() => registration.dispose());
+        return;
+      } catch (error) {
+        scope.signal.throwIfAborted();
+        logger.warn({ err: error, socket: path }, 'cannot register a plugin, will try again');
+      }
+      // The scan takes the driver out of the CSINode, whose entries cannot be changed in place.
+      this.#hint.abort();
+      await pause(clock, exponentialBackoffMs(RETRY_MS, SCAN_MS, failures), scope.signal);
+    }
   }
 
   /** The identity of each socket, by path. It includes the birth time, because inode numbers are reused. */
@@ -149,33 +178,34 @@ export class PluginRegistry {
     return found;
   }
 
-  async #register(path: string): Promise<RegisteredDriver | undefined> {
-    const { clock, logger, publish, registerDra, rootDirectory } = this.#options;
+  /** @param undo gets what deregisters the plugin */
+  async #register(path: string, undo: DisposableStack, signal: AbortSignal): Promise<void> {
+    const { clock, logger, registerDra, rootDirectory } = this.#options;
     // Loaded on demand: most nodes have no plugin, and the gRPC libraries are large.
     const { CsiDriver, registerPlugin } = await import('./driver.ts');
-    let registered: RegisteredDriver | undefined;
-    await registerPlugin(path, clock, async ({ type, name, endpoint, supportedVersions }) => {
+    await registerPlugin(path, clock, signal, async ({ type, name, endpoint, supportedVersions }) => {
       const own = endpoint === '' ? path : endpoint;
       if (type === 'DRAPlugin' && registerDra !== undefined) {
-        this.#draPlugins.set(path, await registerDra(name, realPath(own, rootDirectory), supportedVersions));
+        undo.use(await registerDra(name, realPath(own, rootDirectory), supportedVersions));
         return;
       }
       if (type !== 'CSIPlugin') throw new Error(`no handler registered for plugin type: ${type} at socket ${path}`);
       if (!supportedVersions.some((version) => /^v?1\./.test(version))) {
         throw new Error(`driver ${name} supports ${supportedVersions.join(', ')}, and not version 1 of CSI`);
       }
-      const driver = new CsiDriver(realPath(own, rootDirectory), clock);
-      try {
-        const info = await driver.info();
-        if (info.nodeId === '') throw new Error(`driver ${name} has no id for this node`);
-        registered = { name, driver, info, driverPath: (nodePath) => pathForPlugin(nodePath, rootDirectory, own) };
-        await publish([...this.#drivers().filter((other) => other.name !== name), registered]);
-        logger.info({ driver: name, nodeId: info.nodeId }, 'a CSI driver has registered');
-      } catch (error) {
-        driver[Symbol.dispose]();
-        throw error;
-      }
+      const driver = undo.use(new CsiDriver(realPath(own, rootDirectory), clock, signal));
+      const info = await driver.info();
+      if (info.nodeId === '') throw new Error(`driver ${name} has no id for this node`);
+      const driverPath = (nodePath: string) => pathForPlugin(nodePath, rootDirectory, own);
+      const registered = { name, driver, info, driverPath };
+      this.#registered.add(registered);
+      this.#isPublished = false;
+      undo.defer(() => {
+        this.#registered.delete(registered);
+        this.#isPublished = false;
+      });
+      await this.#publish();
+      logger.info({ driver: name, nodeId: info.nodeId }, 'a CSI driver has registered');
     });
-    return registered;
   }
 }

@@ -4,8 +4,8 @@ export interface HostVolume {
   readonly kind: 'files' | 'device';
   /** Forces a read-only mount, whatever the container requests. */
   readonly readOnly: boolean;
-  /** Its CSI driver supports NodeExpandVolume. */
-  readonly grows?: boolean;
+  /** How long its mount took, if that ran in the background. */
+  readonly mountSeconds?: number;
   /** The host mount already has the right options. The engine would drop them if it were given options of its own. */
   readonly keepsOptions?: boolean;
   /** Its files get the SELinux label of the container that mounts it. Never those of hostPath, NFS or an image. */

@@ -6,6 +6,7 @@ export interface PodPaths {
   readonly etcHosts: string;
   readonly resolvConf: string;
   readonly volumes: string;
+  readonly subPaths: string;
   volume(plugin: string, name: string): string;
   terminationLog(container: string, attempt: number): string;
   /** The bind mount of a subPath, for the container's volume mount with this index. */
@@ -19,14 +20,16 @@ export function podsRoot(rootDirectory: string): string {
 export function podPaths(rootDirectory: string, podUid: string): PodPaths {
   const root = join(podsRoot(rootDirectory), podUid);
   const volumes = join(root, 'volumes');
+  const subPaths = join(root, 'volume-subpaths');
   return {
     root,
     etcHosts: join(root, 'etc-hosts'),
     resolvConf: join(root, 'resolv.conf'),
     volumes,
+    subPaths,
     volume: (plugin, name) => join(volumes, `kubernetes.io~${plugin}`, name),
     terminationLog: (container, attempt) => join(root, 'containers', container, String(attempt)),
-    subPath: (volume, container, index) => join(root, 'volume-subpaths', volume, container, String(index)),
+    subPath: (volume, container, index) => join(subPaths, volume, container, String(index)),
   };
 }
 

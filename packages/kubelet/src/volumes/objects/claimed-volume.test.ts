@@ -11,3 +11,21 @@ test.each([
   expect(error.message).toContain('persistentvolumeclaims "p-v" not found');
   expect(error instanceof VolumePending).toBe(isPending);
 });
+
+test('a claim that is being deleted is used for as long as its finalizer protects it', async () => {
+  const resolve = (finalizers: readonly string[]) => {
+    const claim = {
+      metadata: { uid: 'c', deletionTimestamp: 'now', finalizers },
+      spec: { volumeName: 'pv' },
+      status: { phase: 'Bound' },
+    };
+    const objects = {
+      claim: async () => claim,
+      volume: async () => ({ spec: { claimRef: { uid: 'c' } } }),
+      node: async () => undefined,
+    };
+    return claimedVolume({ metadata: {} }, { name: 'v', persistentVolumeClaim: { claimName: 'c' } }, objects, 0);
+  };
+  expect(await resolve(['kubernetes.io/pvc-protection'])).toHaveProperty('volume');
+  await expect(resolve(['other'])).rejects.toThrow('PVC is being deleted');
+});

@@ -3,7 +3,6 @@ import {
   type BoundPod,
   claimNameOf,
   foreignClaimProblem,
-  isClaimBound,
   type PersistentVolume,
   type PersistentVolumeClaim,
   type Stored,
@@ -41,12 +40,14 @@ export async function claimedVolume(
   }
   const foreign = volume.ephemeral === undefined ? undefined : foreignClaimProblem(pod, claim);
   if (foreign !== undefined) throw failed(foreign);
-  if (claim.metadata.deletionTimestamp !== undefined) throw failed('PVC is being deleted');
-  if (claim.status?.phase !== 'Bound' || !isClaimBound(claim)) {
+  // The finalizer keeps a deleted claim for the pods that are scheduled already.
+  const isProtected = claim.metadata.finalizers?.includes('kubernetes.io/pvc-protection') === true;
+  if (claim.metadata.deletionTimestamp !== undefined && !isProtected) throw failed('PVC is being deleted');
+  if (claim.status?.phase !== 'Bound' || !claim.spec?.volumeName) {
     throw new VolumePending(failed('PVC is not bound').message);
   }
-  const persistent = await objects.volume(claim.spec?.volumeName ?? '', notOlderThanMs);
-  if (persistent === undefined) throw failed(`persistentvolumes "${claim.spec?.volumeName ?? ''}" not found`);
+  const persistent = await objects.volume(claim.spec.volumeName, notOlderThanMs);
+  if (persistent === undefined) throw failed(`persistentvolumes "${claim.spec.volumeName}" not found`);
   if (persistent.spec?.claimRef?.uid !== claim.metadata.uid) {
     throw failed(`the PV ${persistent.metadata.name} is bound to another PVC`);
   }

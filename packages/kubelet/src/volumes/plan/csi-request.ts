@@ -1,6 +1,7 @@
 // The parameters of CSI node calls, derived from the PersistentVolume, the pod and the CSIDriver.
 // Upstream: pkg/volume/csi/csi_mounter.go.
-import type { BoundPod, CSIDriver, PersistentVolume } from '@wherry/api';
+import type { BoundPod, CSIDriver, CSIVolumeSource, PersistentVolume, SecretReference } from '@wherry/api';
+import { sha256 } from '@wherry/formats';
 
 export interface CsiSource {
   readonly driver: string;
@@ -13,6 +14,17 @@ export interface CsiSource {
   readonly isBlock: boolean;
   /** An inline volume, which the driver creates for this pod. */
   readonly isEphemeral: boolean;
+  readonly secrets: Readonly<Partial<Record<'stage' | 'publish' | 'expand', SecretReference | undefined>>>;
+}
+
+/** What a driver's Node service can do. */
+export interface NodeCapabilities {
+  readonly stage: boolean;
+  readonly expand: boolean;
+  /** It tells ReadWriteOnce from ReadWriteOncePod. */
+  readonly countsWriters: boolean;
+  /** It applies a pod's fsGroup itself. */
+  readonly mountGroup: boolean;
 }
 
 /** AccessMode.Mode of the CSI specification. */
@@ -22,10 +34,16 @@ const modes: Readonly<Record<string, number>> = {
   ReadWriteMany: 5,
   ReadWriteOncePod: 1,
 };
+const modesByWriters: typeof modes = { ...modes, ReadWriteOncePod: 6, ReadWriteOnce: 7 };
 
-export function capabilityOf(source: CsiSource) {
-  const mode = modes[source.accessModes[0] ?? 'ReadWriteOnce'] ?? 0;
-  const mount = { fsType: source.fsType, mountFlags: source.mountOptions };
+export function capabilityOf(
+  source: CsiSource,
+  { countsWriters, mountGroup }: Partial<NodeCapabilities> = {},
+  fsGroup?: number,
+) {
+  const mode = (countsWriters ? modesByWriters : modes)[source.accessModes[0] ?? 'ReadWriteOnce'] ?? 0;
+  const group = mountGroup && fsGroup !== undefined ? { volumeMountGroup: String(fsGroup) } : {};
+  const mount = { fsType: source.fsType, mountFlags: source.mountOptions, ...group };
   return { ...(source.isBlock ? { block: {} } : { mount }), accessMode: { mode } };
 }
 
@@ -42,6 +60,22 @@ export function persistentSource({ spec }: PersistentVolume, readOnly: boolean):
     mountOptions: spec?.mountOptions ?? [],
     isBlock: spec?.volumeMode === 'Block',
     isEphemeral: false,
+    secrets: { stage: csi.nodeStageSecretRef, publish: csi.nodePublishSecretRef, expand: csi.nodeExpandSecretRef },
+  };
+}
+
+export function inlineSource({ metadata }: BoundPod, name: string, csi: CSIVolumeSource): CsiSource {
+  return {
+    driver: csi.driver,
+    handle: `csi-${sha256(`${metadata.uid}${name}`).toString('hex')}`,
+    fsType: csi.fsType ?? '',
+    readOnly: csi.readOnly === true,
+    attributes: csi.volumeAttributes ?? {},
+    accessModes: ['ReadWriteOnce'],
+    mountOptions: [],
+    isBlock: false,
+    isEphemeral: true,
+    secrets: { publish: csi.nodePublishSecretRef && { ...csi.nodePublishSecretRef, namespace: metadata.namespace } },
   };
 }
 
@@ -62,12 +96,17 @@ export function podAttributes(
   };
 }
 
-/** Upstream's error for an inline volume; undefined if the driver supports them. */
-export function ephemeralProblem(name: string, driver: CSIDriver | undefined): string | undefined {
-  if (driver === undefined) return `volume mode "Ephemeral" not supported by driver ${name} (no CSIDriver object)`;
-  const supported = driver.spec.volumeLifecycleModes ?? ['Persistent'];
-  if (supported.includes('Ephemeral')) return undefined;
-  return `volume mode "Ephemeral" not supported by driver ${name} (only supports ${JSON.stringify(supported)})`;
+export function lifecycleMode({ isEphemeral }: CsiSource): 'Ephemeral' | 'Persistent' {
+  return isEphemeral ? 'Ephemeral' : 'Persistent';
+}
+
+/** Upstream's error if the driver does not support this kind of volume. */
+export function lifecycleProblem(source: CsiSource, driver: CSIDriver | undefined): string | undefined {
+  const mode = lifecycleMode(source);
+  const supported = driver?.spec.volumeLifecycleModes ?? ['Persistent'];
+  if (supported.includes(mode)) return undefined;
+  const reason = driver === undefined ? 'no CSIDriver object' : `only supports ${JSON.stringify(supported)}`;
+  return `volume mode "${mode}" not supported by driver ${source.driver} (${reason})`;
 }
 
 /** Whether the kubelet applies fsGroup to the volume, according to the driver's fsGroupPolicy. */

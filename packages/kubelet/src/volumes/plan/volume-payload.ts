@@ -1,6 +1,13 @@
 // The files of configMap, secret, downwardAPI and projected volumes: contents and modes by relative path.
 
-import type { ConfigMap, DownwardAPIVolumeFile, KeyToPath, Pod, Secret } from '@wherry/api';
+import {
+  type ConfigMap,
+  type DownwardAPIVolumeFile,
+  type KeyToPath,
+  type Pod,
+  type Secret,
+  StatusError,
+} from '@wherry/api';
 import { decodeBase64 } from '../../podspec/base64.ts';
 import { type FieldContext, podField } from '../../podspec/field-ref.ts';
 import { type NodeAllocatable, resourceField } from '../../podspec/resource-ref.ts';
@@ -22,6 +29,14 @@ export class VolumeError extends Error {
 
 /** An expected wait, such as for a claim that is being bound or a volume that is being attached. */
 export class VolumePending extends VolumeError {}
+
+/** The volume is being mounted in the background, and nothing has failed. It causes no event. */
+export class VolumeInProgress extends VolumePending {}
+
+export function isExpectedWait(error: unknown): boolean {
+  // The Node authorizer may learn of a new pod slightly later than its node does.
+  return error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
+}
 
 export const DEFAULT_FILE_MODE = 0o644;
 

@@ -1,7 +1,10 @@
 // Which of a pod's volumes its containers use, as mounts or as block devices.
 
-import type { Pod } from '@wherry/api';
+import { claimNameOf, type Pod, type Volume } from '@wherry/api';
 import { everyContainer } from '../../podspec/pod-containers.ts';
+
+export const IN_USE_BY_ANOTHER_POD =
+  'volume uses the ReadWriteOncePod access mode and is already in use by another pod';
 
 export interface VolumeUse {
   readonly asFiles: ReadonlySet<string>;
@@ -14,6 +17,12 @@ export function volumeUse(pod: Pod): VolumeUse {
     asFiles: new Set(containers.flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name))),
     asDevice: new Set(containers.flatMap(({ volumeDevices = [] }) => volumeDevices.map(({ name }) => name))),
   };
+}
+
+/** A claim that several volumes of a pod name is mounted once, and must be writable if one of them is. */
+export function onlyReadsClaim(pod: Pod, volume: Volume): boolean {
+  const sharing = (pod.spec?.volumes ?? []).filter((other) => claimNameOf(pod, other) === claimNameOf(pod, volume));
+  return sharing.every(({ persistentVolumeClaim }) => persistentVolumeClaim?.readOnly === true);
 }
 
 /** Upstream's error when a volume's use does not match its volumeMode; undefined if it matches. */

@@ -1,0 +1,123 @@
+// The files and mounts of CSI volumes. Beside each path that a driver may have mounted is a `vol_data.json`, in upstream's
+// layout, from which a restarted kubelet learns what it has to undo.
+// Upstream: pkg/volume/csi/csi_util.go and pkg/kubelet/volumemanager/reconciler/reconstruct.go.
+
+import { mkdir, readFile, rm, rmdir, unlink } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { type Logger, writeAtomically } from '@wherry/daemon';
+import { hasCode, sha256 } from '@wherry/formats';
+import type { RunCommand } from '../../host/commands.ts';
+import { unlessMissing } from '../../host/errors.ts';
+import { namesIn } from '../../host/files.ts';
+import { type MountEntry, mountAt } from '../../host/plan/mount-table.ts';
+import { mountsBelow, mountTable } from '../mount/mounts.ts';
+import { applyFsGroup, type OwnershipOptions } from '../mount/ownership.ts';
+import { podPaths, podsRoot } from '../mount/paths.ts';
+import { VolumeError } from '../plan/volume-payload.ts';
+
+/** What is in `vol_data.json`. The official kubelet does not always write the optional fields. */
+export interface VolumeData {
+  readonly driverName: string;
+  readonly volumeHandle: string;
+  readonly volumeLifecycleMode?: 'Persistent' | 'Ephemeral';
+  /** The volume was attached by a VolumeAttachment. */
+  readonly attached?: boolean;
+}
+
+export interface VolumeRecord {
+  readonly path: string;
+  /** Undefined for a staging path. */
+  readonly podUid: string | undefined;
+  readonly data: VolumeData;
+}
+
+/** Each `path` is a staging path or a target path. */
+export interface CsiDisk {
+  records(): Promise<readonly VolumeRecord[]>;
+  write(record: VolumeRecord): Promise<void>;
+  /** @throws and keeps the record, if the path is mounted or holds files */
+  remove(path: string): Promise<void>;
+  /** Where else the file system at a staging path is mounted. */
+  otherMounts(path: string): Promise<readonly string[]>;
+  applyFsGroup(path: string, options: Pick<OwnershipOptions, 'group' | 'policy'>): Promise<void>;
+  /** Whether its file system keeps SELinux labels. */
+  hasLabels(path: string): Promise<boolean>;
+}
+
+const DATA_FILE = 'vol_data.json';
+const DRIVERS_FOLDER = 'plugins/kubernetes.io/csi';
+const STAGING_NAME = 'globalmount';
+
+export function stagingPath(rootDirectory: string, driver: string, handle: string): string {
+  return join(rootDirectory, DRIVERS_FOLDER, driver, sha256(handle).toString('hex'), STAGING_NAME);
+}
+
+/** @param name that of the PersistentVolume, or of the pod's inline volume */
+export function targetPath(rootDirectory: string, podUid: string, name: string): string {
+  return join(podPaths(rootDirectory, podUid).volume('csi', name), 'mount');
+}
+
+export function realCsiDisk(rootDirectory: string, run: RunCommand, logger: Logger, table = mountTable): CsiDisk {
+  return {
+    records: () => readRecords(rootDirectory, logger),
+    async write({ path, podUid, data }) {
+      // The kubelet creates a staging path, and the driver a target path.
+      await mkdir(dirname(path), { recursive: true, mode: 0o750 });
+      await writeAtomically(join(dirname(path), DATA_FILE), JSON.stringify(data), 0o666);
+      // An existing path is not examined, since only the driver can repair a broken mount.
+      const isMissing = podUid === undefined && !(await namesIn(dirname(path))).includes(STAGING_NAME);
+      if (isMissing) await mkdir(path, { mode: 0o750 });
+    },
+    async remove(path) {
+      if ((await mountsBelow(dirname(path), table())).length > 0) throw new VolumeError(`${path} is still mounted`);
+      // A block volume is published on a file.
+      await rmdir(path).catch((error: unknown) => (hasCode(error, 'ENOTDIR') ? unlink(path) : unlessMissing(error)));
+      await rm(dirname(path), { recursive: true, force: true });
+    },
+    otherMounts: async (path) => otherMounts(await table(), path, rootDirectory),
+    applyFsGroup: (path, options) => applyFsGroup(run, path, { ...options, readOnly: false, logger }),
+    hasLabels: async (path) => mountAt(await table(), path)?.options.includes('seclabel') === true,
+  };
+}
+
+/** Nodes on one machine see each other's mounts, so those of other kubelets' pods do not count. */
+function otherMounts(table: readonly MountEntry[], path: string, rootDirectory: string): readonly string[] {
+  const staged = table.findLast(({ point }) => point === path);
+  return table
+    .filter(({ device, root }) => device === staged?.device && root === staged.root)
+    .map(({ point }) => point)
+    .filter((point) => !point.includes(`/${DRIVERS_FOLDER}/`))
+    .filter((point) => point.startsWith(`${rootDirectory}/`) || !/\/pods\/[^/]+\/volume/.test(point));
+}
+
+async function readRecords(rootDirectory: string, logger: Logger): Promise<readonly VolumeRecord[]> {
+  const records: VolumeRecord[] = [];
+  const skip = (path: string) => (error: unknown) => {
+    logger.warn({ err: error, path }, 'cannot read the record of a CSI volume');
+    return undefined;
+  };
+  const list = async (folder: string) => (await namesIn(folder).catch(skip(folder))) ?? [];
+  const read = async (path: string, podUid: string | undefined) => {
+    const data = await readVolumeData(dirname(path)).catch(skip(path));
+    if (data !== undefined) records.push({ path, podUid, data });
+  };
+  for (const uid of await namesIn(podsRoot(rootDirectory))) {
+    for (const name of await list(podPaths(rootDirectory, uid).volume('csi', ''))) {
+      await read(targetPath(rootDirectory, uid, name), uid);
+    }
+  }
+  const drivers = join(rootDirectory, DRIVERS_FOLDER);
+  for (const driver of await namesIn(drivers)) {
+    for (const hash of await list(join(drivers, driver)))
+      await read(join(drivers, driver, hash, STAGING_NAME), undefined);
+  }
+  return records;
+}
+
+async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
+  const text = await readFile(join(folder, DATA_FILE), 'utf8').catch(unlessMissing);
+  if (text === undefined) return undefined;
+  const data = JSON.parse(text) as VolumeData | null;
+  if (typeof data?.driverName === 'string' && typeof data.volumeHandle === 'string') return data;
+  throw new Error(`${DATA_FILE} lacks driverName or volumeHandle`);
+}
