@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
@@ -88,3 +88,22 @@ it('DiskVolumes keeps nothing of a write that fails', async () => {
   expect((await setUp()).failures[0].message).toContain('EISDIR');
   expect(await readdir(path)).toEqual([]);
 });
+
+it.runIf(process.platform === 'linux')(
+  "DiskVolumes releases a pod's local disks while a CSI volume is stuck",
+  async () => {
+    const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
+    onTestFinished(() => rm(rootDirectory, { recursive: true }));
+    const paths = podPaths(rootDirectory, 'u');
+    for (const plugin of ['csi', 'local-volume']) await mkdir(paths.volume(plugin, 'pv'), { recursive: true });
+    const persistentVolumes = { tearDown: () => Promise.reject(new Error('not unpublished')) };
+    const volumes = new DiskVolumes({
+      rootDirectory,
+      persistentVolumes,
+      clock: new VirtualClock(),
+      metrics: createMetrics(),
+    });
+    await expect(volumes.tearDown('u')).rejects.toThrow('not unpublished');
+    expect(await readdir(paths.volumes)).toEqual(['kubernetes.io~csi']);
+  },
+);

@@ -5,7 +5,7 @@
 import { sha256 } from '@wherry/formats';
 import type { StorageObjects } from '../objects/storage-objects.ts';
 import { type CsiVolume, uniqueName } from '../plan/csi-state.ts';
-import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
+import { VolumeError, VolumeInProgress, VolumePending } from '../plan/volume-payload.ts';
 import type { TextMap } from './messages.ts';
 
 export interface AttachmentOptions {
@@ -18,15 +18,15 @@ export interface AttachmentOptions {
 /**
  * The controller takes a volume out of `volumesAttached`, and then detaches it only if `volumesInUse` lacks it. So a
  * volume that one version of the Node has in both lists stays attached.
- * @throws VolumePending until then
+ * @throws VolumeInProgress until then. The controller records the events of an attachment.
  */
 export async function verifyNodeStatus(volume: CsiVolume, { objects, reportStatus }: AttachmentOptions): Promise<void> {
   if (!volume.isReported) await reportStatus();
   const { volumesInUse = [], volumesAttached = [] } = (await objects.currentNode()).status ?? {};
   volume.isReported = volumesInUse.includes(uniqueName(volume));
-  if (!volume.isReported) throw new VolumePending(`volume ${volume.handle} is not in the node's volumesInUse yet`);
+  if (!volume.isReported) throw new VolumeInProgress(`volume ${volume.handle} is not in the node's volumesInUse yet`);
   if (volumesAttached.some(({ name }) => name === uniqueName(volume))) return;
-  throw new VolumePending(`volume ${volume.handle} is not attached to the node yet`);
+  throw new VolumeInProgress(`volume ${volume.handle} is not attached to the node yet`);
 }
 
 /** @throws VolumeError unless the VolumeAttachment is attached and is not being deleted */

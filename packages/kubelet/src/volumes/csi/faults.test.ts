@@ -3,12 +3,14 @@
 import { describe, expect, it } from 'vitest';
 import { type Call, CsiWorld, type Fault } from '../../testing/csi-world.ts';
 
+/** Until the call times out. It outlasts the kubelet's other waits, so a longer one would show nothing new. */
+const HANG_MS = 12_000;
 const calls: readonly Call[] = ['capabilities', 'stage', 'publish', 'expand', 'unpublish', 'unstage'];
 const faults: Readonly<Record<string, Fault>> = {
   fails: { code: 13 },
   'loses its answer': { code: 14, hasEffect: true },
-  hangs: { code: 4, afterMs: 120_000 },
-  'hangs after its work': { code: 4, hasEffect: true, afterMs: 120_000 },
+  hangs: { code: 4, afterMs: HANG_MS },
+  'hangs after its work': { code: 4, hasEffect: true, afterMs: HANG_MS },
 };
 const fates = ['stays', 'is deleted', 'is replaced'] as const;
 

@@ -30,7 +30,7 @@ export class VolumeError extends Error {
 /** An expected wait, such as for a claim that is being bound or a volume that is being attached. */
 export class VolumePending extends VolumeError {}
 
-/** The volume is being mounted in the background, and nothing has failed. It causes no event. */
+/** The volume is being attached or mounted in the background, and nothing has failed. It causes no event. */
 export class VolumeInProgress extends VolumePending {}
 
 export function isExpectedWait(error: unknown): boolean {
