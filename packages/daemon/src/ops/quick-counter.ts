@@ -13,7 +13,7 @@ export class Count {
   }
 }
 
-/** A counter, or a gauge that is counted up and down, for hot paths. The library's hash the labels on every change. */
+/** A counter, or a gauge that is counted up and down, for hot paths. The library's look up labels on every change. */
 export class QuickCounter {
   readonly #series = new Map<string, { readonly labels: Labels; readonly count: Count }>();
 

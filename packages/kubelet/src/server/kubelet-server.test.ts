@@ -528,7 +528,8 @@ describe('KubeletServer', () => {
     expect((await get('/containerLogs/%zz/web/app')).status).toBe(400);
   });
 
-  it.each([
+  // Only Linux has 127.0.0.2 on its loopback interface.
+  it.runIf(process.platform === 'linux').each([
     ['of the pod network', false],
     ['of the host network', true],
   ])('keeps the API server’s tunnel from the loopback of a pod %s', async (_network, hostNetwork) => {
