@@ -73,8 +73,7 @@ function elsewhere({ group, isNamed, without }: Run): readonly string[] {
   if (group !== 'test' || isNamed) return excluded;
   return [
     ...excluded,
-    ...(isRoot ? [] : ['skipped tests in packages/kubelet/src/volumes: only root may mount, or give files away']),
-    ...(process.platform === 'linux' ? [] : ['other skipped tests: they need Linux']),
+    ...(process.platform === 'linux' ? [] : ['skipped tests: they need Linux']),
     `the suites of "${commandOf.system}" and "${commandOf.full}": see tests/SUITES.md`,
   ];
 }

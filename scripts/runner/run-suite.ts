@@ -3,6 +3,7 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from
 import { join, relative } from 'node:path';
 import { DAEMON_LOGS_FOLDER, daemonLogFailures, REPORT_FILE } from '../../tests/harness/daemon-logs.ts';
 import { hasCode } from '../../tests/harness/error-code.ts';
+import { hermeticEnvironment } from '../../tests/harness/hermetic/environment.ts';
 import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { SEED_VARIABLE } from '../../tests/harness/seed.ts';
@@ -42,9 +43,15 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
     process.stdout.write(readFileSync(reader));
   };
   const following = isAlone ? setInterval(showOutput, FOLLOW_MS) : undefined;
+  using hermetic = sets.test.flat().includes(suite) ? hermeticEnvironment(process.env) : undefined;
   const problem = await runToEnd(commandLine(suite, files.report), {
     output,
-    environment: { [LEFT_OUT_FILE]: files.leftOut, [DAEMON_LOGS_FOLDER]: files.daemons, [SEED_VARIABLE]: `${seed}` },
+    environment: {
+      ...(hermetic?.variables ?? process.env),
+      [LEFT_OUT_FILE]: files.leftOut,
+      [DAEMON_LOGS_FOLDER]: files.daemons,
+      [SEED_VARIABLE]: `${seed}`,
+    },
     limitSeconds: 60 * (suite.minutesMax ?? DEFAULT_MINUTES_MAX),
     signal,
   });
@@ -91,7 +98,7 @@ function commandLine(suite: Suite, report: string): readonly string[] {
 interface ProcessSettings {
   /** A file, not a pipe: a daemon that outlives the suite would keep a pipe open. */
   readonly output: number;
-  readonly environment: Readonly<Record<string, string>>;
+  readonly environment: NodeJS.ProcessEnv;
   readonly limitSeconds: number;
   readonly signal: AbortSignal;
 }
@@ -102,7 +109,7 @@ function runToEnd([program = '', ...args]: readonly string[], settings: ProcessS
   const child = spawn(program, args, {
     cwd: repository,
     stdio: ['ignore', output, output],
-    env: { ...process.env, ...environment },
+    env: environment,
     // A process group of its own: vitest's workers outlive a signal to vitest alone.
     detached: true,
   });

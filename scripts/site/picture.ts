@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { type Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { launchChromium } from '../../tests/harness/chromium.ts';
 import { root } from './browser-bundle.ts';
 

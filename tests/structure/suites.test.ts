@@ -33,6 +33,13 @@ it('installs no package for npm test', () => {
   expect(sets.test.flat().filter(({ packages }) => packages !== undefined)).toEqual([]);
 });
 
+it('has no test in npm test that asks for root, or skips by anything but the operating system', () => {
+  const files = suites.flatMap(({ suite, files }) => (sets.test.flat().includes(suite) ? files : []));
+  const condition = /\.(runIf|skipIf)\((?!((process\.platform|platform\(\)) === 'linux'|isLinux|onEtcd)\))/;
+  const dependsOnHost = (text) => condition.test(text) || /\bgete?uid(\?\.)?\(\) [!=]== 0/.test(text);
+  expect(files.filter((path) => dependsOnHost(read(path)))).toEqual([]);
+});
+
 it('has a current tests/SUITES.md: "npm run reference" rewrites it', () => {
   expect(readFileSync(join(root, suitesPagePath), 'utf8')).toBe(renderSuitesPage(sets));
 });
