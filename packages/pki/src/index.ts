@@ -22,7 +22,7 @@ export {
 export * from './deprecated.ts';
 export { detachedSignature, isDetachedSignature } from './detached-signature.ts';
 export { readIfExists, readPair } from './files.ts';
-export { type KubeconfigOptions, renderKubeconfig } from './kubeconfig.ts';
+export { type KubeconfigOptions, renderKubeconfig, renderMergeableKubeconfig } from './kubeconfig.ts';
 export { loopbackCertificates } from './loopback-certificates.ts';
 export { type CertificateInfo, listTree, renew } from './renew.ts';
 export { advanceRotation, beginRotation, type RotationPhase, rotationPhases } from './rotation.ts';

@@ -12,9 +12,21 @@ export interface KubeconfigOptions {
 
 /** A kubeconfig with one cluster, user and context. Credentials are embedded, so it can be copied to another host. */
 export function renderKubeconfig(options: KubeconfigOptions): string {
+  return render(options, [options.user]);
+}
+
+/**
+ * A kubeconfig for people. Of several files, kubectl keeps the first user of each name, so the context's user is named
+ * after the cluster. A second entry has the plain name, which scripts give to `--user`.
+ */
+export function renderMergeableKubeconfig(options: KubeconfigOptions): string {
+  return render(options, [`${options.user}@${options.cluster}`, options.user]);
+}
+
+/** @param users the names of entries with the same credentials; the context has the first */
+function render(options: KubeconfigOptions, users: readonly [string, ...string[]]): string {
   const encode = (text: string): string => Buffer.from(text).toString('base64');
   const cluster = yamlName(options.cluster);
-  const user = yamlName(options.user);
   return [
     'apiVersion: v1',
     'kind: Config',
@@ -24,15 +36,17 @@ export function renderKubeconfig(options: KubeconfigOptions): string {
     `    certificate-authority-data: ${encode(options.authority)}`,
     `    server: ${options.server}`,
     'users:',
-    `- name: ${user}`,
-    '  user:',
-    `    client-certificate-data: ${encode(options.identity.cert)}`,
-    `    client-key-data: ${encode(options.identity.key)}`,
+    ...users.flatMap((user) => [
+      `- name: ${yamlName(user)}`,
+      '  user:',
+      `    client-certificate-data: ${encode(options.identity.cert)}`,
+      `    client-key-data: ${encode(options.identity.key)}`,
+    ]),
     'contexts:',
     `- name: ${cluster}`,
     '  context:',
     `    cluster: ${cluster}`,
-    `    user: ${user}`,
+    `    user: ${yamlName(users[0])}`,
     `current-context: ${cluster}`,
     '',
   ].join('\n');

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import { clientIdentities, nodeClientName, readPair, renderKubeconfig } from '@wherry/pki';
+import { clientIdentities, nodeClientName, readPair, renderMergeableKubeconfig } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { type PkiFolderOptions, pkiHome, requireAuthorities } from './folder.ts';
 
@@ -28,7 +28,7 @@ export async function writeKubeconfig(
   }
   const authority = await readFile(join(pki, 'ca.crt'), 'utf8');
   const { name, server } = options;
-  const text = renderKubeconfig({ cluster: `wherry-${name}`, user, server, authority, identity });
+  const text = renderMergeableKubeconfig({ cluster: `wherry-${name}`, user, server, authority, identity });
   await writeAtomically(options.file, text, 0o600);
   context.terminal.out(`${options.file}: written`);
 }

@@ -57,8 +57,8 @@ async function updateKubeconfigs(folder: string, before: Pair, after: Pair): Pro
     // After an interrupted renewal the key may be another one. `up` rewrites such a file.
     if (!text.includes(base64(before.cert)) || !text.includes(base64(before.key))) continue;
     const renewed = text
-      .replace(base64(before.cert), () => base64(after.cert))
-      .replace(base64(before.key), () => base64(after.key));
+      .replaceAll(base64(before.cert), () => base64(after.cert))
+      .replaceAll(base64(before.key), () => base64(after.key));
     await writeAtomically(path, renewed, 0o600);
   }
 }

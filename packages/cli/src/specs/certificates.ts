@@ -16,6 +16,7 @@ import {
   readIfExists,
   readPair,
   renderKubeconfig,
+  renderMergeableKubeconfig,
 } from '@wherry/pki';
 import {
   CLUSTER_DOMAIN,
@@ -108,7 +109,8 @@ async function writeKubeconfigs(config: ClusterConfig, layout: ClusterLayout): P
     files.map(async ({ path, user, identity, server }) => {
       const pair = await readPair(layout.pki, identity);
       if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
-      const text = renderKubeconfig({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
+      const render = path === layout.kubeconfig ? renderMergeableKubeconfig : renderKubeconfig;
+      const text = render({ cluster: `wherry-${config.name}`, user, server, authority, identity: pair });
       if ((await readIfExists(path)) !== text) await writeAtomically(path, text, 0o600);
     }),
   );

@@ -3,7 +3,7 @@ import { createServer } from 'node:https';
 import { pipeline } from 'node:stream/promises';
 import { type ApiRequest, readBody } from '@wherry/client';
 import { clientCertificate, closerOf, listenOn, readAtMost, serverOptions } from '@wherry/daemon';
-import { loopbackCertificates, renderKubeconfig } from '@wherry/pki';
+import { loopbackCertificates, renderMergeableKubeconfig } from '@wherry/pki';
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { Context } from '../context/context.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
@@ -30,7 +30,7 @@ export async function openGateway({ clock }: Context, cluster: SimulatedCluster,
   const { port } = await listenOn(server, { host: LOOPBACK, port: 0 });
   const url = `https://${LOOPBACK}:${port}`;
   return {
-    kubeconfig: renderKubeconfig({
+    kubeconfig: renderMergeableKubeconfig({
       cluster: name,
       user: 'kubernetes-admin',
       server: url,
