@@ -18,7 +18,7 @@
 
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
-import { rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
+import { describeError, rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
 import type { Ending, Reconnect } from './reconnect.ts';
@@ -83,7 +83,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       isLost = true;
       // NotFound is expected for a short time after a CustomResourceDefinition is deleted.
       logger[isNotFound(error) ? 'info' : 'warn'](
-        { resource: resource.resource, reason: describe(error), backoffMs: Math.round(waitMs) },
+        { resource: resource.resource, reason: describeError(error), backoffMs: Math.round(waitMs) },
         'list or watch failed',
       );
     }
@@ -189,9 +189,4 @@ async function watch<T extends ApiObject>(
 
 function selection({ namespace, labelSelector, fieldSelector }: Selection): Selection {
   return withoutUndefined({ namespace, labelSelector, fieldSelector });
-}
-
-function describe(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  return error.cause instanceof Error ? `${error.message}: ${error.cause.message}` : error.message;
 }

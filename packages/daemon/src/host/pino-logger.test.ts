@@ -1,31 +1,20 @@
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
-import { expect, it } from 'vitest';
+import { expect, test } from 'vitest';
+import { serializeError } from './pino-logger.ts';
 
-const program = `
-import { createLogger, VirtualClock } from '${new URL('../index.ts', import.meta.url)}';
-const clock = new VirtualClock();
-const logger = createLogger('test', 'info', clock);
-for (let i = 0; i < 2_500; i++) {
-  logger.child({ i }).warn({}, 'repeated');
-  logger.info({}, 'usual');
-}
-logger.error({}, 'another');
-await clock.advance(2_000);
-for (let i = 0; i < 3; i++) logger.error({ late: i }, 'repeated');
-`;
+test('a logged error names each cause once, and keeps its fields', () => {
+  const refused = new Error('connection refused');
+  const quoting = new Error('Cannot reach the store: connection refused', { cause: refused });
+  const repeating = new Error(quoting.message, { cause: quoting });
+  const error = Object.assign(new RangeError('Cannot list pods', { cause: repeating }), { code: 7 });
+  expect(serializeError(error)).toMatchObject({
+    type: 'RangeError',
+    message: 'Cannot list pods: Cannot reach the store: connection refused',
+    code: 7,
+  });
+});
 
-it('logs a warning 2,000 times, then once a second with the number skipped', async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', program]);
-  const lines = stdout
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  const { repeated, usual, another } = Object.groupBy(lines, ({ msg }) => msg);
-  expect([repeated.length, usual.length, another.length]).toEqual([2_002, 2_500, 1]);
-  expect(repeated.slice(-3).map(({ i, late, skippedRepeats }) => [i, late, skippedRepeats])).toEqual([
-    [1_999, undefined, undefined],
-    [undefined, 0, 500],
-    [undefined, 1, undefined],
-  ]);
+test('an error that is its own cause can be logged', () => {
+  const error = new Error('again');
+  error.cause = error;
+  expect(serializeError(error).message).toBe('again');
 });

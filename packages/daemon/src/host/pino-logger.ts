@@ -1,4 +1,5 @@
-import { type LoggerOptions, pino } from 'pino';
+import { describeError } from '@wherry/formats';
+import { type LoggerOptions, pino, stdSerializers } from 'pino';
 import type { Clock } from '../clock/clock.ts';
 import type { LogFields, Logger, LogLevel } from '../logging/logger.ts';
 import { RepeatLimit } from '../logging/repeat-limit.ts';
@@ -10,10 +11,21 @@ const WARNING = 40;
 
 /** Writes JSON lines to standard output. If $WHERRY_LOG_FILE names the file that this appends to, it is rotated. */
 export function createLogger(component: string, level: LogLevel = 'info', clock: Clock = systemClock): Logger {
-  const options = { level, base: { component }, timestamp, hooks: limitedWarnings(clock) };
+  const options = {
+    level,
+    base: { component },
+    timestamp,
+    serializers: { err: serializeError },
+    hooks: limitedWarnings(clock),
+  };
   const output = new LogOutput(1, process.env['WHERRY_LOG_FILE'], (fields, message) => logger.warn(fields, message));
   const logger: Logger = pino(options, output);
   return logger;
+}
+
+/** pino appends the message of every cause, also of one that the error quotes already. */
+export function serializeError(error: unknown): unknown {
+  return error instanceof Error ? { ...stdSerializers.err(error), message: describeError(error) } : error;
 }
 
 function limitedWarnings(clock: Clock): NonNullable<LoggerOptions['hooks']> {

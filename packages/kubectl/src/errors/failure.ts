@@ -1,6 +1,6 @@
-import { hasCode } from '@wherry/formats';
+import { describeError, hasCode } from '@wherry/formats';
 
-export { hasCode };
+export { describeError, hasCode };
 
 /**
  * An expected error, with a one-sentence message that the user can act on. Other errors are bugs and are printed with
@@ -18,16 +18,6 @@ export class Exit extends Error {
     super(`exit code ${code}`);
     this.code = code;
   }
-}
-
-/** Joins the messages of an error and its causes, outermost first. */
-export function describeError(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const messages: string[] = [];
-  for (let current: unknown = error; current instanceof Error; current = (current as Error).cause) {
-    if (!messages.some((message) => message.includes(current.message))) messages.push(current.message);
-  }
-  return messages.join(': ');
 }
 
 /** Error codes that mean the peer is down or cannot be reached. */

@@ -1,4 +1,5 @@
 import { type Clock, type LogFields, type Logger, RepeatLimit } from '@wherry/daemon';
+import { describeError } from '@wherry/formats';
 
 /** A log keeps this many characters at least, and twice as many at most. */
 const CHARACTERS_KEPT = 8 << 20;
@@ -50,8 +51,5 @@ export function jsonLogger(component: string, clock: Clock, write: (line: string
 
 function plain(_name: string, value: unknown): unknown {
   if (typeof value === 'bigint') return Number(value);
-  return value instanceof Error ? { type: value.name, message: withCauses(value) } : value;
+  return value instanceof Error ? { type: value.name, message: describeError(value) } : value;
 }
-
-const withCauses = ({ message, cause }: Error): string =>
-  cause instanceof Error ? `${message}: ${withCauses(cause)}` : message;
