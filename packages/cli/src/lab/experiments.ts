@@ -7,21 +7,18 @@ import type { Context } from '../context/context.ts';
 
 type Checkout = Pick<Context, 'root'>;
 
-const EXTENSION = '.yaml';
+const EXTENSION = /\.(ya?ml|json)$/i;
 /** The numeric prefix of a file name, which sets the suggested order. */
 const NUMBER = /^\d+-/;
 
 const experimentsFolder = (context: Checkout): string => join(context.root, 'packages/lab/experiments');
 
-const nameOf = (path: string): string =>
-  basename(path)
-    .replace(/\.ya?ml$/, '')
-    .replace(NUMBER, '');
+const nameOf = (path: string): string => basename(path).replace(EXTENSION, '').replace(NUMBER, '');
 
 function builtInFiles(context: Checkout): readonly string[] {
   const folder = experimentsFolder(context);
   return readdirSync(folder)
-    .filter((file) => file.endsWith(EXTENSION))
+    .filter((file) => EXTENSION.test(file))
     .sort()
     .map((file) => join(folder, file));
 }
@@ -31,7 +28,7 @@ export function allExperiments(context: Checkout): readonly Experiment[] {
   return builtInFiles(context).map((path) => readExperimentFile(path));
 }
 
-export const isExperimentFile = (name: string): boolean => name.endsWith(EXTENSION) || name.endsWith('.yml');
+export const isExperimentFile = (name: string): boolean => EXTENSION.test(name);
 
 /**
  * @param name a built-in experiment, or a file path
@@ -46,7 +43,15 @@ export function findExperiment(context: Context, name: string, isSized = false):
   const all = builtInFiles(context);
   const found = all.find((path) => nameOf(path) === name);
   if (found !== undefined) return readExperimentFile(found);
-  throw new Failure(`There is no experiment "${name}": there are ${all.map(nameOf).join(', ')}`);
+  throw new Failure(
+    `There is no experiment "${name}": there are ${all.map(nameOf).join(', ')}. The name of a file must end in .yaml, .yml or .json`,
+  );
+}
+
+/** A file's name may have characters that a cluster's may not. */
+export function clusterNameFor(experiment: string): string {
+  const plain = experiment.toLowerCase().replace(/[^a-z\d-]+/g, '-');
+  return `lab-${plain}`.slice(0, 30).replace(/-+$/, '');
 }
 
 function readExperimentFile(path: string, isSized = false): Experiment {

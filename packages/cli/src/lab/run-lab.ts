@@ -34,7 +34,7 @@ import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { chosenComponents, type OfficialFlags, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
-import { findExperiment, isExperimentFile } from './experiments.ts';
+import { clusterNameFor, findExperiment, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
@@ -97,7 +97,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   const { flags } = run;
   const own = flags.cluster === undefined;
   const keepCluster = !own || flags.keep !== undefined;
-  const layout = clusterLayout(context.home, flags.cluster ?? `lab-${experiment.name}`.slice(0, 30).replace(/-$/, ''));
+  const layout = clusterLayout(context.home, flags.cluster ?? clusterNameFor(experiment.name));
   if (!own) rejectDisplaced(layout);
   const components = chosenComponents(flags.official, own ? {} : readConfig(layout)?.official);
   checkOfficialExperiment(context, experiment, components);

@@ -153,7 +153,7 @@ export class Shell {
     }
     const text = ownValue(files, name);
     const verdict = await this.#experiments.play(
-      name.replace(/\.ya?ml$/, ''),
+      name.replace(/\.ya?ml$/i, ''),
       text,
       (each) => write(`${each}\n`),
       signal,
