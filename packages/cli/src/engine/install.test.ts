@@ -28,7 +28,9 @@ async function install(packages, { canAsk = false, answer = undefined, yes = fal
 }
 
 test('it announces the packages first, and never removes or upgrades one', async () => {
-  expect(await install(['nftables'])).toEqual(['installing nftables with apt-get, after: ']);
+  expect(await install(['nftables'])).toEqual([
+    'installing nftables with apt-get (without asking, since there is no terminal), after: ',
+  ]);
   expect(calls()).toMatch(/--no-remove --no-upgrade install nftables\n$/);
 });
 

@@ -54,5 +54,6 @@ export async function confirmInstall(
     if (!/^y(es)?$/i.test(answer?.trim() ?? ''))
       throw new Failure(`Did not install ${list}: install them yourself, or allow it with --yes`);
   }
-  say(`installing ${list} with ${tool}`);
+  const unasked = yes !== true && !terminal.canAsk ? ' (without asking, since there is no terminal)' : '';
+  say(`installing ${list} with ${tool}${unasked}`);
 }
