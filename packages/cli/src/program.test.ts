@@ -19,3 +19,21 @@ it.each([
   const running = createProgram(context).parseAsync(['expose', 'deployment', 'web', '--name', name], { from: 'user' });
   await expect(running).rejects.toThrow('No cluster is configured');
 });
+
+it.each([
+  ['up', '--mitigation'],
+  ['up', '--bug'],
+  ['up', '--publish'],
+  ['lab run', '--mitigation'],
+  ['lab run', '--bug'],
+  ['lab explore', '--bug'],
+  ['pki init', '--apiserver-address'],
+  ['pki node', '--address'],
+  ['pki store', '--address'],
+  ['join', '--discovery-token-ca-cert-hash'],
+])('%s takes a list with commas in %s', (path, flag) => {
+  let command = createProgram({ environment: {}, machine: nodeMachine });
+  for (const word of path.split(' ')) command = command.commands.find((each) => each.name() === word);
+  command.parseOptions([flag, 'a,b', flag, 'c']);
+  expect(Object.values(command.opts())).toContainEqual(['a', 'b', 'c']);
+});

@@ -1,4 +1,4 @@
-import { collectArray } from '@wherry/kubectl';
+import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
 import type { JoinFlags } from '../joining/join.ts';
@@ -16,7 +16,7 @@ export const joinCommand: CommandDefinition = (parent, context) => {
     .option(
       '--discovery-token-ca-cert-hash <hash>',
       "sha256:… hash of the cluster CA's public key; may be repeated",
-      collectArray,
+      collect,
       [],
     )
     .option(

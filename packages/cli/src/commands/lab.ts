@@ -1,4 +1,4 @@
-import { collectArray } from '@wherry/kubectl';
+import { collect } from '@wherry/kubectl';
 import { Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
@@ -21,7 +21,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
   const [official, officialDir] = officialOptions();
   const [failures, mitigation] = failureModeOptions("the experiment's");
   const bugOption = () =>
-    new Option('--bug <name>', 'switch on one of "wherry lab bugs"; may be repeated').argParser(collectArray);
+    new Option('--bug <names>', 'switch on some of "wherry lab bugs", as in a,b').argParser(collect);
   group
     .command('bugs')
     .description('list the bugs that --bug switches on, and the experiments that show them')
@@ -63,7 +63,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(bugOption().conflicts(['cluster', 'kubeconfig']))
     .addOption(official.conflicts(['cluster', 'kubeconfig']))
     .addOption(officialDir)
-    .option('-y, --yes', 'install missing programs without asking')
+    .option('-y, --yes', 'install missing programs without asking, as is done anyway without a terminal')
     .option('--keep', 'leave the cluster running afterwards')
     .addOption(
       new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),

@@ -1,4 +1,4 @@
-import { collectArray } from '@wherry/kubectl';
+import { collect } from '@wherry/kubectl';
 import { type Command, type CommandOptions, InvalidArgumentError, Option } from 'commander';
 
 /** The `--name` option, which selects a cluster. */
@@ -42,9 +42,9 @@ export const failureModeOptions = (fallback: string): readonly [Option, Option] 
     `upstream fails as Kubernetes does; mitigated has all of "wherry lab mitigations" (default: ${fallback})`,
   ).choices(['upstream', 'mitigated']),
   new Option(
-    '--mitigation <name>',
-    'with --failures upstream, switch on one of them; "name-" switches it off',
-  ).argParser(collectArray),
+    '--mitigation <names>',
+    'with --failures upstream, switch on some of them, as in a,b; "name-" switches one off',
+  ).argParser(collect),
 ];
 
 /** @throws InvalidArgumentError, which commander shows as a usage error */

@@ -1,5 +1,5 @@
 import { parseDuration } from '@wherry/formats';
-import { collectArray } from '@wherry/kubectl';
+import { collect } from '@wherry/kubectl';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context/context.ts';
@@ -20,18 +20,18 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .option(
       '--apiserver-address <address>',
       'additional address or name of the API server; may be repeated',
-      collectArray,
+      collect,
       [],
     )
     .action(async (flags: InitOptions) => (await import('../pki/init.ts')).initPki(context, flags));
   withPkiFolder(group.command('node <node>'))
     .description("create a node's certificates; valid ones are kept")
-    .option('--address <address>', 'address of the node; may be repeated', collectArray, [])
+    .option('--address <address>', 'address of the node; may be repeated', collect, [])
     .option('--server <url>', 'URL of the API server; also writes the folder nodes/<node> to copy to the node')
     .action(async (node: string, flags: NodeOptions) => (await import('../pki/node.ts')).nodePki(context, node, flags));
   withPkiFolder(group.command('store <member>'))
     .description('create the certificates of a store member on its own host; valid ones are kept')
-    .option('--address <address>', 'address or name of the member; may be repeated', collectArray, [])
+    .option('--address <address>', 'address or name of the member; may be repeated', collect, [])
     .action(async (member: string, flags: MemberOptions) =>
       (await import('../pki/store.ts')).storePki(context, member, flags),
     );

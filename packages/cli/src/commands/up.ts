@@ -100,7 +100,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .addOption(failures)
     .addOption(mitigation)
     .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')
-    .option('--bug <name>', 'switch on one of "wherry lab bugs"; "name-" switches it off', collectArray)
+    .option('--bug <names>', 'switch on some of "wherry lab bugs", as in a,b; "name-" switches one off', collect)
     .addOption(official)
     .addOption(officialDir)
     .option(
@@ -125,10 +125,10 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option(
       '--publish <[port:]target>',
       'forward 127.0.0.1:port to a NodePort, or to ingress port 80 or 443; "port-" removes it',
-      collectArray,
+      collect,
     )
     .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
-    .option('-y, --yes', 'install missing packages without asking')
+    .option('-y, --yes', 'install missing packages without asking, as is done anyway without a terminal')
     .option(
       '--timeout <duration>',
       'time limit for each step (default: wait while there is progress, up to 10m; env: WHERRY_TIMEOUT)',

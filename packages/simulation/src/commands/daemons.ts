@@ -2,7 +2,7 @@
 
 import { failureModes } from '@wherry/daemon';
 import { Exit, Failure } from '@wherry/kubectl/failure';
-import { type Context, collectArray, table } from '@wherry/kubectl/portable';
+import { type Context, collect, collectArray, table } from '@wherry/kubectl/portable';
 import {
   changeBugs,
   changeFailures,
@@ -131,8 +131,8 @@ function upOptions(command: Command): Command {
     .addOption(
       new Option('--failures <mode>', 'fail as Kubernetes does, or with every mitigation').choices(failureModes),
     )
-    .option('--mitigation <name>', 'switch on one mitigation; "name-" switches it off', collectArray)
-    .option('--bug <name>', 'turn on a deliberate bug in a daemon; may be repeated', collectArray);
+    .option('--mitigation <names>', 'switch on mitigations, as in a,b; "name-" switches one off', collect)
+    .option('--bug <names>', 'switch on deliberate bugs in the daemons, as in a,b', collect);
 }
 
 type UpSettings = Pick<ClusterSettings, 'args' | 'bugs' | 'failures' | 'mitigations'>;
