@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { chooseCgroup, hasKilledForMemory, setLimit } from './limit-cgroup.ts';
+import { chooseCgroup, hasKilledForMemory, memoryLimitFor, setLimit } from './limit-cgroup.ts';
 
 function tree(files) {
   const root = mkdtempSync(join(tmpdir(), 'wherry-cgroups-'));
@@ -37,4 +37,12 @@ test('in version 2 one cgroup below the root has both limits', () => {
   expect(hasKilledForMemory(cgroup)).toBe(false);
   writeFileSync(join(root, 'own/memory.events'), 'oom 1\noom_kill 1\n');
   expect(hasKilledForMemory(cgroup)).toBe(true);
+});
+
+test.each([
+  ['is not in the cgroup yet', {}, 190],
+  ['has allocated some under a CPU limit', { 'memory.stat': `anon ${50 << 20}\nfile 4096\n` }, 240],
+  ['has started under a CPU limit', { 'memory.stat': `anon ${211 << 20}\n` }, 400],
+])('the 210Mi of a process that %s count once against 400Mi', (_, files, mebibytes) => {
+  expect(memoryLimitFor({ folder: tree(files) }, 400 << 20, 210 << 20)).toBe(mebibytes << 20);
 });

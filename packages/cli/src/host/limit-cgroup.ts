@@ -13,6 +13,8 @@ export interface LimitCgroup {
 
 const ROOT = '/sys/fs/cgroup';
 const PERIOD_MICROS = 100_000;
+/** The limit for a process that already uses more than it may. It is killed as soon as it allocates. */
+const NO_MEMORY_BYTES = 4096;
 const GONE = ['ENOENT', 'ESRCH', 'ENODEV'];
 
 const isVersion2 = (folder: string): boolean => existsSync(join(folder, 'cgroup.controllers'));
@@ -76,10 +78,24 @@ export function removeCgroup({ folder, origin }: LimitCgroup): void {
   unlessCode(GONE, () => rmdirSync(folder));
 }
 
+/**
+ * The limit at which a running process has `totalBytes` in all. The kernel leaves the pages that it has in its former
+ * cgroup. In version 2, those that it allocated under a CPU limit are already in this one.
+ */
+export function memoryLimitFor({ folder }: LimitCgroup, totalBytes: number, usedBytes: number): number {
+  const elsewhereBytes = Math.max(usedBytes - counterIn(join(folder, 'memory.stat'), 'anon'), 0);
+  return Math.max(totalBytes - elsewhereBytes, NO_MEMORY_BYTES);
+}
+
 /** Whether the kernel has killed one of its processes for lack of memory. */
 export function hasKilledForMemory({ folder }: LimitCgroup): boolean {
-  const words = wordsOf(join(folder, isVersion2(folder) ? 'memory.events' : 'memory.oom_control'));
-  return words.includes('oom_kill') && Number(words[words.indexOf('oom_kill') + 1]) > 0;
+  return counterIn(join(folder, isVersion2(folder) ? 'memory.events' : 'memory.oom_control'), 'oom_kill') > 0;
+}
+
+/** @returns 0 if the file or the counter does not exist */
+function counterIn(file: string, name: string): number {
+  const words = wordsOf(file);
+  return words.includes(name) ? Number(words[words.indexOf(name) + 1]) : 0;
 }
 
 const wordsOf = (file: string): readonly string[] =>

@@ -8,13 +8,17 @@ import type { Context } from '../../context/context.ts';
 import { limitsOf } from '../../daemons/limits.ts';
 import { findDaemon, writeRecord } from '../../daemons/records.ts';
 import { startMemoryRestarter } from '../../daemons/restarter.ts';
-import { chooseCgroup, clearLimit, enterCgroup, removeCgroup, setLimit } from '../../host/limit-cgroup.ts';
+import {
+  chooseCgroup,
+  clearLimit,
+  enterCgroup,
+  memoryLimitFor,
+  removeCgroup,
+  setLimit,
+} from '../../host/limit-cgroup.ts';
 import { stateOf } from '../../host/process-identity.ts';
 import { memoryBytesOf } from '../../host/process-memory.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
-
-/** The limit for a process that already uses more than it may. It is killed as soon as it allocates. */
-const NO_MEMORY_BYTES = 4096;
 
 /** @throws Failure unless this user could make a cgroup */
 export function requireCgroups({ platform, userId }: Pick<Context, 'platform' | 'userId'>): void {
@@ -53,9 +57,8 @@ export async function beginLimit(context: Context, layout: ClusterLayout, step: 
   if (daemon === undefined || daemon.state === 'gone') return setLimit(cgroup, resource, amount);
   const { record } = daemon;
   const isRestarted = record.restarter !== undefined && stateOf(record.restarter) !== 'gone';
-  // The kernel leaves the memory that a process already has in its former cgroup.
   const usedBytes = memoryBytesOf(record.process.pid) ?? 0;
-  setLimit(cgroup, resource, resource === 'cpu' ? amount : Math.max(amount - usedBytes, NO_MEMORY_BYTES));
+  setLimit(cgroup, resource, resource === 'cpu' ? amount : memoryLimitFor(cgroup, amount, usedBytes));
   if (resource === 'memory' && !isRestarted) {
     const restarter = await startMemoryRestarter(context, layout, record, cgroup.folder);
     await writeRecord(layout, { ...record, restarter });
