@@ -192,6 +192,7 @@ const full: Queue = [
     formerName: 'recovery',
     what: 'interrupted commands, damaged files, a full disk and copied folders',
   },
+  { name: 'processes/mac', what: "the README's tour through the branches for macOS", packages: ['procps'] },
   {
     name: 'processes/clients',
     formerName: 'clients',

@@ -22,6 +22,20 @@ test.each([
     command: ['/bin/kube-scheduler', `--kubeconfig=${layout.folder}/kubeconfig`],
     is: false,
   },
+  {
+    name: 'a restarter',
+    command: ['sh', '-c', 'script', 'wherry-restarter', 'node', program, `--data-dir=${layout.folder}/data/store-1`],
+    is: false,
+  },
+  {
+    name: 'a restarter, as ps shows it',
+    command: [
+      'sh -c script',
+      `--name "$cluster" wherry-restarter node ${program}`,
+      `--data-dir=${layout.folder}/data/store-1`,
+    ],
+    is: false,
+  },
   { name: 'an editor', command: ['vi', '/home/a/.wherry/default/cluster.json'], is: false },
   { name: 'the command line itself', command: ['node', '/repo/packages/cli/src/launch.ts', 'up'], is: false },
   { name: 'a kernel thread', command: [''], is: false },

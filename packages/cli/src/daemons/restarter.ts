@@ -76,7 +76,11 @@ export async function startMemoryRestarter(
   return identity;
 }
 
-export const isRestarter = (command: readonly string[]): boolean => command[0] === 'sh' && command.includes(NAME);
+/** It reads the whole line, since `ps` does not tell where an argument ends. macOS may show the shell that `sh` stands for. */
+export function isRestarter(command: readonly string[]): boolean {
+  const line = command.join(' ');
+  return /^\S*sh -c /.test(line) && line.includes(` ${NAME} `);
+}
 
 /** @returns undefined if the shell ended without starting the daemon */
 export async function readDaemonPid(channel: Duplex): Promise<number | undefined> {

@@ -93,6 +93,7 @@ export async function configure(
       ? { runtime: 'docker' as const, hollowReason: undefined }
       : await chooseRuntime(flags.runtime ?? (hadNodes ? recorded.runtime : undefined), engine);
   const reason = hollowReason ?? (runtime === 'hollow' ? recorded?.hollowReason : undefined);
+  const published = changePublished(recorded?.ports.published ?? [], flags.publish ?? []);
   const ports = await choosePorts({
     ...counts,
     dns,
@@ -103,16 +104,15 @@ export async function configure(
     hollowNodes: nodes,
     hollowProcess: hollowNodes > 0,
     verticalPodAutoscaler,
-    published: changePublished(recorded?.ports.published ?? [], flags.publish ?? []),
+    // The same command must work on a machine without Docker, where `up` warns of this.
+    published: reason === undefined ? published : [],
     isDefault: name === 'default',
     random: known.random,
     ...(known.isFree === undefined ? {} : { isFree: known.isFree }),
   });
   const inDocker = nodes > 0 && runtime !== 'hollow';
   if (ports.published !== undefined && !inDocker)
-    throw new Failure(
-      `Cannot publish ports: no node of cluster "${name}" runs containers${reason === undefined ? '' : `: ${reason}`}`,
-    );
+    throw new Failure(`Cannot publish ports: no node of cluster "${name}" runs containers`);
   const bindAddress = flags.bindAddress ?? recorded?.bindAddress ?? ALL_ADDRESSES;
   const ownsAddresses = known.isRoot !== false && bindAddress !== LOOPBACK;
   // The network outlives a lost cluster.json, and its subnets cannot change.

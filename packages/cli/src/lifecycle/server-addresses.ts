@@ -16,7 +16,7 @@ export async function ensureServerAddresses(context: Context, config: ClusterCon
   const wanted = serverAddresses(config);
   if (wanted.length > 0 && context.platform !== 'linux') {
     throw new Failure(
-      `Cannot run ${wanted.length} API servers on ${context.platform}: giving each an address of its own needs Linux. Use --apiservers 1`,
+      `Cannot run ${wanted.length} API servers on ${context.platform}: giving each an address of its own needs Linux. Use --apiservers 1, or make the cluster with --in-container`,
     );
   }
   const present = presentAddresses(config);

@@ -1,0 +1,70 @@
+// The commands of the README's tour, as on a Mac without Docker. They run in order.
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { programFile, programNames } from '../../../packages/cli/src/bundles/programs.ts';
+import { observeDaemons } from '../../../packages/cli/src/daemons/records.ts';
+import { identify } from '../../../packages/cli/src/host/process-identity.ts';
+import { clusterLayout } from '../../../packages/cli/src/state/layout.ts';
+import { DEADLINE_MS } from '../../harness/deadline.ts';
+import { repository } from '../../harness/repository.ts';
+import { run } from '../../harness/run.ts';
+import { testFolder } from '../../harness/test-folder.ts';
+
+const home = testFolder('mac');
+const environment = {
+  WHERRY_HOME: home,
+  WHERRY_CLUSTER: undefined,
+  KUBECONFIG: undefined,
+  DOCKER_HOST: `unix://${home}/no-engine.sock`,
+  NODE_OPTIONS: `--import=${new URL('as-mac.mjs', import.meta.url)}`,
+  PATH: `${repository}:${process.env.PATH}`,
+};
+const type = (line) => run('sh', ['-c', line], { environment, cwd: repository, timeoutMs: 3 * DEADLINE_MS });
+
+const readme = readFileSync(join(repository, 'README.md'), 'utf8');
+const [, upFlags] = /^npm run up --(.*)$/m.exec(readme);
+const tour = readme.split(/^## /m).find((section) => section.startsWith('A tour'));
+const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) => block.split('\n'));
+// Hollow nodes run nothing that could answer.
+const commands = [`wherry up${upFlags}`, ...lines.filter((line) => !line.startsWith('curl '))];
+
+async function removeClusters() {
+  for (const name of ['default', 'ha'])
+    expect(await type(`wherry down --delete --name ${name}`)).toMatchObject({ code: 0 });
+}
+
+/** The running daemons whose restarter has ended. The records have the start times of `ps`, so only PIDs are compared. */
+function withoutRestarter() {
+  const records = observeDaemons(clusterLayout(home, 'default')).map(({ record }) => record);
+  const isAlive = ({ pid }) => identify(pid) !== undefined;
+  return records
+    .filter(({ spec, process, restarter }) => spec.isRestarted && !isAlive(restarter) && isAlive(process))
+    .map(({ spec }) => spec.name);
+}
+
+beforeAll(async () => {
+  // Later, esbuild would look for its program for macOS.
+  for (const name of programNames) await programFile(repository, name);
+  mkdirSync(home, { recursive: true });
+  await removeClusters();
+});
+afterAll(async () => {
+  await removeClusters();
+  rmSync(home, { recursive: true });
+});
+
+test('several API servers are refused, with the way to get them', async () => {
+  const { stderr } = await type('wherry up --name ha --nodes 0 --apiservers 2');
+  expect(stderr).toMatch(/2 API servers on darwin.*--in-container/);
+});
+
+test('the tour is found from its first command to its last', () => {
+  expect([lines[0], lines.at(-1)]).toEqual(['wherry apply -f examples/echo.yaml', 'wherry down --delete']);
+});
+
+test.each(commands)('%s', async (line) => {
+  const { code, stdout, stderr } = await type(line);
+  expect(code, stderr + stdout).toBe(line.endsWith('and fails') ? 2 : 0);
+  expect(withoutRestarter()).toEqual([]);
+});
