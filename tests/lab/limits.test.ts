@@ -54,6 +54,17 @@ test('a daemon that exceeds its memory is restarted with back-off, also in a mit
   await eventually('the restart', async () => expect((await statusOf('controller-manager-1')).healthy).toBe(true));
 });
 
+test('an up that fails under a memory limit names the fault, as doctor does, and the daemon returns after it', async () => {
+  const named = /Fault \w+ is active .* limit-memory apiserver 8Mi/;
+  await wherry('fault', 'add', 'limit-memory', 'apiserver', '--memory=8Mi', '--for=10m');
+  await eventually('the kill', async () => expect((await statusOf('apiserver-1')).backingOff).toBe(true));
+  await expect(wherry('up')).rejects.toThrow(named);
+  await expect(wherry('doctor')).rejects.toThrow(named);
+  expect(await statusOf('apiserver-1')).toMatchObject({ healthy: false });
+  await wherry('fault', 'clear', '--all');
+  await eventually('the restart', async () => expect((await statusOf('apiserver-1')).healthy).toBe(true));
+});
+
 test('a daemon with a memory limit that the user kills stays dead, and "down" removes its cgroup', async () => {
   await wherry('fault', 'add', 'limit-memory', 'scheduler', '--memory=+500Mi', '--for=10m');
   const { restarter } = read('run/scheduler-1.json');

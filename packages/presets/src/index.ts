@@ -18,6 +18,7 @@ export {
   replaceFlags,
 } from './extra-flags.ts';
 export { faultOptions } from './fault-options.ts';
+export { type FaultStatus, faultLine, secondsLeft } from './fault-status.ts';
 export {
   changeFailures,
   describeFailures,

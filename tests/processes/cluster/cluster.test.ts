@@ -1,6 +1,6 @@
 // One cluster of processes with a hollow node, run as any user on Linux or macOS would. The tests run in order.
 import { hash } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { resources } from '@wherry/api';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { identify, stateOf } from '../../../packages/cli/src/host/process-identity.ts';
@@ -107,6 +107,21 @@ test('pause and resume', async () => {
   expect(await cluster.wherryOk(['daemon', 'list'])).toMatch(/^scheduler-1 +scheduler +\d+ +paused /m);
   await cluster.wherryOk(['daemon', 'resume', 'scheduler']);
   await runsAnotherPod();
+});
+
+test('status and up name a fault, and a daemon without a record is still listed', async () => {
+  const before = await pids();
+  await cluster.wherryOk(['fault', 'add', 'kill', 'local-path', '--for=1h', '--name', cluster.name]);
+  rmSync(cluster.path('run/local-path.json'));
+  writeFileSync(cluster.path('run/metrics-server.json'), '{');
+  const { healthy, daemons, faults } = JSON.parse(await cluster.wherryOk(['status', '-o', 'json']));
+  expect(Object.fromEntries(daemons.map(({ name, pid }) => [name, pid]))).toEqual({ ...before, 'local-path': 0 });
+  expect({ healthy, faults }).toMatchObject({ healthy: false, faults: [{ kind: 'kill', targets: ['local-path'] }] });
+  const line = `Fault ${faults[0].id} is active for another \\d+s: kill local-path`;
+  expect(await cluster.wherry(['status'])).toMatchObject({ code: 2, stdout: expect.stringMatching(line) });
+  expect((await cluster.wherry(['up'])).stderr).toMatch(new RegExp(`Warning: ${line} .no longer affects local-path`));
+  await cluster.wherryOk(['fault', 'clear', '--all', '--name', cluster.name]);
+  await cluster.allHealthy();
 });
 
 test('logs are JSON lines', async () => {

@@ -129,6 +129,8 @@ test('after fault clear and daemon start the API answers, and a daemon that ends
   await cluster.wherryOk(['daemon', 'kill', 'apiserver']);
   appendFileSync(cluster.path('audit-policy.yaml'), ']');
   await fails(['daemon', 'start', 'apiserver'], 'apiserver-1 ended');
+  await fails(['up'], 'apiserver-1 ended');
+  expect(await cluster.daemons()).toContainEqual(expect.objectContaining({ name: 'apiserver-1', pid: 0 }));
   truncateSync(cluster.path('audit-policy.yaml'), statSync(cluster.path('audit-policy.yaml')).size - 1);
   await cluster.wherryOk(['daemon', 'start', 'apiserver']);
   expect(await secretNames(cluster)).toEqual(['first', 'second']);

@@ -4,7 +4,7 @@ import type { StatusFlags } from '../operations/status.ts';
 import { clusterCommand } from './options.ts';
 
 export const statusCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is healthy')
+  clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is healthy, and the active faults')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', exitCodes)
     .action(async (flags: StatusFlags) => (await import('../operations/status.ts')).showStatus(context, flags));

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { daemonKindAt } from '../bundles/programs.ts';
 import { identify, type ProcessIdentity } from '../host/process-identity.ts';
-import { listProcesses } from '../host/process-list.ts';
+import { type ListedProcess, listProcesses } from '../host/process-list.ts';
 import { isSameFolder, UNREACHABLE } from '../host/same-folder.ts';
 import { unlessCode } from '../host/unless-code.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
@@ -17,11 +17,13 @@ import { isRestarter } from './restarter.ts';
  * folder in their command line. The caller must hold the cluster's lock.
  */
 export function findOrphans(layout: ClusterLayout): readonly ProcessIdentity[] {
+  return listOrphans(layout).flatMap(({ pid }) => identify(pid) ?? []);
+}
+
+/** Without the cluster's lock, this may include a daemon whose record is about to be written. */
+export function listOrphans(layout: ClusterLayout): readonly ListedProcess[] {
   const known = new Set(observeDaemons(layout).map(({ record }) => record.process.pid));
-  return listProcesses()
-    .filter(({ pid, command }) => !known.has(pid) && isDaemonOf(layout, command))
-    .map(({ pid }) => identify(pid))
-    .filter((identity) => identity !== undefined);
+  return listProcesses().filter(({ pid, command }) => !known.has(pid) && isDaemonOf(layout, command));
 }
 
 /**

@@ -1,7 +1,7 @@
 import { allSettledOrThrow } from '@wherry/daemon';
 import type { Context } from '../context/context.ts';
 import { type DaemonAction, planDaemons } from '../daemons/plan.ts';
-import { observeDaemons } from '../daemons/records.ts';
+import { findDaemon, isBackingOff, observeDaemons } from '../daemons/records.ts';
 import { desiredDaemon, specProgram, startDaemon } from '../daemons/start.ts';
 import { inStoppingOrder, stopDaemon, stopDaemons } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
@@ -62,8 +62,13 @@ async function perform(context: Context, layout: ClusterLayout, action: DaemonAc
       await startDaemon(context, layout, action.daemon);
       return;
     case 'start': {
-      const record = await startDaemon(context, layout, action.daemon);
-      undo.add(record.spec.name, () => stopDaemons(context, layout, [{ record, state: 'running' }]));
+      const { name } = action.daemon.spec;
+      const earlier = findDaemon(layout, name);
+      // Such a daemon would have returned without this command, so a rollback must leave its new restarter alone.
+      const wasBackingOff = earlier !== undefined && isBackingOff(earlier);
+      const started = { record: await startDaemon(context, layout, action.daemon), state: 'running' } as const;
+      if (earlier === undefined) undo.add(name, () => stopDaemons(context, layout, [started]));
+      else if (!wasBackingOff) undo.add(name, () => stopDaemon(context, started));
     }
   }
 }

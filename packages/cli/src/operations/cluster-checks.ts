@@ -6,13 +6,14 @@ import { connectArguments } from '../checks/connect-script.ts';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { isStandby } from '../daemons/health.ts';
-import { damagedRecords, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import type { ObservedDaemon } from '../daemons/records.ts';
 import { findUnreadableSecret, MISSING_KEY_CURE } from '../lifecycle/unreadable-secrets.ts';
 import { diagnoseDaemon, isStoreAlarm, notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import { CLUSTER_DOMAIN, SERVICE_IP } from '../state/config.ts';
 import { encryptionConfigInForce } from '../state/encryption-config.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
+import { allDaemons } from './all-daemons.ts';
 
 const NAMED_MAX = 3;
 const REQUEST_MS_MAX = 10_000;
@@ -70,11 +71,16 @@ export async function checkCluster(
 export async function checkDaemons(
   context: Context,
   layout: ClusterLayout,
-  daemons = observeDaemons(layout),
+  daemons = allDaemons(context, layout),
 ): Promise<Check> {
-  const found = await Promise.all(daemons.map((daemon) => diagnoseDaemon(layout, daemon)));
-  const damaged = damagedRecords(layout).map((name) => ({ name, problem: 'its record is damaged' }));
-  const problems = [...found.filter((problem) => problem !== undefined), ...damaged];
+  const found = await Promise.all(
+    daemons.map((daemon) =>
+      daemon.recordProblem === undefined
+        ? diagnoseDaemon(layout, daemon)
+        : { name: daemon.record.spec.name, problem: `its record is ${daemon.recordProblem}` },
+    ),
+  );
+  const problems = found.filter((problem) => problem !== undefined);
   if (problems.length > 0) {
     const cures = problems.map((problem) => (isStoreAlarm(problem) ? ALARM_CURE : DAEMON_CURE));
     const texts = problems.map(({ name, problem }) => `${name}: ${problem}`);

@@ -2,7 +2,7 @@ import { table } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { noDataMessage, notRunningMessage, startMessage } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
-import { findDaemon, isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { findDaemon, isBackingOff, type ObservedDaemon } from '../daemons/records.ts';
 import { killDaemon } from '../daemons/stop.ts';
 import { signalProcess } from '../host/process-identity.ts';
 import { restartDaemon } from '../lifecycle/restart-daemon.ts';
@@ -14,16 +14,18 @@ import { finishDataSwitch } from '../state/data-switch.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { setAsideData } from '../store/membership.ts';
+import { warnOfFaults } from './active-faults.ts';
+import { allDaemons } from './all-daemons.ts';
 
 export async function list(context: Context, cluster: string): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
   requireKnown(layout);
-  const rows = observeDaemons(layout).map(({ record, state }) => [
+  const rows = allDaemons(context, layout).map(({ record, state }) => [
     record.spec.name,
     record.spec.kind,
     state === 'gone' ? '-' : String(record.process.pid),
     state,
-    record.startedAt,
+    record.startedAt || '-',
   ]);
   context.terminal.out(table(['NAME', 'KIND', 'PID', 'STATE', 'STARTED'], rows));
 }
@@ -56,11 +58,14 @@ export async function start(context: Context, cluster: string, name: string): Pr
   const { name: own } = find();
   const started = await withLock(layout, context.pid, async () => {
     await finishDataSwitch(layout);
+    // A process that has lost its record still holds the ports.
+    const earlier = allDaemons(context, layout).find(({ record }) => record.spec.name === own);
+    if (earlier?.recordProblem !== undefined && earlier.state !== 'gone') await killDaemon(context, earlier);
     return restartDaemon(context, layout, find());
   });
   if (findDaemon(layout, own)?.state === 'paused')
     throw new Failure(`${own} is paused: "${commandFor(layout, `daemon resume ${own}`)}" lets it run`);
-  if (started) await waitForStarted(context, layout, [own]);
+  if (started) await waitForStarted(context, layout, [own]).finally(() => warnOfFaults(context, layout));
   context.terminal.out(startMessage(own, started));
 }
 
@@ -75,7 +80,7 @@ function requireRunning(
   countsAsRunning?: (daemon: ObservedDaemon) => boolean,
 ): ObservedDaemon {
   const layout = clusterLayout(context.home, cluster);
-  const daemons = observeDaemons(layout);
+  const daemons = allDaemons(context, layout);
   const specs = daemons.map(({ record }) => record.spec);
   const spec = select(specs, name, layout);
   const daemon = daemons.find(({ record }) => record.spec.name === spec.name);

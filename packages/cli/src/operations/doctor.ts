@@ -9,7 +9,6 @@ import { type ContainerRecord, hostPorts, readContainerRecord } from '../contain
 import { accepts } from '../container/tunnel.ts';
 import type { Context } from '../context/context.ts';
 import { readDataPlane } from '../daemons/data-plane.ts';
-import { observeDaemons } from '../daemons/records.ts';
 import { decideEngine } from '../engine/decide.ts';
 import { dockerAt, type EngineInfo, probeEngine } from '../engine/docker.ts';
 import { describeEndpoint, findEndpoint } from '../engine/endpoint.ts';
@@ -24,6 +23,8 @@ import { hasClusterData } from '../state/folder-contents.ts';
 import { Damaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
+import { faultCure, faultLines } from './active-faults.ts';
+import { allDaemons } from './all-daemons.ts';
 import { checkCluster, checkDaemons } from './cluster-checks.ts';
 
 export interface DoctorFlags {
@@ -65,7 +66,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
     const container = new ClusterContainer(context, layout, record);
     if (await container.isRunning()) return runChecksInContainer(container, where);
   }
-  const isRunning = config !== undefined && observeDaemons(layout).length > 0;
+  const isRunning = config !== undefined && allDaemons(context, layout).length > 0;
   const isOnHost = host.platform === 'linux' && decision.kind !== 'container' && record === undefined;
   const running = isRunning && hasRealNodes && info !== undefined ? { config, host: endpoint.host } : undefined;
   const node = isOnHost && running !== undefined ? await firstNode(running.config, running.host) : undefined;
@@ -83,17 +84,25 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
         checks.checkResolver(facts.readResolver()),
       ]
     : checksFromEngineInfo(info);
+  // Before the cluster's checks, during which a fault may end.
+  const faults = await checkFaults(context, layout);
   const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
   // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
   const ports = await checkPorts(chosenPorts(config, record), isRunning);
   const nodeJs = checks.checkNodeJs(process.versions.node, pinnedNodeVersion(context.root));
   const machine = [engine, ...nodeChecks, ports, checks.checkDisk(facts.readDisk(context.home)), nodeJs];
-  if (isRunning) return [...machine, ...cluster];
+  if (isRunning) return [...machine, ...cluster, ...faults];
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
-  if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(context, layout)];
+  if (readJoined(layout) !== undefined) return [...machine, await checkDaemons(context, layout), ...faults];
   if (config === undefined && record === undefined)
     return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
   return [...machine, warn('cluster', `"${layout.name}" is down`, '"wherry up" resumes it')];
+}
+
+/** A cluster without faults has no such line. */
+async function checkFaults(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
+  const lines = await faultLines(context, layout);
+  return lines.length === 0 ? [] : [warn('faults', lines.join('. '), faultCure(layout))];
 }
 
 /** Runs the checks inside the container, and substitutes the host's results for the engine and the ports. */

@@ -12,11 +12,12 @@ import { hostPorts, readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { dataPlaneNotes } from '../daemons/data-plane.ts';
 import { daemonStatuses } from '../daemons/health.ts';
-import { damagedRecords, observeDaemons } from '../daemons/records.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { requireKnown } from '../specs/joined-node.ts';
 import { clusterLayout, commandFor } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
+import { activeFaults, faultLines } from './active-faults.ts';
+import { allDaemons } from './all-daemons.ts';
 
 export interface StatusFlags {
   readonly name: string;
@@ -45,19 +46,22 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
       throw new Exit(code);
     }
   }
-  const daemons = await daemonStatuses(observeDaemons(layout));
+  const known = allDaemons(context, layout);
+  const daemons = await daemonStatuses(known);
   const config = readConfig(layout);
   const { etcd, disabled, mitigations } = config ?? {};
   const failures = config && (config.failures ?? 'mitigated');
-  const damaged = damagedRecords(layout);
-  for (const daemon of damaged) {
+  const unrecorded = known.filter(({ recordProblem }) => recordProblem !== undefined);
+  for (const daemon of unrecorded) {
     context.terminal.err(
-      `Warning: the record of ${daemon} is damaged: "${commandFor(layout, 'up')}" restarts that daemon`,
+      `Warning: the record of ${daemon.record.spec.name} is ${daemon.recordProblem}: "${commandFor(layout, 'up')}" restarts that daemon`,
     );
   }
-  const healthy = damaged.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
-  if (output === 'json')
-    return out(JSON.stringify({ healthy, daemons, etcd, disabled, failures, mitigations }, undefined, 2));
+  const healthy = unrecorded.length === 0 && daemons.length > 0 && daemons.every((daemon) => daemon.healthy);
+  if (output === 'json') {
+    const faults = await activeFaults(context, layout);
+    return out(JSON.stringify({ healthy, daemons, etcd, disabled, failures, mitigations, faults }, undefined, 2));
+  }
   const rows = daemons.map((daemon) => statusRow(daemon, { isGone: daemon.pid === 0, pid: daemon.pid }));
   if (rows.length === 0) out(`Cluster "${name}" is down: "wherry up" resumes it`);
   else out(table([...statusColumns], rows));
@@ -70,5 +74,7 @@ export async function showStatus(context: Context, { name, output }: StatusFlags
   if (config !== undefined && rows.length > 0) out(`\n${describeFailures(config)}`);
   if (disabled !== undefined) out(`\nDisabled add-ons: ${disabled.join(', ')}`);
   for (const note of await dataPlaneNotes(layout)) out(`\n${note}`);
+  const faults = await faultLines(context, layout);
+  if (faults.length > 0) out(`\n${faults.join('\n')}`);
   if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
 }

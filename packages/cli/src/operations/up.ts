@@ -22,6 +22,7 @@ import { unlessDamaged } from '../state/format-version.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { officialVersions } from '../state/official.ts';
+import { faultLines, warnOfFaults } from './active-faults.ts';
 
 const SECRETS_MS_MAX = 30_000;
 
@@ -51,6 +52,8 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const seconds = ((clock.monotonicMs() - startedMs) / 1000).toFixed(1);
   terminal.err(`Cluster "${name}" is up (${seconds} s)\n`);
   if (summary.config.hollowReason !== undefined) terminal.err(hollowWarning(summary.config.hollowReason));
+  if (summary.config.hollowReason !== undefined && flags.publish !== undefined)
+    terminal.err('Warning: no port is published, since no container runs that could answer');
   for (const bug of summary.config.bugs ?? []) terminal.err(`Warning: the bug ${bug} is switched on`);
   if (summary.config.disabled !== undefined) terminal.err(`Disabled add-ons: ${summary.config.disabled.join(', ')}`);
   for (const [program, version] of Object.entries(officialVersions(summary.config.official)))
@@ -98,7 +101,9 @@ async function upOnHost(
   progress: Progress,
   findEngine: FindEngine,
 ): Promise<UpSummary> {
-  const result = await up(context, layout, flags, progress, findEngine);
+  // First, since a fault may make the start wait, and again afterwards, since the start may have undone it.
+  for (const line of await faultLines(context, layout)) progress.note(line);
+  const result = await up(context, layout, flags, progress, findEngine).finally(() => warnOfFaults(context, layout));
   if (nodeNetwork(result.config) !== undefined)
     await ensureSampleImages(context, progress, imageLoader(context, layout, result.config));
   for (const line of describeActions(result.actions)) context.terminal.err(`  ✓ ${line}`);

@@ -2,6 +2,7 @@ import { randomSuffix, type Timer } from '@wherry/daemon';
 import {
   checkRequest,
   type DoneStep,
+  describeFault,
   type FaultRequest,
   type Faults,
   type FaultTarget,
@@ -15,6 +16,7 @@ import {
   targetedPod,
   undo,
 } from '@wherry/lab';
+import { type FaultStatus, secondsLeft } from '@wherry/presets';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { SimulatedCluster } from './cluster.ts';
 
@@ -62,6 +64,16 @@ export class SimulatedFaults implements Faults {
       throw error;
     }
     return { id, steps };
+  }
+
+  statuses(): readonly FaultStatus[] {
+    return [...this.active].map(([id, { request, endsAtMs }]) => ({
+      id,
+      kind: request.kind,
+      targets: request.targets,
+      description: describeFault(request),
+      endsInSeconds: secondsLeft(endsAtMs, this.#cluster.world.clock.now()),
+    }));
   }
 
   async #members(): Promise<readonly Member[]> {

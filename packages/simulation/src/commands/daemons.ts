@@ -10,6 +10,7 @@ import {
   type ExtraFlagChanges,
   extraFlagOptions,
   type FailureChanges,
+  faultLine,
   NOT_HEALTHY_CODE,
   noDataMessage,
   notRunningMessage,
@@ -41,13 +42,15 @@ export function statusCommand(parent: Command, { terminal, clock }: Context, { c
       }
       const healthy = daemons.every((daemon) => daemon.healthy);
       const { failures = 'mitigated', mitigations } = cluster.settings;
+      const faults = cluster.faults.statuses();
       if (output === 'json')
-        return terminal.out(JSON.stringify({ healthy, daemons, failures, mitigations }, undefined, 2));
+        return terminal.out(JSON.stringify({ healthy, daemons, failures, mitigations, faults }, undefined, 2));
       const rows = daemons.map((daemon) => statusRow(daemon, { isGone: daemon.state === 'gone' }));
       terminal.out(table([...statusColumns], rows));
       const exited = restartRows(daemons, clock.now());
       if (exited.length > 0) terminal.out(`\n${table([...restartColumns], exited)}`);
       terminal.out(`\n${describeFailures(cluster.settings)}`);
+      if (faults.length > 0) terminal.out(`\n${faults.map(faultLine).join('\n')}`);
       if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
     });
 }
@@ -154,10 +157,13 @@ export function parseUpArgs(args: readonly string[]): UpSettings {
   return changeSettings({ args: {}, bugs: [] }, parsed.opts());
 }
 
-export function upCommand(parent: Command, _context: Context, { cluster }: CommandSite): void {
+export function upCommand(parent: Command, { terminal }: Context, { cluster }: CommandSite): void {
   upOptions(parent.command('up'))
     .description('Start the daemons that do not run, and restart those whose flags change')
-    .action((flags: UpFlags) => cluster.reconfigure(changeSettings(cluster.settings, flags)));
+    .action((flags: UpFlags) => {
+      for (const fault of cluster.faults.statuses()) terminal.err(`Warning: ${faultLine(fault)}`);
+      return cluster.reconfigure(changeSettings(cluster.settings, flags));
+    });
 }
 
 export function downCommand(parent: Command, _context: Context, { cluster }: CommandSite): void {

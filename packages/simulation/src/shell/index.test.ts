@@ -59,6 +59,7 @@ describe('runCommand', () => {
     await wherry('fault add kill scheduler-leader --for 1m');
     await cluster.advance(30_000);
     expect(await wherry('status')).toMatchObject({ code: 2, stdout: expect.stringMatching(`${before} .* gone`) });
+    expect((await wherry('status')).stdout).toContain('is active for another 30s: kill scheduler-leader');
     expect(await leaders()).toContain(before === 'scheduler-1' ? 'scheduler-2' : 'scheduler-1');
     await cluster.advance(31_000);
     expect((await wherry('status')).code).toBe(0);

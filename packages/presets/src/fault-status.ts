@@ -1,0 +1,14 @@
+/** An active fault, real or simulated; the field names are those of `wherry status -o json`. */
+export interface FaultStatus {
+  readonly id: string;
+  readonly kind: string;
+  readonly targets: readonly string[];
+  readonly description: string;
+  readonly endsInSeconds: number;
+}
+
+export const secondsLeft = (endsAtMs: number, nowMs: number): number =>
+  Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000));
+
+export const faultLine = ({ id, description, endsInSeconds }: FaultStatus): string =>
+  `Fault ${id} is active for another ${endsInSeconds}s: ${description}`;
