@@ -48,6 +48,15 @@ const stateOf = async (name: string) => {
   return /\b(running|paused|gone)\b/.exec(line ?? '')?.[1];
 };
 
+test('the list counts the hits of a fault for several clients', async () => {
+  await begin('refuse-requests', 'agent/other,user/kubernetes-admin', '--resource', 'configmaps');
+  const list = () => cluster.wherryOk(['fault', 'list', ...named]);
+  expect(await list()).toMatch(/HITS\n.* 0\n$/);
+  await expect(write()).rejects.toThrow('an injected fault');
+  expect(await list()).toMatch(/HITS\n.* 1\n$/);
+  await expect(begin('cut-off', 'agent/other', '--resource', 'job.batch')).rejects.toThrow('by its plural');
+});
+
 async function tookMs(work: () => Promise<unknown>): Promise<number> {
   const startMs = performance.now();
   await work();

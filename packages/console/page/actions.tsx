@@ -59,7 +59,11 @@ function peersOf({ name, kind }: DaemonView, daemons: readonly DaemonView[]): re
       ? ['store', 'apiserver', 'store,apiserver', ...names((each) => each === 'store')]
       : ['apiserver'];
   }
-  if (kind === 'apiserver') return [...(has('store') ? ['store'] : []), ...names((each) => each !== 'apiserver')];
+  if (kind === 'apiserver') {
+    // With several API servers, clients connect to the balancer.
+    const direct = names((each) => !has('apiserver') || each === 'store' || each === 'balancer');
+    return [...(has('store') ? ['store'] : []), ...direct];
+  }
   return [has('balancer') ? 'apiserver,balancer' : 'apiserver'];
 }
 

@@ -13,11 +13,11 @@ export type { ContainerRuns, DaemonLog, ExperimentCluster } from './cluster/expe
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
 export type { DaemonState, LabCluster, Member } from './cluster/lab-cluster.ts';
 export * from './deprecated.ts';
+export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
 export { allSteps, type Experiment, hasLimits, missingFlags } from './experiments/experiment.ts';
 export { readExperiment } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
-export { editDistance, suggest } from './experiments/suggest.ts';
 export { Coverage, type Exercised } from './explore/coverage.ts';
 export { explore } from './explore/explore.ts';
 export { type GivenFile, playGivenFile, readGivenFile } from './explore/given-file.ts';
@@ -42,6 +42,7 @@ export {
   standardFaultName,
   targetedPod,
 } from './faults/request.ts';
+export { editDistance, suggest } from './faults/suggest.ts';
 export { historyText } from './history/history-text.ts';
 export { type ObjectHistory, objectHistory } from './history/object-history.ts';
 export { checkLinearizable, type Verdict } from './linearizability/check.ts';
@@ -65,7 +66,7 @@ export { splitArguments, substituteVariables } from './run/command-line.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export { describeObserved, formatMeasured, isAsExpected, isTime, isWithinBounds } from './run/evaluate.ts';
 export { OpenRun } from './run/open-run.ts';
-export { type DoneStep, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
+export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
 export { restartExitedDaemons } from './run/restart-exited.ts';
 export type { Outage, RunResult, StepResult } from './run/result.ts';
 export { playExperiment, type RunOptions } from './run/run-experiment.ts';

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { VirtualClock } from '@wherry/daemon';
+import { FaultRegistry, seededRandom, VirtualClock } from '@wherry/daemon';
 import { expect, test } from 'vitest';
 import { lagging } from './lagging.ts';
 
@@ -7,23 +7,26 @@ import { lagging } from './lagging.ts';
  * Items arrive at 100, 200 and 300 ms.
  * @returns when each was yielded
  */
-async function deliveries(lagAt) {
+async function deliveries(faultMs) {
   const clock = new VirtualClock();
   const startMs = clock.monotonicMs();
   const nowMs = () => clock.monotonicMs() - startMs;
   async function* source() {
     for (const item of 'abc') yield await clock.sleep(100).then(() => item);
   }
-  const late = lagging(source(), () => lagAt(nowMs()), clock, new AbortController().signal);
+  const faults = new FaultRegistry(clock, seededRandom(1));
+  // The shorter lag must not hide the longer one.
+  for (const lagMs of [1, 1000]) faults.add({ kind: 'cache', lagMs }, 'a test', faultMs);
+  const late = lagging(source(), faults, clock, new AbortController().signal);
   const delivered = Array.fromAsync(late, (item) => `${item} ${nowMs()}`);
   while (nowMs() < 4000) await setImmediate().then(() => clock.advance(100));
   return delivered;
 }
 
 test('every item is late by the same time', async () => {
-  expect(await deliveries(() => 1000)).toEqual(['a 1100', 'b 1200', 'c 1300']);
+  expect(await deliveries(4000)).toEqual(['a 1100', 'b 1200', 'c 1300']);
 });
 
 test('the end of the lag releases what was held back', async () => {
-  expect(await deliveries((atMs) => (atMs < 500 ? 1000 : 0))).toEqual(['a 500', 'b 500', 'c 500']);
+  expect(await deliveries(500)).toEqual(['a 500', 'b 500', 'c 500']);
 });

@@ -1,18 +1,20 @@
-import { type Clock, pause } from '@wherry/daemon';
+import { type Clock, type FaultRegistry, pause } from '@wherry/daemon';
 
 /** Items held back. Beyond this the source is not read, so the lag grows. */
 const HELD_MAX = 100_000;
 /** How soon a changed lag takes effect. */
 const RECHECK_MS = 100;
 
-/** Yields each item `lagMs()` after it arrived. It reads ahead, so that the delays do not add up. */
+/** Yields each item as much later as the `cache` faults say. It reads ahead, so that the delays do not add up. */
 export async function* lagging<T>(
   source: AsyncIterable<T>,
-  lagMs: () => number,
+  faults: FaultRegistry,
   clock: Clock,
   signal: AbortSignal,
 ): AsyncIterable<T> {
+  const lagMs = () => Math.max(0, ...faults.all('cache').map((fault) => fault.lagMs));
   for await (const { item, arrivedMs } of readAhead(source, clock)) {
+    faults.countHit(...faults.all('cache'));
     while (lagMs() > 0) {
       const leftMs = arrivedMs + lagMs() - clock.monotonicMs();
       if (leftMs <= 0) break;

@@ -279,7 +279,7 @@ export class WatchCache {
 
   #withLag(watch: StorageWatch, signal: AbortSignal): AsyncIterable<StorageBatch> {
     const { faults, clock } = this.#options;
-    return faults === undefined ? watch : lagging(watch, () => faults.of('cache')?.lagMs ?? 0, clock, signal);
+    return faults === undefined ? watch : lagging(watch, faults, clock, signal);
   }
 
   /** @param at the revision to read at; 0 for the latest */

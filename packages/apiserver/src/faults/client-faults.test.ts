@@ -34,6 +34,7 @@ it('refuses only the requests of that client, resource and verb, as often as ask
   expect((await create(operator, 'refused')).json).toMatchObject({ kind: 'Status', code: 409, reason: 'Conflict' });
   expect(await statuses(create(operator, 'refused'))).toEqual([409]);
   expect(await statuses(create(operator, 'refused'))).toEqual([201]);
+  expect(registry.list()).toMatchObject([{ hits: 2 }]);
 });
 
 it('finds a client by the user that it impersonates, and leaves health checks alone', async () => {

@@ -52,6 +52,7 @@ export class ClientFaults {
   ): StreamOutput {
     const held = new HeldOutput(output, this.#clock);
     let expiring: readonly ClientFault[] = [];
+    const counted = new WeakSet<ClientFault>();
     const close = (): void => {
       this.#watches.delete(update);
       held.close();
@@ -66,7 +67,10 @@ export class ClientFaults {
       }
       const holding = faults.filter((fault) => this.#watchDelayMs(fault, info) > 0);
       expiring = holding.filter((fault) => fault.effect === 'stall-watch' && fault.expire);
-      for (const fault of holding) this.#logFirstHit(fault, client, info);
+      for (const fault of holding.filter((each) => !counted.has(each))) {
+        counted.add(fault);
+        this.#hit(fault, client, info);
+      }
       held.delayBy(Math.max(0, ...holding.map((fault) => this.#watchDelayMs(fault, info))));
     };
     if (closed.aborted) return output;
@@ -80,18 +84,18 @@ export class ClientFaults {
     const matching = () => this.#faultsOf(client).filter((fault) => matchesRequest(fault, info));
     for (const fault of matching()) {
       if (fault.effect !== 'delay') continue;
-      this.#logFirstHit(fault, client, info);
+      this.#hit(fault, client, info);
       await this.#delay(fault, fault.delayMs, signal);
     }
     const cut = this.#faultsOf(client).find((fault) => this.#hasCutOff(fault));
     if (cut !== undefined) {
-      this.#logFirstHit(cut, client, info);
+      this.#hit(cut, client, info);
       throw faultError(SERVICE_UNAVAILABLE, 'an injected fault has cut this client off');
     }
     for (const fault of matching()) {
       if (fault.effect !== 'refuse' || !this.#hasTimesLeft(fault.times, fault)) continue;
       this.#count(fault, 1);
-      this.#logFirstHit(fault, client, info);
+      this.#hit(fault, client, info);
       throw faultError(fault.status, 'an injected fault refuses this request');
     }
     return isMutating(info.verb) ? this.#write(matching(), client, info, next) : next();
@@ -120,7 +124,7 @@ export class ClientFaults {
     for (const fault of faults) {
       if (fault.effect !== 'lose-response' || !this.#hasTimesLeft(fault.times, fault)) continue;
       this.#count(fault, 1);
-      this.#logFirstHit(fault, client, info);
+      this.#hit(fault, client, info);
       throw faultError(fault.status, 'an injected fault has lost the response to this request');
     }
   }
@@ -170,8 +174,9 @@ export class ClientFaults {
     for (const update of [...this.#watches]) update();
   }
 
-  /** Shows that a fault has found its client, whose name is easy to get wrong. */
-  #logFirstHit(fault: ClientFault, { user, agent }: Client, { verb, path }: RequestInfo): void {
+  /** Counts a request or a watch. The first is logged, since a client's name is easy to get wrong. */
+  #hit(fault: ClientFault, { user, agent }: Client, { verb, path }: RequestInfo): void {
+    this.#registry.countHit(fault);
     if (this.#logged.has(fault)) return;
     this.#logged.add(fault);
     this.#logger.warn({ effect: fault.effect, user, agent, verb, path }, 'fault hits a client');

@@ -20,6 +20,9 @@ it('corrupts one field of one object and nothing else', () => {
   faults.clear(id);
   damage('spec.containers.5.image');
   expect(write()).toEqual(pod);
+  damage('spec.nodeName');
+  expect(write().spec.nodeName).toBe('z');
+  expect(faults.list().map(({ hits }) => hits)).toEqual([0, 1]);
 });
 
 it('affects the writes and watches of the server with the injected faults', async () => {

@@ -11,14 +11,21 @@ export function withFieldFault(
   if (faults === undefined) return object;
   const { namespace, name } = object.metadata ?? {};
   const objectPath = [resource, namespace, name].filter((part) => part !== undefined).join('/');
-  const fault = faults.all('field').find((each) => each.object === objectPath);
-  return fault === undefined ? object : (withField(object, fault.path, fault.value) as ApiObject);
+  let result = object;
+  for (const fault of faults.all('field').filter((each) => each.object === objectPath)) {
+    const changed = withField(result, fault.path, fault.value) as ApiObject;
+    if (changed !== result) faults.countHit(fault);
+    result = changed;
+  }
+  return result;
 }
 
-/** Copies only the objects along the path. A path that does not exist changes nothing. */
+/** Copies only the objects along the path. Returns `parent` itself if the path does not exist. */
 function withField(parent: unknown, [name = '', ...rest]: readonly string[], value: unknown): unknown {
   if (typeof parent !== 'object' || parent === null) return parent;
-  const inner = rest.length === 0 ? value : withField(Reflect.get(parent, name), rest, value);
+  const before: unknown = Reflect.get(parent, name);
+  const inner = rest.length === 0 ? value : withField(before, rest, value);
+  if (rest.length > 0 && inner === before) return parent;
   if (!Array.isArray(parent)) return { ...parent, [name]: inner };
   return name in parent ? parent.with(Number(name), inner) : parent;
 }

@@ -23,7 +23,7 @@ export const faultCommands: CommandDefinition = (parent, context) => {
     .command('kinds')
     .description('list the kinds of faults')
     .action(async () => (await actions()).listKinds(context));
-  siteCommand(group, 'list', 'list the active faults').action(async (flags: SiteFlags) =>
+  siteCommand(group, 'list', 'list the active faults, and how often each has hit').action(async (flags: SiteFlags) =>
     (await actions()).listFaults(context, flags),
   );
   siteCommand(group, 'clear [id]', 'end a fault, or all of them with --all')

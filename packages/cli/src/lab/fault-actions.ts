@@ -1,21 +1,35 @@
+import { type CustomResourceDefinition, resources } from '@wherry/api';
+import type { ActiveFault } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { describeFault, describeFaultKinds, type FaultFlags, parseFaultFlags } from '@wherry/lab';
-import { MITIGATED_NOTE } from '@wherry/presets';
+import {
+  checkResourceInCluster,
+  describeFault,
+  describeFaultKinds,
+  describeHits,
+  type FaultFlags,
+  parseFaultFlags,
+} from '@wherry/lab';
+import { MITIGATED_NOTE, secondsLeft } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { isBackingOff, type ObservedDaemon, observeDaemons } from '../daemons/records.ts';
+import { withAdminClient } from '../lifecycle/wait.ts';
 import { waitForStarted } from '../lifecycle/wait-for-started.ts';
+import { undoneNote } from '../operations/active-faults.ts';
 import { requireKnown } from '../specs/joined-node.ts';
-import { isServer } from '../specs/specs.ts';
-import { damagedFaults, readFaults, removeFaultRecord } from '../state/fault-records.ts';
+import { faultSocket, isServer } from '../specs/specs.ts';
+import { damagedFaults, type FaultRecord, readFaults, removeFaultRecord } from '../state/fault-records.ts';
 import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { beginFault, endAllFaults, endFault, keepFaults, resumeFaults } from './fault-lifecycle.ts';
 import { composeSite } from './sites/compose.ts';
 import { hostSite } from './sites/host.ts';
+import { listInjected } from './sites/injection-client.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import type { FaultSite } from './sites/site.ts';
+
+const REQUEST_MS_MAX = 10_000;
 
 /** Selects where a fault is made. The default is the cluster of `--name`. */
 export interface SiteFlags {
@@ -32,15 +46,21 @@ export async function addFault(
 ): Promise<void> {
   const request = parseFaultFlags(kind, targets, flags);
   const site = selectSite(context, flags);
+  const layout = ownLayout(context, flags);
+  if (layout !== undefined) await checkResourceInCluster(request, () => listDefinitions(layout), context.terminal.err);
   const owner = { name: 'wherry fault add', bound: false };
   const record = await beginFault(context, site, request, owner);
   const ends = formatDuration(request.forMs);
   context.terminal.out(
     `${record.id}: ${describeFault(record.request)}; ends in ${ends}, or with "wherry fault clear ${record.id} ${site.flag}"`,
   );
-  const layout = ownLayout(context, flags);
   const config = layout && readConfig(layout);
   if (config !== undefined && config.failures !== 'upstream') context.terminal.err(MITIGATED_NOTE);
+}
+
+function listDefinitions(layout: ClusterLayout): Promise<{ readonly items: readonly CustomResourceDefinition[] }> {
+  const signal = AbortSignal.timeout(REQUEST_MS_MAX);
+  return withAdminClient(layout, (client) => client.list(resources.customresourcedefinitions, { signal }));
 }
 
 /** @returns undefined unless the fault is made in a cluster of `wherry up` */
@@ -52,7 +72,7 @@ export function listKinds({ terminal }: Context): void {
   terminal.out(table(['KIND', 'WHAT HAPPENS'], describeFaultKinds()));
 }
 
-export function listFaults(context: Context, flags: SiteFlags): void {
+export async function listFaults(context: Context, flags: SiteFlags): Promise<void> {
   const site = selectSite(context, flags);
   for (const id of damagedFaults(site)) context.terminal.err(`Warning: the record of fault ${id} is damaged`);
   const faults = readFaults(site);
@@ -60,12 +80,28 @@ export function listFaults(context: Context, flags: SiteFlags): void {
     context.terminal.out('No faults');
     return;
   }
-  const now = context.clock.now();
-  const rows = faults.map(({ id, request, owner, endsAt }) => {
-    const secondsLeft = Math.max(0, Math.ceil((endsAt - now) / 1000));
-    return [id, describeFault(request), owner, `${secondsLeft}s`];
-  });
-  context.terminal.out(table(['ID', 'FAULT', 'MADE BY', 'ENDS IN'], rows));
+  const layout = ownLayout(context, flags);
+  const daemons = layout === undefined ? [] : observeDaemons(layout);
+  const injected = layout && (await injectedFaults(layout, faults));
+  const rows = faults.map((fault) => [
+    fault.id,
+    describeFault(fault.request) + undoneNote(fault, daemons),
+    fault.owner,
+    `${secondsLeft(fault.endsAt, context.clock.now())}s`,
+    describeHits(fault.steps, (member) => injected?.get(member)),
+  ]);
+  context.terminal.out(table(['ID', 'FAULT', 'MADE BY', 'ENDS IN', 'HITS'], rows));
+}
+
+/** What each daemon with an injected fault reports. */
+async function injectedFaults(
+  layout: ClusterLayout,
+  faults: readonly FaultRecord[],
+): Promise<ReadonlyMap<string, readonly ActiveFault[] | undefined>> {
+  const steps = faults.flatMap((fault) => fault.steps);
+  const members = new Set(steps.flatMap(({ step }) => (step.act === 'inject' ? [step.member] : [])));
+  const ask = async (member: string) => [member, await listInjected(faultSocket(layout, member))] as const;
+  return new Map(await Promise.all([...members].map(ask)));
 }
 
 export async function clearFaults(

@@ -50,9 +50,11 @@ export class DelayQueue {
   #delayMs(): number {
     let sumMs = 0;
     for (const fault of this.#registry.on(this.#peer, this.#direction)) {
+      const beforeMs = sumMs;
       if (fault.effect === 'delay') sumMs += fault.delayMs + Math.round(this.#random.next() * fault.jitterMs);
       if (fault.effect === 'drop')
         while (this.#random.next() * 100 < fault.percent && sumMs < 60_000) sumMs += RETRANSMIT_MS;
+      if (fault.effect === 'cut' || sumMs > beforeMs) this.#registry.countHit(fault);
     }
     return sumMs;
   }

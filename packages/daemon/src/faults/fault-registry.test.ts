@@ -19,7 +19,7 @@ test('a fault ends by itself, unless it is renewed', async () => {
   await clock.advance(900);
   expect(registry.renew(id, 1000)).toBe(true);
   await clock.advance(900);
-  expect(registry.list()).toEqual([{ id, fault: cut, owner: 'a test', endsInMs: 100 }]);
+  expect(registry.list()).toEqual([{ id, fault: cut, owner: 'a test', endsInMs: 100, hits: 0 }]);
   await clock.advance(200);
   expect(registry.list()).toEqual([]);
   expect(registry.renew(id, 1000)).toBe(false);
@@ -95,6 +95,7 @@ test.each([
   const id = registry.add({ ...cut, ...effect }, 'a test', 3_600_000);
   const times = await tookMs(clock, lane);
   expect(Math.abs(times.filter((ms) => ms > 100).length / times.length - share)).toBeLessThan(0.1);
+  expect(registry.list()[0].hits).toBe(times.filter((ms) => ms > 0).length);
   registry.clear(id);
   expect(new Set(await tookMs(clock, lane))).toEqual(new Set([0]));
 });

@@ -11,6 +11,7 @@ interface Entry {
   readonly owner: string;
   endsAtMs: number;
   timer: Timer;
+  hits: number;
 }
 
 /** The active faults of this process. Each expires unless renewed, so a crashed experiment leaves none behind. */
@@ -37,7 +38,7 @@ export class FaultRegistry {
   add(fault: Fault, owner: string, forMs: number): string {
     if (this.#faults.size >= FAULTS_MAX) throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);
     const id = this.#random.uuid();
-    this.#faults.set(id, { fault, owner, ...this.#expiry(id, forMs) });
+    this.#faults.set(id, { fault, owner, hits: 0, ...this.#expiry(id, forMs) });
     this.#notify();
     return id;
   }
@@ -67,12 +68,20 @@ export class FaultRegistry {
 
   list(): readonly ActiveFault[] {
     const nowMs = this.#clock.monotonicMs();
-    return [...this.#faults].map(([id, { fault, owner, endsAtMs }]) => ({
+    return [...this.#faults].map(([id, { fault, owner, endsAtMs, hits }]) => ({
       id,
       fault,
       owner,
       endsInMs: Math.max(0, Math.round(endsAtMs - nowMs)),
+      ...(fault.kind !== 'clock' && { hits }),
     }));
+  }
+
+  /** Counts one hit for each of these faults that is still active. */
+  countHit(...faults: readonly Fault[]): void {
+    for (const entry of this.#faults.values()) {
+      if (faults.includes(entry.fault)) entry.hits++;
+    }
   }
 
   /** The oldest active fault of a kind. */

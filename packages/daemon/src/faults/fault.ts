@@ -64,6 +64,8 @@ export interface ActiveFault {
   /** Who injected the fault, for display. */
   readonly owner: string;
   readonly endsInMs: number;
+  /** How many requests, watches, messages or disk operations it has affected. Absent for a clock. */
+  readonly hits?: number;
 }
 
 /** The longest that a fault lasts without renewal. */

@@ -11,13 +11,13 @@ export function faultyClock(real: Clock, registry: FaultRegistry): Clock {
     const reachedMs = monotonicMs();
     fromRealMs = real.monotonicMs();
     fromMs = reachedMs;
-    rate = registry.of('clock')?.rate ?? 1;
+    rate = registry.all('clock').reduce((product, fault) => product * fault.rate, 1);
   });
   const clock: Clock = {
     // When the fault ends, the wall clock steps back to the real time, as with NTP.
     now: () => {
-      const fault = registry.of('clock');
-      return fault === undefined ? real.now() : real.now() + fault.skewMs + gainedMs(real, rate, fromRealMs);
+      const skewMs = registry.all('clock').reduce((sum, fault) => sum + fault.skewMs, 0);
+      return real.now() + skewMs + gainedMs(real, rate, fromRealMs);
     },
     monotonicMs,
     setTimer: (ms, fn) => real.setTimer(ms / rate, fn),

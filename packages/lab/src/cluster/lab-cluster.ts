@@ -24,6 +24,8 @@ export interface Member {
   readonly backingOff?: boolean;
   /** The group ID that marks the sockets of one of upstream's programs, whose links are broken from outside. */
   readonly group?: number;
+  /** The kinds of daemons, or `docker`, to which it has no connection that a link fault applies to, unlike a simulated one. */
+  readonly unbreakablePeers?: readonly string[];
   /** The memory that it uses, without cached files. Absent if it is gone, or the system does not tell. */
   readonly memoryBytes?: number;
 }

@@ -5,13 +5,14 @@ import {
   parseGroupVersion,
   type Resource,
   resources,
-  resourceTable,
 } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { isClientFault } from '../faults/client-faults.ts';
 import { targetedPod } from '../faults/request.ts';
+import { checkResource, isCustomGroup } from '../faults/resources.ts';
+import { suggest } from '../faults/suggest.ts';
 import { allSteps, type ClusterSize, type Experiment, type Step } from './experiment.ts';
 import type { ErrorAt, Path } from './read-file.ts';
-import { suggest } from './suggest.ts';
 
 const addOns = ['dns', 'metrics-server', 'local-path', 'ingress', 'vertical-pod-autoscaler', 'balancer'];
 
@@ -72,7 +73,8 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     }
   };
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
-  const plurals = [...Object.keys(resources), ...customPlurals(steps)];
+  const definitions = definitionsIn(steps);
+  const plurals = [...Object.keys(resources), ...definitions.flatMap(({ spec }) => spec?.names?.plural ?? [])];
   const variables = ['folder', ...steps.flatMap((step) => ('saveAs' in step ? (step.saveAs ?? []) : []))];
 
   const checkStep = (step: Step, path: Path): void => {
@@ -90,6 +92,11 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       require(name, variables, path, 'no step has saveAs');
     if (step.kind === 'fault' && targetedPod(step.request) === undefined && !isClientFault(step.request))
       requireTarget(step.request.targets.join(), [...path, 'target']);
+    try {
+      if (step.kind === 'fault') checkResource(step.request, definitions);
+    } catch (error) {
+      throw errorAt(path, messageOf(error));
+    }
     if (step.kind === 'stop')
       require(step.step, namesOf(
         'fault',
@@ -127,18 +134,15 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   }
 }
 
-/** The plural names that the steps define by a CustomResourceDefinition. */
-function customPlurals(steps: readonly Step[]): readonly string[] {
+function definitionsIn(steps: readonly Step[]): readonly CustomResourceDefinition[] {
   const applied = steps.flatMap((step) => (step.kind === 'apply' ? step.objects : []));
-  const definitions = applied.filter(({ kind }) => kind === resources.customresourcedefinitions.kind);
-  return definitions.flatMap((each) => (each as CustomResourceDefinition).spec?.names?.plural ?? []);
+  return applied.filter(
+    (each): each is CustomResourceDefinition => each.kind === resources.customresourcedefinitions.kind,
+  );
 }
 
-/** Whether its group can be that of a CustomResourceDefinition, which needs a dot. */
-export function isCustomApiVersion(apiVersion: string): boolean {
-  const group = parseGroupVersion(apiVersion)?.group ?? '';
-  return group.includes('.') && !resourceTable.some((each) => each.group === group);
-}
+export const isCustomApiVersion = (apiVersion: string): boolean =>
+  isCustomGroup(parseGroupVersion(apiVersion)?.group ?? '');
 
 /** Whether one named step is sure to complete before another. Steps in different branches have no order. */
 function comesBefore(steps: readonly Step[], first: string, second: string): boolean {

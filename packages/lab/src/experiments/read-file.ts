@@ -1,9 +1,9 @@
 import { readDocuments, readYaml, yamlProblem } from '@wherry/client';
 import { isObject } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
+import { suggest } from '../faults/suggest.ts';
 import { renamed, type Schema } from './file-schema.ts';
 import { keysOfAnyOldStep } from './old-names.ts';
-import { suggest } from './suggest.ts';
 import { lineOf } from './yaml-line.ts';
 
 /** Checks single values. Its messages about alternatives name every way in which each fails, so structure is checked here. */

@@ -42,7 +42,7 @@ function clock(script: Script, target: string): FaultFields {
   return {
     fault: 'clock',
     target,
-    ...script.pick({ skew: `${script.between(-600, 600)}s` }, { rate: script.pick(0.2, 0.9, 1.1, 3) }),
+    ...script.pick({ skew: `${script.between(-600, 600) || 1}s` }, { rate: script.pick(0.2, 0.9, 1.1, 3) }),
   };
 }
 

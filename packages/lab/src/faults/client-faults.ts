@@ -1,5 +1,5 @@
 // The faults that are aimed at one client of the API. They are injected into every API server.
-import { resourceTable } from '@wherry/api';
+import { dns1123LabelProblems, dns1123SubdomainProblems } from '@wherry/api';
 import type { ClientEffect, ClientFault } from '@wherry/daemon';
 
 /** The options of a `FaultRequest` that only these faults take. */
@@ -26,6 +26,8 @@ export const REQUESTS_MAX = 1_000_000;
 
 const writeVerbs = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 const verbs = ['get', 'list', 'watch', ...writeVerbs];
+/** The groups that Kubernetes itself gives to clients. */
+const groupName = /^system:(masters|nodes|(un)?authenticated|(bootstrappers|serviceaccounts)(:.*)?)$/;
 const SERVICE_UNAVAILABLE = 503;
 const TIMEOUT = 504;
 
@@ -58,36 +60,47 @@ function effectOf({
 
 export const isClientFault = (request: ClientRequest): boolean => effectOf(request) !== undefined;
 
+/** The verbs of the requests that this kind of fault can hit. */
+export function verbsOf(kind: string): readonly string[] {
+  if (kind === 'lag-watch' || kind === 'stall-watch') return ['watch'];
+  return kind === 'lose-response' || kind === 'cut-off' ? writeVerbs : verbs;
+}
+
 /**
- * @returns undefined for any other kind of fault
- * @throws Error for a target, a resource or a verb that no request could match
+ * @returns one fault for each client of the target; none for any other kind of fault
+ * @throws Error for a target or a verb that no request could match
  */
-export function clientFaultOf(request: ClientRequest): ClientFault | undefined {
+export function clientFaultsOf(request: ClientRequest): readonly ClientFault[] {
   const effect = effectOf(request);
-  if (effect === undefined) return undefined;
-  const { resource, verb, targets } = request;
-  if (resource !== undefined) checkResource(resource);
-  const possible = effect.effect === 'lose-response' || effect.effect === 'cut-off' ? writeVerbs : verbs;
+  if (effect === undefined) return [];
+  const {
+    resource,
+    verb,
+    targets: [target = ''],
+  } = request;
+  const possible = verbsOf(request.kind);
   if (verb !== undefined && !possible.includes(verb))
     throw new Error(`The verb of a fault "${request.kind}" must be one of ${possible.join(', ')}, not "${verb}"`);
-  return { kind: 'client', ...readClient(targets[0] ?? ''), resource, verb, ...effect };
+  const clients = new Set(target.split(/ *, *(?=(?:user|agent|serviceaccount)\/)/));
+  return [...clients].map((client) => ({ kind: 'client', ...readClient(client), resource, verb, ...effect }));
 }
 
 function readClient(target: string): Pick<ClientFault, 'user' | 'agent'> {
-  const [, kind, name = ''] = /^(\w+)\/(.+)$/.exec(target) ?? [];
-  if (kind === 'user') return { user: name };
+  const refusal = (reason: string) => new Error(`Cannot read ${JSON.stringify(target)}: ${reason}`);
+  const [, kind, name = ''] = /^(user|agent|serviceaccount)\/(\P{Cc}+)$/u.exec(target) ?? [];
+  if (kind === undefined) throw refusal('want user/NAME, serviceaccount/NAMESPACE/NAME or agent/TEXT');
+  // The commas of "KHTML, like Gecko" and "CN=jane,O=staff" are part of the name.
+  if (/,(?! |\w+=)/.test(name)) throw refusal('give each client of a list its kind, as in agent/a,user/b');
+  if (name.includes('*')) throw refusal('there are no wildcards, but agent/TEXT matches any part of a User-Agent');
   if (kind === 'agent') return { agent: name };
-  if (kind === 'serviceaccount' && /^[^/]+\/[^/]+$/.test(name))
-    return { user: `system:serviceaccount:${name.replace('/', ':')}` };
-  throw new Error(`Cannot read "${target}": want user/NAME, serviceaccount/NAMESPACE/NAME or agent/TEXT`);
-}
-
-/** An unknown name passes, since it may be that of a custom resource which is not installed yet. */
-function checkResource(text: string): void {
-  const [, name] = /^([a-z\d-]+)(\.[a-z\d.-]+)?(\/[a-z]+)?$/.exec(text) ?? [];
-  if (name === undefined)
-    throw new Error(`Cannot read the resource "${text}": want a plural name such as pods, pods/status or jobs.batch`);
-  const meant = resourceTable.find(({ singular, shortNames }) => singular === text || shortNames.includes(text));
-  if (meant !== undefined && meant.resource !== name)
-    throw new Error(`Name the resource "${text}" by its plural, "${meant.resource}"`);
+  if (kind === 'user') {
+    if (groupName.test(name)) throw refusal('that is a group, and a fault needs a user');
+    if (name.startsWith('kubernetes-admin@wherry-'))
+      throw refusal('that is an entry of a kubeconfig, whose user is kubernetes-admin');
+    return { user: name };
+  }
+  const [, namespace = '', account = ''] = /^([^/]+)\/([^/]+)$/.exec(name) ?? [];
+  if (dns1123LabelProblems(namespace).length > 0 || dns1123SubdomainProblems(account).length > 0)
+    throw refusal('want serviceaccount/NAMESPACE/NAME, with names that are valid in Kubernetes');
+  return { user: `system:serviceaccount:${namespace}:${account}` };
 }

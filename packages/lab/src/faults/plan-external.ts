@@ -1,4 +1,5 @@
 import type { Member } from '../cluster/lab-cluster.ts';
+import { withBalancer } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultStep } from './plan.ts';
 import { checkRequest, type FaultRequest } from './request.ts';
@@ -76,18 +77,6 @@ function betweenContainers(request: FaultRequest, members: readonly Member[], fa
   const dropIncoming = (ends: readonly Member[], others: readonly Member[]) =>
     ends.map(({ name }) => lossStep(request, name, { fault, from: others.flatMap(({ addresses }) => addresses) }));
   return [...dropIncoming(receivers, senders), ...(request.oneWay === true ? [] : dropIncoming(senders, receivers))];
-}
-
-/** Clients reach API servers through the balancer, so cutting off all API servers must include the balancer. */
-function withBalancer(
-  members: readonly Member[],
-  side: readonly Member[],
-  other: readonly Member[],
-): readonly Member[] {
-  const rest = members.filter((member) => member.state !== 'gone' && !side.includes(member));
-  const hasServer = (candidates: readonly Member[]) => candidates.some(({ kind }) => kind === 'apiserver');
-  if (!hasServer(side) || hasServer(rest)) return side;
-  return [...side, ...rest.filter((member) => member.kind === 'balancer' && !other.includes(member))];
 }
 
 function lossStep({ percent }: FaultRequest, member: string, loss: PacketLoss): FaultStep {

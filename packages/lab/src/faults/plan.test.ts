@@ -77,6 +77,15 @@ test.each([
   [{ kind: 'pause', targets: ['store-9'] }, 'There is no "store-9" in this cluster: it has store-1, '],
   [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is not a node'],
   [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no daemon other than "store-1"'],
+  [{ kind: 'cut', targets: ['scheduler', 'store'] }, 'have no connection'],
+  [{ kind: 'cut', targets: ['kubelet', 'proxy'] }, 'have no connection'],
+  [{ kind: 'cut', targets: ['store', 'docker'] }, 'no kubelet that runs its pods on Docker'],
+  [{ kind: 'drop', targets: ['store', 'apiserver'], percent: 0 }, '--percent of more than 0'],
+  [{ kind: 'delay', targets: ['store', 'apiserver'], delayMs: 5, jitterMs: -5 }, '--jitter of at least 0'],
+  [{ kind: 'slow-disk', targets: ['store'], delayMs: -1 }, '--delay of more than 0'],
+  [{ kind: 'lag-watch', targets: ['agent/a'], delayMs: 0 }, '--delay of more than 0'],
+  [{ kind: 'clock', targets: ['store'], skewMs: 0, rate: 1 }, 'a value that changes the clock'],
+  [{ kind: 'pause', targets: ['store'], forMs: 0 }, '--for of more than 0'],
 ] as const)('%j is refused', (request, problem) => {
   expect(() => plan(request)).toThrow(problem);
 });
@@ -110,10 +119,29 @@ test.each([
 test.each([
   [{ targets: ['scheduler'] }, 'want user/NAME, serviceaccount/NAMESPACE/NAME or agent/TEXT'],
   [{ targets: ['serviceaccount/web'] }, 'Cannot read "serviceaccount/web"'],
-  [{ resource: 'cm' }, 'Name the resource "cm" by its plural, "configmaps"'],
-  [{ resource: 'Pods' }, 'want a plural name'],
+  [{ targets: ['serviceaccount/Default/web'] }, 'names that are valid'],
+  [{ targets: ['agent/a,b'] }, 'give each client of a list its kind'],
+  [{ targets: ['agent/a,'] }, 'give each client of a list its kind'],
+  [{ targets: ['user/system:node:*'] }, 'no wildcards'],
+  [{ targets: ['user/system:masters'] }, 'that is a group'],
+  [{ targets: ['user/kubernetes-admin@wherry-default'] }, 'an entry of a kubeconfig'],
   [{ verb: 'get' }, 'must be one of create, update, patch, delete, deletecollection, not "get"'],
   [{ times: 2 }, 'takes no --times'],
 ])('a fault of a client that could hit nothing is refused: %j', (more, message) => {
   expect(() => plan({ kind: 'cut-off', targets: ['user/jane'], ...more })).toThrow(message);
+});
+
+test('each client of a list gets the fault once', () => {
+  const steps = plan({ kind: 'cut-off', targets: ['agent/a,user/CN=b,O=c, agent/a'] });
+  expect(steps).toMatchObject([{ fault: { agent: 'a' } }, { fault: { user: 'CN=b,O=c' } }]);
+});
+
+test('behind a balancer, a client can be cut from all API servers but not from one', () => {
+  const balancer = member('balancer', 'balancer', { unbreakablePeers: ['apiserver'] });
+  const all = [...members, member('apiserver-2', 'apiserver'), balancer];
+  const cut = (...targets) => planFault({ kind: 'cut', targets, forMs: 1 }, all, '');
+  expect(cut('scheduler', 'apiserver')[0].fault.peers).toContain('balancer:1');
+  expect(cut('apiserver', 'scheduler').at(-1).fault.peers).toContain('balancer:1');
+  expect(() => cut('scheduler', 'apiserver-2')).toThrow('have no connection');
+  expect(() => cut('balancer', 'apiserver-2')).toThrow('have no connection');
 });

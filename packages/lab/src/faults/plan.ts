@@ -1,7 +1,8 @@
 import type { Fault } from '@wherry/daemon';
 import type { Member } from '../cluster/lab-cluster.ts';
-import { clientFaultOf } from './client-faults.ts';
+import { clientFaultsOf } from './client-faults.ts';
 import { type LimitStep, memoryLimit } from './limits.ts';
+import { DOCKER, engineLinkSteps, type LinkStep, linkSteps } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import { checkRequest, type FaultRequest, readField } from './request.ts';
 import { killable, running, select } from './select.ts';
@@ -10,7 +11,7 @@ import { killable, running, select } from './select.ts';
 export type FaultStep =
   | { readonly act: 'kill' | 'pause' | 'move' | 'killEngine' | 'powerOff'; readonly member: string }
   | { readonly act: 'killNode' | 'unplug'; readonly node: string }
-  | { readonly act: 'lose'; readonly member: string; readonly loss: PacketLoss }
+  | LinkStep
   | { readonly act: 'inject'; readonly member: string; readonly fault: Fault }
   | LimitStep
   | PodStep;
@@ -28,9 +29,6 @@ interface CpuQuota {
   readonly before: string;
   readonly during: string;
 }
-
-/** The target name of the Docker engine, which can be killed or be the far end of a kubelet's link. */
-const DOCKER = 'docker';
 
 /**
  * Turns a fault request into steps.
@@ -70,14 +68,7 @@ export function planFault(
     case 'cut':
     case 'delay':
     case 'drop':
-      if (second === DOCKER)
-        return injectSteps(members, first, {
-          kind: 'link',
-          peers: [engineSocket],
-          directions: ['in', 'out'],
-          ...linkEffect(request),
-        });
-      return linkSteps(request, members, first, second, id);
+      return second === DOCKER ? engineLinkSteps(request, members, engineSocket) : linkSteps(request, members, id);
     case 'slow-cpu':
       throw new Error('A fault "slow-cpu" is made on a pod: a daemon takes "limit-cpu"');
     case 'limit-cpu':
@@ -113,7 +104,7 @@ export function planFault(
     case 'refuse-requests':
     case 'delay-requests':
     case 'cut-off':
-      return injectSteps(members, 'apiserver', clientFaultOf(request) as Fault);
+      return clientFaultsOf(request).flatMap((fault) => injectSteps(members, 'apiserver', fault));
   }
 }
 
@@ -121,37 +112,3 @@ export const killsEngine = ({ kind, targets }: FaultRequest): boolean => kind ==
 
 const injectSteps = (members: readonly Member[], target: string, fault: Fault): readonly FaultStep[] =>
   running(members, target).map(({ name }) => ({ act: 'inject', member: name, fault }));
-
-/**
- * Traffic from A to B flows over connections that either side opened: it leaves A on A's outgoing connections, and
- * reaches B on B's. So the fault is injected into both sides. For one of upstream's programs, nftables drops the packets.
- */
-function linkSteps(
-  request: FaultRequest,
-  members: readonly Member[],
-  from: string,
-  to: string,
-  id: string,
-): readonly FaultStep[] {
-  const senders = running(members, from);
-  const receivers = select(members, to).filter((member) => !senders.includes(member));
-  if (receivers.length === 0) throw new Error(`"${to}" has no daemon other than "${from}"`);
-  const side = (ends: readonly Member[], others: readonly Member[], direction: 'in' | 'out'): readonly FaultStep[] => {
-    const peers = others.flatMap(({ addresses }) => addresses);
-    const directions = request.oneWay === true ? [direction] : (['in', 'out'] as const);
-    const fault: Fault = { kind: 'link', peers, directions, ...linkEffect(request) };
-    return ends
-      .filter(({ state }) => state === 'running')
-      .map(({ name, group }) => {
-        if (group === undefined) return { act: 'inject', member: name, fault };
-        const loss = { fault: id, connections: { group, peers, directions }, percent: request.percent ?? 100 };
-        return { act: 'lose', member: name, loss };
-      });
-  };
-  return [...side(senders, receivers, 'out'), ...side(receivers, senders, 'in')];
-}
-
-function linkEffect({ kind, delayMs = 0, jitterMs = 0, percent = 0 }: FaultRequest) {
-  if (kind === 'delay') return { effect: 'delay', delayMs, jitterMs } as const;
-  return kind === 'drop' ? ({ effect: 'drop', percent } as const) : ({ effect: 'cut' } as const);
-}

@@ -1,3 +1,4 @@
+import type { ActiveFault } from '@wherry/daemon';
 import type { LabCluster } from '../cluster/lab-cluster.ts';
 import type { LimitStep } from '../faults/limits.ts';
 import { beginLoss, endLoss } from '../faults/packet-loss.ts';
@@ -90,6 +91,22 @@ export async function injectAgain(
     again.push(isOwn ? await perform(cluster, done.step, owner, forMs) : done);
   }
   return again;
+}
+
+/**
+ * The column HITS of `fault list`: `-` for a fault that counts none, and with `+` if a daemon's count is missing.
+ * @param faultsOf what a daemon reports; nothing if it does not answer
+ */
+export function describeHits(
+  steps: readonly DoneStep[],
+  faultsOf: (member: string) => readonly ActiveFault[] | undefined,
+): string {
+  if (steps.some(({ step }) => step.act !== 'inject' || step.fault.kind === 'clock')) return '-';
+  const counts = steps.map(({ step, id }) =>
+    'member' in step ? faultsOf(step.member)?.find((fault) => fault.id === id)?.hits : undefined,
+  );
+  const total = counts.reduce((sum: number, count) => sum + (count ?? 0), 0);
+  return counts.includes(undefined) ? `${total}+` : String(total);
 }
 
 /** Reverts a step. Safe to call even if the step never ran. */

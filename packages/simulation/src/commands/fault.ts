@@ -1,12 +1,23 @@
+import { type CustomResourceDefinition, resources } from '@wherry/api';
+import { ApiClient } from '@wherry/client';
 import { formatDuration, messageOf } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Context, table } from '@wherry/kubectl/portable';
-import { describeFault, describeFaultKinds, type FaultFlags, parseFaultFlags } from '@wherry/lab';
-import { faultOptions, MITIGATED_NOTE } from '@wherry/presets';
+import {
+  checkResourceInCluster,
+  describeFault,
+  describeFaultKinds,
+  describeHits,
+  type FaultFlags,
+  parseFaultFlags,
+} from '@wherry/lab';
+import { faultOptions, MITIGATED_NOTE, secondsLeft } from '@wherry/presets';
 import type { Command } from 'commander';
 import { whyNotSimulatedFault } from '../cluster/faults.ts';
 import { NeedsRealCluster } from './needs-real.ts';
 import type { CommandSite } from './site.ts';
+
+const REQUEST_MS_MAX = 10_000;
 
 const TARGETS = `
 Targets:
@@ -27,7 +38,8 @@ Examples:
   fault add limit-cpu apiserver --percent 20 --for 5m
   fault add lag-watch user/system:kube-controller-manager --resource pods --delay 20s`;
 
-export function faultCommand(parent: Command, { terminal, clock }: Context, { cluster }: CommandSite): void {
+export function faultCommand(parent: Command, { terminal, clock }: Context, site: CommandSite): void {
+  const { cluster } = site;
   const { faults } = cluster;
   const group = parent.command('fault').description('Inject faults into the cluster, and clear them');
   const add = group
@@ -39,6 +51,7 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, { cl
     const request = parseFaultFlags(kind, targets, flags);
     const reason = whyNotSimulatedFault(request);
     if (reason !== undefined) throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
+    await checkResourceInCluster(request, () => listDefinitions(site), terminal.err);
     const { id } = await faults.begin(request);
     terminal.out(`${id}: ${describeFault(request)}; ends in ${formatDuration(request.forMs)} of virtual time`);
     if (cluster.settings.failures !== 'upstream') terminal.err(MITIGATED_NOTE);
@@ -49,14 +62,15 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, { cl
     .action(() => terminal.out(table(['KIND', 'WHAT HAPPENS'], describeFaultKinds())));
   group
     .command('list')
-    .description('list the active faults')
+    .description('list the active faults, and how often each has hit')
     .action(() => {
-      const rows = [...faults.active].map(([id, { request, endsAtMs }]) => [
+      const rows = [...faults.active].map(([id, { request, endsAtMs, steps }]) => [
         id,
         describeFault(request),
-        `${Math.ceil((endsAtMs - clock.now()) / 1000)}s`,
+        `${secondsLeft(endsAtMs, clock.now())}s`,
+        describeHits(steps, (member) => cluster.process(member).host?.linkFaults.list()),
       ]);
-      terminal.out(rows.length === 0 ? 'No faults' : table(['ID', 'FAULT', 'ENDS IN'], rows));
+      terminal.out(rows.length === 0 ? 'No faults' : table(['ID', 'FAULT', 'ENDS IN', 'HITS'], rows));
     });
   group
     .command('clear [id]')
@@ -77,4 +91,15 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, { cl
         terminal.err(`  ! ${messageOf(error)}`);
       });
     });
+}
+
+function listDefinitions({
+  cluster,
+  connect,
+}: CommandSite): Promise<{ readonly items: readonly CustomResourceDefinition[] }> {
+  const timeout = new AbortController();
+  const timer = cluster.world.clock.setTimer(REQUEST_MS_MAX, () => timeout.abort(new Error('the API does not answer')));
+  return new ApiClient(connect())
+    .list(resources.customresourcedefinitions, { signal: timeout.signal })
+    .finally(() => timer.cancel());
 }

@@ -155,7 +155,7 @@ function seenBy<T extends object>({ life, linkFaults, world }: SimulatedHost, ru
   let link: DelayQueue | undefined;
   const delivered = (fn: (value: unknown) => void) => (value: unknown) => {
     const deliver = () => life.happen(() => fn(value));
-    if (!linkFaults.isEmpty) link ??= new DelayQueue(linkFaults, ENGINE_ADDRESS, 'in', world.clock, world.random);
+    if (!linkFaults.isEmpty) link ??= new DelayQueue(linkFaults, ENGINE_ADDRESS, 'out', world.clock, world.random);
     if (link === undefined) deliver();
     else link.pass(0, deliver);
   };

@@ -47,6 +47,7 @@ describe('runCommand', () => {
     ['pki renew apiserver', 'A simulated cluster has no command "pki"'],
     ['daemon kill scheduler', 'There is no daemon "scheduler"'],
     ['fault add slow-disk apiserver --delay 1s', 'apiserver-1 has no disk to break'],
+    ['fault add cut-off agent/a --resource job.batch', 'by its plural'],
     ['fault add kill docker', 'a simulated node has no Docker engine'],
   ])('fails "%s" without changing the exit code of this process', async (line, text) => {
     const { code, output } = await wherry(line);
@@ -63,6 +64,20 @@ describe('runCommand', () => {
     expect(await leaders()).toContain(before === 'scheduler-1' ? 'scheduler-2' : 'scheduler-1');
     await cluster.advance(31_000);
     expect((await wherry('status')).code).toBe(0);
+  });
+
+  it('counts the hits of each fault, and warns of a resource that it does not know', async () => {
+    await wherry('fault add refuse-requests user/a,user/b --resource secrets');
+    expect((await wherry('fault add cut-off user/c --resource widgets')).output).toContain('neither built in');
+    await wherry('fault add stale-cache apiserver --delay 1ms');
+    await wherry('fault add clock apiserver --skew 1s');
+    await wherry('fault add clock apiserver --skew 2s');
+    expect(cluster.process('apiserver').host.clock.now() - cluster.world.clock.now()).toBe(3_000);
+    await wherry('create configmap late');
+    for (const user of ['a', 'b', 'd']) await wherry(`get secrets --as ${user}`);
+    const lastColumn = (await wherry('fault list')).stdout.match(/\S+$/gm);
+    expect(lastColumn).toEqual(['HITS', '2', '0', expect.stringMatching(/^[1-9]\d*$/), '-', '-']);
+    await wherry('fault clear --all');
   });
 
   it('reports a daemon that has just been started as unhealthy', async () => {

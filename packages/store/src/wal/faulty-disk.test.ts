@@ -75,3 +75,11 @@ test('a slow disk delays its operations', async () => {
   await written;
   await file.close();
 });
+
+test('a second fault hits although the first one lasts', async () => {
+  const file = await disk.open('log');
+  begin('full');
+  begin('fsync');
+  await expect(file.sync().finally(() => file.close())).rejects.toMatchObject({ code: 'EIO' });
+  expect(registry.list().map(({ hits }) => hits)).toEqual([0, 1]);
+});

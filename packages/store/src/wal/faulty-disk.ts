@@ -9,21 +9,27 @@ interface Written {
 
 /** Wraps a disk so that injected disk faults apply to it. */
 export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): Disk {
-  const effect = () => registry.of('disk')?.effect;
+  const withEffect = (effect: string) => registry.all('disk').filter((fault) => fault.effect === effect);
+  /** Whether a fault has this effect. That counts as a hit. */
+  const isHit = (effect: string): boolean => {
+    const faults = withEffect(effect);
+    registry.countHit(...faults);
+    return faults.length > 0;
+  };
   let last: Written | undefined;
   registry.onChange(() => {
-    if (effect() === 'corrupt' && last !== undefined) void corrupt(last);
+    if (last !== undefined && isHit('corrupt')) void corrupt(last);
   });
   /** Runs before each durable write or sync. */
   const beforeSync = async () => {
-    const fault = registry.of('disk');
-    if (fault?.effect === 'slow') await clock.sleep(fault.delayMs);
-    if (fault?.effect === 'fsync') throw failure('EIO', 'i/o error, fdatasync');
+    const delaysMs = registry.all('disk').map((fault) => (fault.effect === 'slow' ? fault.delayMs : 0));
+    if (isHit('slow')) await clock.sleep(Math.max(...delaysMs));
+    if (isHit('fsync')) throw failure('EIO', 'i/o error, fdatasync');
   };
   const wrapFile = (file: DiskFile): DiskFile => ({
     ...file,
     async writeDurably(bytes, position, mayBlock) {
-      if (effect() === 'torn') {
+      if (isHit('torn')) {
         await file.writeDurably(bytes.subarray(0, bytes.length >> 1), position);
         throw failure('EIO', 'the power went off in the middle of a write');
       }
@@ -40,12 +46,12 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
     ...disk,
     open: async (name) => {
       // Existing files keep their preallocated space.
-      if (effect() === 'full' && !(await disk.list()).includes(name)) {
+      if (withEffect('full').length > 0 && !(await disk.list()).includes(name) && isHit('full')) {
         throw failure('ENOSPC', `no space left on device, open ${name}`);
       }
       return wrapFile(await disk.open(name));
     },
-    freeBytes: async () => (effect() === 'full' ? 0 : disk.freeBytes()),
+    freeBytes: async () => (isHit('full') ? 0 : disk.freeBytes()),
   };
 }
 

@@ -100,6 +100,7 @@ function run(
     unsubscribeFaults?.();
     watcher.close();
     bookmarks.remove(watcher);
+    if (reason === 'fault') faults?.countHit(...faults.all('watch'));
     if (reason === 'tooSlow' || reason === 'fellBehind') watchMetrics.terminated(context.storedKind);
     if (reason === 'fellBehind' || reason === 'cutOff') {
       output.write(encoder.error(expired('too old resource version: the watch fell behind the history').status));

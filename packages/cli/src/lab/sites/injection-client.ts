@@ -1,5 +1,5 @@
 import { request } from 'node:http';
-import { type Fault, shortSocketPath } from '@wherry/daemon';
+import { type ActiveFault, type Fault, shortSocketPath } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../../context/context.ts';
 
@@ -61,6 +61,17 @@ export async function withdrawFault(socket: string, id: string): Promise<void> {
     await send(socket, 'DELETE', `/faults/${id}`);
   } catch (error) {
     if (!hasCode(error, ...ABSENT, 'ABORT_ERR')) throw error;
+  }
+}
+
+/** @returns undefined if the daemon is gone or does not answer */
+export async function listInjected(socket: string): Promise<readonly ActiveFault[] | undefined> {
+  try {
+    const { body } = await send(socket, 'GET', '/faults');
+    return Array.isArray(body) ? body : undefined;
+  } catch (error) {
+    if (hasCode(error, ...ABSENT, 'ABORT_ERR')) return undefined;
+    throw error;
   }
 }
 

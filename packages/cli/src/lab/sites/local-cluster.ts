@@ -1,4 +1,4 @@
-import { isLimit, isLimitStep, killsEngine, planFault, rejectSecondLimit, targetedPod } from '@wherry/lab';
+import { isLimit, isLimitStep, killsEngine, type Member, planFault, rejectSecondLimit, targetedPod } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { limitsOf } from '../../daemons/limits.ts';
 import { killEngine, requireOwnEngine, restartEngine } from '../../engine/crash.ts';
@@ -37,15 +37,26 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
     async plan(request, id) {
       const pod = targetedPod(request);
       if (pod !== undefined) return [await planOnPod(layout, request, pod, id)];
-      checkOfficialFault(context, request, chosenComponents(undefined, readConfig(layout)?.official));
+      const config = readConfig(layout);
+      checkOfficialFault(context, request, chosenComponents(undefined, config?.official));
       if (isLimit(request.kind)) requireCgroups(context);
       if (killsEngine(request)) requireOwnEngine(context);
       // containerd has no fault hooks, and no connections to other daemons that could be cut.
       const isFromOutside = request.kind === 'kill' || request.kind === 'pause' || isLimit(request.kind);
-      const members = (await cluster.members()).filter(({ kind }) => isFromOutside || kind !== 'containerd');
+      const members = (await cluster.members())
+        .filter(({ kind }) => isFromOutside || kind !== 'containerd')
+        .map((member) => ({ ...member, unbreakablePeers: unbreakablePeers(member, config?.runtime) }));
       const steps = asUserError(() => planFault(request, members, dockerHost(context).replace('unix://', ''), id));
       asUserError(() => rejectSecondLimit(steps, limitsOf(layout)));
       return steps.map((step) => (isLimitStep(step) ? withCgroup(layout, step) : step));
     },
   };
+}
+
+/** Wherry's daemons apply link faults only as clients of the store, the API or Docker. nftables applies them to any connection. */
+function unbreakablePeers({ name, kind, group }: Member, runtime = 'docker'): readonly string[] {
+  if (group !== undefined) return [];
+  if (name === 'balancer') return ['apiserver'];
+  if (kind === 'kubelet') return runtime === 'docker' ? [] : ['docker'];
+  return ['kubelet', 'hollow-nodes', 'metrics-server'];
 }

@@ -39,7 +39,11 @@ export async function planOnPod(
   );
   if (same !== undefined) throw refusal(`it has that fault already (${same.id})`);
   if (kind === 'pause') return { act: 'pausePod', pod, uid };
-  if (kind === 'slow-cpu') return { act: 'slowPod', pod, uid, quotas: lowerQuotas(uid, percent) };
+  if (kind === 'slow-cpu') {
+    const quotas = lowerQuotas(uid, percent);
+    if (quotas.length === 0) throw refusal(`none of its containers may use more than ${percent} % of a core anyway`);
+    return { act: 'slowPod', pod, uid, quotas };
+  }
   if (spec?.hostNetwork === true) throw refusal("it uses its node's network, so unplug the node");
   return { act: 'unplugPod', pod, uid, loss: { fault: id, device: 'eth0' } };
 }
