@@ -72,7 +72,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
   for (;;) {
     try {
       const isCri = flags.runtime === undefined ? await speaksCri(options.endpoint) : flags.runtime === 'cri';
-      if (!isCri) return await connectDocker(options);
+      if (!isCri) return await connectDocker({ ...options, logLimits: ofCri.logLimits });
       return await (await import('./runtime/cri/connect.ts')).connectCri({ ...options, ...ofCri });
     } catch (error) {
       const what = (flags.runtime ?? options.endpoint).includes('docker') ? 'Docker engine' : 'container runtime';
@@ -131,12 +131,16 @@ function certificateDirectory(flags: Flags): string {
 async function start(flags: Flags, host: Host): Promise<void> {
   ignoreUserSettings(process);
   const rootDirectory = resolve(flags['root-dir']);
-  const { podLogsDirectory, logLimits } = criOptions(flags);
+  const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const config: KubeletConfig = {
     ...configOf(flags, host),
     rootDirectory,
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
-    logs: { directories: { node: resolve(flags['node-log-dir']), pods: podLogsDirectory }, limits: logLimits },
+    logs: {
+      directories: { node: resolve(flags['node-log-dir']), pods: podLogsDirectory },
+      limits: logLimits,
+      checkMs: logCheckMs,
+    },
   };
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');

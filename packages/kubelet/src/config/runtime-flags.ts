@@ -1,5 +1,6 @@
 // The flags for a CRI runtime and for CNI plugins. Those for CNI are the ones that upstream's kubelet had until v1.23.
 import type { FlagSpec } from '@wherry/daemon';
+import { LOG_CHECK_MS } from '../runtime/runtime.ts';
 
 export const criFlags = {
   'runtime-request-timeout': {
@@ -31,8 +32,8 @@ export const criFlags = {
   },
   'container-log-monitor-interval': {
     kind: 'duration',
-    default: 10_000,
-    help: 'how often the sizes of the logs of a CRI runtime are checked',
+    default: LOG_CHECK_MS,
+    help: 'how often the sizes of the logs in --pod-logs-dir are checked',
   },
 } as const satisfies FlagSpec;
 

@@ -1,127 +1,89 @@
 // Copies one container's log from the Docker engine's files to a file in CRI's format. It reads the files, because
 // following a log through the engine takes an inotify instance, of which a user has 128 by default.
-import { appendFile, type FileHandle, mkdir, open, stat } from 'node:fs/promises';
+import { mkdir, open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { unlessMissing } from '../host/errors.ts';
 import { readTail } from '../host/files.ts';
-import { type LogLimits, rotateLog } from '../runtime/cri/log-rotation.ts';
-import { logConfig } from '../runtime/docker/logs.ts';
-import { criLines } from './plan/engine-entries.ts';
+import { rotateLog } from '../runtime/cri/log-rotation.ts';
+import { EngineLog } from '../runtime/docker/engine-log.ts';
+import type { CriLine } from '../runtime/plan/engine-entries.ts';
+import type { LogLimits } from '../runtime/runtime.ts';
+import { skipCopied, TAIL_BYTES } from './resume.ts';
 
-const CHUNK_BYTES = 128 << 10;
-/** For one call. The copy of a container that keeps writing more skips the files that the engine has removed meanwhile. */
-const CHUNKS_MAX = 16;
-/** Holds the start of the last line, which has at most 16 KiB. */
-const TAIL_BYTES = 32 << 10;
+/** For one call, so that other containers get their turn. */
+const READS_MAX = 16;
 /** As containerd's. */
 const FILE_MODE = 0o640;
-
-interface Source {
-  readonly file: FileHandle;
-  readonly inode: number;
-  position: number;
-}
 
 export class LogCopy {
   readonly #sourcePath: string;
   readonly #path: string;
-  readonly #limits: LogLimits;
-  #source: Source | undefined;
-  /** The time of the last line that an earlier kubelet has copied. Empty once a later line has been seen. */
-  #copiedUntil = '';
+  #source: EngineLog | undefined;
+  /** Read, but not written yet. */
+  #pending: readonly CriLine[] = [];
 
-  constructor(sourcePath: string, path: string, limits: LogLimits) {
+  constructor(sourcePath: string, path: string) {
     this.#sourcePath = sourcePath;
     this.#path = path;
-    this.#limits = limits;
   }
 
   /** @returns `absent` while the engine has no file, and `behind` if there is more to copy */
-  async advance(nowMs: number): Promise<'absent' | 'behind' | 'current'> {
+  async advance(): Promise<'absent' | 'behind' | 'current'> {
     this.#source ??= await this.#begin();
-    let source = this.#source;
-    if (source === undefined) return 'absent';
-    for (let chunks = 0; chunks < CHUNKS_MAX; chunks++) {
-      const current = await stat(this.#sourcePath).catch(unlessMissing);
-      if (current?.ino === source.inode && current.size === source.position) return 'current';
-      if (await this.#copyChunk(source, nowMs)) continue;
-      // `current` is older than the read, so a file that had been rotated by then is now read to its end.
-      if (current === undefined || current.ino === source.inode) return 'current';
-      const next = await this.#openAfter(source.inode);
-      if (next === undefined) return 'behind';
-      await source.file.close();
-      source = next;
-      this.#source = next;
+    if (this.#source === undefined) return 'absent';
+    for (let reads = 0; reads < READS_MAX; reads++) {
+      if (this.#pending.length === 0) this.#pending = await this.#source.read();
+      if (this.#pending.length === 0) return 'current';
+      await this.#append(this.#pending.map(({ text }) => text).join(''));
+      this.#pending = [];
     }
     return 'behind';
   }
 
+  /** Rotates the copy if it is full. An empty one stays, or the last line would leave the uncompressed files. */
+  async rotate({ bytesMax, filesMax }: LogLimits, nowMs: number): Promise<void> {
+    if (this.#source === undefined) return;
+    await rotateLog(this.#path, { bytesMax: bytesMax === 0 ? 1 : bytesMax, filesMax }, nowMs, () => this.#append(''));
+  }
+
   async close(): Promise<void> {
-    await this.#source?.file.close();
+    await this.#source?.close();
     this.#source = undefined;
   }
 
-  async #begin(): Promise<Source | undefined> {
-    const tail = await readTail(this.#path, TAIL_BYTES).catch(unlessMissing);
-    this.#copiedUntil = tail === undefined ? '' : timeOfLastLine(tail);
-    const source = await this.#openAfter(undefined);
+  async #begin(): Promise<EngineLog | undefined> {
+    const source = await EngineLog.open(this.#sourcePath);
     if (source === undefined) return undefined;
     try {
       await mkdir(dirname(this.#path), { recursive: true, mode: 0o755 });
       await this.#append('');
+      await removeTornLine(this.#path);
+      this.#pending = await skipCopied(source, this.#path);
     } catch (error) {
-      await source.file.close();
+      await source.close();
       throw error;
     }
     return source;
   }
 
-  /** Opens the engine's file that follows the one with this inode, or its oldest if that one is gone. */
-  async #openAfter(inode: number | undefined): Promise<Source | undefined> {
-    let next: Source | undefined;
-    for (let age = 0; age < Number(logConfig.Config['max-file']); age++) {
-      const file = await open(age === 0 ? this.#sourcePath : `${this.#sourcePath}.${age}`).catch(unlessMissing);
-      if (file === undefined) continue;
-      const { ino } = await file.stat();
-      if (ino === inode) {
-        await file.close();
-        break;
-      }
-      await next?.file.close();
-      next = { file, inode: ino, position: 0 };
+  /** Appends all or nothing, because the same lines are written again after a failure, such as a full disk. */
+  async #append(text: string): Promise<void> {
+    await using file = await open(this.#path, 'a', FILE_MODE);
+    const { size } = await file.stat();
+    try {
+      await file.appendFile(text, 'latin1');
+    } catch (error) {
+      await file.truncate(size);
+      throw error;
     }
-    return next;
-  }
-
-  /** @returns whether the file had a whole entry */
-  async #copyChunk(source: Source, nowMs: number): Promise<boolean> {
-    const { buffer, bytesRead } = await source.file.read(
-      Buffer.allocUnsafe(CHUNK_BYTES),
-      0,
-      CHUNK_BYTES,
-      source.position,
-    );
-    const { lines, usedBytes } = criLines(buffer.subarray(0, bytesRead));
-    const first = lines.findIndex(({ time }) => time > this.#copiedUntil);
-    if (first >= 0) {
-      // Rotating first leaves the last line in the current file, where a restarted kubelet looks for it.
-      await rotateLog(this.#path, this.#limits, nowMs, () => this.#append(''));
-      const texts = lines.slice(first).map(({ text }) => text);
-      await this.#append(texts.join(''));
-      this.#copiedUntil = '';
-    }
-    source.position += usedBytes;
-    return usedBytes > 0;
-  }
-
-  #append(text: string): Promise<void> {
-    return appendFile(this.#path, text, { encoding: 'latin1', mode: FILE_MODE });
   }
 }
 
-/** The timestamp of the last whole line of a log in CRI's format; empty if there is none. */
-function timeOfLastLine(tail: Buffer): string {
-  // What follows the last newline is not a whole line.
-  const line = tail.toString('latin1').split('\n').at(-2) ?? '';
-  return /^\S+Z(?= )/.exec(line)?.[0] ?? '';
+/** A kubelet that is killed in a write leaves the start of a line, and a power failure may leave zeros. */
+async function removeTornLine(path: string): Promise<void> {
+  for (;;) {
+    const tail = await readTail(path, TAIL_BYTES);
+    const tornBytes = tail.length - (tail.lastIndexOf('\n') + 1);
+    if (tornBytes === 0) return;
+    await truncate(path, (await stat(path)).size - tornBytes);
+  }
 }

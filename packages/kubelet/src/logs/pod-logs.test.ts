@@ -1,40 +1,26 @@
 import {
   appendFileSync,
+  closeSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   readdirSync,
   readFileSync,
   readlinkSync,
   renameSync,
   rmSync,
+  statSync,
   symlinkSync,
+  truncateSync,
 } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { entry } from '../testing/engine-entry.ts';
 import { linkName, realLogPath } from './plan/log-layout.ts';
 import { PodLogs } from './pod-logs.ts';
-
-const varint = (value: bigint) =>
-  value < 0x80n ? [Number(value)] : [Number(value & 0x7fn) | 0x80, ...varint(value >> 7n)];
-const sized = (tag: number, bytes) => [tag, ...varint(BigInt(bytes.length)), ...bytes];
-
-/** An entry of Docker's driver `local`, written `nanos` after the start of 2026. */
-function entry(nanos: number, line: string, stream = 'stdout', part?: 'more' | 'last'): Buffer {
-  const time = varint(BigInt(Date.UTC(2026, 0)) * 1_000_000n + BigInt(nanos));
-  const partial = part === undefined ? [] : [0x20, 1, ...sized(0x2a, part === 'last' ? [0x08, 1, 0x18, 2] : [0x18, 1])];
-  const message = [
-    ...sized(0x0a, Buffer.from(stream)),
-    0x10,
-    ...time,
-    ...sized(0x1a, Buffer.from(line, 'latin1')),
-    ...partial,
-  ];
-  const length = Buffer.alloc(4);
-  length.writeUInt32BE(message.length);
-  return Buffer.concat([length, Buffer.from(message), length]);
-}
 
 const container = { id: 'f00', name: 'main', attempt: 2, phase: 'running' };
 const pod = { uid: 'u', name: 'web', namespace: 'shop', sandboxes: [], containers: [container] };
@@ -44,6 +30,7 @@ function node(bytesMax = 1 << 20) {
   const source = join(folder, 'container.log');
   const directories = { node: join(folder, 'log'), pods: join(folder, 'log/pods') };
   const started = [];
+  const clock = new VirtualClock();
   onTestFinished(async () => {
     for (const logs of started) await logs.sync([]);
     rmSync(folder, { recursive: true });
@@ -52,12 +39,13 @@ function node(bytesMax = 1 << 20) {
   return {
     source,
     copy,
+    clock,
     at: (path) => join(directories.node, path),
     write: (...entries) => appendFileSync(source, Buffer.concat(entries)),
     contents: () => readFileSync(copy, 'latin1').match(/\S+$/gm),
     async start(disk = { log: source, logFormat: 'local' }) {
       const options = { directories, limits: { bytesMax, filesMax: 2 }, runtime: { disk: () => disk } };
-      const logs = new PodLogs({ ...options, clock: new VirtualClock(), logger: silentLogger });
+      const logs = new PodLogs({ ...options, checkMs: 10_000, clock, logger: silentLogger });
       started.push(logs);
       await logs.prepare();
       return logs;
@@ -106,15 +94,121 @@ it('copies each line once, across the engine’s rotations and a restart of the 
   expect(contents()).toEqual(['a', 'b', 'c', 'd', 'e']);
 });
 
-it('rotates a full copy', async () => {
-  const { start, write, contents, at } = node(10);
-  const logs = await start();
-  for (const nanos of [1, 2, 3]) {
-    write(entry(nanos, `line-${nanos}`));
-    await logs.sync([pod]);
+it('copies all files of an engine that keeps many, also while it renames them', async () => {
+  const { start, write, source, contents } = node();
+  const ages = [8, 7, 6, 4, 3, 2, 1];
+  for (const age of ages) {
+    write(entry(10 - age, `${age}`));
+    renameSync(source, `${source}.${age}`);
   }
-  expect(contents()).toEqual(['line-3']);
+  write(entry(10, '0'));
+  await (await start()).sync([pod]);
+  expect(contents().map(Number)).toEqual([...ages, 0]);
+});
+
+it('resumes after a kill within or after any line, though times repeat and go back', async () => {
+  const { start, write, copy } = node();
+  const part = entry(5, 'xx', 'stdout', 'more');
+  write(entry(4, 'a'), part, part, entry(7, 'b', 'stderr'), part, entry(5, 'y', 'stdout', 'last'), entry(1, 'c'));
+  await (await start()).sync([pod]);
+  const whole = readFileSync(copy, 'latin1');
+  const ends = [...whole.matchAll(/\n/g)].map(({ index }) => index + 1);
+  expect(ends).toHaveLength(7);
+  for (const size of [...ends, ...ends.map((end) => end - 5), whole.length + 100_000]) {
+    truncateSync(copy, size);
+    await (await start()).sync([pod]);
+    expect(readFileSync(copy, 'latin1'), `${size} bytes`).toBe(whole);
+  }
+});
+
+it('resumes after a kill in a rotation', async () => {
+  const { start, write, copy, contents } = node();
+  write(entry(1, 'a'));
+  await (await start()).sync([pod]);
+  renameSync(copy, `${copy}.20260101-000000`);
+  write(entry(2, 'b'));
+  await (await start()).sync([pod]);
+  expect(contents()).toEqual(['b']);
+});
+
+it('resumes by time if the engine no longer has the last line that was copied', async () => {
+  const { start, write, source, contents } = node();
+  write(entry(1, 'a'), entry(2, 'b'));
+  await (await start()).sync([pod]);
+  rmSync(source);
+  write(entry(1, 'a'), entry(3, 'c'));
+  await (await start()).sync([pod]);
+  expect(contents()).toEqual(['a', 'b', 'c']);
+});
+
+it('writes each line once after the disk was full', async () => {
+  const { start, write, copy, contents } = node();
+  const logs = await start();
+  write(entry(1, 'a'));
+  await logs.sync([pod]);
+  await using file = await open(copy);
+  using append = vi.spyOn(Object.getPrototypeOf(file), 'appendFile').mockImplementationOnce(async (text) => {
+    appendFileSync(copy, text.slice(0, -5));
+    throw new Error('ENOSPC');
+  });
+  write(entry(2, 'b'), entry(3, 'c'));
+  await logs.sync([pod]);
+  await logs.sync([pod]);
+  expect(append).toHaveBeenCalledTimes(2);
+  expect(contents()).toEqual(['a', 'b', 'c']);
+});
+
+it.each([0, 0xff])('copies the lines before damage of the byte %i', async (byte) => {
+  const { start, write, copy } = node();
+  write(entry(1, 'a'), Buffer.alloc(16, byte));
+  await (await start()).sync([pod]);
+  expect(readFileSync(copy, 'latin1')).toBe('2026-01-01T00:00:00.000000001Z stdout F a\n');
+});
+
+const burst = Array(600).fill(entry(1, 'x'.repeat(10_000)));
+
+it('keeps a burst in one file, and rotates that at the next check while the container runs', async () => {
+  const { start, write, clock, copy, contents, at } = node(10);
+  const logs = await start();
+  write(...burst.slice(0, 50));
+  await logs.sync([pod]);
+  await clock.advance(9_999);
+  await logs.sync([pod]);
+  expect(contents()).toHaveLength(50);
+  await clock.advance(1);
+  await logs.sync([pod]);
+  expect(statSync(copy).size).toBe(0);
   expect(readdirSync(at('pods/shop_web_u/main'))).toHaveLength(2);
+  write(entry(2, 'last'));
+  await logs.sync([pod]);
+  await clock.advance(10_000);
+  await logs.sync([{ ...pod, containers: [{ ...container, phase: 'exited' }] }]);
+  expect(contents()).toEqual(['last']);
+});
+
+it('does not wait for the next second while it is behind', async () => {
+  const { start, write, clock, contents } = node();
+  const stop = new AbortController();
+  write(...burst);
+  const running = (await start()).run(() => [pod], stop.signal);
+  onTestFinished(() => {
+    stop.abort();
+    return running;
+  });
+  await clock.advance(1_000);
+  await expect.poll(() => clock.advance(0).then(() => contents().length), { timeout: 20_000 }).toBe(burst.length);
+});
+
+it('gives a collector the end of a burst before it removes the file', async () => {
+  const { start, write, source, copy } = node();
+  const logs = await start();
+  write(...burst);
+  await logs.sync([pod]);
+  const collector = openSync(copy);
+  onTestFinished(() => closeSync(collector));
+  rmSync(source);
+  await logs.removeContainer(pod, container);
+  expect(readFileSync(collector, 'latin1').match(/\n/g).length).toBe(burst.length);
 });
 
 it('only links the log of a CRI runtime', async () => {

@@ -9,15 +9,17 @@ import { hasCode } from '@wherry/formats';
 import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { unlessSystemError } from '../host/errors.ts';
 import { namesIn } from '../host/files.ts';
-import { type LogLimits, removeLog } from '../runtime/cri/log-rotation.ts';
+import { removeLog } from '../runtime/cri/log-rotation.ts';
 import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
-import { type PodIdentity, podLogsName, type Runtime } from '../runtime/runtime.ts';
+import { LOG_CHECK_MS, type LogLimits, type PodIdentity, podLogsName, type Runtime } from '../runtime/runtime.ts';
 import { LogCopy } from './log-copy.ts';
 import { type LogDirectories, linkName, logPathForPods } from './plan/log-layout.ts';
 
 export interface PodLogsSettings {
   readonly directories: LogDirectories;
   readonly limits: LogLimits;
+  /** How often a copy may be rotated. As upstream, that leaves a collector the time to read a file to its end. */
+  readonly checkMs?: number;
 }
 
 export interface PodLogsOptions extends PodLogsSettings {
@@ -31,6 +33,9 @@ interface Tracked {
   /** Undefined if the runtime writes the log itself. */
   readonly copy: LogCopy | undefined;
   readonly path: string;
+  /** When the copy's size was last checked, on the monotonic clock. */
+  checkedAtMs: number;
+  isBehind: boolean;
   isLinked: boolean;
   /** The container has exited and its log is complete, or it is being removed. */
   isDone: boolean;
@@ -65,7 +70,15 @@ export class PodLogs {
   }
 
   async run(pods: () => readonly RuntimePod[], signal: AbortSignal): Promise<void> {
-    while (await pause(this.#options.clock, COPY_MS, signal)) await this.sync(pods());
+    const { clock } = this.#options;
+    let waitMs = COPY_MS;
+    while (await pause(clock, waitMs, signal)) {
+      const startMs = clock.monotonicMs();
+      await this.sync(pods());
+      // Catch up before the engine removes its oldest file, but leave half of the time to the kubelet's other work.
+      const isBehind = [...this.#tracked.values()].some((tracked) => tracked.isBehind);
+      waitMs = isBehind ? Math.min(COPY_MS, clock.monotonicMs() - startMs) : COPY_MS;
+    }
     await this.sync([]);
   }
 
@@ -88,11 +101,15 @@ export class PodLogs {
   }
 
   async #syncContainer(pod: PodIdentity, container: RuntimeContainer): Promise<void> {
-    const { clock, logger, directories } = this.#options;
+    const { logger, directories } = this.#options;
     const tracked = this.#tracked.get(container.id) ?? this.#track(pod, container);
     if (tracked === undefined || tracked.isDone) return;
+    tracked.isBehind = false;
     try {
-      const progress = (await tracked.copy?.advance(clock.now())) ?? 'current';
+      // First, since a rotation may free the space that the copy needs.
+      if (container.phase === 'running') await this.#rotateIfDue(tracked);
+      const progress = (await tracked.copy?.advance()) ?? 'current';
+      tracked.isBehind = progress === 'behind';
       if (progress !== 'absent' && !tracked.isLinked) {
         const link = join(this.#links, linkName(pod, container));
         await symlink(logPathForPods(tracked.path, directories), link).catch(unlessExists);
@@ -106,13 +123,33 @@ export class PodLogs {
     }
   }
 
+  async #rotateIfDue(tracked: Tracked): Promise<void> {
+    const { clock, logger, limits, checkMs = LOG_CHECK_MS } = this.#options;
+    if (clock.monotonicMs() - tracked.checkedAtMs < checkMs) return;
+    tracked.checkedAtMs = clock.monotonicMs();
+    try {
+      await tracked.copy?.rotate(limits, clock.now());
+    } catch (error) {
+      logger.warn({ err: error, path: tracked.path }, 'cannot rotate a container log');
+    }
+  }
+
   #track(pod: PodIdentity, container: RuntimeContainer): Tracked | undefined {
-    const { runtime, limits } = this.#options;
+    const { runtime, clock } = this.#options;
     const { log, logFormat } = runtime.disk(container.id);
     if (log === undefined || logFormat === undefined) return undefined;
     const path = logFormat === 'cri' ? log : this.#pathOf(pod, container);
-    const copy = logFormat === 'cri' ? undefined : new LogCopy(log, path, limits);
-    const tracked = { podUid: pod.uid, copy, path, isLinked: false, isDone: false, hasFailed: false };
+    const copy = logFormat === 'cri' ? undefined : new LogCopy(log, path);
+    const tracked = {
+      podUid: pod.uid,
+      copy,
+      path,
+      checkedAtMs: clock.monotonicMs(),
+      isBehind: false,
+      isLinked: false,
+      isDone: false,
+      hasFailed: false,
+    };
     this.#tracked.set(container.id, tracked);
     return tracked;
   }
@@ -126,7 +163,9 @@ export class PodLogs {
     return this.#mutex.run(pod.uid, async () => {
       const tracked = this.#tracked.get(container.id);
       if (tracked !== undefined) {
-        await this.#syncContainer(pod, container);
+        do {
+          await this.#syncContainer(pod, container);
+        } while (tracked.isBehind);
         tracked.isDone = true;
         await tracked.copy?.close();
       }

@@ -133,6 +133,16 @@ export interface RegistryAuth {
   readonly serveraddress: string;
 }
 
+/** Upstream's default containerLogMonitorInterval. */
+export const LOG_CHECK_MS = 10_000;
+
+export interface LogLimits {
+  /** Negative for no rotation. */
+  readonly bytesMax: number;
+  /** The current file included; at least 2. */
+  readonly filesMax: number;
+}
+
 export interface LogOptions {
   readonly follow: boolean;
   readonly timestamps: boolean;

@@ -78,6 +78,7 @@ export class DockerNode {
       nodeContainer: undefined,
       podPidsMax: options.podPidsMax ?? -1,
       podLimits: { cpuShares: 2048, cpuQuotaMicros: 0, memoryBytes: options.memoryBytes ?? 4 * 1024 ** 3 },
+      logLimits: { bytesMax: options.logBytesMax ?? 10 << 20, filesMax: 5 },
       clock: systemClock,
       logger: options.logger ?? silentLogger,
     };
@@ -88,7 +89,6 @@ export class DockerNode {
       requestMs: 120_000,
       cgroupDriver: 'cgroupfs',
       podLogsDirectory: join(dirname(socket), 'pod-logs'),
-      logLimits: { bytesMax: options.logBytesMax ?? 10 << 20, filesMax: 5 },
       logCheckMs: 500,
     };
     return new DockerNode(await connectCri({ ...common, ...ofCri }));

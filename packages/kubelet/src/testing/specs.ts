@@ -11,6 +11,7 @@ export const nodeSettings: NodeSettings = {
   readOnlyIsRecursive: false,
   hostMaskedPaths: [],
   dataRoot: '/data',
+  logLimits: { bytesMax: 10 << 20, filesMax: 5 },
 };
 
 export const podIdentity = { uid: 'u', name: 'p', namespace: 'ns' };

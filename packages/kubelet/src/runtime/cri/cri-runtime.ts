@@ -17,6 +17,7 @@ import { upperFolder } from '../docker/container-disk.ts';
 import { throwRefused } from '../docker/errors.ts';
 import { ownedLabels, podOf } from '../docker/labels.ts';
 import type { RuntimePod } from '../plan/runtime-state.ts';
+import type { LogLimits } from '../runtime.ts';
 import {
   type ContainerDisk,
   type ContainerSpec,
@@ -35,7 +36,7 @@ import { type CriClient, unlessNotFound } from './cri-client.ts';
 import { CriImages } from './cri-images.ts';
 import { Hints } from './hints.ts';
 import { readLog } from './log-reader.ts';
-import { type LogLimits, removeLog, rotateLog } from './log-rotation.ts';
+import { removeLog, rotateLog } from './log-rotation.ts';
 import type { Listed } from './messages.ts';
 import { type Entry, Statuses } from './statuses.ts';
 import { openSession } from './streaming.ts';

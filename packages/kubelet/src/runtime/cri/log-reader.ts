@@ -2,9 +2,11 @@
 // Upstream: staging/src/k8s.io/cri-client/pkg/logs/logs.go.
 import { type FileHandle, open, stat } from 'node:fs/promises';
 import { Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
 import { type Clock, pause } from '@wherry/daemon';
 import { unlessMissing } from '../../host/errors.ts';
 import type { LogOptions } from '../runtime.ts';
+import { rotatedLogs } from './log-rotation.ts';
 
 const CHUNK_BYTES = 64 << 10;
 /** Runtimes split lines at 16 KiB by default. A far longer one means that the file is no log. */
@@ -20,14 +22,49 @@ export interface LogSource {
 }
 
 export async function readLog(source: LogSource, options: LogOptions, signal: AbortSignal): Promise<Readable> {
-  // A container that could not be started has no log.
-  const exists = (await stat(source.path).catch(unlessMissing)) !== undefined;
-  return Readable.from(exists ? logText(chunksOf(source, options, signal), options) : [], { objectMode: false });
+  return Readable.from(logText(chunksOf(source, options, signal), options), { objectMode: false });
+}
+
+interface NewestFile {
+  readonly file: FileHandle;
+  /** The rotated logs that precede it. */
+  readonly older: readonly string[];
+}
+
+/**
+ * Between a rotation's rename and the runtime's reopening, the newest file is a rotated one. It stays so if the kubelet
+ * was killed then and the container has exited.
+ * @returns undefined without a log, as for a container that could not be started
+ */
+async function openNewest(path: string): Promise<NewestFile | undefined> {
+  for (;;) {
+    const rotated = await rotatedLogs(path);
+    const last = rotated.at(-1);
+    const current = await open(path).catch(unlessMissing);
+    const file = current ?? (await open(last ?? path).catch(unlessMissing));
+    const older = current === undefined ? rotated.slice(0, -1) : rotated;
+    if ((await rotatedLogs(path)).at(-1) === last) return file && { file, older };
+    await file?.close();
+  }
+}
+
+/** The files that were written and rotated while a slow client was still reading `before`. */
+async function* chunksBetween(before: NewestFile, after: NewestFile): AsyncGenerator<Buffer> {
+  // The first of these is `before` itself.
+  const rotatedSince = after.older.filter((path) => !before.older.includes(path));
+  for (const path of rotatedSince.slice(1)) {
+    await using plain = await open(path).catch(unlessMissing);
+    await using compressed = plain === undefined ? await open(`${path}.gz`).catch(unlessMissing) : undefined;
+    if (plain !== undefined) yield* plain.createReadStream();
+    else if (compressed !== undefined) yield* compressed.createReadStream().compose(createGunzip());
+  }
 }
 
 /** The file's bytes. With `follow` they continue in the next file after a rotation, until the container exits. */
 async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOptions, signal: AbortSignal) {
-  let file = await open(path);
+  let newest = await openNewest(path);
+  if (newest === undefined) return;
+  let { file } = newest;
   try {
     let position = options.tailLines === undefined ? 0 : await tailStart(file, options.tailLines);
     const endBytes = options.follow ? Number.POSITIVE_INFINITY : (await file.stat()).size;
@@ -40,7 +77,11 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
       else if (next === 'end') return;
       else if (next === 'reopen') {
         await file.close();
-        file = await open(path);
+        const before: NewestFile = newest;
+        newest = await openNewest(path);
+        if (newest === undefined) return;
+        file = newest.file;
+        yield* chunksBetween(before, newest);
         position = 0;
         next = 'wait';
       } else {

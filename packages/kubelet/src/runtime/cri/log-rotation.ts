@@ -6,18 +6,28 @@ import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { unlessMissing } from '../../host/errors.ts';
 import { namesIn } from '../../host/files.ts';
+import type { LogLimits } from '../runtime.ts';
 
-export interface LogLimits {
-  /** Negative for no rotation. */
-  readonly bytesMax: number;
-  /** The current file included; at least 2. */
-  readonly filesMax: number;
-}
+const timeSuffix = /\.(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)$/;
 
 /** Oldest first. */
 async function rotatedFiles(path: string): Promise<readonly string[]> {
   const names = (await namesIn(dirname(path))).filter((name) => name.startsWith(`${basename(path)}.`));
   return names.sort().map((name) => join(dirname(path), name));
+}
+
+/** The paths that rotations gave, oldest first. A file may have been compressed since, to `<that path>.gz`. */
+export async function rotatedLogs(path: string): Promise<readonly string[]> {
+  const uncompressed = (await rotatedFiles(path)).map((file) => file.replace(/\.gz$/, ''));
+  return [...new Set(uncompressed)].filter((file) => timeSuffix.test(file));
+}
+
+/** It sorts after all earlier ones, also within one second and after the clock was set back. */
+async function nextRotatedPath(path: string, nowMs: number): Promise<string> {
+  const suffix = timeSuffix.exec((await rotatedLogs(path)).at(-1) ?? '')?.[0] ?? '';
+  const lastMs = Date.parse(suffix.replace(timeSuffix, '$1-$2-$3T$4:$5:$6Z'));
+  const time = new Date(Number.isNaN(lastMs) ? nowMs : Math.max(nowMs, lastMs + 1000));
+  return `${path}.${time.toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')}`;
 }
 
 /**
@@ -37,24 +47,28 @@ export async function rotateLog(
     return;
   }
   if (limits.bytesMax < 0 || found.size < limits.bytesMax) return;
+  const rotated = await nextRotatedPath(path, nowMs);
   const all = await rotatedFiles(path);
   const whole = all.filter((file) => !file.endsWith('.tmp') && !all.includes(`${file}.gz`));
   const kept = whole.slice(Math.max(0, whole.length - (limits.filesMax - 2)));
   for (const file of all) {
     if (kept.includes(file)) {
       if (file.endsWith('.gz')) continue;
-      await pipeline(createReadStream(file), createGzip(), createWriteStream(`${path}.tmp`, { mode: found.mode }));
+      await pipeline(
+        createReadStream(file),
+        createGzip(),
+        createWriteStream(`${path}.tmp`, { mode: found.mode, flush: true }),
+      );
       await rename(`${path}.tmp`, `${file}.gz`);
     }
     await rm(file, { force: true });
   }
-  const rotated = `${path}.${new Date(nowMs).toISOString().slice(0, 19).replace(/[-:]/g, '').replace('T', '-')}`;
   await rename(path, rotated);
   try {
     await reopen();
   } catch (error) {
-    // The container has exited, and its log must stay readable.
-    await rename(rotated, path);
+    // The log of a container that has exited must stay readable. But after a timeout the runtime may have a new file.
+    if ((await stat(path).catch(unlessMissing)) === undefined) await rename(rotated, path);
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -56,4 +56,57 @@ it('keeps the newest files, compresses all but the last, and puts a log back tha
   expect(readFileSync(path, 'utf8')).toBe('last');
   await removeLog(path);
   expect(readdirSync(folder)).toEqual([]);
+});
+
+const line = (text) => `2025-01-01T00:00:01Z stdout F ${text}\n`;
+const rotate = (nowMs, reopen = async () => writeFileSync(path, '')) =>
+  rotateLog(path, { bytesMax: 1, filesMax: 9 }, nowMs, reopen);
+const read = (options) =>
+  readLog({ path, isRunning: () => false, clock: systemClock }, options, new AbortController().signal);
+
+it('keeps the files of one second in order, and those after the clock was set back', async () => {
+  for (const nowMs of [59_000, 59_500, 0]) {
+    writeFileSync(path, `${nowMs}`);
+    await rotate(nowMs);
+  }
+  expect(readdirSync(folder)).toEqual([
+    '0.log',
+    '0.log.19700101-000059.gz',
+    '0.log.19700101-000100.gz',
+    '0.log.19700101-000101',
+  ]);
+  expect(String(gunzipSync(readFileSync(`${path}.19700101-000100.gz`)))).toBe('59500');
+});
+
+it('keeps the new file of a runtime whose answer was lost', async () => {
+  writeFileSync(path, 'old');
+  const reopen = async () => {
+    writeFileSync(path, 'new');
+    throw new Error('timeout');
+  };
+  await expect(rotate(0, reopen)).rejects.toThrow('timeout');
+  expect(readdirSync(folder).map((name) => readFileSync(join(folder, name), 'utf8'))).toEqual(['new', 'old']);
+});
+
+it('reads a log that was renamed and not reopened', async () => {
+  expect(String(await buffer(await read({})))).toBe('');
+  writeFileSync(path, line('a'));
+  await rotate(0, async () => undefined);
+  expect(String(await buffer(await read({})))).toBe('a\n');
+});
+
+it('follows through all files that were rotated while the client did not read', async () => {
+  writeFileSync(path, line('before'));
+  await rotate(0);
+  // More than the stream reads ahead.
+  writeFileSync(path, line('x'.repeat(10_000)).repeat(100));
+  let text = '';
+  for await (const chunk of await read({ follow: true })) {
+    for (const next of text === '' ? ['a', 'b', 'c'] : []) {
+      await rotate(0);
+      appendFileSync(path, line(next));
+    }
+    text += chunk;
+  }
+  expect(text.replace(/x+/g, 'x')).toBe(`${'x\n'.repeat(100)}a\nb\nc\n`);
 });

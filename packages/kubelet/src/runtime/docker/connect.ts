@@ -10,6 +10,7 @@ import Docker from 'dockerode';
 import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
 import { runCommand } from '../../host/commands.ts';
+import type { LogLimits } from '../runtime.ts';
 import { DockerRuntime } from './docker-runtime.ts';
 import type { Ownership } from './labels.ts';
 
@@ -21,6 +22,7 @@ export interface ConnectOptions {
   readonly podPidsMax: number;
   /** What all pods of the node may use together. */
   readonly podLimits: CgroupLimits;
+  readonly logLimits: LogLimits;
   readonly timeCgroups?: CgroupTimer;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -87,6 +89,7 @@ export async function connectDocker(options: ConnectOptions): Promise<DockerRunt
     dataRoot: (await docker.info()).DockerRootDir,
     podPidsMax: options.podPidsMax,
     podLimits: options.podLimits,
+    logLimits: options.logLimits,
     timeCgroups: options.timeCgroups,
     run: runCommand,
   });

@@ -3,7 +3,7 @@ import { isIpv6 } from '@wherry/formats';
 import type { ContainerCreateOptions, MountSettings } from 'dockerode';
 import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import type { ProcessUser } from '../../podspec/process-user.ts';
-import type { ContainerSpec, Mount, SandboxSpec } from '../runtime.ts';
+import type { ContainerSpec, LogLimits, Mount, SandboxSpec } from '../runtime.ts';
 import { containerLabels, type Ownership, sandboxLabels } from './labels.ts';
 import { logConfig } from './logs.ts';
 import { labelOptions, securityOptions } from './security-options.ts';
@@ -23,6 +23,7 @@ export interface NodeSettings {
   readonly hostMaskedPaths: readonly string[];
   /** The engine's data directory, as the engine sees it. */
   readonly dataRoot: string;
+  readonly logLimits: LogLimits;
 }
 
 /** A sandbox is the last process of its pod that the kernel should kill (upstream's number). */
@@ -169,7 +170,7 @@ export function containerOptions(
       ...(group !== undefined && { CgroupParent: group }),
       // Without a pod cgroup the limit can only apply to each container.
       ...(group === undefined && settings.podPidsMax > 0 && { PidsLimit: settings.podPidsMax }),
-      LogConfig: logConfig,
+      LogConfig: logConfig(settings.logLimits),
       RestartPolicy: { Name: 'no' },
     },
   };

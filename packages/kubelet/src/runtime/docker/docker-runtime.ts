@@ -34,7 +34,7 @@ import { setUpPodCgroups } from './cgroup-setup.ts';
 import { diskOf } from './container-disk.ts';
 import { containerOptions, limitOptions, type NodeSettings, sandboxOptions } from './create-options.ts';
 import { EngineCalls } from './engine-calls.ts';
-import { asRuntimeError, statusOf, throwRefused } from './errors.ts';
+import { asRuntimeError, statusOf, throwRefused, unlessNotFound } from './errors.ts';
 import { HeldImages } from './held-images.ts';
 import { ImageAccountsCache } from './image-accounts.ts';
 import { findImage, listImages, pull, removeImage } from './image-store.ts';
@@ -286,8 +286,10 @@ export class DockerRuntime implements Runtime {
 
   async logs(containerId: string, options: LogOptions, signal: AbortSignal): Promise<Readable> {
     try {
-      const info = this.#reader.cached(containerId) ?? (await this.#docker.getContainer(containerId).inspect());
-      return await readLogs(this.#options, info, options, signal);
+      // The pod's worker keeps the cached state current.
+      const inspect = async () => this.#reader.cached(containerId) ?? this.#docker.getContainer(containerId).inspect();
+      const isRunning = async () => (await inspect().catch(unlessNotFound))?.State.Running === true;
+      return await readLogs({ ...this.#options, isRunning }, await inspect(), options, signal);
     } catch (error) {
       throw asRuntimeError(error, 'refused');
     }

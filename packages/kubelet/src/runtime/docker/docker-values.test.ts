@@ -212,3 +212,14 @@ describe('frames', () => {
     await expect(frames(text()).next()).rejects.toThrow(RangeError);
   });
 });
+
+it.each([
+  [10 << 20, 5, 10 << 20, 5],
+  [100 << 20, 8, 100 << 20, 8],
+  [100 << 20, 2, 40 << 20, 5],
+  [1 << 10, 10, 5 << 20, 10],
+  [-1, 8, 2 ** 47, 8],
+])('for logs of %i bytes in %i files, the engine keeps %i bytes in %i files', (bytesMax, filesMax, size, files) => {
+  const { HostConfig } = containerOptions({ ...settings, logLimits: { bytesMax, filesMax } }, container, undefined);
+  expect(HostConfig.LogConfig.Config).toMatchObject({ 'max-size': `${size}`, 'max-file': `${files}` });
+});

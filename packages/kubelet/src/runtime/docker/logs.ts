@@ -3,30 +3,54 @@
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import type { Clock } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
 import type Docker from 'dockerode';
-import type { ContainerInspectInfo } from 'dockerode';
+import type { ContainerInspectInfo, HostConfig } from 'dockerode';
 import { readTail } from '../../host/files.ts';
-import type { LogOptions } from '../runtime.ts';
+import type { LogLimits, LogOptions } from '../runtime.ts';
+import { followLog } from './follow-log.ts';
 import { logPieces, logText, type UnterminatedCheck } from './log-pieces.ts';
 
+/** Upstream's default limits. With less, a burst could be gone before the kubelet has copied it. */
+const FILES_MIN = 5;
+const TOTAL_BYTES_MIN = 50 << 20;
+/** More than any disk holds. */
+const TOTAL_BYTES_MAX = 2 ** 50;
+
 /**
- * The driver `local` keeps bytes; `json-file` replaces whatever is not UTF-8. Sizes are upstream's containerLogMaxSize and
- * containerLogMaxFiles.
+ * Lets the engine keep at least what the limits allow. The driver `local` keeps bytes; `json-file` replaces whatever is
+ * not UTF-8.
  */
-export const logConfig = { Type: 'local', Config: { 'max-size': '10m', 'max-file': '5', compress: 'false' } };
+export function logConfig({ bytesMax, filesMax }: LogLimits): HostConfig['LogConfig'] {
+  const files = Math.max(filesMax, FILES_MIN);
+  const allowedBytes = bytesMax < 0 ? TOTAL_BYTES_MAX : Math.min(bytesMax * filesMax, TOTAL_BYTES_MAX);
+  const fileBytes = Math.ceil(Math.max(allowedBytes, TOTAL_BYTES_MIN) / files);
+  return { Type: 'local', Config: { 'max-size': String(fileBytes), 'max-file': String(files), compress: 'false' } };
+}
 
 /** @param dataRoot the engine's data directory */
 export function logFile(info: ContainerInspectInfo, dataRoot: string): string {
   return info.LogPath || join(dataRoot, 'containers', info.Id, 'local-logs', 'container.log');
 }
 
+interface LogReaderParts {
+  readonly docker: Docker;
+  readonly dataRoot: string;
+  readonly clock: Clock;
+  readonly isRunning: () => Promise<boolean>;
+}
+
 export async function readLogs(
-  { docker, dataRoot }: { readonly docker: Docker; readonly dataRoot: string },
+  { docker, dataRoot, clock, isRunning }: LogReaderParts,
   info: ContainerInspectInfo,
   options: LogOptions,
   signal: AbortSignal,
 ): Promise<Readable> {
+  if (options.follow && !info.LogPath) {
+    const followed = await followLog({ path: logFile(info, dataRoot), isRunning, clock }, options, signal);
+    if (followed !== undefined) return followed;
+  }
   const chunks = await logStream(docker, info.Id, options, signal);
   // Containers of earlier releases have `json-file`, which loses no line ends.
   const isUnterminated = info.LogPath ? async () => true : unterminatedIn(logFile(info, dataRoot));

@@ -14,6 +14,8 @@ export interface CriLine {
   readonly time: string;
   /** The whole line, with one character for each byte. */
   readonly text: string;
+  /** What the container wrote, in the same encoding. */
+  readonly output: string;
 }
 
 /**
@@ -21,17 +23,31 @@ export interface CriLine {
  * @throws MalformedBytes
  */
 export function criLines(bytes: Buffer): { readonly lines: readonly CriLine[]; readonly usedBytes: number } {
-  const lines: CriLine[] = [];
+  const ends = entryEnds(bytes);
+  const lines = ends.map((end, i) =>
+    criLine(new ByteReader(bytes, (ends[i - 1] ?? 0) + LENGTH_BYTES, end - LENGTH_BYTES)),
+  );
+  return { lines, usedBytes: ends.at(-1) ?? 0 };
+}
+
+/**
+ * Where each of the whole entries at the start of `bytes` ends.
+ * @throws MalformedBytes
+ */
+export function entryEnds(bytes: Buffer): readonly number[] {
+  const ends: number[] = [];
   let at = 0;
   while (at + LENGTH_BYTES <= bytes.length) {
     const length = bytes.readUInt32BE(at);
-    if (length > ENTRY_BYTES_MAX) throw new MalformedBytes(`An entry of the engine's log has ${length} bytes`);
-    const end = at + LENGTH_BYTES + length;
-    if (end + LENGTH_BYTES > bytes.length) break;
-    lines.push(criLine(new ByteReader(bytes, at + LENGTH_BYTES, end)));
-    at = end + LENGTH_BYTES;
+    if (length === 0 || length > ENTRY_BYTES_MAX) {
+      // The lines before the damage come first.
+      if (at > 0) break;
+      throw new MalformedBytes(`An entry of the engine's log has ${length} bytes`);
+    }
+    at += length + 2 * LENGTH_BYTES;
+    if (at <= bytes.length) ends.push(at);
   }
-  return { lines, usedBytes: at };
+  return ends;
 }
 
 function criLine(entry: ByteReader): CriLine {
@@ -51,9 +67,9 @@ function criLine(entry: ByteReader): CriLine {
   });
   const seconds = new Date(Number(nanos / 1_000_000n)).toISOString().slice(0, 'YYYY-MM-DDTHH:MM:SS'.length);
   const time = `${seconds}.${String(nanos % 1_000_000_000n).padStart(9, '0')}Z`;
-  if (isPart && !isLastPart) return { time, text: `${time} ${stream} P ${content}\n` };
+  if (isPart && !isLastPart) return { time, text: `${time} ${stream} P ${content}\n`, output: content };
   // As containerd does, a carriage return counts as part of the line's end.
-  return { time, text: `${time} ${stream} F ${content.replace(/\r$/, '')}\n` };
+  return { time, text: `${time} ${stream} F ${content.replace(/\r$/, '')}\n`, output: `${content}\n` };
 }
 
 function marksLastPart(metadata: ByteReader): boolean {
