@@ -310,6 +310,11 @@ const full: Queue = [
     needsKubectl: true,
   },
   {
+    name: 'oracles/volumes',
+    what: 'CSI calls that fail and hang, with restarts, on both kubelets and both managers',
+    packages: [...nodes, 'containerd', 'containernetworking-plugins'],
+  },
+  {
     name: 'oracles/kubelet/cloud-provider',
     formerName: 'cloud-provider',
     what: 'both kubelets with `--cloud-provider=external`',

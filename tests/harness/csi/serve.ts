@@ -40,7 +40,8 @@ export async function serve(socketPath: string, services: Readonly<Record<string
           .then(() => answer(call.request))
           .then(
             (result) => done(null, result),
-            (error: unknown) => done({ code: status.INTERNAL, details: String(error) }),
+            (error: { readonly rpcCode?: status }) =>
+              done({ code: error.rpcCode ?? status.INTERNAL, details: String(error) }),
           );
       };
       handlers[method.name] = handler as UntypedServiceImplementation[string];
