@@ -1,4 +1,4 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ test('unit tests have only node and sh on PATH, and their own home, locale and t
   expect(new Intl.DateTimeFormat().resolvedOptions()).toMatchObject({ locale: 'et-EE', timeZone: 'Pacific/Chatham' });
 });
 
-test.each([spawn, spawnSync, execFileSync])('a program of the host is refused, case %#', (start) => {
+test.each([spawn, spawnSync, execFile, execFileSync])('a program of the host is refused, case %#', (start) => {
   expect(() => start('/usr/bin/env')).toThrow('is a program of the host');
   expect(() => start('env', [], { env: {} })).toThrow('is a program of the host');
   expect(takeRefusals()).toHaveLength(2);

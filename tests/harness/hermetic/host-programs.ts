@@ -14,8 +14,8 @@ const refusals: string[] = [];
 /** The refusals since the last call. The code under test may have caught their errors. */
 export const takeRefusals = (): readonly string[] => refusals.splice(0);
 
-function check(program: string, environment: NodeJS.ProcessEnv | undefined): void {
-  const found = findProgram(program, environment);
+function check(program: string, environment: NodeJS.ProcessEnv | null | undefined): void {
+  const found = findProgram(program, environment ?? process.env);
   if (found === undefined) return;
   const path = realpathSync(found);
   if (allowed.some((place) => path === place || path.startsWith(`${place}/`))) return;
