@@ -54,7 +54,7 @@ describe('threeWayPatch', () => {
     ['a', 'a', 'a b', 'a b'],
     ['a c', 'a c', 'a b c', 'a b c'],
     ['a b', 'a b', 'b a', 'b a'],
-    ['a b', 'a injected b', 'a c', 'a c injected'],
+    ['a b', 'a injected b', 'a c', 'a injected c'],
   ])('after %s, makes of the live containers %s and the manifest %s: %s', (...lists) => {
     const [last, live, manifest, result] = lists.map((names) =>
       deployment(pod(...names.split(' ').map((name) => ({ name })))),
