@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
 import { eventually } from '../harness/eventually.ts';
-import { backup, cluster, remove, startAsReleased, unpack, up } from './release.ts';
+import { backup, cluster, remove, startAsReleased, unpack, up, upWithDefaultElections } from './release.ts';
 import { getJson, storedObjects } from './stored-objects.ts';
 
 const commit = '2d6f076';
@@ -176,7 +176,8 @@ describe.each([
   });
 
   it('is resumed by "up"', async () => {
-    await wherry(...up);
+    const { failures } = JSON.parse(cluster.read('cluster.json'));
+    await wherry(...(failures === 'upstream' ? upWithDefaultElections : up));
     await expectReleasedObjectsAfterUp();
     expect(storedVersion()).toBe(formatVersion ?? FORMAT_VERSION);
   });
