@@ -59,10 +59,12 @@ describe.runIf(isRoot)('a member whose disk is full', () => {
     opened.push(await mountSmallDisk(disk, DISK_MIB));
     // Cleanup order: the process, then its disk, then the folder.
     opened.push(async () => void (await store.stop(0, 'SIGKILL')));
-    const others = join(disk, 'of-others');
-    await writeFile(others, Buffer.alloc(4 << 20));
     store.start(0);
     const client = await store.client();
+    // A new member refuses a directory that has other files.
+    await eventually('the member serves', () => client.range({ key: 'any' }), patient);
+    const others = join(disk, 'of-others');
+    await writeFile(others, Buffer.alloc(4 << 20));
     const written = await fill(client);
     expect(written.length).toBeGreaterThan(20);
     const ctl = await Etcdctl.of(store);
