@@ -15,7 +15,7 @@ export const plantedBugs = [
   {
     name: 'the watch cache drops changes of Pending pods',
     file: 'apiserver/src/cache/resource-cache.ts',
-    from: 'if (!wasUnreadable && !isUnreadable)',
+    from: 'if (!wasUnreadable)',
     to: `if (!(change.previous && change.current?.bytes.includes('"phase":"Pending"')))`,
   },
   {
