@@ -6,6 +6,7 @@ import { readRuntimeConfig } from './resources/runtime-config.ts';
 
 runDaemon({
   name: 'kube-apiserver',
+  standIn: { program: 'kube-apiserver' },
   flags,
   featureGates: [
     'APIResponseCompression',

@@ -8,6 +8,7 @@ import { listMachines } from './runtime/node-machines.ts';
 
 runDaemon({
   name: NAME,
+  standIn: { program: 'kube-controller-manager' },
   flags,
   featureGates: ['DynamicResourceAllocation', 'MaxUnavailableStatefulSet'],
   cachesPods: true,

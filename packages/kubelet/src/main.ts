@@ -39,6 +39,7 @@ import { Logind } from './shutdown/logind.ts';
 
 runDaemon({
   name: 'kubelet',
+  standIn: { program: 'kubelet' },
   flags: kubeletFlags,
   configFormat: kubeletConfigFormat,
   featureGates: kubeletGates,

@@ -25,7 +25,15 @@ import { runProxy } from './run.ts';
 import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
 
-runDaemon({ name: 'kube-proxy', flags: proxyFlags, configFormat: proxyConfigFormat, hasBuildInfo: true, check, start });
+runDaemon({
+  name: 'kube-proxy',
+  standIn: { program: 'kube-proxy' },
+  flags: proxyFlags,
+  configFormat: proxyConfigFormat,
+  hasBuildInfo: true,
+  check,
+  start,
+});
 
 function check(flags: Flags): readonly string[] {
   if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler'])) {

@@ -6,6 +6,7 @@ import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 
 runDaemon({
   name: NAME,
+  standIn: { program: 'kube-scheduler' },
   flags,
   featureGates: ['DynamicResourceAllocation'],
   cachesPods: true,

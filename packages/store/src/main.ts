@@ -74,5 +74,5 @@ if (process.argv[2] === 'operate') {
   const result = await operate(nodeMachine, JSON.parse(process.argv[3] ?? ''));
   process.stdout.write(`${JSON.stringify(result)}\n`);
 } else {
-  runDaemon({ name: 'store', flags, faultKinds: ['disk'], check, start });
+  runDaemon({ name: 'store', standIn: { program: 'etcd' }, flags, faultKinds: ['disk'], check, start });
 }

@@ -10,6 +10,7 @@ import { faultyClock } from '../faults/faulty-clock.ts';
 import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
 import type { Configurable, Configured } from '../flags/configure.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
+import { asksForStandIn, type StandIn, standInFlags, withUpstreamDefaults } from '../flags/stand-in.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import { registerBuildInfo, versionInfo } from '../ops/version.ts';
@@ -19,6 +20,7 @@ import { collectWhenIdle } from './idle-heap.ts';
 import { createLogger } from './pino-logger.ts';
 import { platformName } from './platform-name.ts';
 import { addProcessMetrics } from './process-metrics.ts';
+import { nameProcess } from './process-name.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
 import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
@@ -33,6 +35,8 @@ export interface Host extends Mitigated {
   readonly faults?: FaultInjector | undefined;
   /** Those of the daemon's `featureGates` that are switched off. */
   readonly disabledGates?: ReadonlySet<string> | undefined;
+  /** It runs with `--stand-in`, in the place of upstream's program. */
+  readonly standsIn?: boolean | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
   readonly scope: Scope;
   /** Shuts down gracefully and exits with `code`. */
@@ -45,6 +49,8 @@ export interface Daemon<S extends FlagSpec> extends Configurable {
   /** Upstream's component name, for example `kube-scheduler`. */
   readonly name: string;
   readonly flags: S;
+  /** Without it the daemon has no `--stand-in`. */
+  readonly standIn?: StandIn;
   /** The fault kinds that it supports in addition to `link` and `clock`. */
   readonly faultKinds?: readonly FaultKind[];
   /** It keeps every pod of the cluster in memory, so its heap may get large. With `serving`, requests wait during its pauses. */
@@ -85,12 +91,15 @@ const commonFlags = {
  */
 export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   const argv = process.argv.slice(2);
-  const spec: S & typeof commonFlags = { ...commonFlags, ...daemon.flags };
+  const ownSpec: S & typeof commonFlags = { ...commonFlags, ...(daemon.standIn && standInFlags), ...daemon.flags };
+  const given = givenFlags(ownSpec, argv, process.env);
+  const standIn = asksForStandIn(given) ? daemon.standIn : undefined;
+  const spec = standIn === undefined ? ownSpec : withUpstreamDefaults(ownSpec, standIn, given);
+  if (standIn !== undefined) nameProcess(standIn.program, argv);
   if (argv.includes('--help') || argv.includes('-h')) {
     process.stdout.write(`${daemon.name}\n\n${describeFlags(spec)}\n`);
     return;
   }
-  const given = givenFlags(spec, argv, process.env);
   const sources = ['feature-gates', ...(daemon.configFormat === undefined ? [] : ['config', 'config-dir'])];
   if (sources.some((name) => given.texts.has(name)))
     void import('../flags/configure.ts').then(({ configure }) => run(daemon, () => configure(spec, given, daemon)));
@@ -151,6 +160,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, read: () => Configured<S & t
     faults,
     disabledGates,
     mitigations,
+    standsIn: flags['stand-in'] === true,
     scope,
     exit,
     restart,

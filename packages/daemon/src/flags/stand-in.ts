@@ -1,0 +1,30 @@
+import type { Flag, FlagSpec, FlagValue, GivenFlags } from './flags.ts';
+
+/** How a daemon runs with `--stand-in`, in the place of one of upstream's programs. */
+export interface StandIn {
+  /** The name of upstream's program, for example `etcd`. */
+  readonly program: string;
+  /** That program's defaults, where they differ from the daemon's own. */
+  defaults?(given: GivenFlags): Readonly<Record<string, FlagValue>>;
+}
+
+export const standInFlags = {
+  'stand-in': {
+    kind: 'boolean',
+    default: false,
+    help: "run in the place of upstream's program, with its name, its defaults and its failures",
+  },
+} as const satisfies FlagSpec;
+
+export const asksForStandIn = (given: GivenFlags): boolean => given.texts.get('stand-in')?.at(-1) === 'true';
+
+/** The same flags with the defaults of upstream's program. Files and the command line still override them. */
+export function withUpstreamDefaults<S extends FlagSpec>(spec: S, standIn: StandIn, given: GivenFlags): S {
+  const changed: Record<string, Flag> = {};
+  for (const [name, value] of Object.entries({ failures: 'upstream', ...standIn.defaults?.(given) })) {
+    const flag = spec[name];
+    if (flag === undefined) throw new Error(`${standIn.program} has a default for the unknown flag --${name}`);
+    changed[name] = { ...flag, default: value } as Flag;
+  }
+  return { ...spec, ...changed };
+}
