@@ -6,7 +6,14 @@ import { readRuntimeConfig } from './resources/runtime-config.ts';
 
 runDaemon({
   name: 'kube-apiserver',
-  standIn: { program: 'kube-apiserver' },
+  standIn: {
+    program: 'kube-apiserver',
+    defaults: ({ texts }) => ({
+      ...(!texts.has('authentication-config') && { 'anonymous-auth': true }),
+      'scheduler-healthz-url': 'https://127.0.0.1:10259/healthz',
+      'controller-manager-healthz-url': 'https://127.0.0.1:10257/healthz',
+    }),
+  },
   flags,
   featureGates: [
     'APIResponseCompression',

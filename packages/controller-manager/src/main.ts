@@ -8,7 +8,7 @@ import { listMachines } from './runtime/node-machines.ts';
 
 runDaemon({
   name: NAME,
-  standIn: { program: 'kube-controller-manager' },
+  standIn: { program: 'kube-controller-manager', defaults: () => ({ 'bind-address': ['0.0.0.0'] }) },
   flags,
   featureGates: ['DynamicResourceAllocation', 'MaxUnavailableStatefulSet'],
   cachesPods: true,

@@ -78,7 +78,7 @@ export async function runControllerManager(
 }
 
 function readFiles(values: Flags, { readFile }: Platform): Files {
-  const text = (path: string | undefined) => (path === undefined ? undefined : String(readFile(path)));
+  const text = (path: string | undefined) => (path ? String(readFile(path)) : undefined);
   const cert = text(values['cluster-signing-cert-file']);
   const key = text(values['cluster-signing-key-file']);
   return {

@@ -40,6 +40,7 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
+export type { StandIn } from './flags/stand-in.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { closeOnReset } from './host/http2-reset.ts';
@@ -83,3 +84,4 @@ export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/sco
 export { readAtMost } from './streams/read-at-most.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';
+export { selfSignedPair } from './tls/self-signed.ts';

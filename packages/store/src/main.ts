@@ -6,6 +6,7 @@ import { nodePlatform, platformWithoutTls } from './server/node-platform.ts';
 import type { StorePlatform } from './server/platform.ts';
 import { raisePriority } from './server/priority.ts';
 import { runMember } from './server/run.ts';
+import { standIn } from './server/stand-in.ts';
 import { healthPage } from './service/pages.ts';
 import { raftPage } from './service/raft-page.ts';
 import type { TlsFiles } from './transport/listen.ts';
@@ -74,5 +75,5 @@ if (process.argv[2] === 'operate') {
   const result = await operate(nodeMachine, JSON.parse(process.argv[3] ?? ''));
   process.stdout.write(`${JSON.stringify(result)}\n`);
 } else {
-  runDaemon({ name: 'store', standIn: { program: 'etcd' }, flags, faultKinds: ['disk'], check, start });
+  runDaemon({ name: 'store', standIn, readsFeatureGates: true, flags, faultKinds: ['disk'], check, start });
 }

@@ -1,16 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { type Host, startOpsServer } from '@wherry/daemon';
+import { type Host, selfSignedPair, startOpsServer } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { readConnection } from '../kubeconfig/read-connection.ts';
 import type { Platform } from './platform.ts';
 
-export function nodePlatform({ scope, faults, logger }: Host): Platform {
+export function nodePlatform({ scope, faults, logger, clock, random }: Host): Platform {
   return {
     hostname: hostname(),
     callerOf,
+    selfSign: (hosts) => selfSignedPair(hosts, clock.now(), random),
     readFile: (path) => readFileSync(path),
     connect(kubeconfig, { metrics, isAnonymous, ...options }) {
       const read = readConnection(kubeconfig);

@@ -23,4 +23,6 @@ export interface Platform {
   serveOps(options: OpsServerOptions): Promise<void>;
   /** Absent where there is no HTTP server. */
   readonly callerOf?: typeof callerOf;
+  /** Makes a certificate for these hosts. Absent where there is no TLS. */
+  selfSign?(hosts: readonly string[]): { readonly cert: string; readonly key: string };
 }

@@ -13,6 +13,11 @@ export const securePortFlags = {
   },
   'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
   'client-ca-file': { kind: 'string', optional: true, help: 'CA for client certificates on --secure-port' },
+  'requestheader-client-ca-file': {
+    kind: 'string',
+    optional: true,
+    help: 'CA of authenticating proxies, which name the user in headers',
+  },
   'authentication-kubeconfig': {
     kind: 'string',
     optional: true,
@@ -35,6 +40,13 @@ type Flags = FlagValues<typeof securePortFlags> & {
   readonly 'secure-port': number;
 };
 
+const proxyHeaders = {
+  allowedNames: [],
+  userHeaders: ['x-remote-user'],
+  uidHeaders: [],
+  groupHeaders: ['x-remote-group'],
+  extraPrefixes: ['x-remote-extra-'],
+};
 const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
 /** @param extra given the client CA, returns the handler of further paths */
@@ -46,11 +58,13 @@ export async function serveSecurePort(
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
   const readText = (path: string | undefined) => (path === undefined ? undefined : String(platform.readFile(path)));
-  const cert = readText(flags['tls-cert-file']);
-  const key = readText(flags['tls-private-key-file']);
+  const signsItself = host.standsIn === true && flags['tls-cert-file'] === undefined;
+  const selfSigned = signsItself ? platform.selfSign?.(['localhost', '127.0.0.1']) : undefined;
+  const cert = selfSigned?.cert ?? readText(flags['tls-cert-file']);
+  const key = selfSigned?.key ?? readText(flags['tls-private-key-file']);
   const clientCa = cert === undefined ? undefined : readText(flags['client-ca-file']);
   const hasKeyPair = cert !== undefined && key !== undefined;
-  const tls = hasKeyPair ? { cert, key, alsoPlain: true, ...withoutUndefined({ clientCa }) } : undefined;
+  const tls = hasKeyPair ? { cert, key, alsoPlain: !host.standsIn, ...withoutUndefined({ clientCa }) } : undefined;
   const options = {
     port: flags['secure-port'],
     health,
@@ -76,9 +90,11 @@ function delegatedAuthorization(
     new DelegatedAccess(platform.connect(path, { userAgent: 'delegated-auth' }), clock);
   const authenticator = accessBy(flags['authentication-kubeconfig'] ?? kubeconfig);
   const authorizer = accessBy(kubeconfig);
+  const proxyCaFile = flags['requestheader-client-ca-file'];
+  const frontProxy = proxyCaFile ? { ...proxyHeaders, authority: String(platform.readFile(proxyCaFile)) } : undefined;
   return async (request, path) => {
     if (flags['authorization-always-allow-paths'].some((pattern) => matchesPath(pattern, path))) return undefined;
-    const caller = await platform.callerOf?.(request, { clients }, authenticator);
+    const caller = await platform.callerOf?.(request, { clients, frontProxy }, authenticator);
     // An invalid token gets 401. A request without one is anonymous, which RBAC may allow.
     const otherwise = request.headers.authorization === undefined ? anonymous : undefined;
     return authorizer.refuseCaller(caller ?? otherwise, (request.method ?? '').toLowerCase(), path);

@@ -4,6 +4,8 @@ import type { Flag, FlagSpec, FlagValue, GivenFlags } from './flags.ts';
 export interface StandIn {
   /** The name of upstream's program, for example `etcd`. */
   readonly program: string;
+  /** What `--version` prints, if not the version of Kubernetes. */
+  version?(): string;
   /** That program's defaults, where they differ from the daemon's own. */
   defaults?(given: GivenFlags): Readonly<Record<string, FlagValue>>;
 }
@@ -14,6 +16,7 @@ export const standInFlags = {
     default: false,
     help: "run in the place of upstream's program, with its name, its defaults and its failures",
   },
+  version: { kind: 'boolean', default: false, help: 'print the version that it implements, and exit' },
 } as const satisfies FlagSpec;
 
 export const asksForStandIn = (given: GivenFlags): boolean => given.texts.get('stand-in')?.at(-1) === 'true';

@@ -1,5 +1,5 @@
 import dns from 'node:dns';
-import { messageOf } from '@wherry/formats';
+import { messageOf, omit } from '@wherry/formats';
 import type { Clock } from '../clock/clock.ts';
 import { sharedLookup } from '../dns/shared-lookup.ts';
 import type { FaultKind } from '../faults/fault.ts';
@@ -13,7 +13,7 @@ import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, g
 import { asksForStandIn, type StandIn, standInFlags, withUpstreamDefaults } from '../flags/stand-in.ts';
 import type { Logger, LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
-import { registerBuildInfo, versionInfo } from '../ops/version.ts';
+import { registerBuildInfo, versionInfo, versionText } from '../ops/version.ts';
 import type { Random } from '../random/random.ts';
 import { Scope } from '../scope/scope.ts';
 import { collectWhenIdle } from './idle-heap.ts';
@@ -51,6 +51,8 @@ export interface Daemon<S extends FlagSpec> extends Configurable {
   readonly flags: S;
   /** Without it the daemon has no `--stand-in`. */
   readonly standIn?: StandIn;
+  /** Its `--feature-gates` are not those of Kubernetes, so it reads them itself. */
+  readonly readsFeatureGates?: true;
   /** The fault kinds that it supports in addition to `link` and `clock`. */
   readonly faultKinds?: readonly FaultKind[];
   /** It keeps every pod of the cluster in memory, so its heap may get large. With `serving`, requests wait during its pauses. */
@@ -92,7 +94,7 @@ const commonFlags = {
 export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   const argv = process.argv.slice(2);
   const ownSpec: S & typeof commonFlags = { ...commonFlags, ...(daemon.standIn && standInFlags), ...daemon.flags };
-  const given = givenFlags(ownSpec, argv, process.env);
+  const given = givenFlags(ownSpec, argv, omit(process.env, 'WHERRY_VERSION'));
   const standIn = asksForStandIn(given) ? daemon.standIn : undefined;
   const spec = standIn === undefined ? ownSpec : withUpstreamDefaults(ownSpec, standIn, given);
   if (standIn !== undefined) nameProcess(standIn.program, argv);
@@ -100,7 +102,16 @@ export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
     process.stdout.write(`${daemon.name}\n\n${describeFlags(spec)}\n`);
     return;
   }
-  const sources = ['feature-gates', ...(daemon.configFormat === undefined ? [] : ['config', 'config-dir'])];
+  const version = daemon.standIn && given.texts.get('version')?.at(-1);
+  if (version === 'true' || version === 'raw') {
+    const ofKubernetes = versionText(versionInfo(platformName(), process.version), version === 'raw');
+    process.stdout.write(`${daemon.standIn?.version?.() ?? ofKubernetes}\n`);
+    return;
+  }
+  const sources = [
+    ...(daemon.readsFeatureGates ? [] : ['feature-gates']),
+    ...(daemon.configFormat === undefined ? [] : ['config', 'config-dir']),
+  ];
   if (sources.some((name) => given.texts.has(name)))
     void import('../flags/configure.ts').then(({ configure }) => run(daemon, () => configure(spec, given, daemon)));
   else run(daemon, () => ({ flags: flagValues(spec, given) }));

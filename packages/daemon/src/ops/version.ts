@@ -38,3 +38,12 @@ export function registerBuildInfo(metrics: Metrics, version: VersionInfo): void 
   };
   metrics.gauge('kubernetes_build_info', 'Always 1; its labels tell the version', Object.keys(build)).set(build, 1);
 }
+
+/** What `--version` prints. With `--version=raw` it has all fields, in Go's syntax. */
+export function versionText(version: VersionInfo, isRaw: boolean): string {
+  if (!isRaw) return `Kubernetes ${version.gitVersion}`;
+  const fields = Object.entries(version).map(
+    ([name, value]) => `${name.charAt(0).toUpperCase()}${name.slice(1)}:${JSON.stringify(value)}`,
+  );
+  return `version.Info{${fields.join(', ')}}`;
+}

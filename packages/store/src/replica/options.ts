@@ -39,6 +39,8 @@ export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuoru
    * @default 5000
    */
   readonly keptEntries: number;
+  /** Time between progress notifications to a quiet watch. By default `PROGRESS_INTERVAL_MS`. */
+  readonly progressMs?: number | undefined;
 }
 
 export const replicaDefaults = {

@@ -1,6 +1,7 @@
 import { bugFlag, FlagError, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { INITIAL_CLUSTER_TOKEN } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
+import { PROGRESS_INTERVAL_MS } from '../schema/limits.ts';
 
 /** Flag names are etcd's, apart from `--unsafe-no-tls`. Without that one, every client needs a certificate. */
 export const flags = {
@@ -83,6 +84,21 @@ export const flags = {
     kind: 'list',
     default: [],
     help: 'HTTP URLs that serve /metrics, /health, /readyz and /raft',
+  },
+  'watch-progress-notify-interval': {
+    kind: 'duration',
+    default: PROGRESS_INTERVAL_MS,
+    help: 'time between progress notifications to a quiet watch that asks for them',
+  },
+  'experimental-watch-progress-notify-interval': {
+    kind: 'duration',
+    optional: true,
+    help: "etcd 3.5's name of --watch-progress-notify-interval",
+  },
+  'experimental-initial-corrupt-check': {
+    kind: 'boolean',
+    default: false,
+    help: 'has no effect: a member always verifies the checksums of its files when it starts',
   },
   'unsafe-no-tls': {
     kind: 'boolean',

@@ -34,6 +34,7 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       checkQuorum: values['check-quorum'],
       quotaBytes: values['quota-backend-bytes'] === 0 ? replicaDefaults.quotaBytes : values['quota-backend-bytes'],
       keptEntries: values['snapshot-catchup-entries'],
+      progressMs: values['experimental-watch-progress-notify-interval'] ?? values['watch-progress-notify-interval'],
       snapshotCount: values['snapshot-count'],
     },
     {

@@ -40,7 +40,14 @@ export interface StoreServerOptions
   extends ClusterFlags,
     Pick<
       ReplicaOptions,
-      'heartbeatMs' | 'electionMs' | 'preVote' | 'checkQuorum' | 'quotaBytes' | 'snapshotCount' | 'keptEntries'
+      | 'heartbeatMs'
+      | 'electionMs'
+      | 'preVote'
+      | 'checkQuorum'
+      | 'quotaBytes'
+      | 'snapshotCount'
+      | 'keptEntries'
+      | 'progressMs'
     > {
   readonly listenClientUrls: readonly string[];
   readonly advertiseClientUrls: readonly string[];
@@ -125,6 +132,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       quotaBytes,
       snapshotCount,
       keptEntries,
+      progressMs: options.progressMs,
     };
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },

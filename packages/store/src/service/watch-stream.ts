@@ -127,6 +127,7 @@ export class WatchStream {
   #armProgress(): void {
     this.#progressTimer?.cancel();
     if (!this.#progressNotify || this.#closed) return;
-    this.#progressTimer = routineClock(this.#clock).setTimer(PROGRESS_INTERVAL_MS, () => this.askProgress());
+    const { progressMs = PROGRESS_INTERVAL_MS } = this.#replica.options;
+    this.#progressTimer = routineClock(this.#clock).setTimer(progressMs, () => this.askProgress());
   }
 }
