@@ -44,7 +44,7 @@ export const kubeletFlags = {
   'hostname-override': { kind: 'string', help: 'name of the node' },
   'node-ip': {
     kind: 'string',
-    help: 'address of the node, its InternalIP; or one of each family: 192.0.2.11,2001:db8::11',
+    help: 'address of the node, its InternalIP; or one of each family: 192.0.2.11,2001:db8::11; 0.0.0.0 or :: finds it',
   },
   'node-labels': { kind: 'list', default: [], help: 'labels to register the node with, key=value' },
   'register-with-taints': {
@@ -84,8 +84,8 @@ export const kubeletFlags = {
   'pod-network': {
     kind: 'string',
     default: 'auto',
-    choices: ['auto', 'vxlan'],
-    help: 'vxlan: all nodes tunnel pod traffic (UDP 8472); auto: only to nodes on other links, unless a node has vxlan',
+    choices: ['auto', 'vxlan', 'runtime'],
+    help: 'vxlan: all nodes tunnel pod traffic (UDP 8472); auto: only to nodes on other links, unless a node has vxlan; runtime: left to the CNI plugins of a CRI runtime, as upstream',
   },
   'network-policy-wait': {
     kind: 'duration',

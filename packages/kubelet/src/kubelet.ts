@@ -12,6 +12,7 @@ import { failureChoices } from './assembly/mitigations.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { podTimings } from './metrics/pod-timings.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
+import { followRuntimeNetwork } from './network/runtime-network.ts';
 import { syncRoutes } from './network/sync-routes.ts';
 import { heartbeatTimeoutMs, keepNodeLease } from './node/node-lease.ts';
 import { NodeStatusManager } from './node/node-status-manager.ts';
@@ -44,9 +45,12 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const choices = failureChoices(adapters);
   const description = describeNode(config, machine);
   const factory = new InformerFactory({ ...adapters, scope });
+  // Only the routes to other nodes need their objects, which the Node authorizer does not let a kubelet read.
+  const watchedNodes =
+    adapters.networkPlugin === undefined ? { fieldSelector: `metadata.name=${config.nodeName}` } : {};
   const informers = {
     pods: factory.informer(boundPods, { fieldSelector: `spec.nodeName=${config.nodeName}` }),
-    nodes: factory.informer(resources.nodes),
+    nodes: factory.informer(resources.nodes, watchedNodes),
     services: factory.informer(resources.services),
   };
   const events = new EventRecorder({
@@ -116,7 +120,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
         pressures: pressures(),
         problems: [
           ...cache.problems,
-          network.problem ?? runtime.networkProblem,
+          network?.problem ?? runtime.networkProblem,
           isShuttingDown() ? 'node is shutting down' : undefined,
         ].filter((problem) => problem !== undefined),
       }),
@@ -142,7 +146,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     isShuttingDown = () => shutdown.isShuttingDown;
     scope.run('graceful node shutdown', (signal) => shutdown.run(signal));
   }
-  await network.start();
+  await network?.start();
   const podCidrs = () => {
     const cidrs = config.podCidrs.length > 0 ? config.podCidrs : podCidrsOf(nodeStatus.node);
     return primaryFirst(cidrs, config.nodeIps[0] ?? '');
@@ -151,7 +155,10 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     nodeStatus.checkNow();
     workers.wakeAll();
   };
-  syncRoutes({ ...config, network, nodes: informers.nodes, client, podCidrs, onReady, clock, logger, scope });
+  const following = { podCidrs, onReady, clock, logger };
+  if (network === undefined)
+    scope.run('runtime network', (signal) => followRuntimeNetwork({ ...following, runtime }, signal));
+  else syncRoutes({ ...config, ...following, network, nodes: informers.nodes, client, scope });
   const lease = { nodeName: config.nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node status', (signal) => nodeStatus.run(signal));
   scope.run('node lease', async (signal) => {

@@ -7,7 +7,7 @@ import { commandRunner, type Host, pause, runDaemon } from '@wherry/daemon';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
-import { connectToApi } from './certificates/client-credentials.ts';
+import { type ApiConnection, connectToApi } from './certificates/client-credentials.ts';
 import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cgroupTimer } from './cgroups/cgroup-timer.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
@@ -22,6 +22,7 @@ import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
 import { machineInfo } from './host/machine-info.ts';
+import { nodeAddress } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
 import { Cni } from './network/cni.ts';
@@ -36,10 +37,11 @@ import { meteredRuntime } from './runtime/metered-runtime.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
 import { Logind } from './shutdown/logind.ts';
+import { kubeletStandIn } from './stand-in.ts';
 
 runDaemon({
   name: 'kubelet',
-  standIn: { program: 'kubelet' },
+  standIn: kubeletStandIn,
   flags: kubeletFlags,
   configFormat: kubeletConfigFormat,
   featureGates: kubeletGates,
@@ -83,16 +85,14 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
   }
 }
 
-async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): Promise<KubeletAdapters> {
+async function createAdapters(
+  flags: Flags,
+  config: KubeletConfig,
+  connection: ApiConnection,
+  host: Host,
+): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
-  const { client: unlimited, closeIdleConnections } = await connectToApi({
-    ...host,
-    nodeName: config.nodeName,
-    kubeconfig: flags.kubeconfig,
-    bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
-    certificateDirectory: certificateDirectory(flags),
-    rotate: flags['rotate-certificates'],
-  });
+  const { client: unlimited, closeIdleConnections } = connection;
   const { manifestPath: path, nodeName } = config;
   const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
   const machine = await machineInfo(config.rootDirectory);
@@ -103,11 +103,22 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
     return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
   }
   const runtime = meteredRuntime(await connectRuntime(flags, config, machine, host), metrics, clock);
-  const firewall = new NodeFirewall(commandRunner(), logger);
   return {
     ...common,
     ...realMachine(config, { ...common, runtime, run: runCommand }),
     runtime,
+    ...(flags['pod-network'] !== 'runtime' && networkAdapters(flags, config, host)),
+    ...(flags['shutdown-grace-period'] > 0 && { inhibitor: new Logind(runCommand) }),
+  };
+}
+
+function networkAdapters(
+  flags: Flags,
+  config: KubeletConfig,
+  { clock, logger }: Host,
+): Pick<KubeletAdapters, 'networkPlugin' | 'cni'> {
+  const firewall = new NodeFirewall(commandRunner(), logger);
+  return {
     networkPlugin: waitForPolicies(new KernelNetworkPlugin(runCommand, firewall, config.nodeIps), {
       run: commandRunner(),
       waitMs: flags['network-policy-wait'],
@@ -121,7 +132,6 @@ async function createAdapters(flags: Flags, config: KubeletConfig, host: Host): 
       run: runCommand,
       logger,
     }),
-    ...(flags['shutdown-grace-period'] > 0 && { inhibitor: new Logind(runCommand) }),
   };
 }
 
@@ -133,8 +143,10 @@ async function start(flags: Flags, host: Host): Promise<void> {
   ignoreUserSettings(process);
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
+  const given = configOf(flags, host);
   const config: KubeletConfig = {
-    ...configOf(flags, host),
+    ...given,
+    nodeIps: await Promise.all(given.nodeIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
     logs: {
@@ -145,7 +157,16 @@ async function start(flags: Flags, host: Host): Promise<void> {
   };
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readFile(flags['client-ca-file'], 'utf8');
-  const adapters = await createAdapters(flags, config, host);
+  const connection = await connectToApi({
+    ...host,
+    nodeName: config.nodeName,
+    kubeconfig: flags.kubeconfig,
+    bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
+    certificateDirectory: certificateDirectory(flags),
+    rotate: flags['rotate-certificates'],
+    replacesFirstCertificate: host.standsIn,
+  });
+  const adapters = await createAdapters(flags, config, connection, host);
   const { 'tls-cert-file': cert, 'tls-private-key-file': key } = flags;
   const credentials = await servingCredentials({
     ...adapters,
@@ -161,6 +182,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
     await server.listen();
     host.scope.onClose(() => server.close());
     credentials.follow((pair) => server.useCertificate(pair));
+    // `wherry join` takes a healthy kubelet for one that has joined. kubeadm expects it to be healthy before that.
+    if (!host.standsIn) await connection.bootstrapped;
     await serveHealthz(flags, serving.health, host);
   });
 }

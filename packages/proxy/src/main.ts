@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { networkInterfaces } from 'node:os';
+import { hostname, networkInterfaces } from 'node:os';
 import { createReloadingClient, readConnection } from '@wherry/client';
 import {
   commandRunner,
@@ -25,9 +25,21 @@ import { runProxy } from './run.ts';
 import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
 
+const UPSTREAM_SYNC_PERIOD_MS = 30_000;
+
 runDaemon({
   name: 'kube-proxy',
-  standIn: { program: 'kube-proxy' },
+  standIn: {
+    program: 'kube-proxy',
+    defaults: () => ({
+      'hostname-override': hostname().toLowerCase(),
+      'proxy-mode': 'iptables',
+      'iptables-sync-period': UPSTREAM_SYNC_PERIOD_MS,
+      'nftables-sync-period': UPSTREAM_SYNC_PERIOD_MS,
+      'ipvs-sync-period': UPSTREAM_SYNC_PERIOD_MS,
+      'network-policy': false,
+    }),
+  },
   flags: proxyFlags,
   configFormat: proxyConfigFormat,
   hasBuildInfo: true,

@@ -23,7 +23,8 @@ import type { EvictionDependencies } from './eviction.ts';
 export interface NodeAdapters {
   readonly client: ApiClient;
   readonly runtime: Runtime;
-  readonly networkPlugin: NetworkPlugin;
+  /** Absent where the runtime alone connects pods, as upstream. */
+  readonly networkPlugin?: NetworkPlugin;
   readonly cni?: Cni;
   readonly prober: RunProbe;
   readonly startServices: (parts: ServiceParts) => Promise<ContainerServices>;

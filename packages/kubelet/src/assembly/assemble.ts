@@ -42,7 +42,7 @@ export interface SharedDependencies {
 export interface Parts {
   readonly workers: PodWorkers;
   readonly cache: PodCache;
-  readonly network: PodNetwork;
+  readonly network: PodNetwork | undefined;
   readonly probes: ProbeManager;
   /** Undefined on hollow nodes. */
   readonly devices: DeviceManager | undefined;
@@ -56,7 +56,7 @@ export async function assemble(
   shared: SharedDependencies,
   scope: Scope,
 ): Promise<Parts> {
-  const { runtime, clock, random, logger, cni } = adapters;
+  const { runtime, clock, random, logger, networkPlugin, cni } = adapters;
   const { services, status, counts, timings } = shared;
   const events = podEvents(shared.events);
   const isOver = (podUid: string): boolean => workers.isOver(podUid) && cache.get(podUid) === undefined;
@@ -69,14 +69,16 @@ export async function assemble(
     { runtime, clock: routineClock(clock), logger, scope, counts, timings, complete, onChange: wake },
     relistMs,
   );
-  const network = new PodNetwork({
-    networkPlugin: adapters.networkPlugin,
-    cni,
-    nodeName: config.nodeName,
-    clusterCidrs: config.clusterCidrs,
-    asksForOverlay: config.asksForOverlay,
-    stateFile: lastAddress,
-  });
+  const network =
+    networkPlugin &&
+    new PodNetwork({
+      networkPlugin,
+      cni,
+      nodeName: config.nodeName,
+      clusterCidrs: config.clusterCidrs,
+      asksForOverlay: config.asksForOverlay,
+      stateFile: lastAddress,
+    });
   const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onStatusChange: wake });
   const environment: PodEnvironment = {
     runtime,

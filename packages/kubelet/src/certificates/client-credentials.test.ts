@@ -110,7 +110,7 @@ it('bootstraps again when its certificate has expired', async () => {
   expect(await asNode(before)).toBe('system:node:n1');
   const laterMs = systemClock.now() + api.lifeMs + 1_000;
   api.lifeMs *= 10;
-  await connect({ clock: { ...systemClock, now: () => laterMs } });
+  await asNode(await connect({ clock: { ...systemClock, now: () => laterMs } }));
   expect(calls.filter(({ method }) => method === 'POST').map(({ who }) => who)).toEqual([
     'Bearer abcdef.0123456789abcdef',
     'Bearer abcdef.0123456789abcdef',

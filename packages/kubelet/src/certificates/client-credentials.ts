@@ -28,6 +28,7 @@ import { dump } from 'js-yaml';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { type CertificateMetrics, certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
+import { heldTransport } from './held-transport.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { nodeTemplate } from './plan/rotation.ts';
 
@@ -37,6 +38,11 @@ export interface ClientCredentialsOptions {
   readonly bootstrapKubeconfig: string | undefined;
   readonly certificateDirectory: string;
   readonly rotate: boolean;
+  /**
+   * As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
+   * stored one, and then refers to it in the kubeconfig.
+   */
+  readonly replacesFirstCertificate?: boolean | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -48,14 +54,17 @@ export interface ClientCredentialsOptions {
 export interface ApiConnection {
   readonly client: ApiClient;
   readonly closeIdleConnections: () => void;
+  /** Resolves when the kubeconfig has been written. Absent if the node had credentials already. */
+  readonly bootstrapped?: Promise<void>;
 }
 
 const USAGES = ['digital signature', 'client auth'];
 const SIGNER = 'kubernetes.io/kube-apiserver-client-kubelet';
 
 /**
- * Returns an API client whose certificate is rotated while in use. Without a valid certificate it first requests one
- * with the bootstrap kubeconfig, however long that takes, and then writes the kubeconfig.
+ * Returns an API client whose certificate is rotated while in use. Without a valid certificate it requests one with the
+ * bootstrap kubeconfig, and then writes the kubeconfig. That happens in the background, since the API server may be one
+ * of this node's static pods. The client's requests wait meanwhile.
  * @throws when there is neither a usable kubeconfig nor a bootstrap kubeconfig
  */
 export async function connectToApi(options: ClientCredentialsOptions): Promise<ApiConnection> {
@@ -68,20 +77,28 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     const fixed = undiciTransport({ ...found.connection, faults });
     return connectionOn(fixed, found.connection.server, options);
   }
-  let transport: SwitchingTransport | undefined;
-  const manager = newCertificateManager(options, store, found, metrics, (pair) =>
-    transport?.use({ ...withPair(found.connection, pair), faults }),
+  const { connection, pair } = found;
+  const isFirst = options.replacesFirstCertificate === true && pair !== undefined && !existsSync(store.path);
+  if (isFirst) await store.update(pair);
+  const transport = new SwitchingTransport({ ...connection, faults }, clock);
+  const manager = newCertificateManager(options, store, found, metrics, (next) =>
+    transport.use({ ...withPair(connection, next), faults }),
   );
-  if (found.kind === 'bootstrap') {
-    logger.info({ server: found.connection.server }, 'requesting a client certificate with the bootstrap kubeconfig');
-    await manager.obtain(scope.signal);
-    scope.signal.throwIfAborted();
-    await writeKubeconfig(kubeconfig, found.connection, store.path);
-  }
-  const first = found.kind === 'ready' ? found.connection : kubeletConnection(kubeconfig);
-  transport = new SwitchingTransport({ ...first, faults }, clock);
-  if (rotate) scope.run('client certificate', (signal) => manager.run(signal));
-  return connectionOn(transport, first.server, options);
+  const hasCertificate = Promise.withResolvers<void>();
+  scope.run('client certificate', async (signal) => {
+    if (found.kind === 'bootstrap') {
+      logger.info({ server: connection.server }, 'requesting a client certificate with the bootstrap kubeconfig');
+      await manager.obtain(signal);
+      if (signal.aborted) return;
+      await writeKubeconfig(kubeconfig, connection, store.path);
+      hasCertificate.resolve();
+    }
+    if (isFirst) await manager.obtain(signal);
+    if (rotate) await manager.run(signal);
+  });
+  if (found.kind === 'ready') return connectionOn(transport, connection.server, options);
+  const held = heldTransport(transport, hasCertificate.promise, scope.signal);
+  return { ...connectionOn(held, connection.server, options), bootstrapped: hasCertificate.promise };
 }
 
 function connectionOn(transport: Transport, server: string, options: ClientCredentialsOptions): ApiConnection {

@@ -14,6 +14,11 @@ export const criFlags = {
     choices: ['cgroupfs', 'systemd'],
     help: 'cgroup driver of a CRI runtime that does not report its own',
   },
+  'pod-infra-container-image': {
+    kind: 'string',
+    optional: true,
+    help: 'has no effect, as upstream: the runtime chooses the sandbox image and pins it',
+  },
   'pod-logs-dir': {
     kind: 'string',
     default: '/var/log/pods',

@@ -84,9 +84,9 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
     writes: options.nodeWrites,
     systemInfo: options.systemInfo,
     health: () =>
-      Promise.resolve({ pressures: [], problems: [network.problem].filter((problem) => problem !== undefined) }),
+      Promise.resolve({ pressures: [], problems: [network?.problem].filter((problem) => problem !== undefined) }),
   });
-  await network.start();
+  await network?.start();
   scope.run('node status', (signal) => nodeStatus.run(signal));
   const periodMs = config.leaseSeconds * 250;
   const lease = { nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
@@ -102,10 +102,10 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   const nodeChanged = (node: Node | undefined) => {
     if (node !== undefined) publishDevices(node);
     const cidrs = podCidrsOf(node);
-    const hadNetwork = network.problem === undefined;
+    const hadNetwork = network?.problem === undefined;
     scope.run('node network', async () => {
-      if (cidrs.length > 0) await network.setPodCidrs(cidrs);
-      const hasNetwork = network.problem === undefined;
+      if (cidrs.length > 0) await network?.setPodCidrs(cidrs);
+      const hasNetwork = network?.problem === undefined;
       if (hasNetwork && !hadNetwork) workers.wakeAll();
       // The Ready condition is out of date: the pod CIDR has just arrived, or the node controller marked the node as
       // lost.

@@ -36,6 +36,8 @@ export function keepMirrorPods(options: MirrorPodsOptions): void {
   scope.run('mirror pods', async (signal) => {
     // Before the first list every mirror would seem to be missing.
     await pods.synced(signal);
+    // Before the manifests are read every mirror would seem to be left over.
+    await statics.synced;
     pods.onChange(({ key, object }) => {
       if (isMirrorPod(object)) queue.add(key);
     });

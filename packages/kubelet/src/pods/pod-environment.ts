@@ -27,7 +27,8 @@ import type { StatusManager } from './status-manager.ts';
 export interface PodEnvironment {
   readonly runtime: Runtime;
   readonly cache: PodCache;
-  readonly network: PodNetwork;
+  /** Undefined where the runtime alone connects pods. */
+  readonly network: PodNetwork | undefined;
   readonly volumes: PodVolumes;
   readonly claims: ClaimManager;
   readonly probes: ProbeManager;

@@ -154,7 +154,7 @@ export async function syncTerminatingPod(
   await stopAllContainers(state, before, { graceMs: state.graceMs, drain: deleted }, environment, signal);
   probes.stop(uid);
   const after = await readRuntimeState(state, environment);
-  await network.detachByCni(uid).catch((error: Error) => {
+  await network?.detachByCni(uid).catch((error: Error) => {
     const why = `failed to "KillPodSandbox" for "${uid}" with KillPodSandboxError: ${JSON.stringify(error.message)}`;
     if (state.pod !== undefined)
       environment.events.pod(state.pod, 'Warning', 'FailedKillPod', `error killing pod: ${why}`);
@@ -162,7 +162,7 @@ export async function syncTerminatingPod(
   });
   if (!deleted) {
     await Promise.all(after.sandboxes.filter(({ ready }) => ready).map(({ id }) => runtime.stopSandbox(id)));
-    await network.release(uid, after.sandboxes);
+    await network?.release(uid, after.sandboxes);
     await cache.refresh(state.identity);
   }
   // Before the final status, which lets the devices go to another claim.
@@ -222,7 +222,7 @@ export async function removePod(state: PodState, environment: PodEnvironment): P
   await removeContainers(state, environment);
   await environment.logs?.removePod(uid);
   // Only now is the address certainly unused.
-  await network.release(uid, sandboxes);
+  await network?.release(uid, sandboxes);
   state.cleaned = true;
 }
 

@@ -170,8 +170,8 @@ export class PodWorkers {
     }
     const found = await this.#firstList(signal);
     if (found === undefined) return;
-    network.recover(found);
-    scope.run('remove orphaned pod networks', () => network.removeOrphans(found));
+    network?.recover(found);
+    if (network !== undefined) scope.run('remove orphaned pod networks', () => network.removeOrphans(found));
     const follow = ({ kind, object }: { readonly kind: string; readonly object: BoundPod }) =>
       kind === 'deleted' ? this.#removed(object) : this.#updated(object);
     // Static pods run without the API server too.
@@ -181,7 +181,7 @@ export class PodWorkers {
     await apiReady?.(signal);
     await statics?.synced;
     try {
-      await network.recoverPorts(pods.list());
+      await network?.recoverPorts(pods.list());
     } catch (error) {
       // The next change of a node or a host port writes all rules again.
       this.#environment.logger.warn({ err: error }, 'cannot renew the rules of the pod network');

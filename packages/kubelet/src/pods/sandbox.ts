@@ -89,7 +89,7 @@ export async function beginSandbox(
     logger.warn({ err: error, pod: identityOf(pod) }, 'cannot create a sandbox');
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };
-  const problem = network.problem ?? environment.runtime.networkProblem;
+  const problem = network?.problem ?? environment.runtime.networkProblem;
   if (problem !== undefined && pod.spec?.hostNetwork !== true) {
     events.pod(pod, 'Warning', 'NetworkNotReady', `network is not ready: ${problem}`);
     return undefined;
@@ -120,8 +120,8 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   const handler = await environment.runtimeHandler(pod);
   const { uid } = pod.metadata;
   const hasOwnNetwork = pod.spec?.hostNetwork !== true;
-  const cni = hasOwnNetwork ? await network.cniNetwork() : undefined;
-  const ips = hasOwnNetwork && cni === undefined ? await network.reserve(uid) : undefined;
+  const cni = hasOwnNetwork ? await network?.cniNetwork() : undefined;
+  const ips = hasOwnNetwork && cni === undefined ? await network?.reserve(uid) : undefined;
   const podIps = ips ?? hostIps;
   // The files are written while the sandbox is created and started.
   const files = writeDnsFiles(pod, podIps, environment);
@@ -130,21 +130,22 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   try {
     // Containers need the addresses for their environment, so they wait for CNI plugins.
     let wired = await runtime.wiredAddresses?.(id);
-    if (wired !== undefined) await network.adopt(uid, wired);
+    if (wired !== undefined) await network?.adopt(uid, wired);
     else if (cni !== undefined)
-      wired = await network.attachByCni(pod, { id, pid: await runtime.startSandbox(id, signal) }, cni);
+      wired = await network?.attachByCni(pod, { id, pid: await runtime.startSandbox(id, signal) }, cni);
     if (wired !== undefined) {
       await files;
       await writeHostsFile(pod, wired, environment);
       return { id, podIps: wired, started: Promise.resolve() };
     }
+    if (hasOwnNetwork && ips === undefined) throw new Error(`failed to find network info for sandbox "${id}"`);
   } catch (error) {
     await runtime.remove(id);
     throw error;
   }
   const start = async (): Promise<void> => {
     const pid = await runtime.startSandbox(id, signal);
-    if (ips !== undefined) await network.attach(pod, { id, pid, ips });
+    if (ips !== undefined) await network?.attach(pod, { id, pid, ips });
     await files;
   };
   return { id, podIps, started: start() };

@@ -191,7 +191,7 @@ async function executeActions(
       signal,
     );
     await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
-    await environment.network.release(state.identity.uid, runtime.sandboxes);
+    await environment.network?.release(state.identity.uid, runtime.sandboxes);
     // If there was nothing to kill, as for a damaged pod without containers, the next sync would plan the same.
     const hasChanged = runtime.sandboxes.length + runtime.containers.length > 0;
     if (!actions.createSandbox) return hasChanged ? 0 : environment.resyncMs;

@@ -204,6 +204,10 @@ export interface Runtime {
   readonly hasGroupsPolicy?: boolean;
   /** Why the runtime cannot start sandboxes with a network; shown in the node's Ready condition. */
   readonly networkProblem?: string | undefined;
+  /** Brings `networkProblem` up to date. */
+  checkNetwork?(): Promise<void>;
+  /** Tells the runtime the node's pod CIDRs. containerd fills the template of its CNI configuration with them. */
+  setPodCidrs?(cidrs: readonly string[]): Promise<void>;
   /**
    * Called once after the API server has listed the pods, before the first `list`. A runtime without persistent state
    * rebuilds it from their statuses.

@@ -96,6 +96,10 @@ export class CriRuntime extends CriImages implements Runtime {
       bad && `container runtime network not ready: NetworkReady=false reason:${bad.reason} message:${bad.message}`;
   }
 
+  async setPodCidrs(cidrs: readonly string[]): Promise<void> {
+    await this.client.call('UpdateRuntimeConfig', { config: { network: { podCidr: cidrs.join() } } });
+  }
+
   async list(): Promise<readonly RuntimePod[]> {
     const gone = new Set([...this.#statuses.known.keys(), ...this.#groups.containers]);
     const listed = await this.#statuses.list(ownedLabels(this.#options.owner));

@@ -12,6 +12,9 @@ export const criMessages = new MessageSet({
   Features: { supplementalGroupsPolicy: [1, 'bool'] },
   RuntimeStatus: { status: [1, 'Conditions'], features: [4, 'Features'] },
   RuntimeConfig: { linux: [1, 'Number'] },
+  NetworkConfig: { podCidr: [1, 'string'] },
+  NewRuntimeConfig: { network: [1, 'NetworkConfig'] },
+  UpdateRuntimeConfig: { config: [1, 'NewRuntimeConfig'] },
 
   Namespaces: { network: [1, 'int32'], pid: [2, 'int32'], ipc: [3, 'int32'], targetId: [4, 'string'] },
   SeLinux: { user: [1, 'string'], role: [2, 'string'], type: [3, 'string'], level: [4, 'string'] },
@@ -228,6 +231,7 @@ export const criMethods = {
   Version: ['Nothing', 'Version'],
   Status: ['Nothing', 'RuntimeStatus'],
   RuntimeConfig: ['Nothing', 'RuntimeConfig'],
+  UpdateRuntimeConfig: ['UpdateRuntimeConfig', 'Nothing'],
   RunPodSandbox: ['RunSandbox', 'Id'],
   StopPodSandbox: ['Id', 'Nothing'],
   RemovePodSandbox: ['Id', 'Nothing'],

@@ -1,0 +1,28 @@
+import { lookup } from 'node:dns/promises';
+import { readFile } from 'node:fs/promises';
+import { networkInterfaces } from 'node:os';
+import { familyOf } from '@wherry/formats';
+import { unlessMissing } from './errors.ts';
+import { chooseNodeAddress } from './plan/node-address.ts';
+
+/**
+ * @param given an address of --node-ip. `0.0.0.0` and `::` stand for the host's own, preferably of that family.
+ * @throws Error when the host has none
+ */
+export async function nodeAddress(given: string, nodeName: string): Promise<string> {
+  if (given !== '0.0.0.0' && given !== '::') return given;
+  // The name of a node need not resolve.
+  const [resolved] = await Promise.allSettled([lookup(nodeName, { all: true })]);
+  const ofName = resolved.status === 'fulfilled' ? resolved.value.map(({ address }) => address) : [];
+  const ofInterfaces = new Map(
+    Object.entries(networkInterfaces()).map(([name, all = []]) => [name, all.map(({ address }) => address)]),
+  );
+  const routes = { IPv4: await routeTable('route'), IPv6: await routeTable('ipv6_route') };
+  const address = chooseNodeAddress({ ofName, ofInterfaces, routes }, familyOf(given));
+  if (address !== undefined) return address;
+  throw new Error(`can't get ip address of node ${nodeName}: no default routes found. Give it with --node-ip`);
+}
+
+async function routeTable(name: string): Promise<string> {
+  return (await readFile(`/proc/net/${name}`, 'utf8').catch(unlessMissing)) ?? '';
+}
