@@ -27,6 +27,7 @@ export {
   mitigationsOf,
 } from './faults/mitigations.ts';
 export { type ConfigFormat, configurationOf, featureGatesField } from './flags/config-format.ts';
+export { type FixedFlags, fixedServerFlags } from './flags/fixed-flags.ts';
 export {
   type BooleanFlag,
   type DurationFlag,
@@ -41,6 +42,7 @@ export {
   type StringFlag,
 } from './flags/flags.ts';
 export type { StandIn } from './flags/stand-in.ts';
+export { parseBoolean } from './flags/upstream-syntax.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { closeOnReset } from './host/http2-reset.ts';
@@ -57,6 +59,7 @@ export { type ClientCertificate, clientCertificate } from './host/verify-client.
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
 export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';
 export { RepeatLimit } from './logging/repeat-limit.ts';
+export { textLine } from './logging/text-line.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
 export type { IptablesRules } from './netfilter/iptables-script.ts';
 export {
@@ -84,4 +87,5 @@ export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/sco
 export { readAtMost } from './streams/read-at-most.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';
+export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
 export { selfSignedPair } from './tls/self-signed.ts';

@@ -4,6 +4,7 @@ import { type ClusterFlag, clusterCommand } from './options.ts';
 interface LogFlags extends ClusterFlag {
   readonly follow?: true;
   readonly tail?: string;
+  readonly text?: true;
 }
 
 /**
@@ -18,10 +19,11 @@ export const daemonCommands: CommandDefinition = (parent, context) => {
   clusterCommand(group, 'logs <daemon>', "print a daemon's log, one JSON object per line")
     .option('-f, --follow', 'keep printing new lines')
     .option('--tail <lines>', 'start with the last <lines> lines')
+    .option('--text', "print the lines in the form of upstream's program: klog's, or etcd's for the store")
     .action(async (daemon: string, flags: LogFlags) => {
       const { showLog } = await import('../operations/daemon-logs.ts');
       const tail = flags.tail === undefined ? {} : { tail: Number(flags.tail) };
-      await showLog(context, flags.name, daemon, { follow: flags.follow === true, ...tail });
+      await showLog(context, flags.name, daemon, { follow: flags.follow === true, text: flags.text === true, ...tail });
     });
   clusterCommand(group, 'kill <daemon>', 'kill a daemon with SIGKILL; it is not restarted automatically')
     .option('--lose-data', 'for a store member: also simulate a lost disk by renaming its data directory')

@@ -1,5 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises';
-import { pause } from '@wherry/daemon';
+import { pause, textLine } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { logPath } from '../daemons/logs.ts';
@@ -14,12 +14,14 @@ const TAIL_BYTES_MAX = 8 << 20;
 /** The log is polled, since a user's inotify instances may be used up. */
 const POLL_MS = 100;
 
+type Write = (bytes: Buffer) => Promise<void>;
+
 /** Prints a daemon's log and, with `follow`, new lines until interrupted. */
 export async function showLog(
   context: Context,
   cluster: string,
   daemon: string,
-  options: { readonly follow: boolean; readonly tail?: number },
+  options: { readonly follow: boolean; readonly tail?: number; readonly text?: boolean },
 ): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
   requireConfig(layout);
@@ -27,12 +29,14 @@ export async function showLog(
   // A stopped cluster has no daemon records, but its logs remain.
   const name = specs.length === 0 ? daemon : select(specs, daemon, layout).name;
   const file = await openLog(logPath(layout, name), name);
+  const writeBytes: Write = (bytes) => context.terminal.write(bytes);
+  const write = options.text ? asText(writeBytes) : writeBytes;
   try {
     let position = options.tail === undefined ? 0 : await tailStart(file, options.tail);
-    position = await copy(context, file, position);
+    position = await copy(write, file, position);
     while (options.follow && !context.signal.aborted) {
       await pause(context.clock, POLL_MS, context.signal);
-      position = await copy(context, file, position);
+      position = await copy(write, file, position);
     }
   } finally {
     await file.close();
@@ -48,14 +52,26 @@ async function openLog(path: string, daemon: string): Promise<FileHandle> {
   }
 }
 
-async function copy(context: Context, file: FileHandle, from: number): Promise<number> {
+/** Holds back the start of a line until its end comes. The log does not have the pid. */
+function asText(write: Write): Write {
+  let rest = Buffer.alloc(0);
+  return (bytes) => {
+    const unwritten = Buffer.concat([rest, bytes]);
+    const end = unwritten.lastIndexOf('\n') + 1;
+    rest = unwritten.subarray(end);
+    const lines = unwritten.toString('utf8', 0, end).split('\n');
+    return write(Buffer.from(lines.map((line) => textLine(line, 0)).join('\n')));
+  };
+}
+
+async function copy(write: Write, file: FileHandle, from: number): Promise<number> {
   // A shorter file was rotated.
   let position = (await file.stat()).size < from ? 0 : from;
   for (;;) {
     const { bytesRead, buffer } = await file.read(Buffer.alloc(CHUNK_BYTES), 0, CHUNK_BYTES, position);
     if (bytesRead === 0) return position;
     position += bytesRead;
-    await context.terminal.write(buffer.subarray(0, bytesRead));
+    await write(buffer.subarray(0, bytesRead));
   }
 }
 

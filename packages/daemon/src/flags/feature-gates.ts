@@ -1,5 +1,7 @@
 // Upstream: k8s.io/component-base/featuregate/feature_gate.go.
+
 import { knownGates } from './known-gates.ts';
+import { parseBoolean } from './upstream-syntax.ts';
 
 export interface FeatureGates {
   /** The gates that were named, with the last value of each. */
@@ -30,7 +32,7 @@ export function readFeatureGates(items: readonly string[], own: readonly string[
           ? `invalid argument "${item}" for "--feature-gates" flag: malformed pair, expect string=bool`
           : `missing bool value for ${name}`,
       );
-    else if (/^(1|t|T|true|TRUE|True|0|f|F|false|FALSE|False)$/.test(text)) given.set(name, /^[1tT]/.test(text));
+    else if (parseBoolean(text) !== undefined) given.set(name, parseBoolean(text) === true);
     else
       problems.push(
         `invalid value of ${name}${isMap ? ': ' : '='}${text}, err: strconv.ParseBool: parsing "${text}": invalid syntax`,

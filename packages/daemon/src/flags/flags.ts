@@ -109,7 +109,7 @@ export function flagValues<S extends FlagSpec>(spec: S, given: GivenFlags): Flag
 function collect(spec: FlagSpec, argv: readonly string[], problems: string[]): Map<string, string[]> {
   const given = new Map<string, string[]>();
   for (let index = 0; index < argv.length; index++) {
-    const argument = argv[index] ?? '';
+    const argument = (argv[index] ?? '').replace(/^-v(?==|$)/, '--v');
     if (!argument.startsWith('--')) {
       problems.push(`Unexpected argument "${argument}"`);
       continue;

@@ -24,7 +24,8 @@ export const asksForStandIn = (given: GivenFlags): boolean => given.texts.get('s
 /** The same flags with the defaults of upstream's program. Files and the command line still override them. */
 export function withUpstreamDefaults<S extends FlagSpec>(spec: S, standIn: StandIn, given: GivenFlags): S {
   const changed: Record<string, Flag> = {};
-  for (const [name, value] of Object.entries({ failures: 'upstream', ...standIn.defaults?.(given) })) {
+  const logging = 'logging-format' in spec ? { 'logging-format': 'text', v: 0 } : {};
+  for (const [name, value] of Object.entries({ failures: 'upstream', ...logging, ...standIn.defaults?.(given) })) {
     const flag = spec[name];
     if (flag === undefined) throw new Error(`${standIn.program} has a default for the unknown flag --${name}`);
     changed[name] = { ...flag, default: value } as Flag;

@@ -28,3 +28,18 @@ it('a daemon that restarts in place keeps its process but loses its state', asyn
     'once more',
   ]);
 });
+
+const failing = `
+import { readFile } from 'node:fs/promises';
+import { runDaemon } from '${new URL('../index.ts', import.meta.url)}';
+runDaemon({ name: 'kubelet', standIn: { program: 'kubelet' }, flags: {}, start: () => readFile('/no/file') });
+`;
+
+it("a stand-in that cannot start ends with upstream's line, and no stack trace", async () => {
+  const options = { env: { ...process.env, WHERRY_STAND_IN: 'true' } };
+  const ended = promisify(execFile)(process.execPath, ['--input-type=module', '--eval', failing], options);
+  await expect(ended).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^E\d{4} .*\] "command failed" err="open \/no\/file: no such file or directory"\n$/),
+  });
+});

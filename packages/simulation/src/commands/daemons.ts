@@ -1,6 +1,6 @@
 // `status`, `daemon`, `up` and `down` for a simulated cluster.
 
-import { failureModes } from '@wherry/daemon';
+import { failureModes, textLine } from '@wherry/daemon';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { type Context, collect, collectArray, table } from '@wherry/kubectl/portable';
 import {
@@ -25,6 +25,12 @@ import { unreadiness } from '../cluster/readiness.ts';
 import { type ClusterSettings, changeArgs } from '../daemons/settings.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import type { CommandSite } from './site.ts';
+
+interface LogFlags {
+  readonly follow?: true;
+  readonly tail?: string;
+  readonly text?: true;
+}
 
 /** How often `daemon logs --follow` looks for new lines. */
 const FOLLOW_MS = 200;
@@ -74,12 +80,13 @@ export function daemonCommand(parent: Command, { terminal, clock, signal }: Cont
     .description("print a daemon's log, one JSON object per line")
     .option('-f, --follow', 'keep printing new lines')
     .option('--tail <lines>', 'start with the last <lines> lines')
-    .action(async (name: string, { follow, tail }: { readonly follow?: true; readonly tail?: string }) => {
+    .option('--text', "print the lines in the form of upstream's program: klog's, or etcd's for the store")
+    .action(async (name: string, { follow, tail, text }: LogFlags) => {
       if (tail !== undefined && !/^\d+$/.test(tail)) throw new Failure(`--tail is "${tail}", must be a whole number`);
       const { log } = cluster.process(name);
       let from = tail === undefined ? 0 : log.count - Number(tail);
       for (;;) {
-        for (const line of log.lines(from)) terminal.out(line);
+        for (const line of log.lines(from)) terminal.out(text ? textLine(line, 0) : line);
         if (!follow) return;
         from = log.count;
         await clock.sleep(FOLLOW_MS, signal);

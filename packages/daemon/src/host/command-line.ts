@@ -1,0 +1,133 @@
+// Reads the flags of this process, and ends it for --help, --version, --check-flags and mistakes.
+import { messageOf, omit } from '@wherry/formats';
+import { failureFlags, type Mitigated, mitigationsOf } from '../faults/mitigations.ts';
+import type { Configurable, Configured } from '../flags/configure.ts';
+import { checkFixed, describeFixed, type FixedFlags, specOfFixed } from '../flags/fixed-flags.ts';
+import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
+import { asksForStandIn, type StandIn, standInFlags, withUpstreamDefaults } from '../flags/stand-in.ts';
+import { translateArguments, UsageError } from '../flags/upstream-syntax.ts';
+import { inGoWording } from '../logging/go-wording.ts';
+import { versionInfo, versionText } from '../ops/version.ts';
+import { createLogger } from './pino-logger.ts';
+import { platformName } from './platform-name.ts';
+import { nameProcess } from './process-name.ts';
+import { systemClock } from './system-clock.ts';
+
+export interface CommandLine<S extends FlagSpec> extends Configurable {
+  /** Upstream's component name, for example `kube-scheduler`. */
+  readonly name: string;
+  readonly flags: S;
+  /** Without it the daemon has no `--stand-in`. */
+  readonly standIn?: StandIn;
+  /** Its `--feature-gates` are not those of Kubernetes, so it reads them itself. */
+  readonly readsFeatureGates?: true;
+  readonly fixedFlags?: FixedFlags;
+  /**
+   * Checks what the flags' kinds cannot, also for `--check-flags`.
+   * @returns warnings
+   * @throws Error
+   */
+  check?(flags: FlagValues<S>, disabledGates: ReadonlySet<string> | undefined): readonly string[];
+}
+
+const commonFlags = {
+  v: {
+    kind: 'integer',
+    default: 2,
+    min: 0,
+    help: 'log verbosity; 4 or more enables debug lines, and text has each executed plan from 2',
+  },
+  'logging-format': {
+    kind: 'string',
+    default: 'json',
+    choices: ['json', 'text'],
+    help: "text is the form of upstream's program: klog's, or etcd's for the store",
+  },
+  'feature-gates': {
+    kind: 'list',
+    default: [],
+    help: 'feature gates of Kubernetes, Name=true or Name=false; one that has no effect is warned of',
+  },
+  'check-flags': { kind: 'boolean', default: false, help: 'validate the other flags and exit' },
+  'enable-fault-injection': {
+    kind: 'string',
+    optional: true,
+    help: 'Unix socket on which to serve the fault injection API; for experiments only',
+  },
+  ...failureFlags,
+} as const satisfies FlagSpec;
+
+const helpFlag = { help: { kind: 'boolean', default: false, help: '' } } as const satisfies FlagSpec;
+
+export type Settings<S extends FlagSpec> = Configured<S & typeof commonFlags> & Mitigated;
+
+/** @returns undefined if the daemon is not to run. The reason has then been printed, and the exit code set. */
+export async function readCommandLine<S extends FlagSpec>(daemon: CommandLine<S>): Promise<Settings<S> | undefined> {
+  const argv = process.argv.slice(2);
+  const standIn = asksForStandIn(givenFlags(standInFlags, argv, process.env)) ? daemon.standIn : undefined;
+  if (standIn !== undefined) nameProcess(standIn.program, argv);
+  try {
+    const outcome = await read(daemon, standIn, argv);
+    if (typeof outcome !== 'string') return outcome;
+    process.stdout.write(outcome);
+  } catch (error) {
+    process.exitCode = report(daemon.name, standIn, error);
+  }
+  return undefined;
+}
+
+/** @returns the settings, or the text that was asked for */
+async function read<S extends FlagSpec>(
+  daemon: CommandLine<S>,
+  standIn: StandIn | undefined,
+  argv: readonly string[],
+): Promise<Settings<S> | string> {
+  const { name, fixedFlags = { ignored: {}, refused: {} } } = daemon;
+  const ownSpec: S & typeof commonFlags = { ...commonFlags, ...(daemon.standIn && standInFlags), ...daemon.flags };
+  const unlisted = { ...specOfFixed(fixedFlags), ...helpFlag };
+  const known = { ...unlisted, ...ownSpec };
+  const args = standIn === undefined ? argv : translateArguments(standIn.program, known, argv, process.env);
+  const given = givenFlags(known, args, omit(process.env, 'WHERRY_VERSION', 'WHERRY_HELP'));
+  const listed = standIn === undefined ? ownSpec : withUpstreamDefaults(ownSpec, standIn, given);
+  if (given.texts.has('help') || argv.includes('-h')) {
+    return `${standIn?.program ?? name}\n\n${describeFlags(listed)}\n${describeFixed(fixedFlags)}`;
+  }
+  const version = daemon.standIn && given.texts.get('version')?.at(-1);
+  if (version === 'true' || version === 'raw') {
+    const ofKubernetes = versionText(versionInfo(platformName(), process.version), version === 'raw');
+    return `${daemon.standIn?.version?.() ?? ofKubernetes}\n`;
+  }
+  const spec: S & typeof commonFlags = { ...unlisted, ...listed };
+  const hasGates = given.texts.has('feature-gates') && !daemon.readsFeatureGates;
+  const hasFiles = daemon.configFormat !== undefined && (given.texts.has('config') || given.texts.has('config-dir'));
+  const configured: Configured<typeof spec> =
+    hasGates || hasFiles
+      ? (await import('../flags/configure.ts')).configure(spec, given, daemon)
+      : { flags: flagValues(spec, given) };
+  const { flags, disabledGates } = configured;
+  const mitigations = mitigationsOf(flags as FlagValues<typeof failureFlags>);
+  const warnings = [
+    ...(configured.warnings ?? []),
+    ...checkFixed(fixedFlags, flags),
+    ...(daemon.check?.(flags, disabledGates) ?? []),
+  ];
+  if (flags['check-flags'] === true) return warnings.map((warning) => `${name}: ${warning}\n`).join('');
+  return { ...configured, mitigations, warnings };
+}
+
+/** @returns the exit code */
+function report(name: string, standIn: StandIn | undefined, error: unknown): number {
+  if (error instanceof UsageError) {
+    process.stderr.write(`${error.message}\n`);
+    return error.exitCode;
+  }
+  const problems = error instanceof FlagError ? error.problems : [messageOf(error)];
+  if (standIn === undefined) {
+    process.stderr.write(`${name}: ${problems.join(`\n${name}: `)}\nSee ${name} --help\n`);
+    return 2;
+  }
+  const err = inGoWording(problems.length === 1 ? problems.join() : `[${problems.join(', ')}]`);
+  const logger = createLogger(name, 'info', systemClock, { isText: true });
+  logger.error({ err }, standIn.program === 'etcd' ? 'failed to verify flags' : 'command failed');
+  return 1;
+}

@@ -1,0 +1,27 @@
+const connectFailures: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'connection refused',
+  EHOSTUNREACH: 'no route to host',
+  ENETUNREACH: 'network is unreachable',
+  ETIMEDOUT: 'connection timed out',
+  ENOENT: 'no such file or directory',
+  EACCES: 'permission denied',
+};
+
+/** Rewrites the system errors of Node.js in a text as Go words them, since those are what runbooks quote. */
+export function inGoWording(text: string): string {
+  return text
+    .replace(/\bconnect (E[A-Z]+) (\S*[^\s:,;)])/g, (whole, code: string, address: string) => {
+      const failure = connectFailures[code];
+      if (failure === undefined) return whole;
+      return `dial ${address.startsWith('/') ? 'unix' : 'tcp'} ${address}: connect: ${failure}`;
+    })
+    .replace(/\blisten EADDRINUSE: address already in use (\S*:\d+)/g, 'listen tcp $1: bind: address already in use')
+    .replace(
+      /\blisten EADDRNOTAVAIL: address not available (\S*:\d+)/g,
+      'listen tcp $1: bind: cannot assign requested address',
+    )
+    .replace(/\bgetaddrinfo ENOTFOUND ([\w.-]+)/g, 'dial tcp: lookup $1: no such host')
+    .replace(/\b(read|write) ECONNRESET/g, '$1: connection reset by peer')
+    .replace(/\bEISDIR: illegal operation on a directory, read/g, 'read: is a directory')
+    .replace(/\bE[A-Z]+: ([a-z /-]+), (open|stat|mkdir) '([^']*)'/g, '$2 $3: $1');
+}
