@@ -41,6 +41,7 @@ export {
   parseFlags,
   type StringFlag,
 } from './flags/flags.ts';
+export { isKubernetesGate } from './flags/known-gates.ts';
 export type { StandIn } from './flags/stand-in.ts';
 export { parseBoolean } from './flags/upstream-syntax.ts';
 export { endOfTurn } from './host/end-of-turn.ts';

@@ -26,7 +26,8 @@ export async function connectStorage(flags: ApiserverFlags, host: Host, platform
   }
   const failures = storeFailureParts(host);
   const { balancing, requestTimeoutMs } = failures;
-  const connector = platform.storeConnector(tls);
+  const paths = files.cert && files.key ? { cert: files.cert, key: files.key } : undefined;
+  const connector = platform.storeConnector({ ...tls, paths });
   const client = createStoreClient({ endpoints, connector, clock, random, logger, balancing, requestTimeoutMs });
   return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix'], failures), clock, metrics);
 }

@@ -103,3 +103,5 @@ const table: readonly (readonly [Gate, names: string])[] = [
 export const knownGates: ReadonlyMap<string, Gate> = new Map(
   table.flatMap(([gate, names]) => names.split(/\s+/).map((name) => [name, gate] as const)),
 );
+
+export const isKubernetesGate = (name: string): boolean => knownGates.has(name);

@@ -5,6 +5,7 @@ import { hasCode, hostWithoutBrackets } from '@wherry/formats';
 import { EtcdConnection } from '../etcd/client/etcd-connection.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
+import { followKeyPair, type KeyPair } from '../transport/key-pair.ts';
 
 /** A connection and its negotiated protocol. The connector brings the gRPC client, which needs Node's HTTP/2. */
 export type Dialed =
@@ -20,7 +21,7 @@ export interface StoreConnector {
 }
 
 /** PEM texts. */
-export interface StoreTls {
+export interface StoreTls extends KeyPair {
   /** The CA of server certificates; Node's default CAs if absent. */
   readonly ca?: string;
   /** A client certificate signed by the store's CA, and its key. */
@@ -35,13 +36,13 @@ const DEFAULT_PORT = 2379;
  * the cheaper framed one, and etcd picks gRPC.
  */
 export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreConnector {
-  const client = new TlsClient(tls);
+  const client = followKeyPair(tls, (pair) => new TlsClient(pair));
   const connect: StoreConnector = (endpoint, signal) =>
     new Promise((resolve, reject) => {
       const isSecure = new URL(endpoint).protocol === 'https:';
       const address = addressOf(endpoint);
       const socket = isSecure
-        ? client.connect({
+        ? client().connect({
             ...address,
             socket: faults?.connect(address),
             ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL],

@@ -1,9 +1,10 @@
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
 import { createServer, type Socket } from 'node:net';
+import { closerOf, type LogFields, listenHost, listenOn } from '@wherry/daemon';
 import { serveGrpc } from '../etcd/server/grpc-server.ts';
-import type { Address } from '../replica/identity.ts';
+import { type Address, addressOf } from '../replica/identity.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
-import type { Page, Pages } from '../service/pages.ts';
+import type { Page, Pages } from '../service/page.ts';
 import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import type { RunningMember } from './platform.ts';
 
@@ -59,6 +60,23 @@ export function listenWithoutTls(address: Address, parts: RunningMember): Promis
   return listen(server, address);
 }
 
+/** Opens one of --listen-metrics-urls. An https:// URL needs a client certificate, as the client port does. */
+export async function listenForMetrics(
+  url: string,
+  tls: TlsFiles | undefined,
+  { grpc }: RunningMember,
+): Promise<() => Promise<void>> {
+  const pages = pagesServer(grpc.pages);
+  const isSecure = tls !== undefined && url.startsWith('https:');
+  const { host, port } = addressOf(url, isSecure ? 'https' : 'http');
+  const refused = (fields: LogFields): void => grpc.logger.warn(fields, 'client refused');
+  const server = isSecure ? mutualTlsServer(tls, {}, (socket) => pages.emit('connection', socket), refused) : pages;
+  server.maxConnections = CONNECTIONS_MAX;
+  const close = closerOf(server);
+  await listenOn(server, { host: listenHost(host), port }, url);
+  return close;
+}
+
 /** Shows `then` the first bytes of a connection, and leaves them unread. A client that sends none is dropped. */
 function peek(socket: Socket, sizeBytes: number, then: (start: string) => void): void {
   const drop = (): Socket => socket.destroy();
@@ -75,10 +93,10 @@ function peek(socket: Socket, sizeBytes: number, then: (start: string) => void):
   socket.setTimeout(HANDSHAKE_MS_MAX, drop);
 }
 
-/** Serves clients that negotiate HTTP/1.1 or nothing. It does not listen; sockets are handed to it. */
+/** Serves clients that negotiate HTTP/1.1 or nothing. */
 function pagesServer(pages: Pages): HttpServer {
   return createHttpServer((request, response) => {
-    const isGet = request.method === 'GET';
+    const isGet = request.method === 'GET' || request.method === 'HEAD';
     const page = isGet ? pages(request.url ?? '/') : Promise.resolve(NEEDS_HTTP2);
     page.then(
       ({ status, type, body }) => {

@@ -83,7 +83,7 @@ export const flags = {
   'listen-metrics-urls': {
     kind: 'list',
     default: [],
-    help: 'HTTP URLs that serve /metrics, /health, /readyz and /raft',
+    help: 'URLs that serve /metrics, /health, /livez, /readyz and /raft',
   },
   'watch-progress-notify-interval': {
     kind: 'duration',
@@ -98,7 +98,36 @@ export const flags = {
   'experimental-initial-corrupt-check': {
     kind: 'boolean',
     default: false,
-    help: 'has no effect: a member always verifies the checksums of its files when it starts',
+    help: "etcd 3.5's name of the feature gate InitialCorruptCheck",
+  },
+  'feature-gates': {
+    kind: 'list',
+    default: [],
+    help: "with InitialCorruptCheck=true, a member exits before it serves clients if its data differ from a peer's",
+  },
+  'auto-compaction-mode': {
+    kind: 'string',
+    default: 'periodic',
+    choices: ['periodic', 'revision'],
+    help: 'unit of --auto-compaction-retention',
+  },
+  'auto-compaction-retention': {
+    kind: 'string',
+    default: '0',
+    help: 'history that the leader keeps: a duration, or a number of hours or revisions; 0 leaves compaction to clients',
+  },
+  'tls-min-version': {
+    kind: 'string',
+    optional: true,
+    choices: ['TLS1.2', 'TLS1.3'],
+    help: 'always met: only TLS 1.3 is served',
+  },
+  'cipher-suites': { kind: 'list', default: [], help: 'always met: it restricts TLS 1.2, which is not served' },
+  'log-level': {
+    kind: 'string',
+    default: 'info',
+    choices: ['debug', 'info', 'warn', 'error', 'panic', 'fatal'],
+    help: 'lowest level that is logged',
   },
   'unsafe-no-tls': {
     kind: 'boolean',
@@ -119,16 +148,20 @@ export type StoreFlags = FlagValues<typeof flags>;
 export function checkFlags(values: StoreFlags): void {
   const heartbeat = values['heartbeat-interval'];
   const election = values['election-timeout'];
-  if (!values['client-cert-auth'] || !values['peer-client-cert-auth']) {
-    throw new Error('Cannot turn client certificates off: they are the only authentication of the store');
-  }
   if (election < 5 * heartbeat) {
     throw new Error(`--election-timeout ${election} must be at least 5 times --heartbeat-interval ${heartbeat}`);
   }
   if (values['listen-peer-urls'].length !== 1) throw new Error('Give exactly one --listen-peer-urls');
 }
 
-const certificateFlags = [
+export function warningsOf(values: StoreFlags): readonly string[] {
+  if (values['unsafe-no-tls']) return ['--unsafe-no-tls: every user of this machine can read and change the data'];
+  // etcd too requires certificates whenever it has a CA.
+  const off = (['client-cert-auth', 'peer-client-cert-auth'] as const).filter((name) => !values[name]);
+  return off.map((name) => `--${name}=false has no effect: every client needs a certificate from the trusted CA`);
+}
+
+export const certificateFlags = [
   'cert-file',
   'key-file',
   'trusted-ca-file',
@@ -151,7 +184,9 @@ function missingCertificates(values: StoreFlags): readonly string[] {
 const plainLoopbackUrl = /^http:\/\/(127\.\d+\.\d+\.\d+|\[::1\]|localhost):\d+\/?$/;
 
 function problemsWithoutTls(values: StoreFlags): readonly string[] {
-  const given = [...certificateFlags, 'initial-cluster' as const].filter((name) => values[name] !== undefined);
+  const given: string[] = certificateFlags.filter((name) => values[name] !== undefined);
+  if (values['initial-cluster']?.some((member) => !member.startsWith(`${values.name}=http://`)))
+    given.push('initial-cluster');
   const exposed = values['listen-client-urls'].filter((url) => !plainLoopbackUrl.test(url));
   return [
     ...given.map((name) => `Cannot use --${name} with --unsafe-no-tls`),

@@ -2,6 +2,7 @@ import { Socket } from 'node:net';
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
+import { followKeyPair } from '../transport/key-pair.ts';
 import { listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import { listenForClients, listenWithoutTls } from './client-listener.ts';
 import { type DataParts, openData } from './open-data.ts';
@@ -43,12 +44,20 @@ export function platformWithoutTls(parts: DataParts): StorePlatform {
 }
 
 function peerNetwork({ peerTls, peerCommonName: allowedCommonName, logger, faults }: NodePlatformParts): PeerNetwork {
-  // Created once, because reconnecting is on the critical path of a failover.
-  const client = new TlsClient(peerTls, { minVersion: 'TLSv1.3' });
+  // It is kept, because reconnecting is on the critical path of a failover.
+  const client = followKeyPair(peerTls, (pair) => new TlsClient(pair, { minVersion: 'TLSv1.3' }));
   const protocols = { ALPNProtocols: [PEER_PROTOCOL] };
   return {
-    connect: (address) =>
-      client.connect({ ...address, socket: faults?.connect(address), ...protocols }).setNoDelay(true),
+    connect(address) {
+      try {
+        return client()
+          .connect({ ...address, socket: faults?.connect(address), ...protocols })
+          .setNoDelay(true);
+      } catch (error) {
+        logger.warn({ err: error }, 'failed to create client certificate');
+        return new Socket().destroy(error as Error);
+      }
+    },
     listen(address, accept) {
       const server = mutualTlsServer(
         peerTls,

@@ -1,11 +1,16 @@
 import { bugParts, Health, type Host } from '@wherry/daemon';
 import { parseInitialCluster } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
+import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
 import { bugs } from './bugs.ts';
+import { readGates } from './feature-gates.ts';
 import { checkFlags, type StoreFlags } from './flags.ts';
 import { failureParts } from './mitigations.ts';
 import type { StorePlatform } from './platform.ts';
 import { type StoreServer, startStoreServer } from './store-server.ts';
+
+/** As in etcd. */
+const PROGRESS_MS_MIN = 100;
 
 /** Starts a member, for `main.ts` and for the simulation. It runs until the host's scope closes. */
 export async function runMember(values: StoreFlags, host: Host, platform: StorePlatform): Promise<StoreServer> {
@@ -17,6 +22,8 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
     values['initial-cluster']?.join(',') ?? `${values.name}=${advertised?.[0] ?? listenPeerUrl}`,
   );
   const own = initialCluster.find(({ name }) => name === values.name);
+  const schedule = compactionSchedule(values['auto-compaction-mode'], values['auto-compaction-retention']);
+  const progressMs = values['experimental-watch-progress-notify-interval'] ?? values['watch-progress-notify-interval'];
   const server = await startStoreServer(
     {
       name: values.name,
@@ -34,7 +41,10 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       checkQuorum: values['check-quorum'],
       quotaBytes: values['quota-backend-bytes'] === 0 ? replicaDefaults.quotaBytes : values['quota-backend-bytes'],
       keptEntries: values['snapshot-catchup-entries'],
-      progressMs: values['experimental-watch-progress-notify-interval'] ?? values['watch-progress-notify-interval'],
+      progressMs: progressMs > 0 ? Math.max(progressMs, PROGRESS_MS_MIN) : undefined,
+      initialCorruptCheck:
+        values['experimental-initial-corrupt-check'] || readGates(values['feature-gates']).initialCorruptCheck,
+      hasEtcdProbes: host.standsIn,
       snapshotCount: values['snapshot-count'],
     },
     {
@@ -50,5 +60,7 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
     },
   );
   host.scope.onClose(() => server.close());
+  if (schedule)
+    host.scope.run('auto compaction', (signal) => compactOnSchedule(schedule, server.replica, host, signal));
   return server;
 }

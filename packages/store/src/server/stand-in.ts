@@ -1,8 +1,23 @@
-import { platformName, type StandIn } from '@wherry/daemon';
-import { ETCD_VERSION } from '../schema/limits.ts';
+import { type FixedFlags, type LogLevel, platformName, type StandIn } from '@wherry/daemon';
+import { TXN_OPS_MAX } from '../mvcc/validate.ts';
+import { ETCD_VERSION, GRPC_CALLS_MAX, REQUEST_BYTES_MAX } from '../schema/limits.ts';
+import { certificateFlags, type StoreFlags } from './flags.ts';
 
 export const standIn: StandIn = {
   program: 'etcd',
+  defaults({ texts }) {
+    const restricting = [...certificateFlags, 'peer-cert-allowed-cn'].some((name) => texts.has(name));
+    const hasTls = restricting || texts.get('client-cert-auth')?.at(-1) === 'true';
+    return {
+      'data-dir': `${texts.get('name')?.at(-1) ?? 'default'}.etcd`,
+      'watch-progress-notify-interval': 600_000,
+      ...(!hasTls && {
+        'unsafe-no-tls': true,
+        'listen-client-urls': ['http://localhost:2379'],
+        'listen-peer-urls': ['http://localhost:2380'],
+      }),
+    };
+  },
   version: () =>
     [
       `etcd Version: ${ETCD_VERSION}`,
@@ -10,4 +25,80 @@ export const standIn: StandIn = {
       `Go Version: node ${process.version}`,
       `Go OS/Arch: ${platformName()}`,
     ].join('\n'),
+};
+
+export function logLevel({ 'log-level': level }: StoreFlags): LogLevel {
+  return level === 'debug' || level === 'info' || level === 'warn' ? level : 'error';
+}
+
+/** In etcd 3.5 these names begin with `experimental-`. */
+const formerlyExperimental = {
+  'bootstrap-defrag-threshold-megabytes': 0,
+  'compact-hash-check-time': '1m',
+  'compaction-batch-limit': 1000,
+  'compaction-sleep-interval': '10ms',
+  'corrupt-check-time': '0s',
+  'downgrade-check-time': '5s',
+  'enable-distributed-tracing': false,
+  'memory-mlock': false,
+  'max-learners': 1,
+  'warning-apply-duration': '100ms',
+  'warning-unary-request-duration': '300ms',
+};
+
+export const fixedFlags: FixedFlags = {
+  ignored: {
+    ...formerlyExperimental,
+    ...Object.fromEntries(Object.entries(formerlyExperimental).map(([name, value]) => [`experimental-${name}`, value])),
+    'backend-batch-interval': '0s',
+    'backend-batch-limit': 0,
+    'backend-bbolt-freelist-type': 'map',
+    'enable-grpc-gateway': false,
+    'enable-log-rotation': false,
+    'enable-pprof': false,
+    'enable-v2': false,
+    'experimental-compact-hash-check-enabled': false,
+    'experimental-enable-lease-checkpoint': false,
+    'experimental-enable-lease-checkpoint-persist': false,
+    'experimental-stop-grpc-service-on-defrag': false,
+    'grpc-keepalive-interval': '2h',
+    'grpc-keepalive-min-time': '5s',
+    'grpc-keepalive-timeout': '20s',
+    'initial-election-tick-advance': true,
+    'log-format': 'json',
+    'log-outputs': 'stderr',
+    logger: 'zap',
+    'max-concurrent-streams': GRPC_CALLS_MAX,
+    'max-request-bytes': REQUEST_BYTES_MAX,
+    'max-snapshots': 5,
+    'max-txn-ops': TXN_OPS_MAX,
+    'max-wals': 5,
+    metrics: 'basic',
+    'socket-reuse-address': true,
+    'socket-reuse-port': false,
+    'strict-reconfig-check': true,
+  },
+  refused: {
+    'auth-token': 'simple',
+    'auto-tls': false,
+    'client-cert-allowed-hostname': '',
+    'client-crl-file': '',
+    'config-file': '',
+    cors: '*',
+    discovery: '',
+    'discovery-srv': '',
+    'experimental-peer-skip-client-san-verification': true,
+    'force-new-cluster': false,
+    'host-whitelist': '*',
+    'listen-client-http-urls': '',
+    'peer-auto-tls': false,
+    'peer-cert-allowed-hostname': '',
+    'peer-client-cert-file': '',
+    'peer-client-key-file': '',
+    'peer-crl-file': '',
+    'peer-skip-client-san-verification': true,
+    proxy: 'off',
+    'tls-max-version': 'TLS1.3',
+    'wal-dir': '',
+  },
 };

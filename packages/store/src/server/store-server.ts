@@ -27,6 +27,7 @@ import { faultyDisk } from '../wal/faulty-disk.ts';
 import type { WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
 import { ClientGate } from './client-gate.ts';
+import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
 import { FramedSession } from './framed-session.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
@@ -54,6 +55,9 @@ export interface StoreServerOptions
   readonly listenPeerUrl: string;
   /** --initial-cluster-state=existing: with an empty directory, join a running cluster instead of bootstrapping one. */
   readonly joinsExisting?: boolean;
+  readonly initialCorruptCheck?: boolean;
+  /** Whether /livez and /readyz have etcd's checks. */
+  readonly hasEtcdProbes?: boolean | undefined;
   /** If empty, the replicated peer URLs are kept. */
   readonly advertisePeerUrls: readonly string[];
 }
@@ -163,12 +167,18 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const callPeer: CallPeer = (member, payload) => hub.request(member, payload);
     requests.forwardWith(new LeaseForwarding(replica, callPeer));
     const cluster = new MemberOperations({ replica, requests, callPeer, clock, random });
-    hub.onRequest((payload) => cluster.answer(payload) ?? handleLeaseRequest(requests, payload));
+    const checkParts = { replica, callPeer, clock, logger };
+    hub.onRequest(
+      (payload) =>
+        cluster.answer(payload) ?? answerHashRequest(payload, checkParts) ?? handleLeaseRequest(requests, payload),
+    );
     const onRequest = countRequests(metrics);
-    const pages = clientPages(replica, health, metrics);
+    const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
     const gate = new ClientGate(logger);
-    void failures.mayServe(replica).then(() => gate.open());
+    const mayServe = failures.mayServe(replica);
+    const checked = options.initialCorruptCheck ? mayServe.then(() => compareWithPeers(checkParts)) : mayServe;
+    checked.then(() => gate.open(), platform.onFatal);
     const openSession = (stream: ByteStream): void => {
       const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest });
       sessions.add(session);
@@ -213,7 +223,10 @@ function openPeers(
     incarnation: 1 + random.integer(2 ** 48),
     ownPeerUrls: options.advertisePeerUrls,
     flagUrls: new Map(options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
-    listen: addressOf(options.listenPeerUrl),
+    listen: addressOf(
+      options.listenPeerUrl,
+      options.listenPeerUrl.startsWith('http:') ? platform.clientScheme : 'https',
+    ),
     network: platform.peers,
     clock,
     logger,

@@ -1,40 +1,30 @@
 import type { Health, Metrics } from '@wherry/daemon';
-import { NO_MEMBER } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import { ETCD_VERSION } from '../schema/limits.ts';
+import { healthPage, probePage } from './health-pages.ts';
+import { jsonPage, NOT_FOUND, type Pages, textPage } from './page.ts';
+import { raftPage } from './raft-page.ts';
 
-export interface Page {
-  readonly status: number;
-  readonly type: string;
-  readonly body: string;
-}
-
-/** Handles a GET request. */
-export type Pages = (path: string) => Promise<Page>;
-
-/** etcd's /health response, which probes and load balancers expect. */
-export function healthPage({ raft, hasSpace }: Replica): Page {
-  const reason = raft.leader === NO_MEMBER ? 'RAFT NO LEADER' : hasSpace ? '' : 'ALARM NOSPACE';
-  return json(reason === '' ? 200 : 503, { health: String(reason === ''), reason });
-}
-
-/** The plain HTTP endpoints of etcd's client port, used by curl, probes and `etcdctl check datascale`. */
-export function clientPages(replica: Replica, health: Health, metrics: Metrics): Pages {
-  return async (path) => {
-    if (path === '/health') return healthPage(replica);
+/**
+ * The HTTP endpoints of the client port and of --listen-metrics-urls: etcd's, and /raft.
+ * @param health the checks that `wherry status` shows; without them, /livez and /readyz have etcd's
+ */
+export function clientPages(replica: Replica, health: Health | undefined, metrics: Metrics): Pages {
+  return async (target) => {
+    const [path = '', search] = target.split('?');
+    const query = new URLSearchParams(search);
+    if (path === '/health') return healthPage(replica, query);
+    if (path === '/raft') return jsonPage(200, raftPage(replica));
     if (path === '/version') {
       const [major, minor] = ETCD_VERSION.split('.');
-      return json(200, { etcdserver: ETCD_VERSION, etcdcluster: `${major}.${minor}.0` });
+      return jsonPage(200, { etcdserver: ETCD_VERSION, etcdcluster: `${major}.${minor}.0` });
     }
     if (path === '/metrics') {
       return { status: 200, type: metrics.registry.contentType, body: await metrics.registry.metrics() };
     }
-    const answer = await health.answer(path, false);
-    const text = 'text/plain; charset=utf-8';
-    return answer === undefined ? { status: 404, type: text, body: '404 page not found\n' } : { ...answer, type: text };
+    if (health === undefined) return probePage(replica, path, query);
+    if (path === '/metrics/slis') return textPage(200, health.slis());
+    const answer = await health.answer(path, query.has('verbose'));
+    return answer === undefined ? NOT_FOUND : textPage(answer.status, answer.body);
   };
-}
-
-function json(status: number, body: object): Page {
-  return { status, type: 'application/json', body: JSON.stringify(body) };
 }

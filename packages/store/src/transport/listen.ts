@@ -1,9 +1,10 @@
-import type { Server } from 'node:net';
+import type { Server, Socket } from 'node:net';
 import { createServer, type TLSSocket, type TlsOptions } from 'node:tls';
 import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions } from '@wherry/daemon';
+import { followKeyPair, type KeyPair } from './key-pair.ts';
 
 /** PEM texts for one side of a mutual TLS connection. */
-export interface TlsFiles {
+export interface TlsFiles extends KeyPair {
   /** The CA that must have signed the other side's certificate. */
   readonly ca: string;
   readonly cert: string;
@@ -36,7 +37,12 @@ export function mutualTlsServer(
   accept: (socket: TLSSocket, commonName: string) => void,
   refused: (fields: LogFields) => void,
 ): Server {
-  const server = createServer({ ...serverOptions(tls, [tls.ca]), minVersion: 'TLSv1.3', ...options }, (socket) => {
+  const optionsOf = (pair: TlsFiles): TlsOptions => ({
+    ...serverOptions(pair, [tls.ca]),
+    minVersion: 'TLSv1.3',
+    ...options,
+  });
+  const server = createServer(optionsOf(tls), (socket) => {
     const certificate = clientCertificate(socket, tls.ca);
     if (certificate.kind === 'trusted') return accept(socket, certificate.commonName);
     const certificateError =
@@ -45,5 +51,18 @@ export function mutualTlsServer(
     socket.destroy();
   });
   server.on('tlsClientError', (error, socket) => refused({ err: error, remote: socket.remoteAddress }));
+  const refresh = followKeyPair(tls, (pair) => server.setSecureContext(optionsOf(pair)));
+  const [handshake] = server.listeners('connection');
+  server.removeAllListeners('connection');
+  server.on('connection', (socket: Socket) => {
+    try {
+      refresh();
+    } catch (error) {
+      refused({ err: error, remote: socket.remoteAddress });
+      socket.destroy();
+      return;
+    }
+    handshake?.call(server, socket);
+  });
   return server;
 }

@@ -2,7 +2,7 @@ import { constants, type IncomingHttpHeaders, performServerHandshake, type Serve
 import type { Duplex } from 'node:stream';
 import { type Clock, closeOnReset, type Logger } from '@wherry/daemon';
 import { GRPC_CALLS_MAX } from '../../schema/limits.ts';
-import type { Page, Pages } from '../../service/pages.ts';
+import type { Page, Pages } from '../../service/page.ts';
 import { type ConnectionState, GrpcCall } from './call.ts';
 import type { GrpcMethod } from './method.ts';
 import { PingPolicy } from './ping-policy.ts';
