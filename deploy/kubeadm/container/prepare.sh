@@ -1,0 +1,33 @@
+#!/bin/sh
+# What the image has in addition to a VM. A machine shares its host's kernel, so nothing in it may manage devices,
+# modules, the clock or kernel settings.
+set -eu
+here=$(dirname "$0")
+
+systemctl mask \
+  console-getty.service getty.target timers.target e2scrub_reap.service kmod-static-nodes.service modprobe@.service \
+  dev-hugepages.mount proc-sys-fs-binfmt_misc.automount proc-sys-fs-binfmt_misc.mount sys-fs-fuse-connections.mount \
+  sys-kernel-config.mount sys-kernel-debug.mount sys-kernel-tracing.mount tmp.mount \
+  systemd-binfmt.service systemd-firstboot.service systemd-journald-audit.socket systemd-logind.service \
+  systemd-modules-load.service systemd-networkd.service systemd-pstore.service systemd-random-seed.service \
+  systemd-remount-fs.service systemd-repart.service systemd-sysctl.service systemd-timesyncd.service \
+  systemd-udevd.service systemd-udev-trigger.service
+# Only the balancer's container runs it.
+systemctl disable haproxy.service
+cp "$here/wherry-compose.service" /usr/lib/systemd/system/
+systemctl enable wherry-compose.service
+
+mkdir -p /etc/systemd/system.conf.d /etc/systemd/journald.conf.d /etc/tmpfiles.d /var/log/journal /root/.kube
+# containerd's shims ignore SIGTERM, and a shutdown waits this long for them.
+printf '[Manager]\nDefaultTimeoutStopSec=5s\n' >/etc/systemd/system.conf.d/wherry.conf
+printf '[Journal]\nReadKMsg=no\nAudit=\nSystemMaxUse=200M\n' >/etc/systemd/journald.conf.d/wherry.conf
+# A manifest that was moved to /tmp is still there after a restart.
+echo 'd /tmp 1777 root root -' >/etc/tmpfiles.d/tmp.conf
+ln -sf /usr/bin/vim.tiny /usr/local/bin/vim
+ln -sf /etc/kubernetes/admin.conf /root/.kube/config
+for program in nc netstat nslookup wget; do ln -sf "$(command -v busybox)" /usr/local/bin/$program; done
+for program in kubectl kubeadm; do $program completion bash >/usr/share/bash-completion/completions/$program; done
+
+rm -f /etc/containerd/config.toml.~* /var/lib/dbus/machine-id
+# An empty file tells boot.sh that this is the first boot.
+: >/etc/machine-id

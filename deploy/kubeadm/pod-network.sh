@@ -1,0 +1,32 @@
+#!/bin/sh
+# Connects the pods of nodes that share a link, without a daemon. Every node takes the whole pod range to be on that
+# link, and answers ARP requests for the pods to which it has a route of its own (proxy ARP, RFC 1027).
+#   pod-network.sh start|stop
+set -eu
+range=${POD_RANGE:-10.244.0.0/16}
+device=${DEVICE:-$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')}
+
+if [ -z "$device" ]; then
+  echo 'pod-network.sh: there is no default route: set DEVICE in /etc/default/wherry-pod-network' >&2
+  exit 1
+fi
+
+nft 'add table ip wherry-pod-network; delete table ip wherry-pod-network'
+ip route flush exact "$range" dev "$device"
+if [ "$1" = stop ]; then
+  echo 0 >"/proc/sys/net/ipv4/conf/$device/proxy_arp"
+  exit 0
+fi
+
+echo 1 >"/proc/sys/net/ipv4/conf/$device/proxy_arp"
+echo 0 >"/proc/sys/net/ipv4/neigh/$device/proxy_delay"
+ip route add "$range" dev "$device"
+# After the rules of kube-proxy, which have priority 100.
+nft --file - <<END
+table ip wherry-pod-network {
+  chain postrouting {
+    type nat hook postrouting priority 110;
+    ip saddr $range ip daddr != $range masquerade
+  }
+}
+END

@@ -1,0 +1,44 @@
+#!/bin/sh
+# The last step of "wherry node install": units and the settings of containerd and the kernel. It can be repeated.
+#   system.sh vm|container SANDBOX_IMAGE ptp|none
+set -eu
+umask 022
+place=$1
+sandbox_image=$2
+cni=$3
+here=$(dirname "$0")
+config=/etc/containerd/config.toml
+
+mkdir -p /etc/containerd /etc/cni/net.d /etc/kubernetes/manifests /opt/cni/bin
+for plugin in /usr/lib/cni/*; do
+  [ -e "/opt/cni/bin/${plugin##*/}" ] || cp "$plugin" /opt/cni/bin/
+done
+[ -e /etc/crictl.yaml ] || echo 'runtime-endpoint: unix:///run/containerd/containerd.sock' >/etc/crictl.yaml
+[ -e /etc/default/kubelet ] || echo 'KUBELET_EXTRA_ARGS=' >/etc/default/kubelet
+[ -e /etc/cni/pod-network.template ] || cp "$here/pod-network.template" /etc/cni/
+
+sed "s|@SANDBOX_IMAGE@|$sandbox_image|" "$here/containerd.toml" >$config.new
+if [ "$cni" = none ]; then sed -i /^conf_template/d $config.new; fi
+if cmp -s $config.new $config; then rm $config.new; else mv --backup=numbered $config.new $config; fi
+
+cp -R "$here"/units/* /usr/lib/systemd/system/
+wanted='containerd.service wherry-images.service kubelet.service'
+unwanted=
+if [ "$cni" = none ]; then unwanted=wherry-pod-network.service; else wanted="$wanted wherry-pod-network.service"; fi
+coredns=$(/usr/local/lib/wherry-programs/coredns -version | sed -n 's/^CoreDNS-//p')
+if dpkg --compare-versions "$coredns" lt 1.10; then
+  wanted="$wanted wherry-old-coredns.path"
+else
+  unwanted="$unwanted wherry-old-coredns.path"
+fi
+systemctl enable $wanted
+
+if [ "$place" = container ]; then exec "$here/container/prepare.sh"; fi
+
+printf 'overlay\nbr_netfilter\n' >/etc/modules-load.d/wherry.conf
+modprobe --all overlay br_netfilter
+echo 'net.ipv4.ip_forward = 1' >/etc/sysctl.d/90-wherry-kubeadm.conf
+sysctl --load /etc/sysctl.d/90-wherry-kubeadm.conf
+systemctl daemon-reload
+if [ -n "$unwanted" ]; then systemctl disable --now $unwanted; fi
+systemctl restart $wanted
