@@ -4,6 +4,7 @@ import { commandPath, namedCluster, runInsideIfNeeded } from './container/forwar
 import { hasOtherTarget } from './container/forwarded-commands.ts';
 import type { Context } from './context/context.ts';
 import { rejectDisplaced } from './daemons/origin.ts';
+import { runOnMachinesIfNeeded } from './machines/hook.ts';
 import { hollowWarning } from './state/config.ts';
 import { checkFormat, unknownFormat, unlessDamaged } from './state/format-version.ts';
 import { clusterLayout } from './state/layout.ts';
@@ -28,6 +29,7 @@ export function createProgram(context: Context, words: readonly string[] = []): 
   program.hook('preAction', (_, action) => rejectDisplacedFolder(context, action));
   program.hook('preAction', (_, action) => warnAboutHollowNodes(context, action));
   program.hook('preAction', (_, action) => runInsideIfNeeded(context, action, words));
+  program.hook('preAction', (_, action) => runOnMachinesIfNeeded(context, action));
   return program;
 }
 

@@ -70,12 +70,12 @@ function peersOf({ name, kind }: DaemonView, daemons: readonly DaemonView[]): re
 /** @param node offer the faults of this whole node too */
 export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: string }) {
   const { daemons, faults } = usePage().view;
-  const { name, kind, state, injectable } = daemon;
+  const { name, kind, state, injectable, machine } = daemon;
   const peers = peersOf(daemon, daemons);
   const [duration, setDuration] = useState('10m');
   const [delay, setDelay] = useState('500ms');
   const [peer, setPeer] = useState(peers[0] ?? '');
-  const own = faults.filter(({ targets }) => targets.includes(name) || targets.includes(daemon.node ?? ''));
+  const own = faults.filter(({ targets }) => targets.includes(name) || targets.includes(daemon.node ?? machine ?? ''));
   const button = (label: string, fault: string, targets: readonly string[], more?: object) => (
     <Act
       path="fault"
@@ -86,6 +86,25 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
     </Act>
   );
   const suffix = node === undefined ? '' : ` ${kind}`;
+  const linkActions = (
+    <>
+      <div>
+        {button(`Cut${suffix} link`, 'cut', [name, peer], {})}
+        {button(`Slow${suffix} link`, 'delay', [name, peer], { delay })}
+        {kind === 'store' && button('Slow disk', 'slow-disk', [name], { delay })}
+        {injectable && <Choice label="link to" options={peers} value={peer} set={setPeer} />}
+        {injectable && <Choice label="delay" options={delays} value={delay} set={setDelay} />}
+      </div>
+      {!injectable && (
+        <p class="soft">
+          {daemon.official
+            ? 'An official program can only be killed or paused; Wherry’s own allow more after'
+            : 'Cutting and slowing need'}{' '}
+          <code>wherry up --enable-fault-injection</code>
+        </p>
+      )}
+    </>
+  );
   return (
     <div class="actions">
       {state !== 'running' && own.length === 0 && (
@@ -101,20 +120,14 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
             {button(`Pause${suffix}`, 'pause', [name])}
             <Choice label="for" options={durations} value={duration} set={setDuration} />
           </div>
-          <div>
-            {button(`Cut${suffix} link`, 'cut', [name, peer], {})}
-            {button(`Slow${suffix} link`, 'delay', [name, peer], { delay })}
-            {kind === 'store' && button('Slow disk', 'slow-disk', [name], { delay })}
-            {injectable && <Choice label="link to" options={peers} value={peer} set={setPeer} />}
-            {injectable && <Choice label="delay" options={delays} value={delay} set={setDelay} />}
-          </div>
-          {!injectable && (
-            <p class="soft">
-              {daemon.official
-                ? 'An official program can only be killed or paused; Wherry’s own allow more after'
-                : 'Cutting and slowing need'}{' '}
-              <code>wherry up --enable-fault-injection</code>
-            </p>
+          {machine === undefined ? (
+            linkActions
+          ) : (
+            <div>
+              {node === undefined && button('Kill machine', 'kill-node', [machine])}
+              {node === undefined && button('Unplug machine', 'unplug', [machine])}
+              {button('Pause machine', 'pause', [machine])}
+            </div>
           )}
         </>
       )}

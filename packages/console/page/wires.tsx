@@ -41,11 +41,16 @@ function wiresOf(view: View): readonly Wire[] {
   }
   for (const server of servers) {
     const asksAll = leader === undefined || view.asksAllMembers || server.official;
-    for (const store of asksAll ? stores : [leader]) join(server, store, store.rate);
+    const asked = asksAll ? stores : [leader];
+    // kubeadm gives each API server only the member on its own machine.
+    const local = stores.filter(({ machine }) => machine !== undefined && machine === server.machine);
+    for (const store of local.length > 0 ? local : asked) join(server, store, store.rate);
     if (balancer !== undefined) join(balancer, server, server.rate);
   }
   const front = balancer ?? servers[0];
-  const clients = daemons.filter(({ kind }) => !['store', 'apiserver', 'balancer', 'proxy'].includes(kind));
+  const clients = daemons.filter(
+    ({ kind }) => !['store', 'apiserver', 'balancer', 'proxy', 'containerd'].includes(kind),
+  );
   const isRecent = (atMs: number) => (past?.atMs ?? nowMs) - atMs < ACTIVE_MS;
   const plans = activity.filter(({ kind, atMs, repeats }) => kind === 'plan' && isRecent(repeats?.lastMs ?? atMs));
   if (front !== undefined) {

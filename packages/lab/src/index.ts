@@ -30,7 +30,7 @@ export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './faults/limits.ts';
 export { beginLoss, endLoss } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
-export { planInCompose, planOnHost } from './faults/plan-external.ts';
+export { planInCompose, planOnHost, planOnMachines } from './faults/plan-external.ts';
 export {
   checkRequest,
   describeFaultKinds,

@@ -1,4 +1,3 @@
-import { Failure } from '@wherry/kubectl/failure';
 import type { FaultFlags } from '@wherry/lab';
 import { faultOptions } from '@wherry/presets';
 import { type Command, type CommandOptions, Option } from 'commander';
@@ -29,8 +28,8 @@ export const faultCommands: CommandDefinition = (parent, context) => {
   siteCommand(group, 'clear [id]', 'end a fault, or all of them with --all')
     .option('--all', 'end all faults, including those of experiments')
     .action(async (id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }) => {
-      if (id === undefined && all === undefined) throw new Failure('Name a fault, or end all with --all');
-      await (await actions()).clearFaults(context, flags, id ?? { all: true });
+      const { chosenFaults, clearFaults } = await actions();
+      await clearFaults(context, flags, chosenFaults(id, all));
     });
   siteCommand(group, 'keep', 'end faults when they expire', { hidden: true }).action(async (flags: SiteFlags) =>
     (await actions()).keep(context, flags),
@@ -58,6 +57,7 @@ Targets:
   a,b                               several targets
   docker                            as the second target of cut, delay and drop: a kubelet's engine; for kill: the
                                     engine itself, if wherry started it
+  control-plane-2, control-plane    after "up --kubeadm": a machine, or all control planes
   worker-1, balancer                with --compose: a service
   host, 192.0.2.12                  with --host: the two ends of cut and drop
 

@@ -1,9 +1,16 @@
+import { Exit } from '@wherry/kubectl/failure';
+import { type Command, Option } from 'commander';
 import type { CommandDefinition } from '../context/context.ts';
-import { type ClusterFlag, clusterCommand } from './options.ts';
+import type { InstallFlags } from '../machines/installer/install.ts';
+import type { ImageFlags } from '../machines/nodes.ts';
+import { clusterLayout } from '../state/layout.ts';
+import { type ClusterFlag, clusterCommand, officialOptions } from './options.ts';
 
 /** `wherry node`: operations on whole nodes. */
 export const nodeCommands: CommandDefinition = (parent, context) => {
-  const group = parent.command('node').description('kill and start whole nodes');
+  const group = parent
+    .command('node')
+    .description('kill and start whole nodes; open a shell on a machine, or prepare one');
   const actions = () => import('../operations/node.ts');
   clusterCommand(group, 'kill <node>', "kill a node's kubelet, proxy and containers, like a power failure").action(
     async (node: string, flags: ClusterFlag) => (await actions()).killNode(context, flags.name, node),
@@ -11,4 +18,36 @@ export const nodeCommands: CommandDefinition = (parent, context) => {
   clusterCommand(group, 'start <node>', 'restart a killed node with the same name and address').action(
     async (node: string, flags: ClusterFlag) => (await actions()).startNodeAndWait(context, flags.name, node),
   );
+  clusterCommand(
+    group,
+    'shell <node> [command...]',
+    'open a root shell on a machine of "up --kubeadm", or run the command after --',
+  ).action(async (node: string, words: string[], flags: ClusterFlag) => {
+    const { runShell } = await import('../machines/shell.ts');
+    throw new Exit(await runShell(context, clusterLayout(context.home, flags.name), node, words));
+  });
+  withPrograms(group.command('install'))
+    .description('prepare this Debian or Ubuntu host for "kubeadm init" and "kubeadm join"')
+    .addOption(
+      new Option('--cni <plugin>', 'ptp connects the pods of hosts on one link; none leaves that to a network add-on')
+        .choices(['ptp', 'none'])
+        .default('ptp'),
+    )
+    .addOption(new Option('--for-image').hideHelp())
+    .action(async (flags: InstallFlags) =>
+      (await import('../machines/installer/install.ts')).installMachine(context, flags),
+    );
+  withPrograms(group.command('image'))
+    .description('build the image of a machine, for deploy/kubeadm/compose.yaml')
+    .option('--tag <name>', 'name of the image', 'wherry/machine:latest')
+    .action(async (flags: ImageFlags) => (await import('../machines/nodes.ts')).buildImage(context, flags));
 };
+
+function withPrograms(command: Command): Command {
+  const [official, officialDir] = officialOptions();
+  official.description =
+    "take upstream's programs in the place of Wherry's: some of etcd,apiserver,scheduler,controller-manager,proxy,kubelet, or all";
+  officialDir.description =
+    'look for those, kubeadm and the other outside programs here first, then on PATH, then fetch them';
+  return command.addOption(official).addOption(officialDir).option('-y, --yes', 'install without asking');
+}

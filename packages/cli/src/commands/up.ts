@@ -4,6 +4,7 @@ import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
 import type { CommandDefinition } from '../context/context.ts';
+import { withWaitLimit } from '../context/wait-limit.ts';
 import type { UpFlags } from '../state/config.ts';
 import {
   type ClusterFlag,
@@ -28,6 +29,9 @@ export const upCommand: CommandDefinition = (parent, context) => {
       'number of nodes; 0 starts only a control plane, without Docker (default: 3)',
       parseCount,
     )
+    .option('--kubeadm', 'make each node a machine with systemd, on which kubeadm installs the cluster; see below')
+    .option('--control-planes <count>', 'with --kubeadm: number of control-plane machines (default: 1)', parseCount)
+    .option('--bare', 'with --kubeadm: only boot the machines, so that you run "kubeadm init" and "join"')
     .option(
       '--hollow-nodes <count>',
       'number of additional nodes without containers, all in one process (default: 0)',
@@ -136,14 +140,19 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
     .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {
       const { runUp } = await import('../operations/up.ts');
-      const environment = { ...context.environment, ...(timeout === undefined ? {} : { WHERRY_TIMEOUT: timeout }) };
-      await runUp({ ...context, environment }, name, flags);
+      await runUp(withWaitLimit(context, timeout), name, flags);
     });
   for (const { option, kind } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);
 };
 
 const profiles = `
+With --kubeadm:
+  --nodes counts the workers (default: 2); without any, pods run on the control planes.
+  --official also takes kubelet and proxy, and "all" includes them.
+  --cni none leaves the pod network to an add-on such as Flannel (default: ptp).
+  Of the other flags, --port, --publish, --official-dir, --yes and --timeout apply.
+
 Profiles:
   upstream  Kubernetes' defaults: an unreachable node is NotReady after 50 s, its pods are evicted after 300 s more;
             a dead scheduler or controller-manager is replaced by a standby after 15 s.

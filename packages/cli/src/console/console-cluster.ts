@@ -10,6 +10,7 @@ import { beginFault, endFault } from '../lab/fault-lifecycle.ts';
 import { hostCpus } from '../lab/host-cpus.ts';
 import { labCluster, listLogs } from '../lab/sites/lab-cluster.ts';
 import { ownSite } from '../lab/sites/local-cluster.ts';
+import type { FaultSite } from '../lab/sites/site.ts';
 import { asUserError } from '../lab/sites/user-error.ts';
 import { showLog } from '../operations/daemon-logs.ts';
 import { readFaults } from '../state/fault-records.ts';
@@ -22,14 +23,13 @@ import { daemonSampler } from './sample-daemons.ts';
 
 /** How much of each log is read at the start. */
 const LOG_HISTORY_BYTES = 8 << 20;
-const LOG_LINES = 300;
+export const LOG_LINES = 300;
 const WHY_MS_MAX = 30_000;
 
 /** Implements `ConsoleCluster` for a cluster on this machine, with the lab's faults, records and keeper. */
 export function consoleCluster(context: Context, layout: ClusterLayout, client: ApiClient): ConsoleCluster {
   const { name } = layout;
   const lab = labCluster(context, layout);
-  const site = ownSite(context, layout);
   const requireDaemon = (daemon: string) => {
     const found = findDaemon(layout, daemon);
     if (found === undefined) throw new Refused(404, `There is no daemon "${daemon}".`);
@@ -41,17 +41,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
     asksAllMembers: () => !hasMitigation(readConfig(layout) ?? {}, 'leader-only'),
     cpus: hostCpus(),
     daemons: daemonSampler(layout, context.clock),
-    faults: () => faultViews(layout),
-    beginFault: ({ kind, targets, ...flags }) =>
-      refusing(() => {
-        const request = asUserError(() => parseFaultFlags(kind, targets, flags));
-        return beginFault(context, site, request, { name: 'wherry console', bound: true });
-      }),
-    async endFault(id) {
-      // The ID becomes part of a file name.
-      if (!readFaults(layout).some((fault) => fault.id === id)) throw new Refused(404, `Fault "${id}" has ended.`);
-      await refusing(() => endFault(context, site, id));
-    },
+    ...consoleFaults(context, layout, ownSite(context, layout)),
     revive: (daemon) =>
       refusing(() => (requireDaemon(daemon).state === 'paused' ? lab.resume(daemon) : lab.start(daemon))),
     events: (signal, onRead) =>
@@ -67,14 +57,37 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
       await showLog(captured, name, requireDaemon(daemon).record.spec.name, { follow: false, tail: LOG_LINES });
       return Buffer.concat(chunks).toString();
     },
-    why: (resource, object, isServed) => why(context, layout, resource, object, isServed),
+    async why(resource, object, isServed) {
+      if (isServed) return askWhy(context, layout, resource, object);
+      return historyText(await loggedHistory(layout, resource, object), false).join('\n');
+    },
     experiments: listExperiments(context, layout),
     runExperiment: (experiment, here, onLine, signal) =>
       runInChild(context, [experiment, ...(here ? ['--cluster', name] : [])], onLine, signal),
   };
 }
 
-async function refusing(work: () => Promise<unknown>): Promise<void> {
+export function consoleFaults(
+  context: Context,
+  layout: ClusterLayout,
+  site: FaultSite,
+): Pick<ConsoleCluster, 'faults' | 'beginFault' | 'endFault'> {
+  return {
+    faults: () => faultViews(layout),
+    beginFault: ({ kind, targets, ...flags }) =>
+      refusing(() => {
+        const request = asUserError(() => parseFaultFlags(kind, targets, flags));
+        return beginFault(context, site, request, { name: 'wherry console', bound: true });
+      }),
+    async endFault(id) {
+      // The ID becomes part of a file name.
+      if (!readFaults(layout).some((fault) => fault.id === id)) throw new Refused(404, `Fault "${id}" has ended.`);
+      await refusing(() => endFault(context, site, id));
+    },
+  };
+}
+
+export async function refusing(work: () => Promise<unknown>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -82,14 +95,13 @@ async function refusing(work: () => Promise<unknown>): Promise<void> {
   }
 }
 
-async function why(
+/** The output of `wherry why`. */
+export async function askWhy(
   context: Context,
   layout: ClusterLayout,
   resource: Resource,
   object: ApiObject,
-  isServed: boolean,
 ): Promise<string> {
-  if (!isServed) return historyText(await loggedHistory(layout, resource, object), false).join('\n');
   const { name, namespace = 'default' } = object.metadata ?? {};
   const signal = AbortSignal.any([context.signal, AbortSignal.timeout(WHY_MS_MAX)]);
   const words = ['why', `--namespace=${namespace}`, `${qualified(resource)}/${name}`];

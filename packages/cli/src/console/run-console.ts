@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { consoleServer, Monitor } from '@wherry/console';
+import type { ApiClient } from '@wherry/client';
+import { type ConsoleCluster, consoleServer, Monitor } from '@wherry/console';
 import { describeError, Exit } from '@wherry/kubectl/failure';
 import { reloadingClient } from '@wherry/lab';
 import { MITIGATED_NOTE } from '@wherry/presets';
@@ -9,7 +10,7 @@ import type { Context } from '../context/context.ts';
 import { openBrowser } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
 import { labCluster } from '../lab/sites/lab-cluster.ts';
-import { clusterLayout } from '../state/layout.ts';
+import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { consoleCluster } from './console-cluster.ts';
 
@@ -20,13 +21,10 @@ export interface ConsoleFlags {
 }
 
 /** `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it. */
-export async function runConsole(context: Context, { name, port = 0, open }: ConsoleFlags): Promise<void> {
-  const { terminal, clock, signal } = context;
+export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
+  const { name, port = 0, open } = flags;
+  const { terminal } = context;
   const layout = clusterLayout(context.home, name);
-  // Without a browser the link is still of use.
-  const show = async (link: string) => {
-    if (open) await openBrowser(context, link).catch((error: unknown) => terminal.err(describeError(error)));
-  };
   const record = readContainerRecord(layout);
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
@@ -34,23 +32,41 @@ export async function runConsole(context: Context, { name, port = 0, open }: Con
     const onOutput = async (bytes: Buffer) => {
       await terminal.write(bytes);
       const [link] = /^http:\/\/127\.0\.0\.1:\d+\/\w+\/$/m.exec(String(bytes)) ?? [];
-      if (link !== undefined) await show(link);
+      if (link !== undefined && open) await show(context, link);
     };
     const command = { words: ['console', '--name', name], pagePort: port, changes: 'runs', onOutput } as const;
     throw new Exit(await forward(context, layout, record, command));
   }
   const { failures } = requireConfig(layout);
+  const note = failures === 'upstream' ? undefined : MITIGATED_NOTE;
+  await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);
+}
+
+/** Serves the page for any kind of cluster that has its kubeconfig in this folder. */
+export async function serveConsole(
+  context: Context,
+  layout: ClusterLayout,
+  { name, port = 0, open }: ConsoleFlags,
+  clusterOf: (client: ApiClient) => ConsoleCluster,
+  note?: string,
+): Promise<void> {
+  const { terminal, clock, signal } = context;
   const file = await programFile(context.root, 'console-page');
   const page = { script: await readFile(file, 'utf8'), style: await readFile(file.replace(/mjs$/, 'css'), 'utf8') };
   const client = await reloadingClient(labCluster(context, layout), clock);
   try {
-    const monitor = new Monitor(consoleCluster(context, layout, client), client, clock);
+    const monitor = new Monitor(clusterOf(client), client, clock);
     const link = await servePage(context, port, (token) => consoleServer(token, monitor, page));
     terminal.out(link);
     terminal.err(`The console of cluster "${name}". Whoever has this link is its administrator. Press Ctrl-C to stop.`);
-    if (failures !== 'upstream') terminal.err(MITIGATED_NOTE);
-    await Promise.all([monitor.run(signal), show(link)]);
+    if (note !== undefined) terminal.err(note);
+    await Promise.all([monitor.run(signal), open && show(context, link)]);
   } finally {
     await client.close();
   }
+}
+
+/** Without a browser the link is still of use. */
+async function show(context: Context, link: string): Promise<void> {
+  await openBrowser(context, link).catch((error: unknown) => context.terminal.err(describeError(error)));
 }

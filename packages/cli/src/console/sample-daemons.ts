@@ -93,7 +93,7 @@ async function measure(
 }
 
 /** etcd has no /raft. */
-const etcdRaft = (metrics: string | undefined): RaftView | undefined =>
+export const etcdRaft = (metrics: string | undefined): RaftView | undefined =>
   metrics === undefined
     ? undefined
     : {

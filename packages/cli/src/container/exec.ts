@@ -1,4 +1,4 @@
-import type { Duplex } from 'node:stream';
+import { addAbortSignal, type Duplex } from 'node:stream';
 import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
@@ -11,6 +11,8 @@ export interface ExecOptions {
   /** Standard input. If absent, it stays open until `signal` aborts. */
   readonly input?: AsyncIterable<Uint8Array>;
   readonly signal?: AbortSignal;
+  /** Ends the wait with an AbortError. The command keeps running. */
+  readonly detachSignal?: AbortSignal;
   readonly onOutput: (bytes: Buffer) => Promise<void> | void;
   /** Called for each line of standard error. */
   readonly onError: (line: string) => void;
@@ -26,13 +28,15 @@ const LINE_CHARACTERS_MAX = 1 << 16;
  * @returns its exit code
  */
 export async function execIn(
-  { clock }: Pick<Context, 'clock'>,
+  context: Pick<Context, 'clock'>,
   container: Docker.Container,
   command: readonly string[],
-  { environment = [], input, signal, onOutput, onError }: ExecOptions,
+  { environment = [], input, signal, detachSignal, onOutput, onError }: ExecOptions,
 ): Promise<number> {
   signal?.throwIfAborted();
+  detachSignal?.throwIfAborted();
   const { exec, socket } = await startExec(container, command, environment);
+  if (detachSignal !== undefined) addAbortSignal(detachSignal, socket);
   const endInput = (): void => {
     socket.end();
   };
@@ -62,7 +66,15 @@ export async function execIn(
     signal?.removeEventListener('abort', endInput);
     socket.destroy();
   }
-  // The engine closes the stream shortly before it records the exit code.
+  return exitCodeOf(context, exec, command);
+}
+
+/** The engine closes a command's stream shortly before it records the exit code. */
+export async function exitCodeOf(
+  { clock }: Pick<Context, 'clock'>,
+  exec: Docker.Exec,
+  command: readonly string[],
+): Promise<number> {
   for (const deadlineMs = clock.monotonicMs() + EXIT_MS_MAX; clock.monotonicMs() < deadlineMs; ) {
     const { Running: isRunning, ExitCode: code } = await exec.inspect();
     if (!isRunning && code !== null) return code;

@@ -67,6 +67,7 @@ export function forwarded({ path, words, args, flags }: ParsedCommand): Forwarde
       return { words };
     case 'store snapshot status':
     case 'daemon exec':
+    case 'node shell':
     case 'fault kinds':
       return undefined;
     default:

@@ -1,14 +1,12 @@
 // A base image built from this machine's programs. It needs no registry, package mirror or root.
 
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { findSystemProgram } from '@wherry/daemon';
 import type { ImageSource, LayerEntry } from '@wherry/images';
 import type { Context } from '../context/context.ts';
 import { nodeForImages } from '../host/pinned-node.ts';
-import { linkedLibraries } from '../images/linked-libraries.ts';
+import { filesOfPrograms, readEntries } from '../images/program-files.ts';
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
@@ -27,7 +25,6 @@ const optional = [
 
 /** Searched before the user's PATH, which may hold wrapper scripts that would not work in the image. */
 const SYSTEM_PATH = '/usr/sbin:/usr/bin:/sbin:/bin:/usr/libexec/docker:/usr/local/libexec/docker';
-const dataFiles = words('/etc/ld.so.cache /etc/protocols /etc/services');
 const trustedCertificates = words('/etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt');
 
 export interface HostImage {
@@ -56,19 +53,7 @@ async function buildSource(
   context: Pick<Context, 'environment' | 'signal'>,
   programs: ReadonlyMap<string, string>,
 ): Promise<ImageSource> {
-  /** Path in the image → file on this machine. */
-  const files = new Map<string, string>();
-  const links: LayerEntry[] = [];
-  for (const [name, file] of programs) {
-    // A program with several names is stored once.
-    const stored = `usr/bin/${name === 'node' ? name : basename(file)}`;
-    files.set(stored, file);
-    if (stored !== `usr/bin/${name}`) links.push({ kind: 'link', path: `usr/bin/${name}`, target: basename(stored) });
-  }
-  const linked = await linkedLibraries(context, [...new Set(programs.values())]);
-  const extensions = linked.filter((library) => library.includes('/libxtables.')).flatMap(iptablesExtensions);
-  const others = [...linked, ...extensions, ...(await linkedLibraries(context, extensions)), ...dataFiles];
-  for (const file of others.filter(existsSync)) files.set(file.slice(1), file);
+  const { files, links } = await filesOfPrograms(context, programs);
   const certificates = trustedCertificates.find(existsSync);
   if (certificates !== undefined) files.set('etc/ssl/certs/ca-certificates.crt', certificates);
   const stamps = [...files].map(([to, from]) => [to, statSync(from).size, statSync(from).mtimeMs]);
@@ -76,24 +61,12 @@ async function buildSource(
     .update(JSON.stringify([stamps, links, skeleton]))
     .digest('hex')
     .slice(0, 16);
-  const fileEntry = async ([path, from]: readonly [string, string]): Promise<LayerEntry> => ({
-    kind: 'file',
-    path,
-    mode: 0o755,
-    content: await readFile(from),
-  });
   return {
     reference: `wherry/host:${contentKey}`,
     contentKey,
     config: { Env: ['PATH=/usr/bin'] },
-    layers: async () => [[...skeleton, ...(await Promise.all([...files].map(fileEntry))), ...links]],
+    layers: async () => [[...skeleton, ...(await readEntries(files)), ...links]],
   };
-}
-
-/** iptables loads a library for each match and target, from a folder beside its own library. */
-function iptablesExtensions(library: string): readonly string[] {
-  const folder = join(dirname(realpathSync(library)), 'xtables');
-  return existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
 }
 
 const text = (path: string, content: string): LayerEntry => ({

@@ -16,7 +16,7 @@ import { runProgram } from '../host/run-program.ts';
 import { type HostImage, hostImage } from './host-image.ts';
 
 /** Debian with a Node.js for the engine's architecture. An engine would never pull a floating tag again. */
-const registryBase = (root: string): string => `node:${pinnedNodeVersion(root)}-trixie-slim`;
+export const registryBase = (root: string): string => `node:${pinnedNodeVersion(root)}-trixie-slim`;
 
 /**
  * Builds the image of a cluster's container: stage `base` of deploy/Dockerfile, which has an engine and the programs
@@ -65,11 +65,11 @@ export async function copyRelease(context: Context, docker: Docker, container: D
   await container.putArchive(tarStream(entries), { path: '/opt/wherry' });
 }
 
-async function canRunHostPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
+export async function canRunHostPrograms({ platform }: Context, docker: Docker): Promise<boolean> {
   return platform === 'linux' && architectureOf((await docker.version()).Arch) === architectureOf(process.arch);
 }
 
-const tarStream = (entries: readonly LayerEntry[]): Readable =>
+export const tarStream = (entries: readonly LayerEntry[]): Readable =>
   Readable.from(tarPieces(entries), { objectMode: false });
 
 async function buildOn(context: Context, engine: Endpoint, base: string, progress: Progress): Promise<string> {
@@ -103,7 +103,7 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
 }
 
 /** Only the `docker` command has the user's logins and credential helpers. Failing that, the build pulls anonymously. */
-async function pullAsUser(context: Context, engine: Endpoint, image: string, progress: Progress): Promise<void> {
+export async function pullAsUser(context: Context, engine: Endpoint, image: string, progress: Progress): Promise<void> {
   if (findProgram('docker', context.environment) === undefined) return;
   const target = engine.context === undefined ? ['--host', engine.host] : ['--context', engine.context];
   await runProgram('docker', [...target, 'pull', '--quiet', '--', image], context).catch((error: unknown) => {

@@ -38,7 +38,7 @@ const recordFile = ({ folder }: ClusterLayout): string => join(folder, 'containe
 export const resourcePrefix = ({ name, folder }: ClusterLayout): string =>
   `wherry-${name}-${createHash('sha256').update(folder).digest('hex').slice(0, 8)}`;
 
-export const hostPorts = ({ port, published }: ContainerRecord): readonly number[] => [
+export const hostPorts = ({ port, published }: Pick<ContainerRecord, 'port' | 'published'>): readonly number[] => [
   port,
   ...published.map((entry) => entry.port),
 ];

@@ -14,3 +14,9 @@ export function waitLimitMs({ environment }: Pick<Context, 'environment'>, defau
     throw new Failure(`Cannot use the timeout ${JSON.stringify(text)}: write a duration such as 90s or 5m`);
   return ms;
 }
+
+/** The context in which `up --timeout` applies. */
+export function withWaitLimit(context: Context, timeout: string | undefined): Context {
+  if (timeout === undefined) return context;
+  return { ...context, environment: { ...context.environment, WHERRY_TIMEOUT: timeout } };
+}

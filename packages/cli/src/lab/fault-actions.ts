@@ -36,6 +36,8 @@ export interface SiteFlags {
   readonly name: string;
   readonly compose?: string | true;
   readonly host?: true;
+  /** No flag: the site of a cluster whose daemons are not this host's. */
+  readonly site?: FaultSite;
 }
 
 export async function addFault(
@@ -65,7 +67,7 @@ function listDefinitions(layout: ClusterLayout): Promise<{ readonly items: reado
 
 /** @returns undefined unless the fault is made in a cluster of `wherry up` */
 function ownLayout(context: Context, flags: SiteFlags): ClusterLayout | undefined {
-  return flags.host || flags.compose ? undefined : clusterLayout(context.home, flags.name);
+  return flags.host || flags.compose || flags.site ? undefined : clusterLayout(context.home, flags.name);
 }
 
 export function listKinds({ terminal }: Context): void {
@@ -102,6 +104,12 @@ async function injectedFaults(
   const members = new Set(steps.flatMap(({ step }) => (step.act === 'inject' ? [step.member] : [])));
   const ask = async (member: string) => [member, await listInjected(faultSocket(layout, member))] as const;
   return new Map(await Promise.all([...members].map(ask)));
+}
+
+/** @throws Failure if `fault clear` names none */
+export function chosenFaults(id: string | undefined, all: true | undefined): { readonly all: true } | string {
+  if (id === undefined && all === undefined) throw new Failure('Name a fault, or end all with --all');
+  return id ?? { all: true };
 }
 
 export async function clearFaults(
@@ -161,7 +169,8 @@ export const resume = (context: Context, name: string, member: string): Promise<
 export const keep = (context: Context, flags: SiteFlags): Promise<void> =>
   keepFaults(context, selectSite(context, flags));
 
-function selectSite(context: Context, { name, compose, host }: SiteFlags): FaultSite {
+function selectSite(context: Context, { name, compose, host, site }: SiteFlags): FaultSite {
+  if (site !== undefined) return site;
   if (host !== undefined) return hostSite(context);
   if (compose !== undefined) return composeSite(context, compose === true ? undefined : compose);
   const layout = clusterLayout(context.home, name);

@@ -13,7 +13,7 @@ import { LOCATION_FILE_NAME } from '../state/location.ts';
 const REMOVED_LAST = [
   /^data$/,
   /^pki$/,
-  /^(cluster|container|joined)\.json/,
+  /^(cluster|container|joined|machines)\.json/,
   new RegExp(`^${LOCATION_FILE_NAME}$`),
   /^lock$/,
 ];

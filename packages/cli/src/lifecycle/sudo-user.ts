@@ -53,7 +53,8 @@ function copyPath({ uid }: CallingUser, { name, folder }: ClusterLayout): string
   const home = spawnSync('getent', ['passwd', String(uid)], { encoding: 'utf8' }).stdout?.split(':')[5];
   if (!home) return undefined;
   const own = join(home, '.wherry', name);
-  const isTaken = own !== folder && ['cluster.json', 'container.json'].some((file) => existsSync(join(own, file)));
+  const isTaken =
+    own !== folder && ['cluster.json', 'container.json', 'machines.json'].some((file) => existsSync(join(own, file)));
   return join(own, isTaken ? 'kubeconfig-root' : 'kubeconfig');
 }
 

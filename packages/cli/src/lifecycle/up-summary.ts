@@ -1,3 +1,4 @@
+import type { Node } from '@wherry/api';
 import { table } from '@wherry/kubectl';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
@@ -13,15 +14,20 @@ export interface UpSummary {
   readonly nodes: readonly (readonly string[])[];
 }
 
-export function summarizeUp({ config, nodes }: UpResult): UpSummary {
-  const rows = nodes.map((node) => [
+export const nodeColumns: readonly string[] = ['NAME', 'STATUS', 'INTERNAL-IP', 'VERSION', 'CONTAINER-RUNTIME'];
+
+export function nodeRow(node: Node): string[] {
+  return [
     node.metadata?.name ?? '',
     isReady(node) ? 'Ready' : 'NotReady',
     node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '<none>',
     node.status?.nodeInfo?.kubeletVersion ?? '',
     node.status?.nodeInfo?.containerRuntimeVersion ?? '',
-  ]);
-  return { config, nodes: rows };
+  ];
+}
+
+export function summarizeUp({ config, nodes }: UpResult): UpSummary {
+  return { config, nodes: nodes.map(nodeRow) };
 }
 
 /** @param container the container that the cluster runs in, if any */
@@ -35,7 +41,7 @@ export function showSummary(
   const wherry = typedCommand(context);
   const name = config.name === 'default' ? '' : ` --name ${config.name}`;
   const published = config.ports.published ?? [];
-  if (nodes.length > 0) out(`${table(['NAME', 'STATUS', 'INTERNAL-IP', 'VERSION', 'CONTAINER-RUNTIME'], nodes)}\n`);
+  if (nodes.length > 0) out(`${table([...nodeColumns], nodes)}\n`);
   if (config.hollowNodes !== undefined)
     out(`${config.hollowNodes} hollow nodes: ${shippedPath(context, 'docs/use/hollow-nodes.md')}\n`);
   for (const { port, target } of published) out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);

@@ -33,19 +33,13 @@ export async function findOfficialPrograms(
 ): Promise<OfficialPrograms | undefined> {
   const components = chosenComponents(official, recorded);
   if (components.length === 0) return undefined;
-  const named = officialDir === undefined ? [] : [resolve(officialDir)];
-  if (named.some((folder) => statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true))
-    throw new Failure(`Cannot use --official-dir ${named}: there is no such folder`);
+  const named = namedFolders(officialDir);
   const path = (context.environment['PATH'] ?? '').split(delimiter);
   const pathOf = (component: OfficialComponent): string | undefined => {
     const { program, conda } = officialComponents[component];
     const within = (folders: readonly string[]) => folders.map((folder) => resolve(folder, program));
     const others = [...path.filter((folder) => folder !== ''), join(cacheOf(context, conda), 'bin')];
-    return [
-      ...within(named.flatMap((folder) => [folder, join(folder, 'bin')])),
-      recorded?.[component]?.path ?? '',
-      ...within(others),
-    ].find(isExecutable);
+    return [...within(named), recorded?.[component]?.path ?? '', ...within(others)].find(isExecutable);
   };
   await install(
     context,
@@ -61,7 +55,19 @@ export async function findOfficialPrograms(
   return Object.fromEntries(await Promise.all(found));
 }
 
-const cacheOf = ({ environment }: Context, conda: string): string =>
+/**
+ * The folder of `--official-dir`, and its `bin`.
+ * @throws Failure if it does not exist
+ */
+export function namedFolders(officialDir: string | undefined): readonly string[] {
+  if (officialDir === undefined) return [];
+  const folder = resolve(officialDir);
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new Failure(`Cannot use --official-dir ${folder}: there is no such folder`);
+  return [folder, join(folder, 'bin')];
+}
+
+export const cacheOf = ({ environment }: Context, conda: string): string =>
   join(userCache(environment), 'official', conda.replace('=', '-'));
 
 async function install(

@@ -27,9 +27,16 @@ const DAEMON_CURE = '"wherry up" starts and resumes daemons; see "wherry daemon 
 const ALARM_CURE =
   'the store is full: delete what filled it and run "wherry store compact", or raise its quota or free its disk, and run "wherry store alarm disarm" (docs/operate/store.md)';
 
-const summarize = (problems: readonly string[]): string =>
+export const summarize = (problems: readonly string[]): string =>
   problems.slice(0, NAMED_MAX).join('; ') +
   (problems.length > NAMED_MAX ? `; ${problems.length - NAMED_MAX} more` : '');
+
+/** Where to look when a check fails, which depends on the kind of cluster. */
+export interface Cures {
+  readonly api: string;
+  readonly node: string;
+  service(node: string | undefined): string;
+}
 
 /** Checks the daemons, the nodes and Service connectivity of a running cluster. */
 export async function checkCluster(
@@ -42,22 +49,18 @@ export async function checkCluster(
   const addons = disabled.length === 0 ? [] : [skip('add-ons', `disabled: ${disabled.join(', ')}`)];
   // Whether the user has a DNS server is not ours to check.
   const target = disabled.includes('dns') ? SERVICE_IP : SERVICE;
-  const withTimeout = (name: string, msMax: number, check: (signal: AbortSignal) => Promise<Check>): Promise<Check> =>
-    check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
-      context.signal.throwIfAborted();
-      return fail(name, `the API request failed: ${describeError(error)}`, 'see "wherry daemon logs apiserver"');
-    });
+  const dnsLogs = target === SERVICE ? ' and "wherry daemon logs dns"' : '';
+  const cures: Cures = {
+    api: 'see "wherry daemon logs apiserver"',
+    node: 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"',
+    service: (node) => `see "wherry daemon logs proxy-${node}"${dnsLogs}`,
+  };
   return withAdminClient(layout, async (client) => {
-    const nodes = await withTimeout('nodes', waitLimitMs(context, REQUEST_MS_MAX), (signal) =>
-      checkNodes(client, signal),
-    );
-    const podMsMax = waitLimitMs(context, POD_MS_MAX);
+    const nodes = await checkNodes(context, client, cures);
     const service = hasRealNodes
-      ? await withTimeout('service', podMsMax + REQUEST_MS_MAX, (signal) =>
-          checkService(context, client, target, podMsMax, signal),
-        )
+      ? await checkService(context, client, cures, target)
       : skip('service', 'no node runs containers');
-    const secrets = await withTimeout('secrets', waitLimitMs(context, REQUEST_MS_MAX), async (signal) => {
+    const secrets = await askApi(context, 'secrets', waitLimitMs(context, REQUEST_MS_MAX), cures, async (signal) => {
       const problem = await findUnreadableSecret(client, signal);
       return problem === undefined ? ok('secrets', 'all can be read') : fail('secrets', problem, MISSING_KEY_CURE);
     });
@@ -65,6 +68,19 @@ export async function checkCluster(
     const isShown =
       encryptionConfigInForce(layout) !== undefined || (secrets.verdict === 'fail' && nodes.verdict !== 'fail');
     return [daemons, ...addons, nodes, service, ...(isShown ? [secrets] : [])];
+  });
+}
+
+function askApi(
+  context: Context,
+  name: string,
+  msMax: number,
+  cures: Cures,
+  check: (signal: AbortSignal) => Promise<Check>,
+): Promise<Check> {
+  return check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
+    context.signal.throwIfAborted();
+    return fail(name, `the API request failed: ${describeError(error)}`, cures.api);
   });
 }
 
@@ -111,15 +127,16 @@ async function kindsWithoutLeader(context: Context, daemons: readonly ObservedDa
   }
 }
 
-async function checkNodes(client: ApiClient, signal: AbortSignal): Promise<Check> {
-  const { items } = await client.list(resources.nodes, { signal });
-  const problems = items.flatMap((node) => {
-    const reason = notReadyReason(node);
-    return reason === undefined ? [] : [`${node.metadata.name} is not Ready: ${reason}`];
+export function checkNodes(context: Context, client: ApiClient, cures: Cures): Promise<Check> {
+  return askApi(context, 'nodes', waitLimitMs(context, REQUEST_MS_MAX), cures, async (signal) => {
+    const { items } = await client.list(resources.nodes, { signal });
+    const problems = items.flatMap((node) => {
+      const reason = notReadyReason(node);
+      return reason === undefined ? [] : [`${node.metadata.name} is not Ready: ${reason}`];
+    });
+    if (problems.length > 0) return fail('nodes', summarize(problems), cures.node);
+    return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
   });
-  if (problems.length > 0)
-    return fail('nodes', summarize(problems), 'see "wherry daemon logs kubelet-<node>", or "wherry node start <node>"');
-  return items.length === 0 ? skip('nodes', 'the cluster has none') : ok('nodes', `all ${items.length} are Ready`);
 }
 
 const SERVICE = `kubernetes.default.svc.${CLUSTER_DOMAIN}`;
@@ -158,13 +175,20 @@ const probePod = (root: string, target: string): Pod => ({
   },
 });
 
-async function checkService(
+export function checkService(context: Context, client: ApiClient, cures: Cures, target = SERVICE): Promise<Check> {
+  const msMax = waitLimitMs(context, POD_MS_MAX);
+  return askApi(context, 'service', msMax + REQUEST_MS_MAX, cures, async (signal) =>
+    checkProbeResult(await runProbe(context, client, target, msMax, signal), target, cures),
+  );
+}
+
+async function runProbe(
   { clock, root }: Context,
   client: ApiClient,
   target: string,
   msMax: number,
   signal: AbortSignal,
-): Promise<Check> {
+): Promise<Pod> {
   const deadlineMs = clock.monotonicMs() + msMax;
   let pod = await client.create(resources.pods, probePod(root, target), { namespace: NAMESPACE, signal });
   const name = pod.metadata.name;
@@ -173,18 +197,17 @@ async function checkService(
       await clock.sleep(POLL_MS, signal);
       pod = await client.get(resources.pods, name, { namespace: NAMESPACE, signal });
     }
-    return checkProbeResult(pod, target);
+    return pod;
   } finally {
     await client.delete(resources.pods, name, { namespace: NAMESPACE, signal: AbortSignal.timeout(REQUEST_MS_MAX) });
   }
 }
 
-function checkProbeResult({ spec, status }: Pod, target: string): Check {
+function checkProbeResult({ spec, status }: Pod, target: string, cures: Cures): Check {
   if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${target}`);
   const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
   if (terminated !== undefined) {
-    const dnsLogs = target === SERVICE ? ' and "wherry daemon logs dns"' : '';
-    const logs = `see "wherry daemon logs proxy-${spec?.nodeName}"${dnsLogs}`;
+    const logs = cures.service(spec?.nodeName);
     return fail('service', `a pod on ${spec?.nodeName} cannot reach ${target}: ${terminated.message?.trim()}`, logs);
   }
   const why =

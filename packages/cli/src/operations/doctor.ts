@@ -40,12 +40,17 @@ const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
  * @throws Exit when a check has failed
  */
 export async function doctor(context: Context, { name, output }: DoctorFlags): Promise<void> {
-  const { out } = context.terminal;
   const layout = clusterLayout(context.home, name);
   const found = await runChecks(context, layout).catch((error: unknown) => {
     if (!(error instanceof Damaged)) throw error;
     return [fail('cluster', error.message, 'see docs/use/troubleshooting.md')];
   });
+  showChecks(context, found, output);
+}
+
+/** @throws Exit when a check has failed */
+export function showChecks(context: Context, found: readonly Check[], output: 'json' | undefined): void {
+  const { out } = context.terminal;
   if (output === 'json') out(JSON.stringify({ checks: found }, undefined, 2));
   else for (const check of found) out(`${marks[check.verdict]} ${check.name.padEnd(9)} ${describeCheck(check)}`);
   if (found.some(({ verdict }) => verdict === 'fail')) throw new Exit(FAILED);
@@ -100,7 +105,7 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
 }
 
 /** A cluster without faults has no such line. */
-async function checkFaults(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
+export async function checkFaults(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
   const lines = await faultLines(context, layout);
   return lines.length === 0 ? [] : [warn('faults', lines.join('. '), faultCure(layout))];
 }
@@ -168,7 +173,7 @@ function chosenPorts(config: ClusterConfig | undefined, record: ContainerRecord 
     : [config.ports.apiserver, ...(config.ports.published ?? []).map(({ port }) => port)];
 }
 
-async function checkPorts(ports: readonly number[], isRunning: boolean): Promise<Check> {
+export async function checkPorts(ports: readonly number[], isRunning: boolean): Promise<Check> {
   const defaultPort = defaultPorts.apiserver;
   if (ports.length === 0)
     return ok(

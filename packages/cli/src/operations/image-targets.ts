@@ -6,12 +6,16 @@ import type { Context } from '../context/context.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { containerdNodes } from '../lifecycle/containerd.ts';
 import { layoutOfKubeconfig } from '../state/kubeconfig-cluster.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 
 /**
- * The clusters that receive an image when --name is omitted: every cluster running in a container or on containerd,
+ * The clusters that receive an image when --name is omitted: every cluster running in a container, on machines or on containerd,
  * and one other cluster on this host, since those share an engine. If there are none, "default", which need not exist yet.
  */
-export async function targetClusters(context: Context): Promise<readonly string[]> {
+export async function targetClusters(
+  context: Context,
+  hasRunningMachines: (context: Context, layout: ClusterLayout) => Promise<boolean>,
+): Promise<readonly string[]> {
   const layouts = (existsSync(context.home) ? readdirSync(context.home, { withFileTypes: true }) : [])
     .filter((entry) => entry.isDirectory())
     .flatMap(({ name }) => layoutOfKubeconfig(join(context.home, name, 'kubeconfig')) ?? []);
@@ -24,6 +28,7 @@ export async function targetClusters(context: Context): Promise<readonly string[
     const record = readContainerRecord(layout);
     if (record !== undefined && (await new ClusterContainer(context, layout, record).isRunning()))
       names.push(layout.name);
+    if (await hasRunningMachines(context, layout)) names.push(layout.name);
   }
   return names.length === 0 ? ['default'] : names;
 }

@@ -74,7 +74,7 @@ async function savedImage(context: Context, cluster: string, name: string): Prom
   return record && image.get();
 }
 
-async function engineImage(endpoint: Endpoint, name: string): Promise<Docker.Image> {
+export async function engineImage(endpoint: Endpoint, name: string): Promise<Docker.Image> {
   const image = connectEngine(endpoint).getImage(name);
   const isName = /^[a-z0-9][\w.:/@-]*$/i.test(name) && !name.includes('..');
   const found = isName ? await unlessMissing(image.inspect()) : undefined;
@@ -97,20 +97,22 @@ export async function importFolder(
   options: ImportOptions,
 ): Promise<void> {
   const load = await loaderOf(context, cluster);
+  await load([folderImage(folder, reference, options)]);
+  context.terminal.out(`${reference} imported from ${resolve(folder)}`);
+}
+
+export function folderImage(folder: string, reference: string, options: ImportOptions): ImageSource {
   const root = resolve(folder);
-  await load([
-    {
-      reference,
-      // A folder has no cheap fingerprint, so always rebuild.
-      contentKey: randomUUID(),
-      config: {
-        Env: ['PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin', ...options.env],
-        Entrypoint: options.entrypoint,
-      },
-      layers: async () => [await entriesBelow(root, root)],
+  return {
+    reference,
+    // A folder has no cheap fingerprint, so always rebuild.
+    contentKey: randomUUID(),
+    config: {
+      Env: ['PATH=/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin', ...options.env],
+      Entrypoint: options.entrypoint,
     },
-  ]);
-  context.terminal.out(`${reference} imported from ${root}`);
+    layers: async () => [await entriesBelow(root, root)],
+  };
 }
 
 async function entriesBelow(root: string, folder: string): Promise<readonly LayerEntry[]> {

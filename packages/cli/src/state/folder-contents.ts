@@ -14,12 +14,14 @@ export function jsonNamesIn(folder: string): readonly string[] {
   return files.map((file) => file.slice(0, -'.json'.length));
 }
 
+/** A folder has one of these JSON files, which says what it holds. */
+const recordKinds = ['cluster', 'joined', 'container', 'machines'] as const;
+
 /** Whether the file or its copy exists, whole or not. */
-export const hasRecord = ({ folder }: ClusterLayout, kind: 'cluster' | 'joined' | 'container'): boolean =>
+export const hasRecord = ({ folder }: ClusterLayout, kind: (typeof recordKinds)[number]): boolean =>
   withCopy(join(folder, `${kind}.json`)).some(existsSync);
 
-export const hasAnyRecord = (layout: ClusterLayout): boolean =>
-  hasRecord(layout, 'cluster') || hasRecord(layout, 'joined') || hasRecord(layout, 'container');
+export const hasAnyRecord = (layout: ClusterLayout): boolean => recordKinds.some((kind) => hasRecord(layout, kind));
 
 /** The store members that have a data directory. */
 export const membersWithData = ({ data }: ClusterLayout): readonly string[] =>
@@ -39,6 +41,7 @@ export const hasClusterData = (layout: ClusterLayout): boolean =>
 export const holdsCluster = (layout: ClusterLayout): boolean =>
   hasRecord(layout, 'cluster') ||
   hasRecord(layout, 'container') ||
+  hasRecord(layout, 'machines') ||
   hasClusterData(layout) ||
   existsSync(join(layout.pki, 'ca.key'));
 

@@ -15,11 +15,12 @@ import { configShape } from './stored-config.ts';
 const TRACE = /^(lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json|removal-error\.log)$/;
 /** The names of a cluster's parts. Any other program could use them too. */
 const PART =
-  /^(pki|data|logs|runs?|faults|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|container|joined|location)\.json.*)$/;
+  /^(pki|data|logs|runs?|faults|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|container|joined|machines|location)\.json.*)$/;
 
 const recordShapes: Readonly<Record<string, Shape>> = {
   'cluster.json': configShape,
   'container.json': { engine: { host: 'string' }, container: 'string', prefix: 'string' },
+  'machines.json': { engine: { host: 'string' }, controlPlanes: 'number', prefix: 'string' },
   'joined.json': { address: 'string', kubeletArgs: ['string'] },
 };
 

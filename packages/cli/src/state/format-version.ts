@@ -6,7 +6,7 @@ import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { hasShape, readJsonFile, type Shape } from './json-file.ts';
 
 /**
- * The format of a cluster's folder, recorded in its cluster.json, joined.json or container.json; a file without one has format 1.
+ * The format of a cluster's folder, recorded in its cluster.json, joined.json, container.json or machines.json; a file without one has format 1.
  * Raise it when an older release would misread the folder, and add a row to the table in docs/operate/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
@@ -87,7 +87,7 @@ export async function removeVersioned(file: string): Promise<void> {
  * @returns an error if a newer release wrote the folder; undefined otherwise, even if its files are missing or damaged
  */
 export function unknownFormat(folder: string): UnknownFormat | undefined {
-  for (const name of ['cluster.json', 'joined.json', 'container.json'].flatMap(withCopy)) {
+  for (const name of ['cluster.json', 'joined.json', 'container.json', 'machines.json'].flatMap(withCopy)) {
     try {
       readVersioned(join(folder, name), {});
     } catch (error) {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { hasCode } from '@wherry/kubectl/failure';
 
 /** The fields without which the readers of a file would crash. An array's one item is the shape of all its items. */
-export type Shape = 'string' | 'number' | readonly [Shape] | { readonly [field: string]: Shape };
+export type Shape = 'string' | 'number' | 'boolean' | readonly [Shape] | { readonly [field: string]: Shape };
 
 export const processShape: Shape = { pid: 'number', startTime: 'string', bootId: 'string' };
 

@@ -58,6 +58,8 @@ export interface DaemonView {
   readonly name: string;
   readonly kind: string;
   readonly node?: string;
+  /** In a cluster of kubeadm: the machine that it runs on. Unlike `node`, the control plane has it too. */
+  readonly machine?: string;
   /** `unknown` is for a time before the console started. */
   readonly state: 'running' | 'paused' | 'gone' | 'unknown';
   readonly healthy: boolean;

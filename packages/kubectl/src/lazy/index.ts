@@ -18,3 +18,4 @@ export const withSession = <T>(
   flags: ConnectionFlags & { readonly output?: string },
   work: (session: Session) => Promise<T>,
 ): Promise<T> => openSession(withMachine(context), flags, work);
+export { lastMs as eventTimeMs } from '../objects/event-times.ts';

@@ -1,0 +1,71 @@
+import { existsSync } from 'node:fs';
+import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
+import { checkInotify, checkKernel } from '../checks/machine-checks.ts';
+import { probeInotify } from '../checks/machine-facts.ts';
+import { hostPorts } from '../container/record.ts';
+import { probeEngine } from '../engine/docker.ts';
+import { describeEndpoint } from '../engine/endpoint.ts';
+import { productOf } from '../engine/products.ts';
+import { withAdminClient } from '../lifecycle/wait.ts';
+import { type Cures, checkNodes, checkService, summarize } from '../operations/cluster-checks.ts';
+import { checkFaults, checkPorts } from '../operations/doctor.ts';
+import type { MachineCluster } from './machine-cluster.ts';
+import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
+
+/** The checks of `wherry doctor` for machines. Their cures name the tools that one has on any cluster of kubeadm. */
+export async function checkMachines(cluster: MachineCluster): Promise<readonly Check[]> {
+  const { context, layout, record } = cluster;
+  const engine = await probeEngine(record.engine, context.signal);
+  const place = describeEndpoint(record.engine);
+  if (engine.kind === 'denied') return [fail('engine', `you may not use ${place}`, 'join the group docker')];
+  if (engine.kind === 'absent') return [fail('engine', `${place} does not answer: ${engine.why}`, 'start it')];
+
+  const { info } = engine;
+  const machines = await Promise.all(cluster.machines.map((machine) => observeMachine(cluster, machine)));
+  const isUp = machines.some(({ state }) => state === 'running' || state === 'paused');
+  const host = [
+    ok('engine', `${productOf(info)} ${info.ServerVersion} at ${place}`),
+    checkKernel(info.KernelVersion),
+    ok('cgroups', `v${info.CgroupVersion}`),
+    ...(context.platform === 'linux' ? [checkInotify(probeInotify())] : []),
+    await checkPorts(hostPorts(record), isUp),
+  ];
+  if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
+  const faults = await checkFaults(context, layout);
+  const own = [checkStates(cluster, machines), checkPrograms(cluster, machines)];
+  return [...host, ...own, ...(await checkThroughApi(cluster)), ...faults];
+}
+
+function checkStates(cluster: MachineCluster, machines: readonly MachineStatus[]): Check {
+  const absent = machines.filter(({ state }) => state !== 'running');
+  if (absent.length > 0)
+    return fail('machines', summarize(absent.flatMap(problemsOf)), `run ${cluster.quote('node start NODE')}`);
+  const bare = machines.filter((machine) => machine.bare).map(({ name }) => name);
+  if (bare.length === 0) return ok('machines', `all ${machines.length} run`);
+  const cure = cluster.record.bare ? 'run "kubeadm init" or "kubeadm join" there' : `run ${cluster.quote('up')}`;
+  return warn('machines', `kubeadm has not run on ${bare.join(', ')}`, cure);
+}
+
+function checkPrograms(cluster: MachineCluster, machines: readonly MachineStatus[]): Check {
+  const running = machines.filter(({ state }) => state === 'running');
+  const broken = running.find((machine) => problemsOf(machine).length > 0);
+  if (broken === undefined)
+    return ok('daemons', `all ${running.flatMap(({ programs }) => programs).length} are healthy`);
+  const cure = `in ${cluster.quote(`node shell ${broken.name}`)}, read "journalctl -u kubelet" and /var/log/pods`;
+  return fail('daemons', summarize(running.flatMap(problemsOf)), cure);
+}
+
+async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[]> {
+  const { context, layout } = cluster;
+  if (!existsSync(layout.kubeconfig))
+    return [skip('nodes', `this host has no kubeconfig: after "kubeadm init", ${cluster.quote('up')} fetches it`)];
+  const cures: Cures = {
+    api: `read the logs of kube-apiserver and etcd in /var/log/pods. After a change of the CA, ${cluster.quote('up')} fetches the kubeconfig again`,
+    node: `in ${cluster.quote('node shell NODE')}, read "journalctl -u kubelet"`,
+    service: () => 'read the logs of the pods of kube-proxy and CoreDNS in the namespace kube-system',
+  };
+  return withAdminClient(layout, async (client) => [
+    await checkNodes(context, client, cures),
+    await checkService(context, client, cures),
+  ]);
+}

@@ -1,0 +1,131 @@
+import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
+import { basename, delimiter, join, resolve } from 'node:path';
+import { findSystemProgram, isExecutable } from '@wherry/daemon';
+import { type Architecture, architectureOf } from '@wherry/images';
+import type { Progress } from '@wherry/kubectl';
+import { describeError, Failure } from '@wherry/kubectl/failure';
+import { userCache } from '../../bundles/cache-folders.ts';
+import type { Context } from '../../context/context.ts';
+import { confirmInstall } from '../../engine/install.ts';
+import { installFromConda } from '../../official/conda.ts';
+import { cacheOf, namedFolders } from '../../official/find-programs.ts';
+import { downloadProgram } from './download.ts';
+import { condaPackages, isOfEtcd, type OutsideProgram, releaseOf } from './outside-programs.ts';
+
+export interface Search {
+  /** That of the machine, which may differ from this host's. */
+  readonly architecture: Architecture;
+  /** A program that is not found is fetched, and the search fails without it. */
+  readonly needed: readonly OutsideProgram[];
+  /** These are fetched if that is possible. */
+  readonly wanted: readonly OutsideProgram[];
+  /** These are only taken if they are at hand. */
+  readonly accepted: readonly OutsideProgram[];
+  readonly officialDir?: string | undefined;
+  /** Where an earlier installation has put its programs. */
+  readonly installed?: string;
+  readonly yes?: boolean | undefined;
+}
+
+/**
+ * Finds programs for Linux where `--official` finds its own: in the named folder, on PATH, or in the user's cache. What
+ * is missing comes from conda-forge, or without micromamba from its maker's release.
+ * @returns their paths
+ * @throws Failure that says how to get a missing program
+ */
+export async function findOutsidePrograms(
+  context: Context,
+  search: Search,
+  progress: Progress,
+): Promise<ReadonlyMap<OutsideProgram, string>> {
+  const isMissing = (program: OutsideProgram): boolean => locate(context, search, program) === undefined;
+  const missing = [...search.needed, ...search.wanted].filter(isMissing);
+  const canUseConda = context.platform === 'linux' && architectureOf(process.arch) === search.architecture;
+  const micromamba = canUseConda ? findSystemProgram('micromamba', context.environment) : undefined;
+  if (search.needed.some(isMissing)) {
+    const what = `${missing.join(', ')} into ${join(userCache(context.environment), 'official')}`;
+    const options = { say: (text: string) => progress.note(text), yes: search.yes };
+    await confirmInstall(context, what, micromamba === undefined ? 'curl' : 'micromamba and curl', options);
+  }
+
+  for (const program of missing) {
+    // One package of conda-forge has several programs.
+    if (!isMissing(program)) continue;
+    try {
+      await progress.step(
+        `fetching ${program}`,
+        () => fetchProgram(context, search, program, micromamba),
+        (origin) => `${program} fetched from ${origin}`,
+      );
+    } catch (cause) {
+      context.signal.throwIfAborted();
+      if (search.needed.includes(program))
+        throw new Failure(`Cannot get ${program} (you can put it into the folder of --official-dir)`, { cause });
+      progress.note(`continuing without ${program}. ${describeError(cause)}`);
+    }
+  }
+
+  const found = new Map<OutsideProgram, string>();
+  for (const program of [...search.needed, ...search.wanted, ...search.accepted]) {
+    const path = locate(context, search, program);
+    if (path !== undefined) found.set(program, realpathSync(path));
+  }
+  return found;
+}
+
+/** @returns where it came from */
+async function fetchProgram(
+  context: Context,
+  search: Search,
+  program: OutsideProgram,
+  micromamba: string | undefined,
+): Promise<string> {
+  const conda = micromamba === undefined ? undefined : condaPackages[program];
+  const folder = conda === undefined ? releaseFolder(context, search, program) : cacheOf(context, conda);
+  if (conda === undefined)
+    await downloadProgram(context, releaseOf(program, search.architecture), join(folder, program));
+  else await installFromConda(folder, [conda], context, micromamba);
+  if (locate(context, search, program) === undefined)
+    throw new Failure(`${folder} has no ${program} for Linux on ${search.architecture}: remove it and try again`);
+  return conda === undefined ? "its maker's release" : 'conda-forge';
+}
+
+function releaseFolder({ environment }: Context, { architecture }: Search, program: OutsideProgram): string {
+  const version = /\/(v[\d.]+)\//.exec(releaseOf(program, architecture).location)?.[1];
+  return join(userCache(environment), 'official', `${program}-${version}-linux-${architecture}`);
+}
+
+function locate(context: Context, search: Search, program: OutsideProgram): string | undefined {
+  const conda = condaPackages[program];
+  // Debian 12 and Ubuntu 24.04 have an etcd that is too old for kubeadm.
+  const path = isOfEtcd(program) ? [] : (context.environment['PATH'] ?? '').split(delimiter);
+  const folders = [
+    ...namedFolders(search.officialDir),
+    search.installed ?? '',
+    ...path,
+    releaseFolder(context, search, program),
+    conda === undefined ? '' : join(cacheOf(context, conda), 'bin'),
+  ];
+  return folders
+    .filter((folder) => folder !== '')
+    .map((folder) => resolve(folder, program))
+    .find((file) => isExecutable(file) && isProgramItself(file, search.architecture));
+}
+
+/** The values of `e_machine` in an ELF header. */
+const elfMachines: Readonly<Record<Architecture, number>> = { amd64: 62, arm64: 183 };
+const ELF_MACHINE_OFFSET = 18;
+
+/** A script, a program for macOS, or a link to a launcher such as `snap` would not work on the machine. */
+function isProgramItself(file: string, architecture: Architecture): boolean {
+  if (!basename(realpathSync(file)).startsWith(basename(file))) return false;
+  const header = Buffer.alloc(ELF_MACHINE_OFFSET + 2);
+  const descriptor = openSync(file, 'r');
+  try {
+    readSync(descriptor, header);
+  } finally {
+    closeSync(descriptor);
+  }
+  const isElf = header.toString('latin1', 0, 4) === '\x7fELF';
+  return isElf && header.readUInt16LE(ELF_MACHINE_OFFSET) === elfMachines[architecture];
+}

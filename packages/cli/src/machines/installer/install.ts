@@ -1,0 +1,192 @@
+import { createHash } from 'node:crypto';
+import { existsSync, lstatSync, readlinkSync, realpathSync } from 'node:fs';
+import { chmod, copyFile, mkdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { findSystemProgram, KUBERNETES_VERSION, writeAtomically } from '@wherry/daemon';
+import { architectureOf, type ImageSource, imageArchive } from '@wherry/images';
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import { PROGRAMS_FOLDER } from '../../bundles/programs.ts';
+import { writeRelease } from '../../bundles/release.ts';
+import type { Context } from '../../context/context.ts';
+import { standInScript, type UpstreamProgram } from '../../daemons/stand-ins.ts';
+import { confirmInstall } from '../../engine/install.ts';
+import { runtimeWrapper } from '../../engine/runtime-wrapper.ts';
+import { nodeForImages } from '../../host/pinned-node.ts';
+import { runProgram } from '../../host/run-program.ts';
+import { findOutsidePrograms } from './find-programs.ts';
+import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
+import { neededPrograms, type OutsideProgram, parseOfficial, upstreamPrograms } from './outside-programs.ts';
+import { KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
+import { imageName, podImages } from './pod-images.ts';
+
+export interface InstallFlags {
+  readonly official?: string;
+  readonly officialDir?: string;
+  readonly cni: 'ptp' | 'none';
+  readonly yes?: boolean;
+  /** It runs in the build of a machine's image, where systemd does not. */
+  readonly forImage?: boolean;
+}
+
+const KUBELET = '/usr/bin/kubelet';
+
+/** `wherry node install`: prepares this Debian or Ubuntu for `kubeadm init` and `kubeadm join`. It can be repeated. */
+export async function installMachine(context: Context, flags: InstallFlags): Promise<void> {
+  const official = parseOfficial(flags.official);
+  const isImage = flags.forImage === true;
+  const place = isImage ? 'container' : 'vm';
+  checkHost(context, isImage);
+  const progress = new Progress(context.terminal, context.clock);
+  const what = 'a kubelet, kubeadm and containerd on this host, and replace the configuration of containerd,';
+  await confirmInstall(context, what, 'apt-get and systemctl', { say: () => undefined, yes: flags.yes });
+
+  await progress.step(
+    'installing packages with apt-get',
+    () => runProgram('sh', [join(context.root, 'deploy/kubeadm/packages.sh'), place], context),
+    () => 'containerd, CNI plugins and network tools are installed',
+  );
+
+  const search = {
+    architecture: architectureOf(process.arch),
+    needed: neededPrograms(official),
+    // For an image, the host has tried to get it.
+    wanted: isImage ? [] : (['crictl'] as const),
+    accepted: ['crictl'] as const,
+    officialDir: flags.officialDir,
+    installed: PROGRAMS,
+    yes: true,
+  };
+  const programs = await findOutsidePrograms(context, search, progress);
+  await progress.step(
+    'copying programs',
+    () => installPrograms(context, programs, official),
+    () => 'kubelet, kubeadm, kubectl, etcdctl and etcdutl are in /usr/bin',
+  );
+
+  const tags = await imageTags(context, official);
+  const references = await writeKubeadmConfig(context, tags, isImage, progress);
+  await progress.step(
+    'making images',
+    async () => writeArchive(await podImages(context, references, official)),
+    () => 'images of the control plane, kube-proxy and CoreDNS made from files on this machine',
+  );
+
+  const sandbox = references.find((reference) => imageName(reference) === 'pause') ?? '';
+  await progress.step(
+    'setting up the units',
+    () => runProgram(join(SCRIPTS, 'system.sh'), [place, sandbox, flags.cni], context),
+    () => 'the units of containerd and the kubelet are enabled',
+  );
+  context.terminal.out(`Next, on the first machine:\n  kubeadm init --config ${KUBEADM_CONFIG}`);
+  context.terminal.out('It prints the "kubeadm join" for the others.');
+}
+
+function checkHost({ userId, platform, environment }: Context, isImage: boolean): void {
+  const refusal = (reason: string): Failure => new Failure(`Cannot make this host a node: ${reason}`);
+  const inContainers = '"wherry up --kubeadm" makes machines in containers';
+  if (platform !== 'linux' || findSystemProgram('apt-get', environment) === undefined)
+    throw refusal(`it is no Debian or Ubuntu. ${inContainers}`);
+  if (userId !== 0) throw refusal('that needs root. Use sudo');
+  if (!isImage && !existsSync('/run/systemd/system')) throw refusal(`systemd does not run. ${inContainers}`);
+  if (isForeign(KUBELET)) throw refusal(`${KUBELET} belongs to another installation. Remove that first`);
+}
+
+/** Whether something is there that is not one of the installer's links. */
+function isForeign(path: string): boolean {
+  const found = lstatSync(path, { throwIfNoEntry: false });
+  return found !== undefined && !(found.isSymbolicLink() && dirname(readlinkSync(path)) === PROGRAMS);
+}
+
+async function installPrograms(
+  context: Context,
+  programs: ReadonlyMap<OutsideProgram, string>,
+  official: readonly UpstreamProgram[],
+): Promise<void> {
+  if (context.root !== RELEASE_FOLDER) {
+    const staged = `${RELEASE_FOLDER}.new`;
+    await rm(staged, { recursive: true, force: true });
+    await writeRelease(context.root, staged);
+    await rm(RELEASE_FOLDER, { recursive: true, force: true });
+    await rename(staged, RELEASE_FOLDER);
+  }
+
+  for (const [name, from] of [...programs, ['node', realpathSync(nodeForImages(context))] as const]) {
+    const to = join(PROGRAMS, name);
+    if (from === to) continue;
+    // Renamed into place, because the program may be running.
+    await copyFile(from, `${to}.new`);
+    await chmod(`${to}.new`, 0o755);
+    await rename(`${to}.new`, to);
+  }
+
+  const bundle = join(RELEASE_FOLDER, PROGRAMS_FOLDER, 'kubelet/main.mjs');
+  const kubelet = standInScript('kubelet', join(PROGRAMS, 'node'), bundle);
+  await writeAtomically(join(PROGRAMS, 'wherry-kubelet'), kubelet, 0o755);
+  await writeAtomically(join(PROGRAMS, 'restricted-runc'), runtimeWrapper(['SYS_RESOURCE']), 0o755);
+
+  await link(official.includes('kubelet') ? 'kubelet' : 'wherry-kubelet', KUBELET);
+  await link('node', join(RELEASE_FOLDER, 'bin/node'));
+  for (const tool of ['kubeadm', 'kubectl', 'etcdctl', 'etcdutl', 'crictl'] as const) {
+    if (programs.has(tool)) await link(tool, join('/usr/bin', tool));
+  }
+}
+
+async function link(program: string, path: string): Promise<void> {
+  if (isForeign(path)) return;
+  await mkdir(dirname(path), { recursive: true });
+  await rm(path, { force: true });
+  await symlink(join(PROGRAMS, program), path);
+}
+
+/** @throws Failure if kubeadm cannot install this version of Kubernetes */
+async function imageTags(context: Context, official: readonly UpstreamProgram[]): Promise<ImageTags> {
+  const versionOf = async (program: OutsideProgram, ...args: string[]): Promise<string> => {
+    const version = /\d+\.\d+\.\d+/.exec(await runProgram(join(PROGRAMS, program), args, context))?.[0];
+    if (version === undefined) throw new Failure(`"${program} ${args.join(' ')}" prints no version`);
+    return version;
+  };
+  const isAllOfficial = upstreamPrograms.every((program) => program === 'etcd' || official.includes(program));
+  const kubernetes = isAllOfficial ? `v${await versionOf('kube-apiserver', '--version')}` : KUBERNETES_VERSION;
+  const kubeadm = await versionOf('kubeadm', 'version', '--output=short');
+  const minorOf = (version: string): number => Number(version.split('.')[1]);
+  if (Math.abs(minorOf(kubeadm) - minorOf(kubernetes)) > 1) {
+    throw new Failure(
+      `kubeadm ${kubeadm} cannot install Kubernetes ${kubernetes}: take it off PATH, or name a folder with another one in --official-dir`,
+    );
+  }
+  return {
+    kubernetes,
+    coredns: `v${await versionOf('coredns', '-version')}`,
+    etcd: official.includes('etcd') ? `${await versionOf('etcd', '--version')}-0` : undefined,
+  };
+}
+
+/** @returns the images that kubeadm asks for: with that file, and with `--kubernetes-version` alone */
+async function writeKubeadmConfig(
+  context: Context,
+  tags: ImageTags,
+  isImage: boolean,
+  progress: Progress,
+): Promise<readonly string[]> {
+  if (existsSync(KUBEADM_CONFIG)) progress.note(`${KUBEADM_CONFIG} is kept, since it may have been changed by hand`);
+  else {
+    await mkdir(dirname(KUBEADM_CONFIG), { recursive: true });
+    await writeAtomically(KUBEADM_CONFIG, kubeadmConfig(tags, isImage), 0o644);
+  }
+  const references: string[] = [];
+  for (const flag of [`--config=${KUBEADM_CONFIG}`, `--kubernetes-version=${tags.kubernetes}`]) {
+    const output = await runProgram(join(PROGRAMS, 'kubeadm'), ['config', 'images', 'list', flag], context);
+    references.push(...output.trim().split('\n'));
+  }
+  return references;
+}
+
+/** deploy/kubeadm/import-images.sh reads both files. */
+async function writeArchive(images: readonly ImageSource[]): Promise<void> {
+  const pieces = await imageArchive(images, architectureOf(process.arch));
+  const hash = createHash('sha256');
+  for (const piece of pieces) hash.update(piece);
+  await writeAtomically(join(PROGRAMS, 'images.tar'), (file) => writeFile(file, pieces));
+  await writeAtomically(join(PROGRAMS, 'images.txt'), `${hash.digest('hex')} ${images.length}\n`);
+}

@@ -1,0 +1,54 @@
+import { toYaml } from '@wherry/client';
+
+/** The tags of the images, as kubeadm writes them. */
+export interface ImageTags {
+  readonly kubernetes: string;
+  readonly coredns: string;
+  /** Undefined for Wherry's store, which takes the flags of kubeadm's own etcd. */
+  readonly etcd: string | undefined;
+}
+
+/** These checks would judge the host of a container: its kernel's configuration file, its cores and its memory. */
+export const CHECKS_OF_THE_HOST: readonly string[] = ['SystemVerification', 'NumCPU', 'Mem'];
+
+const KUBEADM_API = 'kubeadm.k8s.io/v1beta4';
+
+/**
+ * The file for `kubeadm init --config`. It names the version, because kubeadm 1.34 would otherwise choose 1.34, and then
+ * refuse a kubelet of 1.35.
+ */
+export function kubeadmConfig(tags: ImageTags, isContainer: boolean): string {
+  const cluster = {
+    apiVersion: KUBEADM_API,
+    kind: 'ClusterConfiguration',
+    kubernetesVersion: tags.kubernetes,
+    controlPlaneEndpoint: '',
+    networking: { podSubnet: '10.244.0.0/16' },
+    dns: { imageTag: tags.coredns },
+    ...(tags.etcd !== undefined && { etcd: { local: { imageTag: tags.etcd } } }),
+    ...(isContainer && { apiServer: { certSANs: ['127.0.0.1', 'localhost'] } }),
+  };
+  return [cluster, ...(isContainer ? containerSettings : [])].map((document) => toYaml(document)).join('---\n');
+}
+
+const containerSettings: readonly object[] = [
+  {
+    apiVersion: KUBEADM_API,
+    kind: 'InitConfiguration',
+    nodeRegistration: { ignorePreflightErrors: CHECKS_OF_THE_HOST },
+  },
+  // Swap and disk are the host's, and neither an eviction nor a removed image would free much of that disk.
+  {
+    apiVersion: 'kubelet.config.k8s.io/v1beta1',
+    kind: 'KubeletConfiguration',
+    failSwapOn: false,
+    imageGCHighThresholdPercent: 100,
+    evictionHard: { 'memory.available': '100Mi', 'nodefs.available': '200Mi' },
+  },
+  // The size of the conntrack table is a setting of the host.
+  {
+    apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
+    kind: 'KubeProxyConfiguration',
+    conntrack: { maxPerCore: 0 },
+  },
+];

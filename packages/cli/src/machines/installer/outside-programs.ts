@@ -1,0 +1,84 @@
+// The programs of other makers that a machine has, and where each comes from.
+import type { Architecture } from '@wherry/images';
+import { Failure } from '@wherry/kubectl/failure';
+import { standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
+
+export type OutsideProgram = UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl';
+
+export const upstreamPrograms = Object.keys(standIns) as readonly UpstreamProgram[];
+
+/** A file that a maker has released. Locations are URLs without their scheme. */
+export interface Release {
+  readonly location: string;
+  /** The maker's file with its SHA-256 checksum. */
+  readonly checksums: string;
+  /** The program's path in the file, if that is an archive. */
+  readonly member?: string;
+}
+
+/** The newest that conda-forge has. The other versions are those that go with this kubeadm. */
+const KUBERNETES = '1.34.3';
+const COREDNS = '1.12.1';
+const ETCD = '3.6.5';
+const CRICTL = '1.34.0';
+
+/** conda-forge has no crictl, and its etcd is too old for kubeadm. */
+export const condaPackages: Readonly<Partial<Record<OutsideProgram, string>>> = {
+  kubeadm: `kubernetes-node=${KUBERNETES}`,
+  kubelet: `kubernetes-node=${KUBERNETES}`,
+  'kube-proxy': `kubernetes-node=${KUBERNETES}`,
+  'kube-apiserver': `kubernetes-server=${KUBERNETES}`,
+  'kube-scheduler': `kubernetes-server=${KUBERNETES}`,
+  'kube-controller-manager': `kubernetes-server=${KUBERNETES}`,
+  kubectl: `kubernetes-client=${KUBERNETES}`,
+  coredns: 'coredns=1.8.4',
+};
+
+export const isOfEtcd = (program: OutsideProgram): boolean => program.startsWith('etcd');
+
+export function releaseOf(program: OutsideProgram, architecture: Architecture): Release {
+  const onGitHub = (repository: string, version: string): string =>
+    `github.com/${repository}/releases/download/v${version}`;
+  if (isOfEtcd(program)) {
+    const folder = onGitHub('etcd-io/etcd', ETCD);
+    const name = `etcd-v${ETCD}-linux-${architecture}`;
+    return { location: `${folder}/${name}.tar.gz`, checksums: `${folder}/SHA256SUMS`, member: `${name}/${program}` };
+  }
+  if (program === 'coredns') {
+    const location = `${onGitHub('coredns/coredns', COREDNS)}/coredns_${COREDNS}_linux_${architecture}.tgz`;
+    return { location, checksums: `${location}.sha256`, member: program };
+  }
+  if (program === 'crictl') {
+    const location = `${onGitHub('kubernetes-sigs/cri-tools', CRICTL)}/crictl-v${CRICTL}-linux-${architecture}.tar.gz`;
+    return { location, checksums: `${location}.sha256`, member: program };
+  }
+  const location = `dl.k8s.io/release/v${KUBERNETES}/bin/linux/${architecture}/${program}`;
+  return { location, checksums: `${location}.sha256` };
+}
+
+/** Without crictl, which a machine can do without. */
+export const neededPrograms = (official: readonly UpstreamProgram[]): readonly OutsideProgram[] => [
+  'kubeadm',
+  'kubectl',
+  'coredns',
+  'etcdctl',
+  'etcdutl',
+  ...official,
+];
+
+/**
+ * The programs that `--official` names, with or without `kube-`. On machines, `all` includes kubelet and proxy.
+ * @throws Failure for an unknown name
+ */
+export function parseOfficial(flag = 'none'): readonly UpstreamProgram[] {
+  if (flag === 'none') return [];
+  const short = (name: string): string => name.trim().replace(/^kube-/, '');
+  const known = upstreamPrograms.map(short);
+  const names = flag.split(',').map(short);
+  const unknown = names.find((name) => name !== 'all' && !known.includes(name));
+  if (unknown !== undefined)
+    throw new Failure(`--official has no "${unknown}": name some of ${known.join(',')}, or all, or none`);
+  return upstreamPrograms.filter((program) => names.includes('all') || names.includes(short(program)));
+}
+
+export const formatOfficial = (official: readonly UpstreamProgram[]): string => official.join() || 'none';

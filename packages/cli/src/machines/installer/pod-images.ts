@@ -1,0 +1,82 @@
+// The images of the pods that kubeadm starts, made from the machine's own files.
+import { realpathSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { requireProgram } from '@wherry/daemon';
+import { architectureOf, type ImageSource, type Layer, type LayerEntry, sandboxImage } from '@wherry/images';
+import { Failure } from '@wherry/kubectl/failure';
+import { PROGRAMS_FOLDER } from '../../bundles/programs.ts';
+import { readTree } from '../../bundles/release.ts';
+import type { Context } from '../../context/context.ts';
+import { standInScript, standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
+import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
+import { sampleSources } from '../../images/sample-sources.ts';
+import { upstreamPrograms } from './outside-programs.ts';
+import { PROGRAMS, RELEASE_FOLDER } from './paths.ts';
+
+const proxyTools = [
+  ...['iptables', 'ip6tables'].flatMap((name) => [name, `${name}-save`, `${name}-restore`]),
+  ...['nft', 'conntrack', 'ip'],
+];
+
+/** `etcd` for `example.com/etcd:3.6.5-0`. */
+export const imageName = (reference: string): string => reference.replace(/^.*\//, '').replace(/:.*$/, '');
+
+/**
+ * Those images and the sample images. They share the samples' first layer, with Node.js, the C library and a shell.
+ * @param references as `kubeadm config images list` prints them; an image may have several
+ */
+export async function podImages(
+  context: Context,
+  references: readonly string[],
+  official: readonly UpstreamProgram[],
+): Promise<readonly ImageSource[]> {
+  const samples = await sampleSources(context);
+  const [base = []] = (await samples[0]?.layers()) ?? [];
+  const images = [...samples];
+  for (const [name, aliases] of Map.groupBy(new Set(references), imageName)) {
+    const image = await podImage(context, name, base, official);
+    images.push(...aliases.map((reference) => ({ ...image, reference })));
+  }
+  return images;
+}
+
+async function podImage(
+  context: Context,
+  name: string,
+  base: Layer,
+  official: readonly UpstreamProgram[],
+): Promise<Omit<ImageSource, 'reference'>> {
+  if (name === 'pause') return sandboxImage(architectureOf(process.arch));
+  const program = upstreamPrograms.find((candidate) => candidate === name);
+  if (program === undefined && name !== 'coredns')
+    throw new Failure(`This kubeadm needs an image "${name}", which Wherry cannot make`);
+
+  const isOutside = program === undefined || official.includes(program);
+  const layer = isOutside ? [await outsideEntry(name)] : daemonEntries(program);
+  if (name === 'etcd') layer.push(await outsideEntry('etcdctl'), await outsideEntry('etcdutl'));
+  if (name === 'kube-proxy') {
+    const tools = proxyTools.map((tool) => [tool, realpathSync(requireProgram(tool, context.environment))] as const);
+    const { files, links } = await filesOfPrograms(context, new Map(tools));
+    layer.push(...(await readEntries(files)), ...links);
+  }
+  return {
+    contentKey: isOutside ? 'official' : 'wherry',
+    config: { Entrypoint: [name], Env: ['PATH=/usr/local/bin:/usr/bin:/bin'] },
+    layers: async () => [base, layer],
+  };
+}
+
+async function outsideEntry(program: string): Promise<LayerEntry> {
+  const content = await readFile(join(PROGRAMS, program));
+  return { kind: 'file', path: `usr/local/bin/${program}`, mode: 0o755, content };
+}
+
+function daemonEntries(program: UpstreamProgram): LayerEntry[] {
+  const bundle = join(PROGRAMS_FOLDER, standIns[program]);
+  const script = standInScript(program, '/bin/node', join('/', bundle, 'main.mjs'));
+  return [
+    ...readTree(RELEASE_FOLDER, bundle).map((file): LayerEntry => ({ kind: 'file', ...file })),
+    { kind: 'file', path: `usr/local/bin/${program}`, mode: 0o755, content: Buffer.from(script) },
+  ];
+}

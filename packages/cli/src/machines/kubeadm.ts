@@ -1,0 +1,102 @@
+// Runs kubeadm on the machines, with the commands that a user would type.
+import { Readable } from 'node:stream';
+import { loadKubeconfig } from '@wherry/client';
+import { writeAtomically } from '@wherry/daemon';
+import type { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import { renderMergeableKubeconfig } from '@wherry/pki';
+import { LOOPBACK } from '../specs/addresses.ts';
+import { CHECKS_OF_THE_HOST } from './installer/kubeadm-config.ts';
+import { ADMIN_KUBECONFIG, KUBEADM_CONFIG } from './installer/paths.ts';
+import type { Machine } from './machine.ts';
+import type { MachineCluster } from './machine-cluster.ts';
+import { HAS_KUBEADM_FILES } from './observe.ts';
+import { waitForApiOn } from './wait.ts';
+
+/**
+ * Runs `kubeadm init` or `kubeadm join` on each machine that has none of kubeadm's files. It never resets or repairs one.
+ * @returns whether there was such a machine
+ */
+export async function installCluster(cluster: MachineCluster, progress: Progress): Promise<boolean> {
+  const areBare = await Promise.all(cluster.machines.map(isBare));
+  const bare = new Set(cluster.machines.filter((_, index) => areBare[index]));
+  if (bare.size === 0) return false;
+
+  const first = cluster.controlPlanes.find((machine) => !bare.has(machine)) ?? cluster.machine('control-plane-1');
+  if (bare.has(first)) await initialize(cluster, first, progress);
+  else await waitForApiOn(cluster, first, progress);
+  bare.delete(first);
+  if (bare.size === 0) return true;
+
+  const printed = await first.run(['kubeadm', 'token', 'create', '--ttl=1h', '--print-join-command']);
+  const join = [...printed.trim().split(/\s+/), `--ignore-preflight-errors=${CHECKS_OF_THE_HOST}`];
+  const controlPlanes = cluster.controlPlanes.filter((machine) => bare.has(machine));
+  if (controlPlanes.length > 0) {
+    const upload = ['kubeadm', 'init', 'phase', 'upload-certs', '--upload-certs', '--config', KUBEADM_CONFIG];
+    const key = (await first.run(upload)).trim().split('\n').at(-1) ?? '';
+    // One at a time, since etcd allows one learner.
+    for (const machine of controlPlanes)
+      await kubeadm(machine, [...join, '--control-plane', '--certificate-key', key], progress);
+  }
+
+  const admin = Buffer.from(await first.run(['cat', ADMIN_KUBECONFIG]));
+  const joinWorker = async (machine: Machine): Promise<void> => {
+    await kubeadm(machine, join, progress);
+    // So that kubectl works in every machine's shell.
+    await machine.shell('umask 077; rm -f .kube/config; cat >.kube/config', [], { input: Readable.from([admin]) });
+  };
+  await Promise.all(cluster.workers.filter((machine) => bare.has(machine)).map(joinWorker));
+  if (cluster.workers.length === 0) await Promise.all(controlPlanes.map(allowPods));
+  return true;
+}
+
+async function initialize(cluster: MachineCluster, machine: Machine, progress: Progress): Promise<void> {
+  await kubeadm(machine, ['kubeadm', 'init', '--config', KUBEADM_CONFIG], progress);
+  if (cluster.workers.length === 0) await allowPods(machine);
+}
+
+const allowPods = (machine: Machine): Promise<string> =>
+  machine.run(['kubectl', 'taint', 'node', machine.name, 'node-role.kubernetes.io/control-plane-']);
+
+function kubeadm(machine: Machine, command: readonly string[], progress: Progress): Promise<string> {
+  const title = `kubeadm ${command[1]} on ${machine.name}`;
+  // Only the name of the phase is shown, since its text may have a token.
+  const onOutput = (text: string): void => {
+    const phase = text.match(/^\[[a-z-]+\]/gm)?.at(-1);
+    if (phase !== undefined) progress.detail(`${title}: ${phase}`);
+  };
+  return progress.step(
+    title,
+    () => machine.run(command, { onOutput }),
+    () => title,
+  );
+}
+
+async function isBare(machine: Machine): Promise<boolean> {
+  return (await machine.shell(`${HAS_KUBEADM_FILES} || echo bare`)) !== '';
+}
+
+/**
+ * Writes the host's kubeconfig, from admin.conf of the first control plane that has one.
+ * @returns false if none has
+ */
+export async function copyAdminKubeconfig({ controlPlanes, layout, record }: MachineCluster): Promise<boolean> {
+  for (const machine of controlPlanes) {
+    const text = await machine.shell('if [ -e "$1" ]; then cat "$1"; fi', [ADMIN_KUBECONFIG]);
+    if (text === '') continue;
+    const unusable = (): never => {
+      throw new Failure(`${ADMIN_KUBECONFIG} of ${machine.name} does not hold a CA, a certificate and a key`);
+    };
+    const { ca = unusable(), cert = unusable(), key = unusable() } = loadKubeconfig(text, unusable).connection;
+    const kubeconfig = renderMergeableKubeconfig({
+      cluster: `wherry-${layout.name}`,
+      user: 'kubernetes-admin',
+      server: `https://${LOOPBACK}:${record.port}`,
+      authority: ca,
+      identity: { cert, key },
+    });
+    await writeAtomically(layout.kubeconfig, kubeconfig);
+    return true;
+  }
+  return false;
+}

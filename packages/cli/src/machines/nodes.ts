@@ -1,0 +1,52 @@
+// The commands of `wherry node` for machines, but `shell` and `install`.
+import { Progress } from '@wherry/kubectl';
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { connectEngine } from '../engine/docker.ts';
+import { withLock } from '../state/lock.ts';
+import type { OfficialFlags } from '../state/official.ts';
+import { ensureBalancer, ensureMachineNetwork } from './containers.ts';
+import { machineEngine } from './engine.ts';
+import { parseOfficial } from './installer/outside-programs.ts';
+import type { MachineCluster } from './machine-cluster.ts';
+import { ensureMachineImage } from './machine-image.ts';
+import { waitForBoot } from './wait.ts';
+
+export async function killMachine(cluster: MachineCluster, node: string): Promise<void> {
+  await cluster.machine(node).kill();
+  cluster.context.terminal.out(`node ${node} killed`);
+}
+
+/** Waits for the boot only: a control plane cannot become healthy before a quorum of them runs. */
+export async function startMachine(cluster: MachineCluster, node: string): Promise<void> {
+  const machine = cluster.machine(node);
+  await withLock(cluster.layout, cluster.context.pid, async () => {
+    if ((await machine.state()) === 'missing')
+      throw new Failure(`The container of ${node} is gone: ${cluster.quote('up')} creates it again`);
+    await ensureMachineNetwork(cluster);
+    await ensureBalancer(cluster);
+    await machine.start();
+  });
+  await waitForBoot(cluster, machine);
+  cluster.context.terminal.out(`node ${node} started`);
+}
+
+export interface ImageFlags extends OfficialFlags {
+  readonly tag: string;
+  readonly yes?: boolean;
+}
+
+/** Builds the machines' image, and gives it the name that deploy/kubeadm/compose.yaml uses. */
+export async function buildImage(context: Context, flags: ImageFlags): Promise<void> {
+  const progress = new Progress(context.terminal, context.clock);
+  const official = parseOfficial(flags.official);
+  const engine = await machineEngine(context, undefined, flags.yes, progress);
+  const image = await ensureMachineImage(context, engine, { ...flags, official }, progress);
+  await connectEngine(engine)
+    .getImage(image)
+    .tag({ repo: flags.tag })
+    .catch((cause: unknown) => {
+      throw new Failure(`Cannot name the image "${flags.tag}"`, { cause });
+    });
+  context.terminal.out(flags.tag);
+}

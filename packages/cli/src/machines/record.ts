@@ -1,0 +1,69 @@
+import { join } from 'node:path';
+import { Failure } from '@wherry/kubectl/failure';
+import type { UpstreamProgram } from '../daemons/stand-ins.ts';
+import type { Endpoint } from '../engine/endpoint.ts';
+import type { PublishedPort } from '../state/config.ts';
+import { readVersionedIfExists, writeVersioned } from '../state/format-version.ts';
+import type { Shape } from '../state/json-file.ts';
+import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import type { Subnet } from '../state/subnet.ts';
+
+/** What the flags of `wherry up --kubeadm` ask for. */
+export interface MachineSettings {
+  readonly controlPlanes: number;
+  /** The workers. */
+  readonly nodes: number;
+  readonly official: readonly UpstreamProgram[];
+  /** The user runs kubeadm. */
+  readonly bare: boolean;
+  readonly cni: 'ptp' | 'none';
+  readonly published: readonly PublishedPort[];
+}
+
+/** machines.json. All that kubeadm writes is on the machines. */
+export interface MachinesRecord extends MachineSettings {
+  /** The cluster stays on this engine even if the Docker context changes. */
+  readonly engine: Endpoint;
+  /** The name of the network, and the start of the names of containers and volumes. */
+  readonly prefix: string;
+  /** Like a VM, a machine keeps the release with which it was installed. */
+  readonly image: string;
+  /** Certificates and etcd's members have the machines' addresses, so these never change. */
+  readonly subnet: Subnet;
+  /** The API's port on this host. */
+  readonly port: number;
+}
+
+const recordShape: Shape = {
+  controlPlanes: 'number',
+  nodes: 'number',
+  official: ['string'],
+  bare: 'boolean',
+  cni: 'string',
+  published: [{ port: 'number', target: 'number' }],
+  engine: { host: 'string' },
+  prefix: 'string',
+  image: 'string',
+  subnet: { cidr: 'string', gateway: 'string' },
+  port: 'number',
+};
+
+const recordFile = ({ folder }: ClusterLayout): string => join(folder, 'machines.json');
+
+/** @throws Damaged */
+export function readMachinesRecord(layout: ClusterLayout): MachinesRecord | undefined {
+  const advice = `The machines are untouched, and "docker exec" reaches them. "${commandFor(layout, 'down --delete')}" removes them`;
+  return readVersionedIfExists(recordFile(layout), recordShape, advice);
+}
+
+/** @throws Failure if the cluster has no machines */
+export function requireMachinesRecord(layout: ClusterLayout): MachinesRecord {
+  const record = readMachinesRecord(layout);
+  if (record !== undefined) return record;
+  throw new Failure(
+    `There is no cluster "${layout.name}" whose nodes are machines: "wherry up --kubeadm" starts one, under a --name that is not in use`,
+  );
+}
+
+export const writeMachinesRecord = (layout: ClusterLayout, record: MachinesRecord): Promise<void> =>
+  writeVersioned(recordFile(layout), record);

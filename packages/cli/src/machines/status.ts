@@ -1,0 +1,75 @@
+import { existsSync } from 'node:fs';
+import { type Lease, resources } from '@wherry/api';
+import { table } from '@wherry/kubectl';
+import { Exit } from '@wherry/kubectl/failure';
+import { NOT_HEALTHY_CODE, statusColumns, statusRow } from '@wherry/presets';
+import { hostPorts } from '../container/record.ts';
+import { withAdminClient } from '../lifecycle/wait.ts';
+import { activeFaults, faultLines } from '../operations/active-faults.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import type { MachineCluster } from './machine-cluster.ts';
+import { type MachineStatus, observeMachine, type ProgramStatus, problemsOf } from './observe.ts';
+
+const LEASES_MS_MAX = 3000;
+
+/** All machines, with the leaders among schedulers and controller-managers if the API can tell them. */
+export async function observeCluster(cluster: MachineCluster): Promise<readonly MachineStatus[]> {
+  const [leases, machines] = await Promise.all([
+    readLeases(cluster),
+    Promise.all(cluster.machines.map((machine) => observeMachine(cluster, machine))),
+  ]);
+  const holdsLease = ({ program, node, state }: ProgramStatus): boolean =>
+    state === 'running' &&
+    leases.some(({ metadata, spec }) => metadata?.name === program && spec?.holderIdentity?.startsWith(`${node}_`));
+  return machines.map((machine) => ({
+    ...machine,
+    programs: machine.programs.map((program) => ({ ...program, leader: program.leader || holdsLease(program) })),
+  }));
+}
+
+async function readLeases({ layout }: MachineCluster): Promise<readonly Lease[]> {
+  if (!existsSync(layout.kubeconfig)) return [];
+  const options = { namespace: 'kube-system', signal: AbortSignal.timeout(LEASES_MS_MAX) };
+  // Without the API no Lease is renewed, so there is no leader. The API servers' own rows show that failure.
+  return withAdminClient(layout, async (client) => (await client.list(resources.leases, options)).items).catch(
+    () => [],
+  );
+}
+
+/**
+ * `wherry status` for machines.
+ * @throws Exit unless everything is healthy or JSON is asked for
+ */
+export async function showMachineStatus(cluster: MachineCluster, output: 'json' | undefined): Promise<void> {
+  const { context, layout, record, balancer } = cluster;
+  const { out } = context.terminal;
+  const observed = await observeCluster(cluster);
+  const machines = [
+    ...observed.map(({ name, address, state, bare }) => ({ name, address, state, bare })),
+    { name: balancer.name, address: balancer.address, state: await balancer.state(), bare: false },
+  ].map((machine) => ({ ...machine, container: `${record.prefix}-${machine.name}` }));
+  const daemons = observed.flatMap(({ programs }) => programs);
+  const isWhole = machines.every(({ state, bare }) => state === 'running' && (record.bare || !bare));
+  const healthy = isWhole && observed.flatMap(problemsOf).length === 0;
+  if (output === 'json') {
+    const faults = await activeFaults(context, layout);
+    const status = { healthy, daemons, machines, official: record.official, failures: 'upstream', faults };
+    return out(JSON.stringify(status, undefined, 2));
+  }
+
+  if (machines.every(({ state }) => state === 'stopped' || state === 'missing')) {
+    out(`Cluster "${layout.name}" is down: ${cluster.quote('up')} resumes it`);
+    throw new Exit(NOT_HEALTHY_CODE);
+  }
+  const rows = machines.map((each) => [each.name, each.bare ? 'bare' : each.state, each.address, each.container]);
+  out(table(['MACHINE', 'STATE', 'ADDRESS', 'CONTAINER'], rows));
+  const rowOf = (daemon: ProgramStatus): string[] =>
+    statusRow(daemon, { isGone: daemon.state === 'gone', ...(daemon.pid > 0 && { pid: daemon.pid }) });
+  out(`\n${table([...statusColumns], daemons.map(rowOf))}\n`);
+  for (const machine of observed.filter(({ problem }) => problem !== undefined)) out(problemsOf(machine).join());
+  if (record.official.length > 0) out(`Official: ${record.official.join(', ')}`);
+  const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
+  out(`These are processes and addresses on the machines. Published: ${published.join(', ')}`);
+  for (const line of await faultLines(context, layout)) out(line);
+  if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
+}

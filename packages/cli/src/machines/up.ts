@@ -1,0 +1,203 @@
+import { resources } from '@wherry/api';
+import { withoutUndefined } from '@wherry/formats';
+import { Progress, table } from '@wherry/kubectl';
+import { describeError, Failure } from '@wherry/kubectl/failure';
+import { shippedPath, typedCommand } from '../bundles/invocation.ts';
+import { hostPorts } from '../container/record.ts';
+import type { Context } from '../context/context.ts';
+import { connectEngine } from '../engine/docker.ts';
+import { recordLocation } from '../lifecycle/record-location.ts';
+import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
+import { nodeColumns, nodeRow } from '../lifecycle/up-summary.ts';
+import { withAdminClient } from '../lifecycle/wait.ts';
+import { networksInUse } from '../nodes/network.ts';
+import { warnOfFaults } from '../operations/active-faults.ts';
+import { LOOPBACK } from '../specs/addresses.ts';
+import { chooseApiserverPort, isFree, portInUse } from '../specs/ports.ts';
+import { hasAnyRecord, holdsCluster } from '../state/folder-contents.ts';
+import { isForeignFolder } from '../state/foreign-folder.ts';
+import { type ClusterLayout, commandFor } from '../state/layout.ts';
+import { withLockInTurn } from '../state/lock.ts';
+import { reserveSubnet } from '../state/subnet.ts';
+import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, machinesPrefix } from './containers.ts';
+import { deleteCluster, rejectCopiedFolder } from './down.ts';
+import { machineEngine } from './engine.ts';
+import { KUBEADM_CONFIG } from './installer/paths.ts';
+import { copyAdminKubeconfig, installCluster } from './kubeadm.ts';
+import type { Machine } from './machine.ts';
+import { MachineCluster } from './machine-cluster.ts';
+import { ensureMachineImage, hasImage } from './machine-image.ts';
+import { type MachinesRecord, readMachinesRecord, writeMachinesRecord } from './record.ts';
+import { applyFlags, type MachineFlags } from './settings.ts';
+import { waitForBoot, waitForCluster } from './wait.ts';
+
+const LIST_MS_MAX = 10_000;
+
+/** `wherry up --kubeadm`, and `wherry up` for such a cluster. */
+export async function runMachinesUp(context: Context, layout: ClusterLayout, flags: MachineFlags): Promise<void> {
+  const { terminal, clock } = context;
+  const startedMs = clock.monotonicMs();
+  terminal.err(`Cluster "${layout.name}" in ${layout.folder}`);
+  const { cluster, hasKubeconfig } = await upMachines(context, layout, flags, new Progress(terminal, clock));
+  await warnOfFaults(context, layout);
+  terminal.err(`Cluster "${layout.name}" is up (${((clock.monotonicMs() - startedMs) / 1000).toFixed(1)} s)\n`);
+  if (cluster.record.official.length > 0) terminal.err(`Official: ${cluster.record.official.join(', ')}`);
+  if (hasKubeconfig) await showCluster(cluster, await shareKubeconfig(context, layout));
+  else showBareMachines(cluster);
+}
+
+/**
+ * Creates and starts the machines, and runs kubeadm where it has not run. A new cluster is removed again if its machines
+ * do not boot or the user interrupts. After any other failure they stay, since their logs have the reason.
+ */
+export function upMachines(
+  context: Context,
+  layout: ClusterLayout,
+  flags: MachineFlags,
+  progress: Progress,
+): Promise<{ readonly cluster: MachineCluster; readonly hasKubeconfig: boolean }> {
+  return withLockInTurn(context, layout, async () => {
+    const before = readMachinesRecord(layout);
+    if (before === undefined) rejectUsedFolder(layout);
+    else rejectCopiedFolder(layout);
+    const cluster = new MachineCluster(context, layout, await nextRecord(context, layout, flags, before, progress));
+    await checkPorts(cluster, before);
+    // Written before anything is created, so that `down` can clean up.
+    await writeMachinesRecord(layout, cluster.record);
+    await recordLocation(layout, progress);
+
+    let hasBooted = false;
+    try {
+      const hasStarted = await bootMachines(cluster, progress);
+      hasBooted = true;
+      return { cluster, hasKubeconfig: await finishCluster(cluster, hasStarted, progress) };
+    } catch (error) {
+      if (before === undefined && (!hasBooted || context.signal.aborted)) {
+        await deleteCluster(context, layout, cluster.docker, cluster.record.prefix).catch((problem: unknown) =>
+          context.terminal.err(`  ! cannot clean up after the failed start: ${describeError(problem)}`),
+        );
+      } else {
+        progress.note(`the machines stay: see ${cluster.quote('status')} and ${cluster.quote('node shell NODE')}`);
+      }
+      throw error;
+    }
+  });
+}
+
+function rejectUsedFolder(layout: ClusterLayout): void {
+  if (isForeignFolder(layout)) throw new Failure(`${layout.folder} has other files: choose another --name`);
+  if (hasAnyRecord(layout) || holdsCluster(layout)) {
+    throw new Failure(
+      `Cannot move cluster "${layout.name}" onto machines: use another --name, or start over with "${commandFor(layout, 'down --delete')}"`,
+    );
+  }
+}
+
+async function nextRecord(
+  context: Context,
+  layout: ClusterLayout,
+  flags: MachineFlags,
+  before: MachinesRecord | undefined,
+  progress: Progress,
+): Promise<MachinesRecord> {
+  const settings = applyFlags(flags, before);
+  const engine = await machineEngine(context, before?.engine, flags.yes, progress);
+  const docker = connectEngine(engine);
+  const prefix = before?.prefix ?? machinesPrefix(layout);
+  if (before === undefined && (await hasMachineData(docker, prefix))) {
+    throw new Failure(
+      `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with "${commandFor(layout, 'down --delete')}"`,
+    );
+  }
+  const options = { official: settings.official, officialDir: flags.officialDir, yes: flags.yes };
+  const keepsImage = before !== undefined && (await hasImage(docker, before.image));
+  return {
+    ...settings,
+    engine: { host: engine.host, ...withoutUndefined({ context: engine.context }) },
+    prefix,
+    image: keepsImage ? before.image : await ensureMachineImage(context, engine, options, progress),
+    subnet: before?.subnet ?? (await reserveSubnet(await networksInUse(docker))),
+    port: flags.port ?? before?.port ?? (await chooseApiserverPort(layout.name === 'default', context.random)),
+  };
+}
+
+async function checkPorts({ record, balancer }: MachineCluster, before: MachinesRecord | undefined): Promise<void> {
+  if (record.published.some(({ port }) => port === record.port)) throw portInUse(record.port, '--publish');
+  const isBound = ['running', 'paused'].includes(await balancer.state());
+  const bound = before !== undefined && isBound ? hostPorts(before) : [];
+  for (const port of hostPorts(record)) {
+    // The engine can bind a privileged port, which this user cannot even test.
+    if (port < 1024 || bound.includes(port) || (await isFree(port))) continue;
+    throw portInUse(port, port === record.port ? '--port' : '--publish');
+  }
+}
+
+/** @returns whether a machine was not running */
+async function bootMachines(cluster: MachineCluster, progress: Progress): Promise<boolean> {
+  const count = cluster.machines.length - (await cluster.running()).length;
+  const boot = async (machine: Machine): Promise<void> => {
+    if ((await machine.state()) === 'missing') await createMachine(cluster, machine);
+    await machine.start();
+    await waitForBoot(cluster, machine);
+  };
+  const bootAll = async (): Promise<void> => {
+    await ensureMachineNetwork(cluster);
+    // All must have ended before a failed start is cleaned up.
+    const results = await Promise.allSettled([ensureBalancer(cluster), ...cluster.machines.map(boot)]);
+    const failed = results.find((result) => result.status === 'rejected');
+    if (failed !== undefined) throw failed.reason;
+  };
+  const booted = `${count} ${count === 1 ? 'machine' : 'machines'} booted on ${cluster.record.subnet.cidr}`;
+  await progress.step('booting the machines', bootAll, () => (count === 0 ? 'the machines run already' : booted));
+  return count > 0;
+}
+
+/** @returns whether there is a kubeconfig */
+async function finishCluster(cluster: MachineCluster, hasStarted: boolean, progress: Progress): Promise<boolean> {
+  if (cluster.record.bare) return copyAdminKubeconfig(cluster);
+  const hasInstalled = await installCluster(cluster, progress);
+  const hasKubeconfig = await copyAdminKubeconfig(cluster);
+  // Machines that were running may have been broken on purpose, and `up --publish` must work on them too.
+  if (hasStarted || hasInstalled) {
+    await progress.step(
+      'waiting for the nodes',
+      () => waitForCluster(cluster, progress),
+      () => (cluster.record.cni === 'none' ? 'the nodes are registered' : 'the nodes are Ready, and DNS answers'),
+    );
+  }
+  return hasKubeconfig;
+}
+
+/** A command for this cluster, as the user types it. */
+const typed = ({ context, layout }: MachineCluster, words: string): string =>
+  typedCommand(context) + commandFor(layout, words).slice('wherry'.length);
+
+async function showCluster(cluster: MachineCluster, kubeconfig: string): Promise<void> {
+  const { context, layout, record } = cluster;
+  const { out, err } = context.terminal;
+  try {
+    const signal = AbortSignal.timeout(LIST_MS_MAX);
+    const { items } = await withAdminClient(layout, (client) => client.list(resources.nodes, { signal }));
+    out(`${table([...nodeColumns], items.map(nodeRow))}\n`);
+  } catch (error) {
+    err(`Warning: cannot list the nodes (${describeError(error)}): see ${cluster.quote('status')}\n`);
+  }
+  for (const { port, target } of record.published) out(`${LOOPBACK}:${port} leads to port ${target} of the machines`);
+  if (record.cni === 'none') out('The nodes are Ready once you have applied a network add-on for 10.244.0.0/16.');
+  if (record.published.length > 0 || record.cni === 'none') out('');
+  out('Next:');
+  out(`  export KUBECONFIG=${kubeconfig}`);
+  out(`  ${typedCommand(context)} get pods -n kube-system    # or kubectl`);
+  out(`  ${typed(cluster, 'node shell control-plane-1')}`);
+  out(`\nWhat to try there: ${shippedPath(context, 'docs/operate/kubeadm.md')}`);
+}
+
+function showBareMachines(cluster: MachineCluster): void {
+  const { out } = cluster.context.terminal;
+  const rows = cluster.machines.map(({ name, address }) => [name, address]);
+  out(`${table(['MACHINE', 'ADDRESS'], rows)}\n`);
+  out('Next:');
+  out(`  ${typed(cluster, 'node shell control-plane-1')}`);
+  out(`  kubeadm init --config ${KUBEADM_CONFIG}${cluster.controlPlanes.length > 1 ? ' --upload-certs' : ''}`);
+  out(`\nIt prints the "kubeadm join" for the others. Afterwards "${typed(cluster, 'up')}" fetches the kubeconfig.`);
+}
