@@ -63,6 +63,7 @@ export { RepeatLimit } from './logging/repeat-limit.ts';
 export { textLine } from './logging/text-line.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';
 export type { IptablesRules } from './netfilter/iptables-script.ts';
+export { KUBE_FIREWALL, kubeFirewall } from './netfilter/kube-firewall.ts';
 export {
   isNftTableIntact,
   loadNft,

@@ -31,6 +31,11 @@ export const proxyFlags = {
     default: [],
     help: 'CIDRs of the node addresses that serve NodePorts, or "primary"; by default all addresses except loopback',
   },
+  'iptables-localhost-nodeports': {
+    kind: 'boolean',
+    default: true,
+    help: 'with --stand-in, in iptables mode: serve NodePorts on 127.0.0.1 too',
+  },
   'healthz-bind-address': { kind: 'string', default: '0.0.0.0:10256', help: 'address of /healthz and /livez' },
   'metrics-bind-address': {
     kind: 'string',

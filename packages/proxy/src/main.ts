@@ -19,6 +19,8 @@ import { type Flags, PRIMARY, proxyFlags } from './flags.ts';
 import { failureChoices, flagsInForce } from './mitigations.ts';
 import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
 import { cidrOf, familiesOf } from './plan/addresses.ts';
+import { ownLayout } from './plan/iptables-rules.ts';
+import { kubeLayout } from './plan/kube-chains.ts';
 import { startEnforcement } from './policy/enforcement.ts';
 import { POLICY_TABLES } from './policy/plan/policy-table.ts';
 import { runProxy } from './run.ts';
@@ -63,8 +65,9 @@ function check(flags: Flags): readonly string[] {
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const run = commandRunner();
+  const layout = host.standsIn ? kubeLayout(flags['iptables-localhost-nodeports']) : ownLayout;
   if (flags.cleanup) {
-    const [failure] = await removeRules(run);
+    const [failure] = await removeRules({ run, layout });
     await removeNftTables(run, Object.values(POLICY_TABLES));
     if (failure !== undefined) throw failure;
     host.exit(0, 'cleaned up');
@@ -82,6 +85,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     dataplane: (ranges) =>
       chooseDataplane(flags['proxy-mode'] as ProxyMode | 'auto', {
         ranges,
+        layout,
         sweepsTcp: failureChoices(flags, host).sweepsTcp,
         ipvsScheduler: flags['ipvs-scheduler'],
         run,
@@ -92,7 +96,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
       }),
     enforce: (mode, options) =>
       startEnforcement(
-        { mode, isWanted: flags['network-policy'], run, scope },
+        { mode, isWanted: flags['network-policy'], isAwaited: !host.standsIn, run, scope },
         { ...options, families: () => familiesOf(localAddresses()) },
       ),
     healthChecks(isHealthy) {

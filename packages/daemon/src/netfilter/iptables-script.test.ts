@@ -44,3 +44,9 @@ it.each([
 ])('isComplete with %s', (_, chains, jumps, expected) => {
   expect(isComplete(parseSaved(saved, 'OURS-'), nat(chains, jumps))).toBe(expected);
 });
+
+it('keeps the jump of another program to a chain that stays', () => {
+  const before = parseSaved('*nat\n:A-1 - [0:0]\n:B-1 - [0:0]\n-A CNI -j A-1\n-A CNI -j B-1\n', ['A-', 'B-']);
+  const after = new Map([['nat', { chains: new Map([['A-1', []]]), jumps: [] }]]);
+  expect(restoreScript(before, after)).toBe('*nat\n:B-1 - [0:0]\n-D CNI -j B-1\n-X B-1\nCOMMIT\n');
+});

@@ -1,5 +1,5 @@
 import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
-import { type IptablesRules, isComplete, parseSaved, restoreScript } from './iptables-script.ts';
+import { type ChainPrefix, type IptablesRules, isComplete, parseSaved, restoreScript } from './iptables-script.ts';
 import { type CommandResult, isUnavailable, type Refusal, type RunCommand, refusalOf } from './run-command.ts';
 
 /** In probing order. The machine's default backend comes first. */
@@ -28,11 +28,11 @@ class IptablesError extends Error {
 export class IptablesChains {
   readonly #run: RunCommand;
   readonly #program: string;
-  readonly #prefix: string;
+  readonly #prefix: ChainPrefix;
   /** The rules last written. Undefined if unknown; the next write then reads them first. */
   #applied: IptablesRules | undefined;
 
-  constructor(run: RunCommand, variant: IptablesVariant, family: IpFamily, prefix: string) {
+  constructor(run: RunCommand, variant: IptablesVariant, family: IpFamily, prefix: ChainPrefix) {
     this.#run = run;
     this.#program = family === 'IPv4' ? variant : variant.replace('ip', 'ip6');
     this.#prefix = prefix;
@@ -119,7 +119,11 @@ export async function findIptables(
 }
 
 /** Removes the chains with this prefix from both families of every backend except that of `inUse`. */
-export async function removeIptablesChains(run: RunCommand, prefix: string, inUse?: IptablesVariant): Promise<void> {
+export async function removeIptablesChains(
+  run: RunCommand,
+  prefix: ChainPrefix,
+  inUse?: IptablesVariant,
+): Promise<void> {
   const variants = inUse === undefined ? VARIANTS : [await otherBackend(run, inUse)];
   const failures: Error[] = [];
   for (const variant of variants) {

@@ -8,7 +8,8 @@ import { ruleTo } from '../testing/service-rule.ts';
 
 /** Every variant of the data plane but `ipvs`, which `npm run test:vm -- ipvs` asks for in a kernel that has it. */
 const DATAPLANES = (
-  process.env['WHERRY_TEST_DATAPLANES'] ?? 'nftables nftables-1.0.2 iptables-nft iptables-legacy userspace'
+  process.env['WHERRY_TEST_DATAPLANES'] ??
+  'nftables nftables-1.0.2 iptables-nft iptables-legacy iptables-kube userspace'
 ).split(' ');
 
 /** The addresses of the Services in these tests. */
@@ -307,6 +308,7 @@ const FLUSHES: Readonly<Record<string, readonly string[]>> = {
     'nft flush map ip wherry-proxy services',
   ],
   'iptables-nft': ['nft flush ruleset', 'iptables-nft -F', 'iptables-nft -t nat -F PREROUTING'],
+  'iptables-kube': ['iptables -t nat -F KUBE-SERVICES'],
   'iptables-legacy': ['iptables-legacy -t nat -F', 'ip6tables-legacy -F'],
   ipvs: ['nft flush ruleset', 'ipvsadm --clear', 'ip addr flush dev kube-ipvs0', 'ip link del kube-ipvs0'],
   userspace: ['ip addr flush dev lo scope global'],
@@ -325,7 +327,12 @@ describe.each(DATAPLANES)('%s', (mode) => {
     const { clusterIp } = SERVED[family];
     const { node } = ADDRESSES[family];
 
-    it.each(casesOf(family))('$name', async (one) => {
+    // Upstream's iptables rules do not match other ports of a cluster IP.
+    const cases = casesOf(family).filter(
+      ({ name }) => mode !== 'iptables-kube' || name !== 'a port the service has not',
+    );
+
+    it.each(cases)('$name', async (one) => {
       await world.call('resync', [one.rule]);
       const expected = (mode === 'userspace' ? one.userspaceAnswers : undefined) ?? one.answers;
       const refused = /^[A-Z]|timeout/.test(expected[0] ?? '');
@@ -428,7 +435,8 @@ describe.each(DATAPLANES)('%s', (mode) => {
       expect(answers).toEqual(['pod1', 'pod2', 'silence', 'pod1', 'pod1:8081', 'pod1:8081', 'pod2']);
     });
 
-    it.runIf(mode !== 'userspace')('drops packets to unallocated cluster IPs', async () => {
+    // Upstream has no such rule in iptables mode.
+    it.runIf(mode !== 'userspace' && mode !== 'iptables-kube')('drops packets to unallocated cluster IPs', async () => {
       const unused = family === 'IPv4' ? '10.96.9.9' : 'fd00:10:96::909';
       // The outside host has this address too, and would refuse the connection.
       execFileSync('ip', ['-n', world.namespace('outside'), 'addr', 'add', unused, 'dev', 'lo']);
@@ -488,7 +496,7 @@ describe.each(DATAPLANES)('%s', (mode) => {
     );
     await world.call('cleanUp');
     for (const list of ['nft list ruleset', 'iptables-legacy-save', 'ip6tables-legacy-save']) {
-      expect(world.run('node', ...list.split(' '))).not.toMatch(/wherry/i);
+      expect(world.run('node', ...list.split(' '))).not.toMatch(/wherry|KUBE-S/i);
     }
     expect(world.run('node', 'ip', 'addr')).not.toMatch(/10[.:]96|kube-ipvs0/);
     if (mode === 'ipvs') expect(world.run('node', 'ipvsadm', '--save', '--numeric')).toBe('');

@@ -1,16 +1,16 @@
-import { findIptables, type IptablesVariant, type RunCommand, removeIptablesChains } from '@wherry/daemon';
+import { findIptables, type IptablesVariant, removeIptablesChains } from '@wherry/daemon';
 import { IP_FAMILIES } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from '../dataplane/dataplane.ts';
-import { IptablesRules } from '../dataplane/iptables/iptables-rules.ts';
+import { type IptablesOptions, IptablesRules } from '../dataplane/iptables/iptables-rules.ts';
 import { IpvsRules, probeIpvs, removeIpvsRules } from '../dataplane/ipvs/ipvs-rules.ts';
-import { KernelDataplane, type KernelDataplaneOptions } from '../dataplane/kernel-dataplane.ts';
+import { KernelDataplane } from '../dataplane/kernel-dataplane.ts';
 import { NftablesRules, probeNftables, removeNftablesRules } from '../dataplane/nftables/nftables-rules.ts';
 import { LoopbackAddresses } from '../dataplane/userspace/loopback-addresses.ts';
 import { UserspaceDataplane, type UserspaceDataplaneOptions } from '../dataplane/userspace/userspace-dataplane.ts';
 import { familiesOf } from '../plan/addresses.ts';
-import { CHAIN_PREFIX, sampleRules } from '../plan/iptables-rules.ts';
+import { CHAIN_PREFIX, ownLayout, sampleRules } from '../plan/iptables-rules.ts';
 
-export type DataplaneOptions = KernelDataplaneOptions & UserspaceDataplaneOptions & { readonly ipvsScheduler: string };
+export type DataplaneOptions = IptablesOptions & UserspaceDataplaneOptions & { readonly ipvsScheduler: string };
 
 /** Upstream's words. */
 const IPVS_DEPRECATION =
@@ -22,12 +22,12 @@ const IPVS_DEPRECATION =
  * @throws when an explicitly requested mode cannot work; no rule is changed then
  */
 export async function chooseDataplane(wanted: ProxyMode | 'auto', options: DataplaneOptions): Promise<Dataplane> {
-  const { run, logger } = options;
+  const { logger } = options;
   const { dataplane, iptables, passedOver } = await probe(wanted, options);
   const fields = { mode: dataplane.mode, program: iptables, passedOver };
   logger[passedOver.length === 0 ? 'info' : 'warn'](fields, `using proxy mode ${dataplane.mode}`);
   if (dataplane.mode === 'ipvs') logger.warn({ scheduler: options.ipvsScheduler }, IPVS_DEPRECATION);
-  for (const error of await removeRules(run, dataplane.mode, iptables)) {
+  for (const error of await removeRules(options, dataplane.mode, iptables)) {
     logger.warn({ err: error }, 'cannot remove the rules of another proxy mode');
   }
   return dataplane;
@@ -88,12 +88,16 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
  * Removes the rules and addresses of all modes except the one in use.
  * @returns the errors; one does not stop the others
  */
-export async function removeRules(run: RunCommand, inUse?: ProxyMode, iptables?: IptablesVariant): Promise<Error[]> {
+export async function removeRules(
+  { run, layout = ownLayout }: Pick<IptablesOptions, 'run' | 'layout'>,
+  inUse?: ProxyMode,
+  iptables?: IptablesVariant,
+): Promise<Error[]> {
   const removals: Promise<unknown>[] = [];
   // IPVS mode uses the nftables table too.
   if (inUse !== 'nftables' && inUse !== 'ipvs') removals.push(removeNftablesRules(run));
   if (inUse !== 'ipvs') removals.push(removeIpvsRules(run));
-  removals.push(removeIptablesChains(run, CHAIN_PREFIX, iptables));
+  removals.push(removeIptablesChains(run, layout.prefixes, iptables));
   if (inUse !== 'userspace') removals.push(new LoopbackAddresses(run).removeAll());
   const outcomes = await Promise.allSettled(removals);
   return outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []));

@@ -22,7 +22,27 @@ const FORWARD = `${CHAIN_PREFIX}FORWARD`;
 const OUTPUT = `${CHAIN_PREFIX}OUTPUT`;
 
 const MARK = `-j MARK --or-mark ${MASQUERADE_MARK}`;
-const IS_NEW = '-m conntrack --ctstate NEW';
+export const IS_NEW = '-m conntrack --ctstate NEW';
+
+/** How Services are arranged in chains. `Port` holds the rules of one Service port, which are kept until it changes. */
+export interface IptablesLayout<Port = unknown> {
+  readonly prefixes: readonly string[];
+  /** Chains that are written, but never removed. */
+  readonly sharedChains: readonly string[];
+  /** Whether NodePorts are served on 127.0.0.1, which needs the sysctl route_localnet. */
+  readonly servesLocalhost: boolean;
+  ofPort(rule: ServiceRule, options: TableOptions): Port;
+  tables(ports: readonly Port[], options: TableOptions): IptablesRules;
+}
+
+/** These chains can share a machine with another cluster's kube-proxy, and accept no packet for another firewall. */
+export const ownLayout: IptablesLayout<ServiceChains> = {
+  prefixes: [CHAIN_PREFIX],
+  sharedChains: [],
+  servesLocalhost: false,
+  ofPort: serviceChains,
+  tables: iptablesRules,
+};
 
 /** Uses every match and target that the rules need, to probe the machine's iptables. */
 export const sampleRules = ({ hasAffinity }: { readonly hasAffinity: boolean }) => ({
@@ -36,7 +56,7 @@ export const sampleRules = ({ hasAffinity }: { readonly hasAffinity: boolean }) 
 });
 
 /** What one Service port adds to the tables. */
-export interface ServiceChains {
+interface ServiceChains {
   readonly clusterIp: string;
   /** The port's own chains in the nat table. */
   readonly chains: ReadonlyMap<string, readonly string[]>;
@@ -48,7 +68,7 @@ export interface ServiceChains {
   readonly refusedNodePorts: readonly string[];
 }
 
-export function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions): ServiceChains {
+function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions): ServiceChains {
   const { key, protocol, port, clusterIp, nodePort, internal, external, shortcut, sourceRanges } = rule;
   const chains = new Map<string, readonly string[]>();
   const jumpTo = (letter: string, rules: readonly string[]): string => {
@@ -111,13 +131,20 @@ function balancingRules(
     ]);
     return name;
   });
-  const remembered = (name: string) => `-m recent --name ${name} --rcheck --seconds ${affinitySeconds} --reap`;
-  const chance = (left: number) =>
-    left === 1 ? '' : `-m statistic --mode random --probability ${(1 / left).toFixed(10)} `;
   return [
-    ...(affinitySeconds > 0 ? names.map((name) => `${remembered(name)} -j ${name}`) : []),
-    ...names.map((name, index) => `${chance(names.length - index)}-j ${name}`),
+    ...(affinitySeconds > 0 ? names.map((name) => `${isRemembered(name, affinitySeconds)} -j ${name}`) : []),
+    ...names.map((name, index) => `${chanceAmong(names.length - index)}-j ${name}`),
   ];
+}
+
+/** Matches a client that the endpoint's chain has seen within the affinity's timeout. */
+export function isRemembered(chain: string, seconds: number): string {
+  return `-m recent --name ${chain} --rcheck --seconds ${seconds} --reap`;
+}
+
+/** Matches one of `count` connections at random. */
+export function chanceAmong(count: number): string {
+  return count === 1 ? '' : `-m statistic --mode random --probability ${(1 / count).toFixed(10)} `;
 }
 
 function refusal({ kind }: Target): string {
@@ -125,7 +152,7 @@ function refusal({ kind }: Target): string {
 }
 
 /** All chains of one family. */
-export function iptablesRules(services: readonly ServiceChains[], options: TableOptions): IptablesRules {
+function iptablesRules(services: readonly ServiceChains[], options: TableOptions): IptablesRules {
   const { family, serviceCidrs } = options;
   const mask = `${MASQUERADE_MARK}/${MASQUERADE_MARK}`;
   const nat = new Map<string, readonly string[]>([

@@ -22,6 +22,8 @@ export type Target =
 export interface ServiceRule {
   /** `namespace/name:port/protocol`, unique in the cluster; the protocol is `tcp6`, `udp6` or `sctp6` in IPv6. */
   readonly key: string;
+  /** The port has no name, so the key has its number. */
+  readonly isUnnamed?: true;
   readonly protocol: Protocol;
   readonly port: number;
   readonly clusterIp: string;
@@ -36,6 +38,8 @@ export interface ServiceRule {
   readonly affinitySeconds: number;
   /** Traffic to the cluster IP. */
   readonly internal: Target;
+  /** Set under internalTrafficPolicy Local. */
+  readonly isInternalLocal?: true;
   /** Traffic to NodePort, external IPs and load balancer addresses. */
   readonly external: Target;
   /** True under externalTrafficPolicy Local, which preserves the client's address. */
@@ -94,6 +98,7 @@ function ruleOfPort(
   const keepsClientAddress = spec.externalTrafficPolicy === 'Local';
   return {
     key: `${objectKey(service)}:${port.name ?? port.port}/${protocol}${family === 'IPv6' ? '6' : ''}`,
+    ...(!port.name && { isUnnamed: true }),
     protocol,
     port: port.port,
     clusterIp,
@@ -103,6 +108,7 @@ function ruleOfPort(
     sourceRanges: sourceRanges(service, family),
     affinitySeconds: affinitySeconds(service),
     internal: target(spec.internalTrafficPolicy === 'Local'),
+    ...(spec.internalTrafficPolicy === 'Local' && { isInternalLocal: true }),
     external: target(keepsClientAddress),
     keepsClientAddress,
     shortcut: target(false),

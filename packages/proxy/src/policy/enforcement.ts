@@ -1,4 +1,4 @@
-import { nftRefusal, type RunCommand, type Scope } from '@wherry/daemon';
+import { nftRefusal, type RunCommand, removeNftTables, type Scope } from '@wherry/daemon';
 import type { ProxyMode } from '../dataplane/dataplane.ts';
 import { NftSession } from '../dataplane/nftables/nft-session.ts';
 import { KernelTables } from './kernel-tables.ts';
@@ -9,9 +9,16 @@ import { replaceTable } from './plan/table-content.ts';
 export interface EnforcementOptions {
   readonly mode: ProxyMode;
   readonly isWanted: boolean;
+  /**
+   * Whether the node's kubelet may wait for the table of policies.
+   * @default true
+   */
+  readonly isAwaited?: boolean;
   readonly run: RunCommand;
   readonly scope: Scope;
 }
+
+const NOT_WANTED = '--network-policy=false';
 
 export interface Enforcement {
   readonly status: { readonly enforced: boolean; readonly reason?: string };
@@ -24,17 +31,21 @@ export interface Enforcement {
  * iptables mode on a kernel without `numgen` and `fib`.
  */
 export async function startEnforcement(
-  { mode, isWanted, run, scope }: EnforcementOptions,
+  { mode, isWanted, isAwaited = true, run, scope }: EnforcementOptions,
   options: Omit<NetworkPoliciesOptions, 'tables'>,
 ): Promise<Enforcement> {
   const { clock, logger } = options;
+  if (!isWanted && !isAwaited) {
+    await removeNftTables(run, Object.values(POLICY_TABLES));
+    return { status: { enforced: false, reason: NOT_WANTED }, problem: () => undefined };
+  }
   const session = new NftSession({ prefix: [], run, clock, logger });
   scope.onClose(() => session.close());
   const tables = new KernelTables(Object.values(POLICY_TABLES), run, session);
   const refusal = await nftRefusal(run, replaceTable(`${POLICY_TABLES.IPv4}-probe`, SAMPLE_TABLE));
   let reason = refusal?.reason;
   if (mode === 'userspace') reason = "in userspace mode endpoints see the node's address instead of the client's";
-  if (!isWanted) reason = '--network-policy=false';
+  if (!isWanted) reason = NOT_WANTED;
   if (reason === undefined) {
     const policies = new NetworkPolicies({ ...options, tables, hasIpvs: mode === 'ipvs' });
     policies.run(scope);

@@ -7,6 +7,7 @@ import { IptablesRules } from '../dataplane/iptables/iptables-rules.ts';
 import { KernelDataplane } from '../dataplane/kernel-dataplane.ts';
 import { NftablesRules } from '../dataplane/nftables/nftables-rules.ts';
 import { chooseDataplane } from '../mode/choose-dataplane.ts';
+import { kubeLayout } from '../plan/kube-chains.ts';
 
 const log = (fields, message) => console.error(message, fields);
 const logger = { ...silentLogger, warn: log, error: log };
@@ -23,6 +24,7 @@ const forced = {
   'nftables-1.0.2': () => new NftablesRules(options, 'priority'),
   'iptables-nft': () => new IptablesRules(options, 'iptables-nft'),
   'iptables-legacy': () => new IptablesRules(options, 'iptables-legacy'),
+  'iptables-kube': () => new IptablesRules({ ...options, layout: kubeLayout(false) }, 'iptables'),
 };
 const plane = mode in forced ? new KernelDataplane(forced[mode](), options) : await chooseDataplane(mode, options);
 for await (const line of createInterface({ input: process.stdin })) {
