@@ -26,7 +26,7 @@ export {
   mitigationNames,
   mitigationsOf,
 } from './faults/mitigations.ts';
-export { type ConfigFormat, configurationOf, featureGatesField } from './flags/config-format.ts';
+export { type ConfigFormat, configurationOf, featureGatesField, fixedLoggingFields } from './flags/config-format.ts';
 export { type FixedFlags, fixedServerFlags } from './flags/fixed-flags.ts';
 export {
   type BooleanFlag,

@@ -9,7 +9,7 @@ import { kubeletFlags } from './flags.ts';
 
 it('names only flags that the kubelet has', () => {
   const flags = Object.values(kubeletConfigFormat.fields).flatMap(({ flag }) => flag ?? []);
-  expect(flags.filter((flag) => !(flag in kubeletFlags))).toEqual(['v', 'feature-gates']);
+  expect(flags.filter((flag) => !(flag in kubeletFlags))).toEqual(['v', 'feature-gates', 'logging-format']);
 });
 
 const defaults = { 'memory.available': '100Mi', 'nodefs.available': '10%' };
@@ -56,4 +56,19 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     'kubelet: field "port" has no effect: --port=10250 overrides it',
     'kubelet: reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes',
   ]);
+});
+
+it("takes kubeadm's configuration without a warning", async () => {
+  const config = `--config=${import.meta.dirname}/testing/kubeadm-config.yaml`;
+  const flags = [
+    '--stand-in',
+    config,
+    '--kubeconfig=k',
+    '--pod-infra-container-image=pause',
+    '--anonymous-auth=false',
+    '--read-only-port=0',
+    '--check-flags',
+  ];
+  const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
+  expect(stdout).toBe('');
 });

@@ -5,6 +5,7 @@ import { healthzFlags } from './config/healthz.ts';
 import { pullFlags } from './config/pull-flags.ts';
 import { cniFlags, criFlags } from './config/runtime-flags.ts';
 import { defaultVerification, verificationPolicies } from './images/plan/pull-verification.ts';
+import { accessFlags } from './server/access-flags.ts';
 
 export const kubeletFlags = {
   config: { kind: 'string', optional: true, help: 'KubeletConfiguration file; flags override its fields' },
@@ -145,6 +146,18 @@ export const kubeletFlags = {
   },
   'tls-private-key-file': { kind: 'string', optional: true, help: 'private key of --tls-cert-file' },
   'client-ca-file': { kind: 'string', help: 'CA that client certificates are verified against' },
+  ...accessFlags,
+  'fail-swap-on': { kind: 'boolean', default: false, help: 'refuse to start on a host that has swap' },
+  'protect-kernel-defaults': {
+    kind: 'boolean',
+    default: false,
+    help: "refuse to start unless six sysctls have the values that upstream's kubelet would set",
+  },
+  'make-iptables-util-chains': {
+    kind: 'boolean',
+    default: false,
+    help: 'keep the iptables chains KUBE-FIREWALL and KUBE-IPTABLES-HINT',
+  },
   'node-status-update-frequency': {
     kind: 'duration',
     default: 10_000,

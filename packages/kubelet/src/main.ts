@@ -3,7 +3,8 @@
 import { mkdir, readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { commandRunner, type Host, pause, runDaemon } from '@wherry/daemon';
+import { commandRunner, type Host, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
+import { parseBundle } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
@@ -12,6 +13,7 @@ import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cgroupTimer } from './cgroups/cgroup-timer.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
 import { criOptions } from './config/cri-options.ts';
+import { fixedKubeletFlags } from './config/fixed-flags.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { kubeletGates } from './config/plan/validation.ts';
 import { serveHealthz } from './config/serve-healthz.ts';
@@ -21,6 +23,7 @@ import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
+import { requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
 import { machineInfo } from './host/machine-info.ts';
 import { nodeAddress } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
@@ -28,6 +31,7 @@ import { ignoreUserSettings } from './host/user-settings.ts';
 import { Cni } from './network/cni.ts';
 import { KernelNetworkPlugin } from './network/kernel-plugin.ts';
 import { NodeFirewall } from './network/node-firewall.ts';
+import { keepUtilChains } from './network/util-chains.ts';
 import { waitForPolicies } from './network/wait-for-policies.ts';
 import { StaticPods } from './pods/static-pods.ts';
 import { checkFlags, configOf, type Flags, runKubelet } from './run.ts';
@@ -43,6 +47,7 @@ runDaemon({
   name: 'kubelet',
   standIn: kubeletStandIn,
   flags: kubeletFlags,
+  fixedFlags: fixedKubeletFlags,
   configFormat: kubeletConfigFormat,
   featureGates: kubeletGates,
   hasBuildInfo: true,
@@ -139,6 +144,25 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
+async function readClientCa(path: string): Promise<string> {
+  try {
+    const bundle = await readFile(path, 'utf8');
+    // This call throws for a file without a certificate.
+    parseBundle(bundle);
+    return bundle;
+  } catch (cause) {
+    throw new Error(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, { cause });
+  }
+}
+
+async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
+  if (flags.runtime === 'hollow') return;
+  if (flags['fail-swap-on']) await requireNoSwap();
+  if (flags['protect-kernel-defaults']) await requireKernelTunables();
+  if (flags['make-iptables-util-chains'])
+    scope.run('iptables chains', (signal) => keepUtilChains(commandRunner(), clock, logger, signal));
+}
+
 async function start(flags: Flags, host: Host): Promise<void> {
   ignoreUserSettings(process);
   const rootDirectory = resolve(flags['root-dir']);
@@ -156,7 +180,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
     },
   };
   await mkdir(config.rootDirectory, { recursive: true });
-  const clientCa = await readFile(flags['client-ca-file'], 'utf8');
+  const clientCa = await readClientCa(flags['client-ca-file']);
+  await prepareHost(flags, host);
   const connection = await connectToApi({
     ...host,
     nodeName: config.nodeName,
@@ -177,11 +202,13 @@ async function start(flags: Flags, host: Host): Promise<void> {
     rotate: flags['rotate-server-certificates'],
   });
   await runKubelet(flags, config, adapters, async (serving) => {
-    const tls = { ...credentials.pair, clientCa };
-    const server = new KubeletServer({ ...serving, address: flags.address, port: flags.port, tls });
-    await server.listen();
-    host.scope.onClose(() => server.close());
-    credentials.follow((pair) => server.useCertificate(pair));
+    if (flags['enable-server']) {
+      const tls = { ...credentials.pair, clientCa, policy: tlsPolicyOf(flags) };
+      const server = new KubeletServer({ ...serving, address: flags.address, port: flags.port, tls });
+      await server.listen();
+      host.scope.onClose(() => server.close());
+      credentials.follow((pair) => server.useCertificate(pair));
+    }
     // `wherry join` takes a healthy kubelet for one that has joined. kubeadm expects it to be healthy before that.
     if (!host.standsIn) await connection.bootstrapped;
     await serveHealthz(flags, serving.health, host);

@@ -1,6 +1,6 @@
 // The kubelet, apart from its machine and sockets.
 
-import { configurationOf, FlagError, type FlagValues, type Mitigated } from '@wherry/daemon';
+import { configurationOf, FlagError, type FlagValues, type Mitigated, tlsPolicyOf } from '@wherry/daemon';
 import { pick } from '@wherry/formats';
 import { ratesInForce } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
@@ -16,7 +16,7 @@ import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { verificationPolicyOf } from './images/plan/pull-verification.ts';
 import { startKubelet } from './kubelet.ts';
-import { kubeletAccess } from './server/authorize.ts';
+import { disabledEndpoints, kubeletAccess } from './server/authorize.ts';
 import type { Serving } from './server/routes.ts';
 
 export type Flags = FlagValues<typeof kubeletFlags>;
@@ -36,7 +36,8 @@ export async function runKubelet(
   const isHollow = flags.runtime === 'hollow';
   const logFolder = isHollow ? undefined : flags['node-log-dir'];
   const servedAt = () => ({ nodeName, directory, runtime, stats, configuration, logFolder, isHollow });
-  await serve({ servedAt, access: kubeletAccess(client, clock), health, metrics, clock, logger });
+  const access = kubeletAccess(client, clock, flags);
+  await serve({ servedAt, access, disabled: disabledEndpoints(flags), health, metrics, clock, logger });
   logger.info({ node: nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
 }
 
@@ -49,6 +50,8 @@ export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): r
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
   const problems = [...configurationProblems(settings, disabledGates), ...pullProblems(flags)];
   if (problems.length > 0) throw new FlagError(problems);
+  // This call throws for an unknown version or cipher suite.
+  tlsPolicyOf(flags);
   const reservesPids = [...flags['kube-reserved'], ...flags['system-reserved']].some((item) => /^\s*pid\b/.test(item));
   return reservesPids ? ['reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes'] : [];
 }
@@ -58,7 +61,7 @@ export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
   const defaults = failureChoices(host);
   const hardThresholds = parseThresholds(flags['eviction-hard']);
   return {
-    nodeName: flags['hostname-override'],
+    nodeName: flags['hostname-override'].trim().toLowerCase(),
     nodeIps: parseNodeIps(flags['node-ip']),
     labels: parseLabels(flags['node-labels']),
     taints: flags['register-with-taints'].map(parseTaint),

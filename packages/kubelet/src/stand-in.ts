@@ -14,6 +14,8 @@ export const kubeletStandIn: StandIn = {
     runtime: 'cri',
     'container-runtime-endpoint': 'unix:///run/containerd/containerd.sock',
     'pod-network': 'runtime',
+    'fail-swap-on': true,
+    'make-iptables-util-chains': true,
     'image-gc-high-threshold': 85,
     'eviction-hard': [...kubeletFlags['eviction-hard'].default, 'imagefs.available<15%', 'imagefs.inodesFree<5%'],
   }),

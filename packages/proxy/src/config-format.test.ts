@@ -23,7 +23,14 @@ it("the proxy's file wins over its flags, except for the node's name", async () 
   const flags = [`--config=${folder}/config.yaml`, '--hostname-override=n', '--cluster-cidr=invalid', '--check-flags'];
   const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
   expect(stdout.trim().split('\n')).toEqual([
-    'kube-proxy: field "ipvs.strictARP" has no effect: it is unknown or not supported',
+    'kube-proxy: field "ipvs.strictARP" has no effect: it is always false',
     'kube-proxy: field "hostnameOverride" has no effect: --hostname-override=n overrides it',
   ]);
+});
+
+it("takes kubeadm's configuration without a warning", async () => {
+  const config = `--config=${import.meta.dirname}/testing/kubeadm-config.yaml`;
+  const flags = ['--stand-in', config, '--hostname-override=n', '--profiling=false', '--check-flags'];
+  const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
+  expect(stdout).toBe('');
 });

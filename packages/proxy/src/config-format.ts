@@ -1,6 +1,6 @@
 // The fields of KubeProxyConfiguration that this proxy acts on. Upstream: k8s.io/kube-proxy/config/v1alpha1/types.go.
 import { readYaml } from '@wherry/client';
-import { type ConfigFormat, featureGatesField } from '@wherry/daemon';
+import { type ConfigFormat, featureGatesField, fixedLoggingFields } from '@wherry/daemon';
 
 export const proxyConfigFormat: ConfigFormat = {
   apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
@@ -28,6 +28,39 @@ export const proxyConfigFormat: ConfigFormat = {
     'ipvs.scheduler': { flag: 'ipvs-scheduler' },
     'logging.verbosity': { flag: 'v' },
     featureGates: featureGatesField,
+    'logging.format': { flag: 'logging-format' },
+    'iptables.localhostNodePorts': { flag: 'iptables-localhost-nodeports' },
+    ...fixedLoggingFields,
+    bindAddress: { always: '0.0.0.0' },
+    bindAddressHardFail: { always: false },
+    'clientConnection.acceptContentTypes': { always: '' },
+    'clientConnection.contentType': { always: 'application/json' },
+    configSyncPeriod: { always: '0s' },
+    enableProfiling: { always: false },
+    oomScoreAdj: { always: 0 },
+    portRange: { always: '' },
+    showHiddenMetricsForVersion: { always: '' },
+    // Zero leaves the kernel's setting as it is.
+    'conntrack.maxPerCore': { always: 0 },
+    'conntrack.min': { always: 0 },
+    'conntrack.tcpBeLiberal': { always: false },
+    'conntrack.tcpCloseWaitTimeout': { always: '0s' },
+    'conntrack.tcpEstablishedTimeout': { always: '0s' },
+    'conntrack.udpStreamTimeout': { always: '0s' },
+    'conntrack.udpTimeout': { always: '0s' },
+    'ipvs.strictARP': { always: false },
+    'ipvs.tcpFinTimeout': { always: '0s' },
+    'ipvs.tcpTimeout': { always: '0s' },
+    'ipvs.udpTimeout': { always: '0s' },
+    'winkernel.enableDSR': { always: false },
+    'winkernel.forwardHealthCheckVip': { always: false },
+    'winkernel.networkName': { always: '' },
+    'winkernel.rootHnsEndpointName': { always: '' },
+    'winkernel.sourceVip': { always: '' },
+    'nftables.masqueradeBit': { always: 14 },
+    'iptables.masqueradeBit': { always: 14 },
+    'detectLocal.bridgeInterface': { always: '' },
+    'detectLocal.interfaceNamePrefix': { always: '' },
     detectLocalMode: { always: 'ClusterCIDR' },
     'nftables.masqueradeAll': { always: false },
     'iptables.masqueradeAll': { always: false },

@@ -1,5 +1,5 @@
 import { type RequestLimit, requestLimitFlags } from '@wherry/client';
-import type { FlagSpec, FlagValues } from '@wherry/daemon';
+import type { FixedFlags, FlagSpec, FlagValues } from '@wherry/daemon';
 
 const CHECK_PERIOD_MS = 10_000;
 
@@ -75,6 +75,27 @@ export const proxyFlags = {
   },
   cleanup: { kind: 'boolean', default: false, help: 'remove all rules and addresses of the proxy, then exit' },
 } as const satisfies FlagSpec;
+
+export const fixedProxyFlags: FixedFlags = {
+  ignored: {
+    'bind-address': '0.0.0.0',
+    'config-sync-period': '0s',
+    'conntrack-max-per-core': 0,
+    'conntrack-min': 0,
+    'conntrack-tcp-be-liberal': false,
+    'conntrack-tcp-timeout-close-wait': '0s',
+    'conntrack-tcp-timeout-established': '0s',
+    'conntrack-udp-timeout': '0s',
+    'conntrack-udp-timeout-stream': '0s',
+    'ipvs-strict-arp': false,
+    'kube-api-content-type': 'application/json',
+    'log-flush-frequency': '5s',
+    'oom-score-adj': 0,
+    profiling: false,
+    vmodule: '',
+  },
+  refused: { 'detect-local-mode': 'ClusterCIDR', 'iptables-masquerade-bit': 14, 'masquerade-all': false, master: '' },
+};
 
 export type Flags = FlagValues<typeof proxyFlags>;
 

@@ -15,7 +15,7 @@ import {
 import { familyOf } from '@wherry/formats';
 import { proxyConfigFormat } from './config-format.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
-import { type Flags, PRIMARY, proxyFlags } from './flags.ts';
+import { type Flags, fixedProxyFlags, PRIMARY, proxyFlags } from './flags.ts';
 import { failureChoices, flagsInForce } from './mitigations.ts';
 import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
 import { cidrOf, familiesOf } from './plan/addresses.ts';
@@ -43,6 +43,7 @@ runDaemon({
     }),
   },
   flags: proxyFlags,
+  fixedFlags: fixedProxyFlags,
   configFormat: proxyConfigFormat,
   hasBuildInfo: true,
   check,

@@ -46,6 +46,13 @@ export interface ConfigFormat {
 
 export const featureGatesField: FlagField = { flag: 'feature-gates', separator: '=', values: 'bool' };
 
+/** Logs are not buffered. kubeadm writes these fields into each configuration. */
+export const fixedLoggingFields: Readonly<Record<string, FixedField>> = {
+  'logging.flushFrequency': { always: 0 },
+  'logging.options.json.infoBufferSize': { always: '0' },
+  'logging.options.text.infoBufferSize': { always: '0' },
+};
+
 /** The flags' values as a configuration file, which is what /configz shows. */
 export function configurationOf(
   { fields }: ConfigFormat,

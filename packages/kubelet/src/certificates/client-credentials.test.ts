@@ -144,3 +144,18 @@ it('fails without any usable kubeconfig', async () => {
   await rm(bootstrapFile());
   await expect(connect({ bootstrapKubeconfig: undefined })).rejects.toThrow('kubelet.conf');
 });
+
+it('returns before the API server is up, which may be a static pod of this node', async () => {
+  await new Promise((resolve) => server.close(resolve));
+  const asked = asNode(await connect()).catch((error) => error);
+  await scope.close();
+  expect(await asked).toBe(scope.signal.reason);
+});
+
+it("stores the kubeconfig's certificate for kubeadm, and requests another", async () => {
+  await asNode(await connect({ rotate: false }));
+  const certificateDirectory = join(folder, 'other');
+  await connect({ certificateDirectory, replacesFirstCertificate: true });
+  expect(await readFile(join(certificateDirectory, 'kubelet-client-current.pem'), 'utf8')).toContain('PRIVATE KEY');
+  await expect.poll(() => calls.findLast(({ method }) => method === 'POST')?.who).toBe('system:node:n1');
+});

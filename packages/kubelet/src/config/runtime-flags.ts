@@ -19,6 +19,11 @@ export const criFlags = {
     optional: true,
     help: 'has no effect, as upstream: the runtime chooses the sandbox image and pins it',
   },
+  'streaming-connection-idle-timeout': {
+    kind: 'duration',
+    default: 4 * 3_600_000,
+    help: 'has no effect, as upstream: the runtime closes idle streams',
+  },
   'pod-logs-dir': {
     kind: 'string',
     default: '/var/log/pods',

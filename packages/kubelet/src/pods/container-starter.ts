@@ -55,6 +55,17 @@ function fail(state: PodState, name: string, failure: StartFailure, retryAfterMs
   return { kind: 'failed', retryAfterMs };
 }
 
+/** While the API server is down, this line is the only place that tells why a static pod does not run. */
+export function logStartFailure({ identity, startFailures }: PodState, name: string, { logger }: PodEnvironment): void {
+  const failure = startFailures.get(name);
+  if (failure === undefined) return;
+  const err = `failed to "StartContainer" for "${name}" with ${failure.reason}: ${JSON.stringify(failure.message)}`;
+  logger.warn(
+    { err, pod: `${identity.namespace}/${identity.name}`, podUID: identity.uid },
+    'Error syncing pod, skipping',
+  );
+}
+
 export async function startContainer(
   state: PodState,
   inputs: StartInputs,

@@ -8,7 +8,13 @@ import { StaticPods } from './static-pods.ts';
 it('StaticPods reports every change, and skips an invalid manifest', async () => {
   const path = await mkdtemp(join(tmpdir(), 'wherry-static-'));
   const write = (name: string, text: string) => writeFile(join(path, name), text);
-  const pod = (name: string) => JSON.stringify({ kind: 'Pod', metadata: { name }, spec: { containers: [] } });
+  const pod = (name: string, image = 'x') =>
+    JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name, uid: name },
+      spec: { containers: [{ name: 'c', image }] },
+    });
   const pods = new StaticPods({ path, nodeName: 'n', clock: systemClock, logger: silentLogger });
   const seen: string[] = [];
   pods.onChange(({ kind, object }) => seen.push(`${kind} ${object.metadata?.name}`));
@@ -25,6 +31,10 @@ it('StaticPods reports every change, and skips an invalid manifest', async () =>
   await rm(join(path, 'b.json'));
   await pods.read();
   expect(seen).toEqual(['deleted a-n', 'deleted b-n', 'updated d-n']);
+  // A backup copy hides the manifest, also where both state one UID.
+  await write('a.yaml.bak', pod('d', 'old'));
+  await pods.read();
+  expect(pods.get('default/d-n')?.spec?.containers[0]?.image).toBe('old');
   await rm(path, { recursive: true });
   await pods.read();
   expect(pods.list()).toEqual([]);

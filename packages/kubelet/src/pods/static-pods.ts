@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { type BoundPod, objectKey } from '@wherry/api';
 import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Json, jsonEqual, messageOf } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
+import { notAPod } from './plan/pod-manifest.ts';
 import { staticPod } from './plan/static-pod.ts';
 
 export interface StaticPodsOptions {
@@ -26,6 +28,7 @@ export interface StaticPodChange {
 const CHECK_MS = 20_000;
 const MISSING_CHECK_MS = 1_000;
 const MANIFESTS_MAX = 200;
+const MANIFEST_BYTES_MAX = 10 << 20;
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
 
@@ -33,6 +36,7 @@ export class StaticPods {
   readonly #options: StaticPodsOptions;
   readonly #pods = new Map<string, BoundPod>();
   readonly #handlers = new Set<(change: StaticPodChange) => void>();
+  #isMissing = false;
 
   readonly #firstRead = Promise.withResolvers<void>();
 
@@ -63,14 +67,16 @@ export class StaticPods {
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger, path } = this.#options;
     while (!signal.aborted) {
+      const round = new AbortController();
+      const either = AbortSignal.any([signal, round.signal]);
+      // The watch begins first, so that a change during the read is not missed.
+      const due = Promise.race([pause(clock, CHECK_MS, either), this.#changed(either)]);
       try {
         await this.read();
       } catch (error) {
-        logger.warn({ err: error, path }, 'cannot read the manifests of static pods');
+        logger.error({ err: error, path }, 'Unable to read config path');
       }
-      const round = new AbortController();
-      const either = AbortSignal.any([signal, round.signal]);
-      await Promise.race([pause(clock, CHECK_MS, either), this.#changed(either)]);
+      await due;
       round.abort();
       await pause(clock, SETTLE_MS, signal);
     }
@@ -79,7 +85,7 @@ export class StaticPods {
   /** Resolves when the path changes, or after a short delay if it does not exist. */
   async #changed(signal: AbortSignal): Promise<void> {
     try {
-      for await (const _ of watch(this.#options.path, { signal })) return;
+      for await (const { filename } of watch(this.#options.path, { signal })) if (!filename?.startsWith('.')) return;
     } catch {
       // The path does not exist yet, inotify is used up, or the wait was aborted.
       await pause(this.#options.clock, MISSING_CHECK_MS, signal);
@@ -91,10 +97,13 @@ export class StaticPods {
     const found = new Map<string, BoundPod>();
     for (const file of await this.#files()) {
       const pod = await this.#podIn(file);
+      // Of two manifests for one pod, the later name wins.
       if (pod !== undefined) found.set(objectKey(pod), pod);
     }
     for (const [key, pod] of this.#pods) {
-      if (found.get(key)?.metadata.uid === pod.metadata.uid) continue;
+      const next = found.get(key);
+      // A manifest that states its UID keeps it when it changes.
+      if (next?.metadata.uid === pod.metadata.uid && jsonEqual(next.spec, pod.spec)) continue;
       this.#pods.delete(key);
       this.#notify({ kind: 'deleted', object: pod });
     }
@@ -113,13 +122,13 @@ export class StaticPods {
   async #files(): Promise<readonly string[]> {
     const { path, logger } = this.#options;
     const stats = await stat(path).catch(unlessMissing);
+    if (stats === undefined && !this.#isMissing)
+      logger.info({ err: 'path does not exist, ignoring', path }, 'Unable to read config path');
+    this.#isMissing = stats === undefined;
     if (stats === undefined) return [];
     if (!stats.isDirectory()) return [path];
     // As upstream, any extension will do, so a backup copy of a manifest counts too.
-    const entries = await readdir(path, { withFileTypes: true });
-    const names = entries
-      .filter((entry) => !entry.name.startsWith('.') && (entry.isFile() || entry.isSymbolicLink()))
-      .map(({ name }) => name);
+    const names = (await readdir(path)).filter((name) => !name.startsWith('.'));
     if (names.length > MANIFESTS_MAX) {
       logger.warn({ path, manifestsMax: MANIFESTS_MAX }, 'too many manifests, some are ignored');
     }
@@ -134,11 +143,24 @@ export class StaticPods {
     const { nodeName, clock, logger } = this.#options;
     try {
       // The file may have been removed since the folder was listed.
-      const bytes = await readFile(file).catch(unlessMissing);
-      return bytes && staticPod(readYaml(bytes).value, { file, nodeName, nowMs: clock.now() });
+      const document = await readManifest(file).catch(unlessMissing);
+      return document === undefined ? undefined : staticPod(document, { file, nodeName, nowMs: clock.now() });
     } catch (error) {
-      logger.error({ err: error, file }, 'cannot read the manifest of a static pod');
+      logger.error({ err: error, file }, 'Could not process manifest file');
       return undefined;
     }
+  }
+}
+
+async function readManifest(file: string): Promise<Json> {
+  const stats = await stat(file);
+  if (stats.isDirectory()) throw new Error('Provided manifest path is a directory, not recursing into manifest path');
+  if (!stats.isFile()) throw new Error('Manifest path is not a directory or file');
+  if (stats.size > MANIFEST_BYTES_MAX) throw new Error(`the read limit of ${MANIFEST_BYTES_MAX} bytes is reached`);
+  const bytes = await readFile(file);
+  try {
+    return (readYaml(bytes).value ?? null) as Json;
+  } catch (error) {
+    throw notAPod(file, messageOf(error));
   }
 }

@@ -26,7 +26,7 @@ import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts'
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
-import { type StartInputs, startContainer } from './container-starter.ts';
+import { logStartFailure, type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { withReported } from './plan/pod-status.ts';
 import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts';
@@ -270,9 +270,13 @@ async function startContainers(
     const inSandbox = { sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs };
     const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
     if (!(await sandbox.runs)) break;
-    if (outcome.kind === 'failed') waits.push(outcome.retryAfterMs);
-    // Sync again at once, to plan what follows the init container.
-    else if (actions.startInit.includes(name)) waits.push(0);
+    if (outcome.kind === 'failed') {
+      logStartFailure(state, name, environment);
+      waits.push(outcome.retryAfterMs);
+    } else if (actions.startInit.includes(name)) {
+      // Sync again at once, to plan what follows the init container.
+      waits.push(0);
+    }
     if (outcome.kind === 'failed' && actions.startInit.includes(name) && !isSidecar(container)) break;
   }
   return Math.min(...waits);

@@ -1,6 +1,6 @@
 import { VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { authorize, kubeletAccess } from './authorize.ts';
+import { authorize, disabledEndpoints, kubeletAccess } from './authorize.ts';
 
 /** Authorizes one request against an API server that gives the same answer to every review. */
 async function ask(request: string, allowed: boolean, caller = { name: 'ann', groups: ['staff'] }) {
@@ -69,4 +69,27 @@ it.each([
   ['POST /metrics', 200],
 ])('answers a permitted %s with %i', async (request, status) => {
   expect(await ask(request, true)).toMatchObject({ status });
+});
+
+it.each([
+  ['enable-debugging-handlers', '/exec/a/b/c', 'Debug endpoints are disabled.'],
+  ['enable-debugging-handlers', '/%63ontainerLogs/a/b/c', 'Debug endpoints are disabled.'],
+  ['enable-debugging-handlers', '/metrics', undefined],
+  ['enable-system-log-handler', '/logs/', 'logs endpoint is disabled.'],
+  ['enable-system-log-handler', '/exec/a/b/c', undefined],
+])('with --%s=false, %s is refused with %s', async (flag, url, message) => {
+  const disabled = disabledEndpoints({
+    'enable-debugging-handlers': true,
+    'enable-system-log-handler': true,
+    [flag]: false,
+  });
+  const access = { permit: async () => ({ allowed: true }) };
+  const refusal = await authorize({ url }, { name: 'ann', groups: [] }, 'n1', access, disabled).catch((error) => error);
+  expect(refusal?.message).toBe(message);
+});
+
+it.each([true, false])('--authentication-token-webhook=%s decides whether tokens count', async (isOn) => {
+  const client = { create: async () => ({ status: { authenticated: true, user: { username: 'ann' } } }) };
+  const access = kubeletAccess(client, new VirtualClock(), { 'authentication-token-webhook': isOn });
+  expect((await access.authenticate('token'))?.name).toBe(isOn ? 'ann' : undefined);
 });

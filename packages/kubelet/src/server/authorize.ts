@@ -2,15 +2,33 @@
 // Upstream: pkg/kubelet/server/auth.go, and cmd/kubelet/app/auth.go.
 
 import { type Access, type ApiClient, type Caller, DelegatedAccess } from '@wherry/client';
-import type { Clock } from '@wherry/daemon';
+import type { Clock, FlagValues } from '@wherry/daemon';
+import { accessAges, type accessFlags } from './access-flags.ts';
 import { HttpError } from './http-error.ts';
 
-/** Cache lifetimes of review results: upstream's defaults. */
-const accessAges = { tokenMs: 120_000, allowedMs: 300_000, deniedMs: 30_000 };
+type AccessFlags = FlagValues<typeof accessFlags>;
 
 /** Unlike the other components, a kubelet exempts no group from reviews. */
-export function kubeletAccess(client: ApiClient, clock: Clock): Access {
-  return new DelegatedAccess(client, clock, accessAges, []);
+export function kubeletAccess(client: ApiClient, clock: Clock, flags?: AccessFlags): Access {
+  const ages = flags && {
+    tokenMs: flags['authentication-token-webhook-cache-ttl'],
+    allowedMs: flags['authorization-webhook-cache-authorized-ttl'],
+    deniedMs: flags['authorization-webhook-cache-unauthorized-ttl'],
+  };
+  const access = new DelegatedAccess(client, clock, ages ?? accessAges, []);
+  if (flags?.['authentication-token-webhook'] !== false) return access;
+  return { authenticate: () => Promise.resolve(undefined), permit: (caller, action) => access.permit(caller, action) };
+}
+
+const debuggingSegments = ['run', 'exec', 'attach', 'portForward', 'containerLogs', 'runningpods', 'logs'];
+
+/** The answers of the endpoints that are switched off, by the first segment of their paths. */
+export function disabledEndpoints(flags: AccessFlags): ReadonlyMap<string, HttpError> {
+  const disabled = new Map<string, HttpError>();
+  if (!flags['enable-system-log-handler']) disabled.set('logs', new HttpError(405, 'logs endpoint is disabled.'));
+  if (flags['enable-debugging-handlers']) return disabled;
+  for (const segment of debuggingSegments) disabled.set(segment, new HttpError(405, 'Debug endpoints are disabled.'));
+  return disabled.set('configz', new HttpError(404, '404 page not found'));
 }
 
 /**
@@ -81,6 +99,7 @@ export async function authorize(
   caller: Caller | undefined,
   nodeName: string,
   access: Access,
+  disabled?: ReadonlyMap<string, HttpError>,
 ): Promise<void> {
   if (caller === undefined) throw new HttpError(401, 'Unauthorized');
   const { method = 'GET' } = request;
@@ -90,6 +109,8 @@ export async function authorize(
   // Skipping it grants nothing, because an API server allows this group everything.
   const isExempt = isPodTunnel(url) && caller.groups.includes('system:masters');
   if (!isExempt) await review(caller, verbs.get(method) ?? '', segment, nodeName, access);
+  const refusal = disabled?.get(segment);
+  if (refusal !== undefined) throw refusal;
   if (methods.get(segment)?.includes(method) === false) throw new HttpError(405, '405: Method Not Allowed');
 }
 

@@ -8,7 +8,15 @@ import { type Duplex, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { Pod } from '@wherry/api';
 import { callerOf } from '@wherry/client';
-import { closerOf, levelOfFailure, listenHost, listenOn, openExtraListeners, serverOptions } from '@wherry/daemon';
+import {
+  closerOf,
+  levelOfFailure,
+  listenHost,
+  listenOn,
+  openExtraListeners,
+  serverOptions,
+  type TlsPolicy,
+} from '@wherry/daemon';
 import { HEADER_BYTES_MAX, hasCode, messageOf } from '@wherry/formats';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
@@ -37,6 +45,7 @@ export interface KubeletServerOptions extends Serving {
   readonly port: number;
   readonly tls: KeyPair & {
     readonly clientCa: string;
+    readonly policy?: TlsPolicy;
     /**
      * Seconds for which a client can resume its session, from the first `useCertificate` on.
      * @default 300
@@ -71,7 +80,7 @@ export class KubeletServer {
     this.#options = options;
     this.#server = createServer(
       // The request line carries the whole command of an exec.
-      { ...serverOptions(options.tls, [options.tls.clientCa]), maxHeaderSize: HEADER_BYTES_MAX },
+      { ...serverOptions(options.tls, [options.tls.clientCa]), ...options.tls.policy, maxHeaderSize: HEADER_BYTES_MAX },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
@@ -115,8 +124,8 @@ export class KubeletServer {
 
   /** Serves with another certificate from the next connection on. */
   useCertificate(pair: KeyPair): void {
-    const { clientCa, sessionTimeout } = this.#options.tls;
-    this.#server.setSecureContext({ ...serverOptions(pair, [clientCa]), sessionTimeout });
+    const { clientCa, policy, sessionTimeout } = this.#options.tls;
+    this.#server.setSecureContext({ ...serverOptions(pair, [clientCa]), ...policy, sessionTimeout });
   }
 
   async close(): Promise<void> {
@@ -152,7 +161,7 @@ export class KubeletServer {
     const caller = await callerOf(request, { clients: tls.clientCa }, access).catch((error: unknown): undefined => {
       logger[levelOfFailure(error)]({ err: error }, 'cannot authenticate a request');
     });
-    await authorize(request, caller, served.nodeName, access);
+    await authorize(request, caller, served.nodeName, access, this.#options.disabled);
     return served;
   }
 

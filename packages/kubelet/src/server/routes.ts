@@ -28,6 +28,8 @@ export interface Serving {
   /** The node that has this address; undefined if none does. */
   readonly servedAt: (localAddress: string) => ServedNode | undefined;
   readonly access: Access;
+  /** From `disabledEndpoints`. */
+  readonly disabled?: ReadonlyMap<string, HttpError>;
   readonly health: Health;
   readonly metrics: Metrics;
   readonly clock: Clock;

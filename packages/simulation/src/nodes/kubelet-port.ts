@@ -13,7 +13,7 @@ export function serveKubeletPort(host: SimulatedHost, serving: Serving, ips: rea
 function serviceAt(ip: string, serving: Serving): HttpService {
   const respond = async ({ method, path, signal }: ApiRequest, caller: Identity | undefined) => {
     const served = servedNode(serving, ip);
-    await authorize({ method, url: path }, caller, served.nodeName, serving.access);
+    await authorize({ method, url: path }, caller, served.nodeName, serving.access, serving.disabled);
     return answer(urlOf({ url: path }), served, serving, signal ?? new AbortController().signal);
   };
   return async (request, caller) => {

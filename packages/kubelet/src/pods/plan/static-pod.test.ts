@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { isCriticalPod } from '../../podspec/pod-kind.ts';
 import { isMirrorOf, mirrorOf, staticPod, withMirror } from './static-pod.ts';
 
-const origin = { file: '/etc/manifests/a.yaml', nodeName: 'Node-1', nowMs: Date.UTC(2025, 0, 1) };
+const origin = { file: '/etc/manifests/a.yaml', nodeName: 'node-1', nowMs: Date.UTC(2025, 0, 1) };
 const manifest = (image: string) => ({
   apiVersion: 'v1',
   kind: 'Pod',
@@ -17,7 +17,7 @@ describe('staticPod', () => {
   it('is bound to its node, tolerates NoExecute taints, and has the API’s defaults', () => {
     expect(pod.metadata).toMatchObject({ name: 'web-node-1', namespace: 'default' });
     expect(pod.spec).toMatchObject({
-      nodeName: 'Node-1',
+      nodeName: 'node-1',
       restartPolicy: 'Always',
       tolerations: [{ operator: 'Exists', effect: 'NoExecute' }],
     });
@@ -37,9 +37,31 @@ describe('staticPod', () => {
     expect(staticPod(manifest('x:2'), origin).metadata?.uid).not.toBe(pod.metadata?.uid);
   });
 
-  it('names a file that holds no pod', () => {
-    expect(() => staticPod({ kind: 'Service', spec: {} }, origin)).toThrow('/etc/manifests/a.yaml: it holds no Pod');
-    expect(() => staticPod(undefined, origin)).toThrow('holds no Pod');
+  it.each([
+    [{ apiVersion: undefined }, "/etc/manifests/a.yaml: couldn't parse as pod(Object 'apiVersion' is missing in '{"],
+    [{ kind: undefined }, "Object 'Kind' is missing in"],
+    [{ apiVersion: 'apps/v1' }, 'no kind "Pod" is registered for version "apps/v1"'],
+    [{ kind: 'pod' }, 'no kind "pod" is registered for version "v1"'],
+    [{ kind: 'Service' }, "couldn't parse as pod(invalid pod: "],
+    [{ metadata: {} }, 'invalid pod: name is needed for the pod'],
+    [{ metadata: { name: 'Web' } }, 'invalid pod: [metadata.name: Invalid value: "Web-node-1"'],
+    [{ metadata: { name: 'a', namespace: '../b' } }, 'invalid pod: [metadata.namespace: Invalid value'],
+    [
+      { spec: { hostNetwork: 'yes' } },
+      'cannot unmarshal string into Go struct field PodSpec.spec.hostNetwork of type bool',
+    ],
+    [{ spec: { container: [] } }, 'invalid pod: [spec.containers: Required value]'],
+    [
+      { spec: { containers: [{ name: 'c', image: 'x', volumeMounts: [{ name: 'v', mountPath: '/v' }] }] } },
+      'invalid pod: [spec.containers[0].volumeMounts[0].name: Not found: "v"]',
+    ],
+  ])('refuses %j', (fields, message) => {
+    expect(() => staticPod({ ...manifest('x:1'), ...fields }, origin)).toThrow(message);
+  });
+
+  it('drops unknown fields and nulls', () => {
+    const spec = { ...manifest('x:1').spec, hostNetwrok: true, volumes: null };
+    expect(staticPod({ ...manifest('x:1'), spec }, origin).spec).toEqual(pod.spec);
   });
 
   const container = (fields) => ({ containers: [{ name: 'c', image: 'x:1', ...fields }] });
@@ -50,11 +72,11 @@ describe('staticPod', () => {
     [{ imagePullSecrets: [{ name: 'a' }] }, 'secrets'],
     [container({ envFrom: [{ secretRef: { name: 'a' } }] }), 'secrets'],
     [container({ env: [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'a', key: 'k' } } }] }), 'configmaps'],
-    [{ resourceClaims: [{ name: 'a' }] }, 'resourceclaims'],
+    [{ resourceClaims: [{ name: 'a', resourceClaimName: 'b' }] }, 'resourceclaims'],
     [volume({ configMap: { name: 'a' } }), 'configmaps'],
     [volume({ persistentVolumeClaim: { claimName: 'a' } }), 'persistentvolumeclaims'],
     [volume({ csi: { driver: 'a' } }), 'csidrivers (via CSI volumes)'],
-    [volume({ projected: { sources: [{ serviceAccountToken: {} }] } }), 'serviceaccounts (via projected volumes)'],
+    [{ serviceAccount: 'a' }, 'serviceaccounts'],
   ])('may not have %j', (fields, resource) => {
     const refers = { ...manifest('x:1'), spec: { ...container({}), ...fields } };
     expect(() => staticPod(refers, origin)).toThrow(`static pods may not reference ${resource}`);
@@ -69,7 +91,7 @@ describe('staticPod', () => {
   });
 
   it('is mirrored without its uid, and takes its status from the mirror pod', () => {
-    const node = { metadata: { name: 'Node-1', uid: 'n' } };
+    const node = { metadata: { name: 'node-1', uid: 'n' } };
     const mirror: Pod = { ...mirrorOf(pod, node), status: { phase: 'Running' } };
     expect(mirror.metadata?.uid).toBeUndefined();
     expect(isMirrorOf(mirror, pod)).toBe(true);

@@ -1,7 +1,8 @@
 // Builds static pods from manifests, and their mirror pods.
 // Upstream: pkg/kubelet/config/common.go, applyDefaults.
-import { applyDefaults, type BoundPod, type Node, type Pod } from '@wherry/api';
-import { fnv1a64, rfc3339 } from '@wherry/formats';
+import { applyDefaults, type BoundPod, fieldErrorText, type Node, type Pod } from '@wherry/api';
+import { fnv1a64, type Json, rfc3339 } from '@wherry/formats';
+import { staticPodErrors } from '@wherry/kinds/static-pod';
 import {
   CONFIG_HASH_ANNOTATION,
   CONFIG_MIRROR_ANNOTATION,
@@ -9,6 +10,7 @@ import {
   CONFIG_SOURCE_ANNOTATION,
 } from '../../podspec/pod-kind.ts';
 import { referencedResource } from './api-references.ts';
+import { decodePod } from './pod-manifest.ts';
 
 export interface ManifestOrigin {
   readonly file: string;
@@ -16,22 +18,24 @@ export interface ManifestOrigin {
   readonly nowMs: number;
 }
 
-function isPodManifest(value: unknown): value is Pod {
-  return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'Pod' && 'spec' in value;
-}
-
 /**
  * The static pod for a manifest on this node. A changed manifest gives a new UID.
- * @throws Error when it is not a valid Pod
+ * @throws Error with upstream's message when it is not a valid Pod
  */
-export function staticPod(manifest: unknown, { file, nodeName, nowMs }: ManifestOrigin): BoundPod {
-  if (!isPodManifest(manifest)) throw new Error(`Cannot run ${file}: it holds no Pod`);
-  const { name, namespace, uid: given, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
-  if (name === undefined) throw new Error(`Cannot run ${file}: its pod has no name`);
-  const resource = referencedResource(manifest);
-  if (resource !== undefined) throw new Error(`Cannot run ${file}: static pods may not reference ${resource}`);
-  const text = `${nodeName} ${file} ${JSON.stringify(manifest)}`;
-  const uid = given ?? fnv1a64(text) + fnv1a64(`again ${text}`);
+export function staticPod(document: Json, origin: ManifestOrigin): BoundPod {
+  const manifest = decodePod(document, origin.file);
+  if (!manifest.metadata?.name) throw new Error('invalid pod: name is needed for the pod');
+  const text = `${origin.nodeName} ${origin.file} ${JSON.stringify(document)}`;
+  const pod = withDefaults(manifest, manifest.metadata.uid ?? fnv1a64(text) + fnv1a64(`again ${text}`), origin);
+  const errors = staticPodErrors(pod);
+  if (errors.length > 0) throw new Error(`invalid pod: [${errors.map(fieldErrorText).join(' ')}]`);
+  const resource = referencedResource(pod);
+  if (resource !== undefined) throw new Error(`static pods may not reference ${resource}`);
+  return pod;
+}
+
+function withDefaults(manifest: Pod, uid: string, { nodeName, nowMs }: ManifestOrigin): BoundPod {
+  const { name, namespace, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
   const anyTaint = { operator: 'Exists', effect: 'NoExecute' };
   const otherTolerations = (manifest.spec?.tolerations ?? []).filter(
     ({ key, operator, effect }) => key || operator !== anyTaint.operator || effect !== anyTaint.effect,
@@ -40,7 +44,7 @@ export function staticPod(manifest: unknown, { file, nodeName, nowMs }: Manifest
     ...manifest,
     metadata: {
       ...metadata,
-      name: `${name}-${nodeName}`.toLowerCase(),
+      name: `${name}-${nodeName}`,
       namespace: namespace ?? 'default',
       uid,
       annotations: {

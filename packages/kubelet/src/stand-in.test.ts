@@ -1,0 +1,64 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { getCondition } from '@wherry/api';
+import { seededRandom, silentLogger } from '@wherry/daemon';
+import { expect, it, onTestFinished } from 'vitest';
+import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
+import { StaticPods } from './pods/static-pods.ts';
+import { hollowClock, isReady, podOf, putPod, startTestKubelet, until } from './testing/test-kubelet.ts';
+
+function newRuntime() {
+  const runtime = new HollowRuntime({ clock: hollowClock, random: seededRandom(1) });
+  return Object.defineProperty(runtime, 'follow', { value: undefined });
+}
+
+it('leaves the network to the runtime, and is not ready until that is', async () => {
+  const sent = [];
+  const runtime = Object.assign(newRuntime(), {
+    networkProblem: 'reason:NetworkPluginNotReady',
+    setPodCidrs: async (cidrs) => void sent.push(cidrs),
+  });
+  await using node = await startTestKubelet({ runtime, adapters: { networkPlugin: undefined } });
+  const { api } = node;
+  const ready = () => getCondition(api.get('nodes', '', 'n1')?.status?.conditions, 'Ready');
+  putPod(api, { name: 'own' });
+  putPod(api, { name: 'host', spec: { hostNetwork: true } });
+  await until('the pod on the host network runs', () => isReady(api, 'host') && ready());
+  expect((await runtime.list()).map(({ name }) => name)).toEqual(['host']);
+  expect(ready()).toMatchObject({ status: 'False', message: 'reason:NetworkPluginNotReady' });
+  runtime.networkProblem = undefined;
+  await until('the node is ready', () => ready()?.status === 'True');
+  expect(sent).toEqual([['10.251.7.0/24']]);
+});
+
+it('keeps a mirror pod when it lists the API before it has read the manifests', async () => {
+  const path = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const manifest = '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: "x:1"}]}}';
+  await writeFile(join(path, 'a.yaml'), manifest);
+  const runtime = newRuntime();
+  await using first = await startTestKubelet({ runtime, config: { manifestPath: path } });
+  const { api } = first;
+  await until('the mirror is ready', () => isReady(api, 'a-n1'));
+  await first.stop();
+  const { uid } = podOf(api, 'a-n1').metadata;
+  const statics = new StaticPods({ path, nodeName: 'n1', clock: hollowClock, logger: silentLogger });
+  statics.run = () => hollowClock.sleep(200).then(() => statics.read());
+  await using _second = await startTestKubelet({ runtime, api, adapters: { statics } });
+  await statics.synced;
+  expect(podOf(api, 'a-n1')?.metadata.uid).toBe(uid);
+});
+
+it('logs why a container does not start', async () => {
+  const lines = [];
+  const logger = { ...silentLogger, warn: ({ err }, message) => lines.push(`${message}: ${err}`) };
+  const runtime = newRuntime();
+  runtime.image = async () => undefined;
+  await using node = await startTestKubelet({ runtime, logger });
+  putPod(node.api, { name: 'a', container: { imagePullPolicy: 'Never' } });
+  await until('it is logged', () => lines.length > 0);
+  expect(lines[0]).toContain(
+    'Error syncing pod, skipping: failed to "StartContainer" for "c" with ErrImageNeverPull: "',
+  );
+});
