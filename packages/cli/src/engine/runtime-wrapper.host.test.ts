@@ -23,10 +23,11 @@ test.each([
   { name: 'last', given: ['CAP_KILL', 'CAP_PERFMON'], left: ['CAP_KILL'] },
   { name: 'alone', given: ['CAP_SYS_RESOURCE'], left: [] },
   { name: 'both', given: ['CAP_PERFMON', 'CAP_SYS_RESOURCE', 'CAP_KILL'], left: ['CAP_KILL'] },
+  { name: 'indented', given: ['CAP_PERFMON', 'CAP_KILL', 'CAP_SYS_RESOURCE'], left: ['CAP_KILL'], indent: '\t' },
   { name: 'none', given: ['CAP_KILL'], left: ['CAP_KILL'] },
-])('the wrapper removes missing capabilities: $name', async ({ given, left }) => {
+])('the wrapper removes missing capabilities: $name', async ({ given, left, indent }) => {
   const process = { capabilities: { bounding: given }, oomScoreAdj: -998, env: ['X="CAP_SYS_RESOURCE"'] };
-  await writeFile(join(folder, 'config.json'), JSON.stringify({ process }));
+  await writeFile(join(folder, 'config.json'), JSON.stringify({ process }, null, indent));
   expect(run('--root', '/r', 'create', '--bundle', folder, 'id')).toBe(`--root /r create --bundle ${folder} id`);
   const config = JSON.parse(await readFile(join(folder, 'config.json'), 'utf8'));
   expect(config.process).toEqual({ capabilities: { bounding: left }, oomScoreAdj: 0, env: ['X="CAP_SYS_RESOURCE"'] });

@@ -3,6 +3,7 @@ import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Check, fail, ok, skip } from '../checks/check.ts';
 import { connectArguments } from '../checks/connect-script.ts';
+import { checkNetworkAddOns } from '../checks/network-add-ons.ts';
 import type { Context } from '../context/context.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { isStandby } from '../daemons/health.ts';
@@ -67,17 +68,21 @@ export async function checkCluster(
     // The line is of interest only with encryption, or when something is wrong with it.
     const isShown =
       encryptionConfigInForce(layout) !== undefined || (secrets.verdict === 'fail' && nodes.verdict !== 'fail');
-    return [daemons, ...addons, nodes, service, ...(isShown ? [secrets] : [])];
+    const cni = await askApi(context, 'cni', waitLimitMs(context, REQUEST_MS_MAX), cures, async (signal) => {
+      if (!hasRealNodes || nodes.verdict === 'fail') return undefined;
+      return checkNetworkAddOns((await client.list(resources.daemonsets, { signal })).items);
+    });
+    return [daemons, ...addons, nodes, service, ...(cni === undefined ? [] : [cni]), ...(isShown ? [secrets] : [])];
   });
 }
 
-function askApi(
+function askApi<T>(
   context: Context,
   name: string,
   msMax: number,
   cures: Cures,
-  check: (signal: AbortSignal) => Promise<Check>,
-): Promise<Check> {
+  check: (signal: AbortSignal) => Promise<T>,
+): Promise<T | Check> {
   return check(AbortSignal.any([context.signal, AbortSignal.timeout(msMax)])).catch((error: unknown) => {
     context.signal.throwIfAborted();
     return fail(name, `the API request failed: ${describeError(error)}`, cures.api);

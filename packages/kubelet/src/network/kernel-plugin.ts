@@ -9,7 +9,14 @@ import { NodeFirewall } from './node-firewall.ts';
 import { ipv4, ipv6, type KernelFamily, kernelFamilyOf } from './plan/ip-family.ts';
 import { type Link, parseLinks } from './plan/ip-output.ts';
 import type { PodRange } from './plan/ipam.ts';
-import { type NodeRoute, ownRange, parseRoutes, routeChanges } from './plan/node-routes.ts';
+import {
+  type NodeRoute,
+  ownRange,
+  parseRoutes,
+  routeChanges,
+  routeRemovals,
+  withoutForeign,
+} from './plan/node-routes.ts';
 import type { NodeRules } from './plan/node-ruleset.ts';
 import { connectedNetworks, overlayLinkChanges, overlayPeerChanges, podMtu, throughOverlay } from './plan/overlay.ts';
 import {
@@ -120,6 +127,11 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     }
   }
 
+  async removeRoutes(own: PodRange): Promise<void> {
+    await this.#batch('ip', routeRemovals(await this.#routes(own.family)));
+    if (this.#farNodes.get(own.family)?.length !== 0) await this.#setOverlay([], own, []);
+  }
+
   async #restorePodRoutes(pods: readonly AttachedSandbox[], own: PodRange, routesJson: string): Promise<void> {
     const routed = routedLinks(routesJson);
     const unrouted = pods.filter(({ id }) => !routed.has(vethName(id)));
@@ -139,7 +151,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     routesJson: string,
   ): Promise<void> {
     const { family } = own;
-    const wanted = throughOverlay(routes, connectedNetworks(routesJson));
+    const wanted = throughOverlay(withoutForeign(routes, routesJson), connectedNetworks(routesJson));
     const far = wanted.filter((route) => route.far === true);
     const setRoutes = (json: string) => this.#batch('ip', routeChanges(parseRoutes(json), wanted));
     if (far.length === 0 && this.#farNodes.get(family)?.length === 0) return setRoutes(routesJson);

@@ -33,6 +33,8 @@ export interface NetworkPlugin {
    * @throws PeerRouteError when only routes to other nodes failed
    */
   setRoutes(routes: readonly NodeRoute[], own: PodRange, pods?: readonly AttachedSandbox[]): Promise<void>;
+  /** Removes the tunnel and the routes to pod CIDRs, which would be in the way of a network add-on. */
+  removeRoutes?(own: PodRange): Promise<void>;
   /**
    * @param rules one entry for each IP family
    * @param check whether to verify that the kernel still has the rules

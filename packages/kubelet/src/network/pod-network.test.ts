@@ -203,3 +203,18 @@ it.each([
   }
   expect(network.problem).toBeUndefined();
 });
+
+it.each([
+  ['bridge portmap', 'set'],
+  ['ptp cilium-cni', 'set'],
+  ['flannel portmap', 'removed'],
+  ['weave-net', 'removed'],
+])('with the CNI plugins %s the routes between nodes are %s', async (types, outcome) => {
+  const calls = [];
+  const networkPlugin = { prepare() {}, setRoutes: () => calls.push('set'), removeRoutes: () => calls.push('removed') };
+  const cni = { network: async () => ({ plugins: types.split(' ').map((type) => ({ type })) }) };
+  const network = new PodNetwork({ networkPlugin, cni, nodeName: 'n1', clusterCidrs: [], stateFile: undefined });
+  await network.setPodCidrs(['10.244.1.0/24']);
+  await network.setNodes([node('n2', '10.244.2.0/24', '10.0.0.2')]);
+  expect(calls).toEqual([outcome]);
+});

@@ -8,7 +8,7 @@ import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import type { RuntimePod, RuntimeSandbox } from '../runtime/plan/runtime-state.ts';
 import type { Cni } from './cni.ts';
 import { type AttachedSandbox, type NetworkPlugin, PeerRouteError } from './network-plugin.ts';
-import { type CniNetwork, requestedHostPorts } from './plan/cni.ts';
+import { type CniNetwork, requestedHostPorts, routesBetweenNodes } from './plan/cni.ts';
 import { kernelFamilyOf } from './plan/ip-family.ts';
 import { nextAddresses, type PodRange, podRange } from './plan/ipam.ts';
 import { routesToNodes } from './plan/node-routes.ts';
@@ -52,6 +52,8 @@ export class PodNetwork {
   readonly #attached = new Map<string, AttachedSandbox>();
   /** UIDs of the pods that CNI plugins connected. Their host ports are the plugins' too. */
   readonly #wiredByOthers = new Set<string>();
+  /** Whether a network add-on carries the traffic between nodes. */
+  #hasAddOn = false;
   #isPrepared = false;
   #isCheckDue = false;
   /** Whether the last attempt to program the kernel succeeded. */
@@ -306,6 +308,12 @@ export class PodNetwork {
     for (const { id } of sandboxes) this.#found.delete(id);
   }
 
+  /** An invalid configuration changes nothing here. The events of new pods report it. */
+  async #findAddOn(): Promise<void> {
+    const [read] = await Promise.allSettled([this.cniNetwork()]);
+    if (read.status === 'fulfilled') this.#hasAddOn = read.value !== undefined && routesBetweenNodes(read.value);
+  }
+
   async #applyNow(): Promise<readonly unknown[]> {
     await this.#prepare();
     const ranges = this.#ranges;
@@ -315,7 +323,12 @@ export class PodNetwork {
     const failures: unknown[] = [];
     const isAskedByOthers = nodes.some((node) => node.metadata?.name !== nodeName && asksForOverlay(node));
     const isOverlay = this.#options.asksForOverlay === true || isAskedByOthers;
+    if (this.#options.cni !== undefined) await this.#findAddOn();
     for (const range of ranges) {
+      if (this.#hasAddOn) {
+        await networkPlugin.removeRoutes?.(range);
+        continue;
+      }
       const direct = routesToNodes(nodes, nodeName, range.family);
       const routes = isOverlay ? direct.map((route) => ({ ...route, far: true })) : direct;
       try {

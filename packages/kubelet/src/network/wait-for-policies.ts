@@ -67,6 +67,7 @@ export function waitForPolicies(
     },
     detach: (sandboxId) => networkPlugin.detach(sandboxId),
     setRoutes: (routes, own, pods) => networkPlugin.setRoutes(routes, own, pods),
+    removeRoutes: async (own) => networkPlugin.removeRoutes?.(own),
     setRules: (rules, check) => networkPlugin.setRules(rules, check),
     noHostPorts: () => networkPlugin.noHostPorts?.(),
   };

@@ -66,6 +66,7 @@ function sandboxSpec(
     privileged: allContainers(pod.spec).some(({ securityContext }) => securityContext?.privileged === true),
     sharesProcesses: pod.spec?.shareProcessNamespace === true,
     hostPorts: requestedHostPorts(pod),
+    labels: pod.metadata.labels,
     annotations: pod.metadata.annotations,
   };
 }

@@ -42,6 +42,7 @@ export interface SandboxSpec {
   readonly sharesProcesses?: boolean;
   readonly hostPorts?: readonly { protocol: string; hostIp: string; hostPort: number; containerPort: number }[];
   readonly annotations?: Readonly<Record<string, string>> | undefined;
+  readonly labels?: Readonly<Record<string, string>> | undefined;
 }
 
 export interface Mount {

@@ -6,7 +6,7 @@ import { type IptablesRules, KUBE_FIREWALL, kubeFirewall } from '@wherry/daemon'
 import { sha256 } from '@wherry/formats';
 import { endpointsOf } from './difference.ts';
 import { endpointKey } from './endpoints.ts';
-import { chanceAmong, IS_NEW, type IptablesLayout, isRemembered } from './iptables-rules.ts';
+import { chanceAmong, type IptablesLayout, IS_NEW, isRemembered } from './iptables-rules.ts';
 import { externalAddresses, type ServiceRule, type Target } from './service-rules.ts';
 import { MASQUERADE_MARK, type TableOptions } from './skeleton.ts';
 

@@ -54,6 +54,14 @@ export function withDataDirectory(network: CniNetwork, dataDir: string): CniNetw
   return { ...network, plugins };
 }
 
+/** The plugins of network add-ons that carry traffic between nodes themselves. */
+const addOnPlugins: readonly string[] = ['flannel', 'weave-net', 'calico', 'cilium-cni', 'antrea', 'kube-ovn'];
+
+/** Only the first plugin connects the pod. A later one may be an add-on that only enforces policies. */
+export function routesBetweenNodes({ plugins }: CniNetwork): boolean {
+  return addOnPlugins.includes(plugins[0]?.type ?? '');
+}
+
 export type HostPortRequest = Omit<HostPort, 'podIp'>;
 
 export function requestedHostPorts(pod: BoundPod): readonly HostPortRequest[] {

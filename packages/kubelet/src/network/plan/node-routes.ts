@@ -73,6 +73,21 @@ export function parseRoutes(json: string): readonly NodeRoute[] {
   );
 }
 
+/** The commands that delete all our routes to pod CIDRs. */
+export function routeRemovals(json: string): string {
+  return marked(json)
+    .filter(({ type, gateway }) => type === 'unreachable' || gateway !== undefined)
+    .map(({ dst }) => `route del ${dst} proto ${ROUTE_PROTOCOL}`)
+    .join('\n');
+}
+
+/** Leaves out the nodes to whose pods another program has set a route. */
+export function withoutForeign(routes: readonly NodeRoute[], json: string): readonly NodeRoute[] {
+  const foreign = entriesOf(json).filter(({ protocol, gateway }) => protocol !== String(ROUTE_PROTOCOL) && gateway);
+  const taken = new Set(foreign.map(({ dst }) => dst));
+  return routes.filter(({ cidr }) => !taken.has(cidr));
+}
+
 /**
  * Makes unallocated addresses of the node's pod CIDR unreachable. Their packets would otherwise take the default route.
  * A CNI bridge has its own route to the CIDR, which ours would hide.

@@ -59,10 +59,12 @@ function baseConfig(settings: CriSettings, spec: SandboxSpec, cgroupParent: stri
 /** @param cgroupParent undefined if the pod has no cgroup */
 export function sandboxConfig(settings: CriSettings, spec: SandboxSpec, cgroupParent: string | undefined): object {
   const config = baseConfig(settings, spec, cgroupParent);
+  // For `crictl pods --label`. A pod must not be able to set the labels that hold the kubelet's state.
+  const ofPod = Object.entries(spec.labels ?? {}).filter(([key]) => !/^io\.(?:wherry|kubernetes)\./.test(key));
   return {
     ...config,
     ports: spec.hostPorts?.map((port) => ({ ...port, protocol: protocols.indexOf(port.protocol) })),
-    labels: sandboxLabels(settings.owner, spec),
+    labels: { ...Object.fromEntries(ofPod), ...sandboxLabels(settings.owner, spec) },
     annotations: { ...spec.annotations, [CONFIG_ANNOTATION]: JSON.stringify(config) },
   };
 }

@@ -61,3 +61,9 @@ it.each([true, false])('describes the pod as it is now to a later container, pri
     linux: { security: { privileged } },
   });
 });
+
+it("a sandbox has its pod's labels, except those that the kubelet reads", () => {
+  const spec = { ...sandboxSpec, ips: undefined, labels: { app: 'web', 'io.wherry.pod-ip': '10.0.0.9' } };
+  const { labels } = sandboxConfig({ owner: {}, podLogsDirectory: '/' }, spec, undefined);
+  expect([labels.app, labels['io.wherry.pod-ip']]).toEqual(['web', undefined]);
+});

@@ -125,7 +125,7 @@ async function* logText(chunks: AsyncIterable<Buffer>, { timestamps, sinceMs }: 
       const [prefix, seconds, fraction = '', zone, tag] = head.exec(line) ?? [];
       // As upstream, a line that a crash has damaged is skipped.
       if (prefix === undefined) continue;
-      const time = `${seconds}.${fraction.padEnd(9, '0')}${zone}`;
+      const time = `${seconds}.${fraction.padEnd(9, '0')}${zone === '+00:00' ? 'Z' : zone}`;
       if (sinceMs !== undefined && Date.parse(time) < sinceMs) continue;
       if (timestamps && isLineStart) text += `${time} `;
       isLineStart = tag !== 'P';

@@ -18,7 +18,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const log = `2025-01-01T00:00:01.5Z stdout F one
 damaged
-2025-01-01T00:00:02Z stderr P tw
+2025-01-01T00:00:02+00:00 stderr P tw
 2025-01-01T00:00:03Z stderr F o \xe9
 2025-01-01T01:00:04.000000001+01:00 stdout F${' '}
 2025-01-01T00:00:05Z stdout F not yet whole`;
