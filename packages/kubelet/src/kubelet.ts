@@ -35,7 +35,7 @@ export interface Kubelet {
 /** Returns without waiting for the API server, which may come up later. */
 export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapters): Promise<Kubelet> {
   const { client, runtime, machine, statics, clock, logger, metrics } = adapters;
-  const { eventClient = client, heartbeatClient = client } = adapters;
+  const { eventClient = client, heartbeatClient = client, retryClock = clock } = adapters;
   // A failure in one pod, probe or event is logged; it must not stop the kubelet.
   const scope = adapters.scope.child('kubelet', (work, error) =>
     logger.error({ err: error, work }, 'background work failed'),
@@ -44,7 +44,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   nameGauge.set({ node: config.nodeName }, 1);
   const choices = failureChoices(adapters);
   const description = describeNode(config, machine);
-  const factory = new InformerFactory({ ...adapters, scope });
+  const factory = new InformerFactory({ ...adapters, clock: retryClock, scope });
   // Only the routes to other nodes need their objects, which the Node authorizer does not let a kubelet read.
   const watchedNodes =
     adapters.networkPlugin === undefined ? { fieldSelector: `metadata.name=${config.nodeName}` } : {};
@@ -108,6 +108,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     logger,
     events,
     description,
+    retryClock,
     runtimeWaitMs: choices.statusAsksRuntime ? config.runtimeTimeoutMs : undefined,
     register: config.register,
     registersAgain: choices.registersAgain,

@@ -97,12 +97,10 @@ async function createAdapters(
   host: Host,
 ): Promise<KubeletAdapters> {
   const { clock, random, logger, metrics, scope } = host;
-  const { client: unlimited, closeIdleConnections } = connection;
-  const { manifestPath: path, nodeName } = config;
-  const statics = path === undefined ? undefined : new StaticPods({ path, nodeName, clock, logger });
+  const { client: unlimited, closeIdleConnections, retryClock = clock } = connection;
   const machine = await machineInfo(config.rootDirectory);
-  const api = { ...kubeletClients(unlimited, flags, host), closeIdleConnections };
-  const common = { ...api, mitigations: host.mitigations, machine, statics, clock, random, logger, metrics, scope };
+  const api = { ...kubeletClients(unlimited, flags, host), closeIdleConnections, retryClock };
+  const common = { ...api, mitigations: host.mitigations, machine, clock, random, logger, metrics, scope };
   if (flags.runtime === 'hollow') {
     const runtime = meteredRuntime(new HollowRuntime({ clock, random }), metrics, clock);
     return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
@@ -182,6 +180,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   await mkdir(config.rootDirectory, { recursive: true });
   const clientCa = await readClientCa(flags['client-ca-file']);
   await prepareHost(flags, host);
+  const { manifestPath: path, nodeName } = config;
+  const statics = path === undefined ? undefined : new StaticPods({ ...host, path, nodeName });
   const connection = await connectToApi({
     ...host,
     nodeName: config.nodeName,
@@ -190,6 +190,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
     replacesFirstCertificate: host.standsIn,
+    hasStaticPods: statics && (() => statics.list().length > 0),
   });
   const adapters = await createAdapters(flags, config, connection, host);
   const { 'tls-cert-file': cert, 'tls-private-key-file': key } = flags;
@@ -201,7 +202,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     given: cert === undefined || key === undefined ? undefined : { cert, key },
     rotate: flags['rotate-server-certificates'],
   });
-  await runKubelet(flags, config, adapters, async (serving) => {
+  await runKubelet(flags, config, { ...adapters, statics }, async (serving) => {
     if (flags['enable-server']) {
       const tls = { ...credentials.pair, clientCa, policy: tlsPolicyOf(flags) };
       const server = new KubeletServer({ ...serving, address: flags.address, port: flags.port, tls });

@@ -31,6 +31,7 @@ import { CertificateStore } from './certificate-store.ts';
 import { heldTransport } from './held-transport.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
 import { nodeTemplate } from './plan/rotation.ts';
+import { startupClock } from './startup-clock.ts';
 
 export interface ClientCredentialsOptions {
   readonly nodeName: string;
@@ -43,6 +44,7 @@ export interface ClientCredentialsOptions {
    * stored one, and then refers to it in the kubeconfig.
    */
   readonly replacesFirstCertificate?: boolean | undefined;
+  readonly hasStaticPods?: (() => boolean) | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -54,6 +56,8 @@ export interface ClientCredentialsOptions {
 export interface ApiConnection {
   readonly client: ApiClient;
   readonly closeIdleConnections: () => void;
+  /** From `startupClock`. */
+  readonly retryClock?: Clock;
   /** Resolves when the kubeconfig has been written. Absent if the node had credentials already. */
   readonly bootstrapped?: Promise<void>;
 }
@@ -81,7 +85,9 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const isFirst = options.replacesFirstCertificate === true && pair !== undefined && !existsSync(store.path);
   if (isFirst) await store.update(pair);
   const transport = new SwitchingTransport({ ...connection, faults }, clock);
-  const manager = newCertificateManager(options, store, found, metrics, (next) =>
+  const { hasStaticPods } = options;
+  const retryClock = hasStaticPods === undefined ? clock : startupClock(transport, { hasStaticPods, clock, scope });
+  const manager = newCertificateManager({ ...options, clock: retryClock }, store, found, metrics, (next) =>
     transport.use({ ...withPair(connection, next), faults }),
   );
   const hasCertificate = Promise.withResolvers<void>();
@@ -96,9 +102,9 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     if (isFirst) await manager.obtain(signal);
     if (rotate) await manager.run(signal);
   });
-  if (found.kind === 'ready') return connectionOn(transport, connection.server, options);
+  if (found.kind === 'ready') return { ...connectionOn(transport, connection.server, options), retryClock };
   const held = heldTransport(transport, hasCertificate.promise, scope.signal);
-  return { ...connectionOn(held, connection.server, options), bootstrapped: hasCertificate.promise };
+  return { ...connectionOn(held, connection.server, options), retryClock, bootstrapped: hasCertificate.promise };
 }
 
 function connectionOn(transport: Transport, server: string, options: ClientCredentialsOptions): ApiConnection {

@@ -39,6 +39,8 @@ export interface NodeStatusManagerOptions extends Heartbeat {
   readonly nodes: Pick<Informer<Node>, 'get'>;
   readonly runtime: Runtime;
   readonly clock: Clock;
+  /** For the back-off of registration. By default it is `clock`. */
+  readonly retryClock?: Clock;
   readonly logger: Logger;
   readonly events: EventSink;
   readonly description: NodeDescription;
@@ -163,7 +165,7 @@ export class NodeStatusManager {
   }
 
   async #register(signal: AbortSignal): Promise<void> {
-    const { clock, logger, register } = this.#options;
+    const { clock, retryClock = clock, logger, register } = this.#options;
     for (let waitMs = REGISTER_RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, REGISTER_RETRY_MS_MAX)) {
       try {
         this.#registered = await this.#limited(() => this.#tryRegister(register));
@@ -171,7 +173,7 @@ export class NodeStatusManager {
         return;
       } catch (error) {
         logger.warn({ err: error }, 'cannot register the node');
-        await pause(clock, waitMs, signal);
+        await pause(retryClock, waitMs, signal);
       }
     }
   }

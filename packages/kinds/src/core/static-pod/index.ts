@@ -3,7 +3,7 @@ import type { FieldError, Pod } from '@wherry/api';
 import { type ErrorList, withErrorLimit } from '../../validation/errors.ts';
 import { validateAnnotations, validateLabels, validateWith } from '../../validation/fields.ts';
 import { dns1123Label, dns1123Subdomain } from '../../validation/names.ts';
-import { validateNewPod } from './validation.ts';
+import { validateNewPod } from '../pod/validation.ts';
 
 /** @param pod with its defaults */
 export function staticPodErrors(pod: Pod): readonly FieldError[] {
