@@ -1,5 +1,5 @@
 # The image of a machine. Its context has a release of Wherry in release/, and outside programs in programs/.
-# "wherry up --kubeadm" and "wherry node image" make that context.
+# "wherry up --kubeadm" and "wherry node image" make that context, and afterwards run container/unpack-images.sh.
 
 # Debian 13, or another Debian or Ubuntu.
 ARG BASE_IMAGE

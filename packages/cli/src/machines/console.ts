@@ -35,6 +35,7 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
   const experiments = allExperiments(context).map(({ name, title, learn }) => ({ name, title, learn, lacks }));
   let sample: readonly MachineStatus[] = [];
   let balancer: readonly DaemonView[] = [];
+  let onEventsRead: ((untilMs: number) => void) | undefined;
   let sampledAtMs = -Infinity;
   const requireProgram = (name: string): ProgramStatus => {
     const found = sample.flatMap(({ programs }) => programs).find((program) => program.name === name);
@@ -46,6 +47,8 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
     failures: () => describeFailures({ failures: 'upstream' }),
     cpus: hostCpus(),
     async daemons() {
+      // A watch has no backlog to read, and an outage of it has a row of its own.
+      onEventsRead?.(clock.now());
       if (clock.monotonicMs() - sampledAtMs >= SAMPLE_EVERY_MS) {
         sample = await observeCluster(cluster);
         sampledAtMs = clock.monotonicMs();
@@ -67,7 +70,10 @@ function machineConsole(cluster: MachineCluster, client: ApiClient): ConsoleClus
           `Only the kubelet starts ${program}: find out why it does not in ${cluster.quote(`node shell ${node}`)}`,
         );
       }),
-    events: (signal) => followEvents(client, clock, signal),
+    events(signal, onRead) {
+      onEventsRead = onRead;
+      return followEvents(client, clock, signal);
+    },
     reach: async (service) => httpVisit(await nodePortUrl(client, service)),
     podTraffic: podTraffic(client, clock),
     daemonLog: (daemon) =>

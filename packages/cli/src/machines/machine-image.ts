@@ -3,21 +3,21 @@ import { createReadStream, statSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { findSystemProgram } from '@wherry/daemon';
 import { type Architecture, architectureOf, type LayerEntry, readProgress } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import { releaseDigest, releaseFiles } from '../bundles/release.ts';
-import { canRunHostPrograms, pullAsUser, registryBase, tarStream } from '../container/image.ts';
+import { canRunHostPrograms, pullAsUser, registryBase } from '../container/image.ts';
 import type { Context } from '../context/context.ts';
 import type { UpstreamProgram } from '../daemons/stand-ins.ts';
-import { connectEngine, hasStatus, unlessMissing } from '../engine/docker.ts';
+import { connectEngine, unlessMissing } from '../engine/docker.ts';
 import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
 import { nodeForImages } from '../host/pinned-node.ts';
 import { runProgram } from '../host/run-program.ts';
 import { readEntries } from '../images/program-files.ts';
+import { buildMachineImage, removeUnlessUsed } from './build-image.ts';
 import { findOutsidePrograms } from './installer/find-programs.ts';
 import { formatOfficial, isOfEtcd, neededPrograms } from './installer/outside-programs.ts';
 
@@ -30,8 +30,6 @@ export interface ImageOptions {
 /** The base that deploy/kubeadm/bootstrap.sh makes. */
 const BOOTSTRAP_IMAGE = 'wherry/debian:13';
 const DEBIAN_MIRROR = 'http://deb.debian.org/debian';
-const SHOWN_LINES_MAX = 8;
-const CONFLICT = 409;
 
 /**
  * Builds the image of deploy/kubeadm/Dockerfile, unless the engine has it for this release and these programs.
@@ -71,7 +69,7 @@ export async function ensureMachineImage(
   try {
     await progress.step(
       "building the machines' image",
-      () => build(context, docker, files, { t: reference, buildargs: args }, progress),
+      () => buildMachineImage(context, docker, { reference, files, args }, progress),
       () => `image ${reference} built on ${base.image}`,
     );
   } catch (cause) {
@@ -133,57 +131,4 @@ async function bootstrap(context: Context, docker: Docker, mirror: string, archi
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-}
-
-/** What the two slow steps of the Dockerfile do. */
-const stepTitles: readonly (readonly [RegExp, string])[] = [
-  [
-    /^step .* RUN .*packages\.sh/i,
-    'installing systemd, containerd and tools into the image; a first build takes minutes',
-  ],
-  [/^step .* RUN .* node install/i, 'installing the kubelet, kubeadm and the images of the control plane'],
-];
-
-/** A failed build removes the layers that it has made. */
-async function build(
-  context: Context,
-  docker: Docker,
-  files: readonly LayerEntry[],
-  options: Docker.ImageBuildOptions,
-  progress: Progress,
-): Promise<void> {
-  const known = new Set((await docker.listImages({ all: true })).map(({ Id }) => Id.slice('sha256:'.length, 19)));
-  const made: string[] = [];
-  let container: string | undefined;
-  let lastLines: readonly string[] = [];
-  const onLine = (line: string): void => {
-    const layer = /^-+> ([0-9a-f]{12})$/.exec(line)?.[1];
-    if (layer !== undefined && !known.has(layer)) made.push(layer);
-    container = /^-+> Running in ([0-9a-f]{12})$/.exec(line)?.[1] ?? container;
-    const title = stepTitles.find(([pattern]) => pattern.test(line))?.[1];
-    if (title !== undefined) progress.note(title);
-    progress.detail(line.slice(0, 70));
-    lastLines = [...lastLines, line].slice(-SHOWN_LINES_MAX);
-  };
-  try {
-    const fixed = { dockerfile: 'release/deploy/kubeadm/Dockerfile', forcerm: true, abortSignal: context.signal };
-    await readProgress(await docker.buildImage(tarStream(files), { ...options, ...fixed }), ({ stream = '' }) => {
-      for (const line of stripVTControlCharacters(stream).split(/[\r\n]+/)) {
-        if (line.trim() !== '') onLine(line.trim());
-      }
-    });
-  } catch (error) {
-    // After an interruption, the engine is still removing the step's container, which holds the last layer.
-    if (container !== undefined) await unlessMissing(docker.getContainer(container).wait({ condition: 'removed' }));
-    for (const layer of made.toReversed()) await removeUnlessUsed(docker, layer);
-    for (const line of lastLines) context.terminal.err(`    ${line}`);
-    throw error;
-  }
-}
-
-/** Another build may have taken the image from the cache. */
-async function removeUnlessUsed(docker: Docker, image: string): Promise<void> {
-  await unlessMissing(docker.getImage(image).remove({ noprune: true })).catch((error: unknown) => {
-    if (!hasStatus(error, CONFLICT)) throw error;
-  });
 }

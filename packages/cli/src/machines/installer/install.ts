@@ -68,7 +68,7 @@ export async function installMachine(context: Context, flags: InstallFlags): Pro
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
   await progress.step(
     'making images',
-    async () => writeArchive(await podImages(context, references, official)),
+    async () => writeImages(context, await podImages(context, references, official)),
     () => 'images of the control plane, kube-proxy and CoreDNS made from files on this machine',
   );
 
@@ -182,11 +182,18 @@ async function writeKubeadmConfig(
   return references;
 }
 
-/** deploy/kubeadm/import-images.sh reads both files. */
-async function writeArchive(images: readonly ImageSource[]): Promise<void> {
+/** For deploy/kubeadm/import-images.sh. The archive is unpacked, so that containerd can have links to its layers. */
+async function writeImages(context: Context, images: readonly ImageSource[]): Promise<void> {
   const pieces = await imageArchive(images, architectureOf(process.arch));
   const hash = createHash('sha256');
   for (const piece of pieces) hash.update(piece);
-  await writeAtomically(join(PROGRAMS, 'images.tar'), (file) => writeFile(file, pieces));
+  const folder = join(PROGRAMS, 'images');
+  const archive = `${folder}.tar`;
+  // In a machine's container, containerd has links to the layers of the earlier installation.
+  if (!existsSync(join(PROGRAMS, 'layers'))) await rm(folder, { recursive: true, force: true });
+  await mkdir(folder, { recursive: true });
+  await writeFile(archive, pieces);
+  await runProgram('tar', ['--extract', '--touch', '--file', archive, '--directory', folder], context);
+  await rm(archive);
   await writeAtomically(join(PROGRAMS, 'images.txt'), `${hash.digest('hex')} ${images.length}\n`);
 }
