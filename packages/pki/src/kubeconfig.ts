@@ -6,6 +6,8 @@ export interface KubeconfigOptions {
   readonly user: string;
   /** URL of the API server. */
   readonly server: string;
+  /** The name that the server's certificate is checked for, if it lacks the URL's host. */
+  readonly serverName?: string;
   readonly authority: string;
   readonly identity: Pair;
 }
@@ -35,6 +37,7 @@ function render(options: KubeconfigOptions, users: readonly [string, ...string[]
     '  cluster:',
     `    certificate-authority-data: ${encode(options.authority)}`,
     `    server: ${options.server}`,
+    ...(options.serverName === undefined ? [] : [`    tls-server-name: ${yamlName(options.serverName)}`]),
     'users:',
     ...users.flatMap((user) => [
       `- name: ${yamlName(user)}`,

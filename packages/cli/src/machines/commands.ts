@@ -6,6 +6,7 @@ import type { Context } from '../context/context.ts';
 import { withWaitLimit } from '../context/wait-limit.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { adviceFor } from './advice.ts';
+import { requireEngine } from './engine.ts';
 import { MachineCluster } from './machine-cluster.ts';
 
 /**
@@ -21,6 +22,7 @@ export async function runOnMachines(context: Context, layout: ClusterLayout, act
     return (await import('./down.ts')).runMachinesDown(context, layout, name, flags['delete'] === true);
 
   const cluster = new MachineCluster(context, layout);
+  if (/^(status|console|node .*|fault add)$/.test(path)) await requireEngine(context, cluster.record.engine);
   if (path.startsWith('fault ')) return runFaultCommand(cluster, action);
   switch (path) {
     case 'status':

@@ -4,7 +4,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
 import type { Context } from '../context/context.ts';
 import { findOrigin } from '../daemons/origin.ts';
-import { connectEngine, engineVersion, waitForEngineVersion } from '../engine/docker.ts';
+import { connectEngine, engineVersion } from '../engine/docker.ts';
 import { findEndpoint } from '../engine/endpoint.ts';
 import { removeClusterFolder } from '../lifecycle/remove-folder.ts';
 import { removeSharedKubeconfig } from '../lifecycle/sudo-user.ts';
@@ -14,6 +14,7 @@ import { unlessDamaged } from '../state/format-version.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { hasMachineData, machinesPrefix, removeMachines, stopMachines } from './containers.ts';
+import { requireEngine } from './engine.ts';
 import { readMachinesRecord } from './record.ts';
 
 /** `wherry down` for machines. It finds them by their labels, so it works with a damaged record too. */
@@ -27,8 +28,7 @@ export async function downMachines(context: Context, layout: ClusterLayout, remo
     rejectCopiedFolder(layout);
     const record = unlessDamaged(() => readMachinesRecord(layout));
     const engine = record?.engine ?? findEndpoint(context);
-    if ((await waitForEngineVersion(context, engine.host)) === undefined)
-      throw new Failure(`The engine at ${engine.host}, which has the machines, does not answer: start it first`);
+    await requireEngine(context, engine);
     const docker = connectEngine(engine);
     const prefix = record?.prefix ?? machinesPrefix(layout);
     // First, since the end of a fault would start a killed machine again.

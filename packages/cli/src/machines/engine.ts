@@ -1,7 +1,7 @@
 import type { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
-import { connectEngine, isLocalSocket, probeEngine } from '../engine/docker.ts';
+import { connectEngine, isLocalSocket, probeEngine, waitForEngineVersion } from '../engine/docker.ts';
 import { describeEndpoint, type Endpoint, findEndpoint } from '../engine/endpoint.ts';
 import { isRootless } from '../engine/products.ts';
 import { engineFinder } from '../engine/provider.ts';
@@ -32,4 +32,10 @@ export async function machineEngine(
   const info = state.kind === 'answers' ? state.info : await connectEngine(engine).info();
   if (isRootless(info)) throw refusal('it is rootless. Use an engine that runs as root, as a member of group docker');
   return engine;
+}
+
+/** @throws Failure unless the engine of an existing cluster answers */
+export async function requireEngine(context: Context, engine: Endpoint): Promise<void> {
+  if ((await waitForEngineVersion(context, engine.host)) === undefined)
+    throw new Failure(`The engine at ${engine.host}, which has the machines, does not answer: start it first`);
 }

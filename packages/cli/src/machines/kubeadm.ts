@@ -92,6 +92,8 @@ export async function copyAdminKubeconfig({ controlPlanes, layout, record }: Mac
       cluster: `wherry-${layout.name}`,
       user: 'kubernetes-admin',
       server: `https://${LOOPBACK}:${record.port}`,
+      // A certificate that kubeadm has made without our configuration lacks that address.
+      serverName: 'kubernetes',
       authority: ca,
       identity: { cert, key },
     });

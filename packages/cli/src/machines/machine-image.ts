@@ -8,7 +8,7 @@ import { type Architecture, architectureOf, type LayerEntry, readProgress } from
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import type Docker from 'dockerode';
-import { releaseDigest, releaseFiles } from '../bundles/release.ts';
+import { releaseFiles } from '../bundles/release.ts';
 import { canRunHostPrograms, pullAsUser, registryBase } from '../container/image.ts';
 import type { Context } from '../context/context.ts';
 import type { UpstreamProgram } from '../daemons/stand-ins.ts';
@@ -26,6 +26,9 @@ export interface ImageOptions {
   readonly officialDir?: string | undefined;
   readonly yes?: boolean | undefined;
 }
+
+/** A change of any other file of the release, such as a page of the manual, needs no new image. */
+const usedByMachines = /^(deploy\/kubeadm|examples|lib\/programs)\//;
 
 /** The base that deploy/kubeadm/bootstrap.sh makes. */
 const BOOTSTRAP_IMAGE = 'wherry/debian:13';
@@ -52,14 +55,17 @@ export async function ensureMachineImage(
   if (await canRunHostPrograms(context, docker)) programs.set('programs/node', nodeForImages(context));
 
   const stamps = [...programs].map(([name, file]) => [name, statSync(file).size, statSync(file).mtimeMs]);
-  const contents = [await releaseDigest(context.root), context.environment['WHERRY_BASE_IMAGE'], official, stamps];
-  const reference = `wherry/machine:${createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 16)}`;
+  const hash = createHash('sha256').update(
+    JSON.stringify([context.environment['WHERRY_BASE_IMAGE'], official, stamps]),
+  );
+  const released = await releaseFiles(context.root);
+  for (const { path, content } of released.filter((file) => usedByMachines.test(file.path)))
+    hash.update(path).update(content);
+  const reference = `wherry/machine:${hash.digest('hex').slice(0, 16)}`;
   if (await hasImage(docker, reference)) return reference;
 
   const base = await ensureBase(context, engine, architecture, progress);
-  const release = (await releaseFiles(context.root)).map(
-    (file): LayerEntry => ({ kind: 'file', ...file, path: `release/${file.path}` }),
-  );
+  const release = released.map((file): LayerEntry => ({ kind: 'file', ...file, path: `release/${file.path}` }));
   const files = [...release, ...(await readEntries(programs))];
   const args = {
     ...containerProxies(context, engine.host),

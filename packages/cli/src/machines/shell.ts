@@ -3,6 +3,7 @@ import { Failure, hasCode } from '@wherry/kubectl/failure';
 import { demultiplex, exitCodeOf } from '../container/exec.ts';
 import type { Context } from '../context/context.ts';
 import type { ClusterLayout } from '../state/layout.ts';
+import { requireEngine } from './engine.ts';
 import { MachineCluster } from './machine-cluster.ts';
 
 /**
@@ -17,6 +18,7 @@ export async function runShell(
 ): Promise<number> {
   const cluster = new MachineCluster(context, layout);
   const machine = cluster.machine(node);
+  await requireEngine(context, cluster.record.engine);
   const state = await machine.state();
   if (state !== 'running') throw new Failure(`${node} is ${state}: ${cluster.quote(`node start ${node}`)} starts it`);
 

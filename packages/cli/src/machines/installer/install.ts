@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readlinkSync, realpathSync } from 'node:fs';
-import { chmod, copyFile, mkdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { findSystemProgram, KUBERNETES_VERSION, writeAtomically } from '@wherry/daemon';
+import { findSystemProgram, KUBERNETES_VERSION, renameDurably, writeAtomically } from '@wherry/daemon';
 import { architectureOf, type ImageSource, imageArchive } from '@wherry/images';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -108,16 +108,12 @@ async function installPrograms(
     await rm(staged, { recursive: true, force: true });
     await writeRelease(context.root, staged);
     await rm(RELEASE_FOLDER, { recursive: true, force: true });
-    await rename(staged, RELEASE_FOLDER);
+    await renameDurably(staged, RELEASE_FOLDER);
   }
 
   for (const [name, from] of [...programs, ['node', realpathSync(nodeForImages(context))] as const]) {
     const to = join(PROGRAMS, name);
-    if (from === to) continue;
-    // Renamed into place, because the program may be running.
-    await copyFile(from, `${to}.new`);
-    await chmod(`${to}.new`, 0o755);
-    await rename(`${to}.new`, to);
+    if (from !== to) await writeAtomically(to, async (file) => file.writeFile(await readFile(from)), 0o755);
   }
 
   const bundle = join(RELEASE_FOLDER, PROGRAMS_FOLDER, 'kubelet/main.mjs');
@@ -192,7 +188,9 @@ async function writeImages(context: Context, images: readonly ImageSource[]): Pr
   // In a machine's container, containerd has links to the layers of the earlier installation.
   if (!existsSync(join(PROGRAMS, 'layers'))) await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  await writeFile(archive, pieces);
+  await writeAtomically(archive, async (file) => {
+    for (const piece of pieces) await file.writeFile(piece);
+  });
   await runProgram('tar', ['--extract', '--touch', '--file', archive, '--directory', folder], context);
   await rm(archive);
   await writeAtomically(join(PROGRAMS, 'images.txt'), `${hash.digest('hex')} ${images.length}\n`);

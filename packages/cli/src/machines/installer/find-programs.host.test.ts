@@ -1,0 +1,108 @@
+// With curl and tar, and a stand-in for the makers' sites.
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { systemClock } from '@wherry/daemon';
+import { Progress } from '@wherry/kubectl';
+import { describeError } from '@wherry/kubectl/failure';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { findOutsidePrograms } from './find-programs.ts';
+
+const KUBEADM = '/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm';
+const COREDNS = '/github.com/coredns/coredns/releases/download/v1.12.1/coredns_1.12.1_linux_arm64.tgz';
+const ETCD = '/github.com/etcd-io/etcd/releases/download/v3.6.5';
+
+let folder: string;
+let files: Record<string, Buffer | string>;
+let messages: string[];
+const server = createServer((request, response) => {
+  const file = files[request.url];
+  response.writeHead(file === undefined ? 404 : 200).end(file);
+});
+
+const sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
+const elf = (text: string, machine = 183) =>
+  Buffer.concat([Buffer.from('\x7fELF'.padEnd(18, '\0')), Buffer.from([machine, 0]), Buffer.from(text)]);
+
+function put(path: string, content: Buffer | string) {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), content, { mode: 0o755 });
+}
+
+function archive(member: string, content: Buffer) {
+  put(`archive/${member}`, content);
+  return execFileSync('tar', ['-czC', join(folder, 'archive'), member]);
+}
+
+/** As on a Mac, where micromamba would give programs that no machine can run. */
+async function find(needed: string[], wanted: string[] = []) {
+  const terminal = { err: (line) => messages.push(line), status() {} };
+  const environment = {
+    PATH: `${folder}/bin:/usr/bin:/bin`,
+    XDG_CACHE_HOME: join(folder, 'cache'),
+    WHERRY_RELEASE_MIRROR: `http://127.0.0.1:${server.address().port}/`,
+  };
+  const context = { platform: 'darwin', terminal, environment, signal: new AbortController().signal };
+  const search = { architecture: 'arm64', needed, wanted, accepted: [] };
+  const found = await findOutsidePrograms(context, search, new Progress(terminal, systemClock));
+  return [...found.values()].map((path) => readFileSync(path, 'latin1').slice(20));
+}
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'wherry-releases-'));
+  messages = [];
+  files = { [KUBEADM]: elf('released'), [`${KUBEADM}.sha256`]: sha256(elf('released')) };
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+});
+
+afterEach(async () => {
+  await once(server.close(), 'close');
+  rmSync(folder, { recursive: true });
+});
+
+test("each maker's form of release is downloaded, verified and kept", async () => {
+  const coredns = archive('coredns', elf('dns'));
+  const etcd = archive('etcd-v3.6.5-linux-arm64/etcdctl', elf('ctl'));
+  files[COREDNS] = coredns;
+  files[`${COREDNS}.sha256`] = `${sha256(coredns)}  coredns_1.12.1_linux_arm64.tgz\n`;
+  files[`${ETCD}/etcd-v3.6.5-linux-arm64.tar.gz`] = etcd;
+  files[`${ETCD}/SHA256SUMS`] =
+    `${sha256('')}  etcd-v3.6.5-linux-amd64.tar.gz\n${sha256(etcd)}  etcd-v3.6.5-linux-arm64.tar.gz\n`;
+  expect(await find(['kubeadm', 'coredns', 'etcdctl'])).toEqual(['released', 'dns', 'ctl']);
+  files = {};
+  expect(await find(['kubeadm', 'coredns', 'etcdctl'])).toEqual(['released', 'dns', 'ctl']);
+});
+
+test.each([
+  ['another file', { [KUBEADM]: elf('changed') }, `and should have ${sha256(elf('released'))}`],
+  ['a page in the place of the checksum', { [`${KUBEADM}.sha256`]: '<html>' }, 'has no checksum for kubeadm'],
+  ['no checksum', { [`${KUBEADM}.sha256`]: undefined }, '404'],
+])('%s is an error, and leaves no file', async (_, change, message) => {
+  Object.assign(files, change);
+  expect(await find(['kubeadm']).catch(describeError)).toContain(message);
+  expect(globSync('cache/wherry/official/*/*', { cwd: folder })).toEqual([]);
+});
+
+test('a machine can do without crictl', async () => {
+  expect(await find(['kubeadm'], ['crictl'])).toEqual(['released']);
+  expect(messages.join()).toContain('continuing without crictl');
+});
+
+test.each([
+  ['the program', elf('own'), 'own'],
+  ['a script', '#!/bin/sh\nexec other "$@"\n', 'released'],
+  ['a program for another processor', elf('own', 62), 'released'],
+])('%s on PATH', async (_, content, expected) => {
+  put('bin/kubeadm', content);
+  expect(await find(['kubeadm'])).toEqual([expected]);
+});
+
+test('a link to a launcher is not taken for the program', async () => {
+  put('bin/snap', elf('launcher'));
+  symlinkSync('snap', join(folder, 'bin/kubeadm'));
+  expect(await find(['kubeadm'])).toEqual(['released']);
+});
