@@ -3,6 +3,7 @@
 set -eu
 done=/etc/kubernetes/installed-by-compose
 [ ! -e $done ] || exit 0
+if [ "$WHERRY_BARE" = true ]; then WHERRY_KUBEADM=none; fi
 
 case $WHERRY_KUBEADM in
   none) ;;
