@@ -4,6 +4,8 @@ import type { Queue, Sets, Suite } from './suite.ts';
 
 const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'busybox-static'];
 
+const machines = [...nodes, 'debian-archive-keyring'];
+
 const ownEngine = (name: string): readonly string[] => ['tests/lab/inside.ts', name];
 
 // These draw their inputs from the seed, so `test:full` runs them again with a new one.
@@ -63,7 +65,7 @@ const test: readonly Queue[] = [
 ];
 
 const system: readonly Queue[] = [
-  // One queue, because both use the engine's sample images and this machine's routes for pods.
+  // One queue, because they use the engine's images and this machine's routes for pods.
   [
     {
       name: 'containers/nodes',
@@ -78,6 +80,11 @@ const system: readonly Queue[] = [
       what: "eight pods on Wherry's kubelet and on the official one",
       packages: [...nodes, 'containerd', 'openssl'],
       needsKubectl: true,
+    },
+    {
+      name: 'containers/machines/tour',
+      what: 'kubeadm installs one machine, whose scheduler is taken away and put back',
+      packages: machines,
     },
   ],
   [
@@ -123,7 +130,7 @@ const system: readonly Queue[] = [
       name: 'host',
       what: 'every `*.host.test.ts`: the tests beside the code that need root or a program of the host',
       config: 'tests/host.config.ts',
-      packages: ['busybox-static', 'procps'],
+      packages: ['busybox-static', 'curl', 'procps'],
     },
   ],
 ];
@@ -354,6 +361,12 @@ const full: Queue = [
     what: 'the cluster of docker-compose.yml under faults',
     packages: nodes,
     needsKubectl: true,
+  },
+  {
+    name: 'containers/machines',
+    what: "machines of kubeadm: commands without root, bare ones, three control planes, upstream's programs, compose",
+    packages: [...machines, 'chromium'],
+    minutesMax: 60,
   },
   {
     name: 'containers/in-container',

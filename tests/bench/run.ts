@@ -8,6 +8,7 @@ const benches: Readonly<Record<string, () => Promise<Bench>>> = {
   api: () => import('./api.ts'),
   balancer: () => import('./balancer.ts'),
   fill: () => import('./fill.ts'),
+  machines: () => import('./machines.ts'),
   playground: () => import('./playground.ts'),
   recording: () => import('./recording.ts'),
   scale: () => import('./scale.ts'),

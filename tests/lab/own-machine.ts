@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { ENGINE_IS_DOWN, logsIn, reportDaemonLogs } from '../harness/daemon-logs.ts';
 import { ensureProgram } from '../harness/debian.ts';
 import { repository } from '../harness/repository.ts';
-import { type Finished, run, succeed } from '../harness/run.ts';
+import { type Finished, type RunOptions, run, succeed } from '../harness/run.ts';
 
 /**
  * PID 1 of the namespace: reaps orphans, and exits, taking all other processes along, when the test's end of the pipe
@@ -68,8 +68,12 @@ export class OwnMachine {
 
   /** Runs a `wherry` command that may fail. */
   attempt(args: readonly string[], timeoutMs: number): Promise<Finished> {
-    const command = this.#inside(['sh', join(repository, 'wherry'), ...args]);
-    return run('nsenter', command, { environment: this.#environment, timeoutMs });
+    return this.attemptCommand(['sh', join(repository, 'wherry'), ...args], { timeoutMs });
+  }
+
+  attemptCommand(command: readonly string[], options: RunOptions): Promise<Finished> {
+    const environment = { ...this.#environment, ...options.environment };
+    return run('nsenter', this.#inside(command), { ...options, environment });
   }
 
   /**

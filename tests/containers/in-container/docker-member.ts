@@ -1,6 +1,7 @@
 import { chownSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { run } from '../../harness/run.ts';
+import { withoutUndefined } from '@wherry/formats';
+import { type RunOptions, run } from '../../harness/run.ts';
 import type { InstalledPackage } from '../../processes/package/installed-package.ts';
 
 export const DOCKER_SOCKET = '/var/run/docker.sock';
@@ -19,12 +20,25 @@ export class DockerMember {
     chownSync(this.home, USER_ID, USER_ID);
   }
 
-  wherry(words: readonly string[], environment: Readonly<Record<string, string>> = {}, isMember = true) {
+  wherry(
+    words: readonly string[],
+    environment: RunOptions['environment'] = {},
+    isMember = true,
+    options: RunOptions = {},
+  ) {
     const groups = isMember ? `--groups=${statSync(DOCKER_SOCKET).gid}` : '--clear-groups';
     const variables = { HOME: this.home, PATH: '/usr/bin:/bin', WHERRY_TIMEOUT: '3m', ...environment };
-    const clean = ['env', '-i', ...Object.entries(variables).map(([name, value]) => `${name}=${value}`)];
+    const clean = [
+      'env',
+      '-i',
+      ...Object.entries(withoutUndefined(variables)).map(([name, value]) => `${name}=${value}`),
+    ];
     const user = [`--reuid=${USER_ID}`, `--regid=${USER_ID}`, groups];
-    return run('setpriv', [...user, ...clean, this.#command, ...words], { cwd: this.home, timeoutMs: 280_000 });
+    return run('setpriv', [...user, ...clean, this.#command, ...words], {
+      cwd: this.home,
+      timeoutMs: 280_000,
+      ...options,
+    });
   }
 
   /**

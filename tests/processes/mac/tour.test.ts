@@ -25,7 +25,10 @@ const type = (line) => run('sh', ['-c', line], { environment, cwd: repository, t
 const readme = readFileSync(join(repository, 'README.md'), 'utf8');
 const [, upFlags] = /^npm run up --(.*)$/m.exec(readme);
 const tour = readme.split(/^## /m).find((section) => section.startsWith('A tour'));
-const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) => block.split('\n'));
+// Machines need Docker.
+const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) =>
+  block.includes('--kubeadm') ? [] : block.split('\n'),
+);
 // Hollow nodes run nothing that could answer.
 const commands = [`wherry up${upFlags}`, ...lines.filter((line) => !line.startsWith('curl '))];
 
