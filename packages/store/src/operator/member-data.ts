@@ -5,7 +5,7 @@ import { isRefusal } from '../mvcc/refusal.ts';
 import type { Entry } from '../raft/types.ts';
 import { applyCommand, decodeCommand } from '../replica/command.ts';
 import { applyReconfiguration, checkReconfiguration, decodeReconfiguration } from '../replica/reconfiguration.ts';
-import { recoverMember } from '../replica/recovery.ts';
+import { type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import type { State } from '../replica/snapshots.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
 import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
@@ -36,7 +36,11 @@ export async function readMemberData(
   };
   const recovered = await recoverMember(readOnly(disk), rejectOldFormat, silentLogger);
   await recovered.wal.close();
-  const { identity, mvcc, cluster, persisted } = recovered;
+  return applyWholeLog(recovered);
+}
+
+/** Changes the recovered state, but not the disk. */
+export function applyWholeLog({ identity, mvcc, cluster, persisted }: RecoveredMember): MemberData {
   const state: State = { mvcc, cluster };
   const { snapshot, entries } = persisted;
   const unapplied = entries.filter(({ index }) => index > snapshot.index);

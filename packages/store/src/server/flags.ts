@@ -35,6 +35,11 @@ export const flags = {
     choices: ['new', 'existing'],
     help: 'with an empty data directory: bootstrap a cluster (new) or join one (existing)',
   },
+  'force-new-cluster': {
+    kind: 'boolean',
+    default: false,
+    help: 'after a lost quorum: keep the data and remove all other members, at every start with this flag',
+  },
   'cert-file': { kind: 'string', optional: true, help: 'server certificate for clients' },
   'key-file': { kind: 'string', optional: true, help: 'private key of --cert-file' },
   'trusted-ca-file': { kind: 'string', optional: true, help: 'CA that must have signed client certificates' },

@@ -34,6 +34,7 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       advertiseClientUrls: values['advertise-client-urls'] ?? values['listen-client-urls'],
       listenPeerUrl,
       joinsExisting: values['initial-cluster-state'] === 'existing',
+      forcesNewCluster: values['force-new-cluster'],
       advertisePeerUrls: advertised ?? (own === undefined ? [] : [own.peerUrl]),
       heartbeatMs: values['heartbeat-interval'],
       electionMs: values['election-timeout'],

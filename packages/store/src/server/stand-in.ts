@@ -88,7 +88,6 @@ export const fixedFlags: FixedFlags = {
     discovery: '',
     'discovery-srv': '',
     'experimental-peer-skip-client-san-verification': true,
-    'force-new-cluster': false,
     'host-whitelist': '*',
     'listen-client-http-urls': '',
     'peer-auto-tls': false,

@@ -8,6 +8,7 @@ import {
   routineClock,
 } from '@wherry/daemon';
 import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
+import { forceNewCluster } from '../operator/force-new-cluster.ts';
 import { bootstrapFromPeers } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
@@ -24,7 +25,7 @@ import { Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
-import type { WalIdentity } from '../wal/recovery.ts';
+import { isSegmentName, type WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
 import { ClientGate } from './client-gate.ts';
 import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
@@ -55,6 +56,7 @@ export interface StoreServerOptions
   readonly listenPeerUrl: string;
   /** --initial-cluster-state=existing: with an empty directory, join a running cluster instead of bootstrapping one. */
   readonly joinsExisting?: boolean;
+  readonly forcesNewCluster?: boolean;
   readonly initialCorruptCheck?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
@@ -109,13 +111,19 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const { files, mayBlock } = data;
     const faulty = faults === undefined ? data.disk : faultyDisk(data.disk, faults.registry, clock);
     const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, metrics, () => clock.monotonicMs());
-    const recovered = await recoverMember(
-      disk,
-      (known) => bootstrap(options, known, parts),
-      logger,
-      files,
-      (owner) => checkDirectory(options, owner),
-    );
+    const recover = (): Promise<RecoveredMember> =>
+      recoverMember(
+        disk,
+        (known) => bootstrap(options, known, parts),
+        logger,
+        files,
+        (owner) => checkDirectory(options, owner),
+      );
+    // As in etcd, the flag means nothing in an empty directory.
+    if (options.forcesNewCluster && (await disk.list()).some(isSegmentName)) {
+      await forceNewCluster(disk, await recover(), logger);
+    }
+    const recovered = await recover();
     // No closure may refer to `recovered`: its entries would keep the whole WAL in memory.
     const { wal } = recovered;
     opened.push(() => wal.close());
