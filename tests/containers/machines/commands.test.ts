@@ -54,7 +54,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await cluster?.remove();
-  await removePackage(installed);
+  if (installed !== undefined) await removePackage(installed);
 });
 
 test('a machine changes nothing on its host, and cannot set its kernel or open its disks', async () => {
