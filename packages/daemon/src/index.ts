@@ -58,6 +58,7 @@ export { systemRandom } from './host/system-random.ts';
 export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
+export { inGoWording } from './logging/go-wording.ts';
 export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';
 export { RepeatLimit } from './logging/repeat-limit.ts';
 export { textLine } from './logging/text-line.ts';

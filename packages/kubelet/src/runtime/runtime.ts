@@ -224,6 +224,8 @@ export interface Runtime {
   pod(identity: PodIdentity): Promise<RuntimePod>;
   /** Calls `onHint` until the signal aborts, and reconnects when needed. */
   watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void>;
+  /** What `watch` does besides finding hints, for a runtime that would have to poll for those. */
+  maintain?(signal: AbortSignal): Promise<void>;
 
   /**
    * @param signal here and in the other create and start calls: cancels a call that is still queued

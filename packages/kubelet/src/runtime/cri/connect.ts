@@ -1,4 +1,4 @@
-// Connects to a CRI runtime and sets up the node's cgroups. Loaded only when needed, since it brings grpc-js.
+// Connects to a CRI runtime and sets up the node's cgroups. Loaded only when needed, since it brings protobufjs.
 import { readFileSync } from 'node:fs';
 import { messageOf } from '@wherry/formats';
 import { prepareNodeCgroups } from '../../cgroups/node-cgroups.ts';
@@ -6,8 +6,10 @@ import { cgroupMounts } from '../../cgroups/plan/resource-usage.ts';
 import { cgroupVersion } from '../../cgroups/pod-cgroups.ts';
 import { runCommand } from '../../host/commands.ts';
 import type { ConnectOptions } from '../docker/connect.ts';
+import { podOf } from '../docker/labels.ts';
 import { CriClient, unlessUnimplemented } from './cri-client.ts';
 import { CriRuntime, type CriRuntimeOptions } from './cri-runtime.ts';
+import { SANDBOX_READY } from './messages.ts';
 
 export interface CriOptions
   extends ConnectOptions,
@@ -54,8 +56,9 @@ export async function connectCri(options: CriOptions): Promise<CriRuntime> {
       isCgroupV2: cgroupVersion(mounts) === 2,
     });
     await runtime.checkNetwork();
-    const running = (await runtime.list()).filter(({ sandboxes }) => sandboxes.some(({ ready }) => ready));
-    await groups?.removeOrphans((uid) => running.some((pod) => pod.uid === uid));
+    // Also those that were started under another name of the node: removing a slice ends its processes.
+    const running = (await client.call('ListPodSandbox')).items.filter(({ state }) => state === SANDBOX_READY);
+    await groups?.removeOrphans((uid) => running.some(({ labels }) => podOf(labels).uid === uid));
     logger.info({ endpoint, runtime: name, version }, 'using a CRI runtime');
     return runtime;
   } catch (error) {

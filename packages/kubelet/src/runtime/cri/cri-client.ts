@@ -1,22 +1,22 @@
 // Calls a CRI runtime through its Unix socket. Upstream: staging/src/k8s.io/cri-client/pkg/remote_runtime.go.
-import { type ServiceError, status } from '@grpc/grpc-js';
 import type { Clock } from '@wherry/daemon';
-import { PluginClient } from '../../plugins/plugin-client.ts';
+import { rpcErrorMessage } from '../../plugins/rpc-error.ts';
 import { RuntimeError, type RuntimeFailure } from '../runtime.ts';
+import { GrpcSocket, grpcCodes } from './grpc-socket.ts';
 import { type CriMethod, criMessages, criMethods, type ResponseOf } from './messages.ts';
 
-/** Upstream's values. With gRPC's own, a restarted runtime would be noticed only after up to two minutes. */
-const channelOptions = { 'grpc.max_receive_message_length': 16 << 20, 'grpc.max_reconnect_backoff_ms': 3_000 };
+/** The longest timer. A pod's grace period may be longer still. */
+const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 
 /** Upstream's events quote only the runtime's own text for these, and "rpc error: …" for the others. */
 const plainErrors: readonly CriMethod[] = ['CreateContainer', 'StartContainer'];
 
 export class CriClient implements Disposable {
-  readonly #client: PluginClient;
+  readonly #socket: GrpcSocket;
   readonly timeoutMs: number;
 
   constructor(socketPath: string, timeoutMs: number, clock: Clock) {
-    this.#client = new PluginClient(socketPath, criMessages, clock, channelOptions);
+    this.#socket = new GrpcSocket(socketPath, clock);
     this.timeoutMs = timeoutMs;
   }
 
@@ -29,24 +29,26 @@ export class CriClient implements Disposable {
   ): Promise<ResponseOf<Method>> {
     const [request, response] = criMethods[name];
     const path = `runtime.v1.${name.includes('Image') ? 'Image' : 'Runtime'}Service/${name}`;
-    try {
-      return await this.#client.call({ path, request, response }, value, timeoutMs, signal);
-    } catch (error) {
-      signal?.throwIfAborted();
-      const { message, cause } = error as Error & { readonly cause?: ServiceError };
-      const text = plainErrors.includes(name) ? (cause?.details ?? message) : message;
-      throw new RuntimeError(failureOf(name, cause?.code), text, { cause });
-    }
+    const answer = await this.#socket.call(
+      path,
+      criMessages.encode(request, value),
+      Math.min(timeoutMs, TIMEOUT_MS_MAX),
+      signal,
+    );
+    if (answer.kind === 'message') return criMessages.decode(response, answer.bytes);
+    const { code, details } = answer;
+    const text = plainErrors.includes(name) ? details : rpcErrorMessage(code, details);
+    throw new RuntimeError(failureOf(name, code), text, { cause: { code } });
   }
 
   [Symbol.dispose](): void {
-    this.#client[Symbol.dispose]();
+    this.#socket[Symbol.dispose]();
   }
 }
 
-function failureOf(name: CriMethod, code: status | undefined): RuntimeFailure {
-  if (code === status.NOT_FOUND) return 'not-found';
-  if (code === status.DEADLINE_EXCEEDED) return 'timeout';
+function failureOf(name: CriMethod, code: number): RuntimeFailure {
+  if (code === grpcCodes.notFound) return 'not-found';
+  if (code === grpcCodes.deadlineExceeded) return 'timeout';
   return name === 'StartContainer' ? 'start' : 'refused';
 }
 
@@ -57,5 +59,5 @@ export function unlessNotFound(error: unknown): undefined {
 
 /** For `catch`: a method that the runtime is too old for gives undefined. */
 export function unlessUnimplemented(error: RuntimeError): undefined {
-  if ((error.cause as ServiceError | undefined)?.code !== status.UNIMPLEMENTED) throw error;
+  if ((error.cause as { readonly code: number } | undefined)?.code !== grpcCodes.unimplemented) throw error;
 }

@@ -67,3 +67,11 @@ it("a sandbox has its pod's labels, except those that the kubelet reads", () => 
   const { labels } = sandboxConfig({ owner: {}, podLogsDirectory: '/' }, spec, undefined);
   expect([labels.app, labels['io.wherry.pod-ip']]).toEqual(['web', undefined]);
 });
+
+it.each([
+  ['1.7.24~ds1', '1.7.24'],
+  ['v2.1.0-rc.1', '2.1.0-rc.1'],
+])('reports the version %s as %s', async (version, shown) => {
+  const runtime = new CriRuntime({ name: 'containerd', client: { call: async () => ({ version }) } });
+  expect(await runtime.version()).toBe(`containerd://${shown}`);
+});

@@ -86,7 +86,10 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async version(): Promise<string> {
-    return `${this.name}://${(await this.client.call('Version')).version}`;
+    const { version } = await this.client.call('Version');
+    // As upstream, a suffix counts only if it is one of semantic versioning, which Debian's `~ds1` is not.
+    const [, parsed = version] = /^v?(\d+(?:\.\d+)+(?:[-+][\w.+-]+$)?)/.exec(version) ?? [];
+    return `${this.name}://${parsed}`;
   }
 
   async checkNetwork(): Promise<void> {
@@ -137,14 +140,14 @@ export class CriRuntime extends CriImages implements Runtime {
 
   async watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void> {
     const list = () => this.#statuses.list(ownedLabels(this.#options.owner));
-    await Promise.all([this.#hints.watch(list, onHint, this.#options, signal), this.#maintain(signal)]);
+    await Promise.all([this.#hints.watch(list, onHint, this.#options, signal), this.maintain(signal)]);
   }
 
   /** Rotates logs, and asks whether the runtime's network is ready. */
-  async #maintain(signal: AbortSignal): Promise<void> {
+  async maintain(signal: AbortSignal): Promise<void> {
     const { clock, logger, logLimits, logCheckMs } = this.#options;
     while (await pause(clock, logCheckMs, signal)) {
-      // `Hints` reports a runtime that does not answer.
+      // The PLEG reports a runtime that does not answer.
       const [asked] = await Promise.allSettled([this.checkNetwork()]);
       if (asked.status === 'rejected') continue;
       for (const [id, entry] of this.#statuses.known) {
