@@ -61,9 +61,9 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     component: 'kubelet',
     host: config.nodeName,
   });
-  const pods = statics === undefined ? informers.pods : new MergedPodSource(informers.pods, statics);
-  const uidInApi = (key: string) =>
-    statics?.get(key) === undefined ? undefined : informers.pods.get(key)?.metadata.uid;
+  const merged = statics && new MergedPodSource(informers.pods, statics);
+  const pods = merged ?? informers.pods;
+  const uidInApi = merged?.uidInApi.bind(merged);
   const status = new StatusManager({ client: () => client, pods, uidInApi, clock, logger, scope, ...choices.status });
   let pressures = (): readonly string[] => [];
   let isShuttingDown = (): boolean => false;

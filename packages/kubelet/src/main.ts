@@ -4,7 +4,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandRunner, type Host, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
-import { parseBundle } from '@wherry/formats';
+import { messageOf, parseBundle } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
@@ -25,7 +25,7 @@ import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
 import { requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
 import { machineInfo } from './host/machine-info.ts';
-import { nodeAddress } from './host/node-address.ts';
+import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
 import { Cni } from './network/cni.ts';
@@ -58,7 +58,7 @@ runDaemon({
 /** Interval between attempts to connect to the engine. */
 const ENGINE_RETRY_MS = 1_000;
 
-/** Retries until the engine answers, since it may be restarting. */
+/** Retries until the engine answers, since it may be restarting. With --stand-in, systemd does that. */
 async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
   const node = describeNode(config, machine);
   // As upstream, the pods' cgroup includes the eviction thresholds, so that eviction comes before the OOM killer.
@@ -83,6 +83,10 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
       if (!isCri) return await connectDocker({ ...options, logLimits: ofCri.logLimits });
       return await (await import('./runtime/cri/connect.ts')).connectCri({ ...options, ...ofCri });
     } catch (error) {
+      if (host.standsIn) {
+        const step = `validate service connection: validate CRI v1 runtime API for endpoint "${options.endpoint}"`;
+        throw new Error(`failed to run Kubelet: ${step}: ${messageOf(error)}`);
+      }
       const what = (flags.runtime ?? options.endpoint).includes('docker') ? 'Docker engine' : 'container runtime';
       host.logger.error({ err: error, endpoint: options.endpoint }, `the ${what} does not answer, trying again`);
       if (!(await pause(host.clock, ENGINE_RETRY_MS, host.scope.signal))) throw error;
@@ -166,9 +170,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const given = configOf(flags, host);
+  const givenIps = host.standsIn ? withoutForeignAddresses(given.nodeIps, host.logger) : given.nodeIps;
   const config: KubeletConfig = {
     ...given,
-    nodeIps: await Promise.all(given.nodeIps.map((ip) => nodeAddress(ip, given.nodeName))),
+    probesOnSync: host.standsIn,
+    nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },
     logs: {
@@ -189,7 +195,6 @@ async function start(flags: Flags, host: Host): Promise<void> {
     bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
-    replacesFirstCertificate: host.standsIn,
     hasStaticPods: statics && (() => statics.list().length > 0),
   });
   const adapters = await createAdapters(flags, config, connection, host);

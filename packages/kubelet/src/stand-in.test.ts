@@ -41,6 +41,8 @@ it('keeps a mirror pod when it lists the API before it has read the manifests', 
   await using first = await startTestKubelet({ runtime, config: { manifestPath: path } });
   const { api } = first;
   await until('the mirror is ready', () => isReady(api, 'a-n1'));
+  const writes = api.requests.filter((line) => /^(POST|PATCH) .*\/pods/.test(line));
+  expect(writes[0], 'no status is sent before the mirror exists').toMatch(/^POST/);
   await first.stop();
   const { uid } = podOf(api, 'a-n1').metadata;
   const statics = new StaticPods({ path, nodeName: 'n1', clock: hollowClock, logger: silentLogger });
@@ -61,4 +63,24 @@ it('logs why a container does not start', async () => {
   expect(lines[0]).toContain(
     'Error syncing pod, skipping: failed to "StartContainer" for "c" with ErrImageNeverPull: "',
   );
+});
+
+it('probes a container that is not ready again when its pod is synced', async () => {
+  let result = { kind: 'failure', message: 'not yet' };
+  let hasProbed = false;
+  const prober = async () => {
+    hasProbed = true;
+    return result;
+  };
+  await using node = await startTestKubelet({
+    runtime: newRuntime(),
+    config: { probesOnSync: true },
+    adapters: { prober },
+  });
+  putPod(node.api, { name: 'a', container: { readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 3_600 } } });
+  await until('it was probed', () => hasProbed);
+  result = { kind: 'success' };
+  const pod = podOf(node.api, 'a');
+  node.api.put('pods', { ...pod, metadata: { ...pod.metadata, labels: { changed: 'yes' } } });
+  await until('it is ready', () => isReady(node.api, 'a'));
 });

@@ -79,7 +79,16 @@ export async function assemble(
       asksForOverlay: config.asksForOverlay,
       stateFile: lastAddress,
     });
-  const probes = new ProbeManager({ run: adapters.prober, events, clock, random, logger, scope, onStatusChange: wake });
+  const probes = new ProbeManager({
+    run: adapters.prober,
+    events,
+    clock,
+    random,
+    logger,
+    scope,
+    probesOnSync: config.probesOnSync,
+    onStatusChange: wake,
+  });
   const environment: PodEnvironment = {
     runtime,
     cache,

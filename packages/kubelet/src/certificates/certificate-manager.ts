@@ -71,7 +71,10 @@ export class CertificateManager {
       } catch (error) {
         if (signal.aborted) return;
         this.#options.metrics.renewalFailed();
-        logger.warn({ err: error, certificate: name }, 'cannot get a certificate, trying again');
+        logger.warn(
+          { err: error, certificate: name },
+          'Failed while requesting a signed certificate from the control plane',
+        );
       }
       await pause(clock, jitter(random, waitMs, RETRY_JITTER), signal);
     }

@@ -155,7 +155,17 @@ it('returns before the API server is up, which may be a static pod of this node'
 it("stores the kubeconfig's certificate for kubeadm, and requests another", async () => {
   await asNode(await connect({ rotate: false }));
   const certificateDirectory = join(folder, 'other');
-  await connect({ certificateDirectory, replacesFirstCertificate: true });
+  await connect({ certificateDirectory, standsIn: true });
   expect(await readFile(join(certificateDirectory, 'kubelet-client-current.pem'), 'utf8')).toContain('PRIVATE KEY');
   await expect.poll(() => calls.findLast(({ method }) => method === 'POST')?.who).toBe('system:node:n1');
+});
+
+it('ends with the error of upstream when its certificate has expired and the token is gone', async () => {
+  await asNode(await connect({ rotate: false }));
+  await rm(bootstrapFile());
+  const reasons = [];
+  const logger = { ...silentLogger, warn: ({ err }) => reasons.push(err) };
+  const clock = { ...systemClock, now: () => systemClock.now() + 2 * api.lifeMs };
+  await expect(connect({ clock, logger })).rejects.toThrow('unable to load bootstrap kubeconfig');
+  expect(reasons).toEqual([expect.stringMatching(/bootstrap client certificate in .* is expired/)]);
 });

@@ -2,7 +2,7 @@
 // Upstream: pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
 
 import { existsSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
+import { mkdir, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import {
   ApiClient,
@@ -24,6 +24,7 @@ import {
   type Scope,
   writeAtomically,
 } from '@wherry/daemon';
+import { messageOf, rfc3339 } from '@wherry/formats';
 import { dump } from 'js-yaml';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { type CertificateMetrics, certificateMetrics } from './certificate-metrics.ts';
@@ -39,11 +40,7 @@ export interface ClientCredentialsOptions {
   readonly bootstrapKubeconfig: string | undefined;
   readonly certificateDirectory: string;
   readonly rotate: boolean;
-  /**
-   * As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
-   * stored one, and then refers to it in the kubeconfig.
-   */
-  readonly replacesFirstCertificate?: boolean | undefined;
+  readonly standsIn?: boolean | undefined;
   readonly hasStaticPods?: (() => boolean) | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -82,7 +79,9 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     return connectionOn(fixed, found.connection.server, options);
   }
   const { connection, pair } = found;
-  const isFirst = options.replacesFirstCertificate === true && pair !== undefined && !existsSync(store.path);
+  // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
+  // stored one, and then refers to it in the kubeconfig.
+  const isFirst = options.standsIn === true && pair !== undefined && !existsSync(store.path);
   if (isFirst) await store.update(pair);
   const transport = new SwitchingTransport({ ...connection, faults }, clock);
   const { hasStaticPods } = options;
@@ -129,11 +128,17 @@ async function initialCredentials(
     try {
       return await ownCredentials(options, store);
     } catch (error) {
-      if (bootstrapKubeconfig === undefined || !existsSync(bootstrapKubeconfig)) throw error;
-      logger.warn({ err: error, kubeconfig }, 'cannot use the existing credentials, requesting new ones');
+      if (bootstrapKubeconfig === undefined) throw error;
+      logger.warn({ err: messageOf(error), kubeconfig }, 'unable to read existing bootstrap client config');
     }
   }
-  return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig), pair: undefined };
+  try {
+    // Upstream's well-known error for a missing file is that of stat.
+    await stat(bootstrapKubeconfig);
+    return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig), pair: undefined };
+  } catch (cause) {
+    throw new Error('failed to run Kubelet: unable to load bootstrap kubeconfig', { cause });
+  }
 }
 
 /** A rotated certificate takes precedence over the one in the kubeconfig. */
@@ -144,8 +149,12 @@ async function ownCredentials(options: ClientCredentialsOptions, store: Certific
   const named = cert === undefined || key === undefined ? undefined : readPair({ cert, key });
   const renewed = rotate ? await store.current() : undefined;
   const pair = renewed !== undefined && renewed.info.notAfterMs > clock.now() ? renewed : named;
-  if (bootstrapKubeconfig !== undefined && pair !== undefined && pair.info.notAfterMs <= clock.now()) {
-    throw new Error(`the client certificate of ${kubeconfig} has expired`);
+  // Upstream judges the kubeconfig's certificate, even if a valid one is stored.
+  const { notAfterMs = Number.POSITIVE_INFINITY } = (options.standsIn ? named : pair)?.info ?? {};
+  if (bootstrapKubeconfig !== undefined && notAfterMs <= clock.now()) {
+    throw new Error(
+      `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${rfc3339(notAfterMs)}`,
+    );
   }
   return { kind: 'ready', connection: pair === undefined ? connection : withPair(connection, pair), pair };
 }

@@ -52,6 +52,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly credentialPlaces?: CredentialPlaces;
   /** The longest crash back-off; by default upstream's. */
   readonly restartBackoffMsMax?: number;
+  /** See `ProbeManagerOptions`. */
+  readonly probesOnSync?: boolean | undefined;
   readonly hasSeccompDefault?: boolean;
   /** Absent on a node without a disk. */
   readonly logs?: PodLogsSettings;

@@ -1,16 +1,31 @@
 import { lookup } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
+import type { Logger } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { unlessMissing } from './errors.ts';
 import { chooseNodeAddress } from './plan/node-address.ts';
+
+const unspecified = { IPv4: '0.0.0.0', IPv6: '::' };
+
+/** Replaces an address that the host does not have with the unspecified one. Upstream too logs it, and runs on. */
+export function withoutForeignAddresses(given: readonly string[], logger: Logger): readonly string[] {
+  const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
+  return given.map((ip) => {
+    const any = unspecified[familyOf(ip)];
+    if (ip === any || own.includes(ip)) return ip;
+    const err = `failed to validate nodeIP: node IP: "${ip}" not found in the host's network interfaces`;
+    logger.error({ err }, 'Failed to set some node status fields');
+    return any;
+  });
+}
 
 /**
  * @param given an address of --node-ip. `0.0.0.0` and `::` stand for the host's own, preferably of that family.
  * @throws Error when the host has none
  */
 export async function nodeAddress(given: string, nodeName: string): Promise<string> {
-  if (given !== '0.0.0.0' && given !== '::') return given;
+  if (given !== unspecified[familyOf(given)]) return given;
   // The name of a node need not resolve.
   const [resolved] = await Promise.allSettled([lookup(nodeName, { all: true })]);
   const ofName = resolved.status === 'fulfilled' ? resolved.value.map(({ address }) => address) : [];

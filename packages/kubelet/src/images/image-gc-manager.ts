@@ -41,7 +41,7 @@ export class ImageGcManager {
       try {
         await this.collect();
       } catch (error) {
-        logger.warn({ err: error }, 'cannot collect unused images');
+        logger.warn({ err: error }, 'Image garbage collection failed');
       }
     } while (await pause(clock, COLLECT_MS, signal));
   }

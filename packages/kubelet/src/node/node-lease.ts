@@ -120,7 +120,10 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
         waitMs = Math.max(0, waitMs - ((clock.monotonicMs() + waitMs) % options.alignMs));
       }
     } catch (error) {
-      options.logger.warn({ err: error }, 'cannot renew the node lease');
+      options.logger.warn(
+        { err: error },
+        lease === undefined ? 'Failed to ensure lease exists, will retry' : 'Failed to update lease',
+      );
       failures++;
       if (failures > 1) options.onRepeatedFailure?.();
       waitMs = retry(failures, periodMs);

@@ -151,7 +151,7 @@ export class NodeStatusManager {
         await this.#report();
         hasFailed = false;
       } catch (error) {
-        logger.warn({ err: error, node: this.#options.description.name }, 'cannot update the status of the node');
+        logger.warn({ err: error, node: this.#options.description.name }, 'Error updating node status, will retry');
         if (hasFailed) this.#options.onRepeatedFailure?.();
         hasFailed = true;
         waitMs = Math.min(checkMs, REPORT_RETRY_MS);
@@ -169,10 +169,11 @@ export class NodeStatusManager {
     for (let waitMs = REGISTER_RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, REGISTER_RETRY_MS_MAX)) {
       try {
         this.#registered = await this.#limited(() => this.#tryRegister(register));
+        logger.info({ node: this.#options.description.name }, 'Successfully registered node');
         this.#recordEvent('Starting', 'Starting kubelet.');
         return;
       } catch (error) {
-        logger.warn({ err: error }, 'cannot register the node');
+        logger.warn({ err: error, node: this.#options.description.name }, 'Unable to register node with API server');
         await pause(retryClock, waitMs, signal);
       }
     }

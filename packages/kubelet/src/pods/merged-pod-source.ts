@@ -3,7 +3,7 @@ import { type BoundPod, objectKey } from '@wherry/api';
 import type { Change } from '@wherry/client';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import { isMirrorPod } from '../podspec/pod-kind.ts';
-import { withMirror } from './plan/static-pod.ts';
+import { isMirrorOf, withMirror } from './plan/static-pod.ts';
 import type { StaticPods } from './static-pods.ts';
 
 export class MergedPodSource implements PodSource {
@@ -25,6 +25,14 @@ export class MergedPodSource implements PodSource {
   list(): BoundPod[] {
     const statics = this.#statics.list().map((pod) => withMirror(pod, this.#api.get(objectKey(pod))));
     return [...this.#api.list().filter((pod) => !isMirrorPod(pod)), ...statics];
+  }
+
+  /** For a static pod, the UID of its mirror, if it has one. */
+  uidInApi(key: string, uid: string): string | undefined {
+    const staticPod = this.#statics.get(key);
+    if (staticPod === undefined) return uid;
+    const mirror = this.#api.get(key);
+    return mirror !== undefined && isMirrorOf(mirror, staticPod) ? mirror.metadata.uid : undefined;
   }
 
   synced(signal?: AbortSignal): Promise<void> {

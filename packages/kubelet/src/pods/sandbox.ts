@@ -87,7 +87,7 @@ export async function beginSandbox(
   const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
     const message = messageOf(error);
-    logger.warn({ err: error, pod: identityOf(pod) }, 'cannot create a sandbox');
+    logger.warn({ err: error, pod: identityOf(pod) }, 'Failed to create sandbox for pod');
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };
   const problem = network?.problem ?? environment.runtime.networkProblem;

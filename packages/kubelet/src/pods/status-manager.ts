@@ -22,10 +22,10 @@ export interface StatusManagerOptions {
   readonly client: (nodeName: string) => ApiClient;
   readonly pods: PodSource;
   /**
-   * The pod's UID in the API, which for a static pod is its mirror's.
+   * The pod's UID in the API, which for a static pod is its mirror's; undefined while it has no mirror.
    * @default the pod's own UID
    */
-  readonly uidInApi?: (key: string) => string | undefined;
+  readonly uidInApi?: ((key: string, uid: string) => string | undefined) | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
@@ -147,12 +147,15 @@ export class StatusManager {
     const current = this.#current(uid);
     if (entry === undefined || entry.removed || current === undefined) return;
     const { namespace, name, nodeName } = entry;
+    const { uidInApi } = this.#options;
+    const apiUid = uidInApi === undefined ? uid : uidInApi(`${namespace}/${name}`, uid);
+    // A new mirror causes a sync of its pod, which sets the status again.
+    if (apiUid === undefined) return;
     const client = this.#options.client(nodeName);
     try {
       const patch = statusPatch(current.status, entry.status);
       if (patch !== undefined) {
         // With the UID the API server rejects the patch if another pod has taken the name.
-        const apiUid = this.#options.uidInApi?.(`${namespace}/${name}`) ?? uid;
         const body = { metadata: { uid: apiUid }, status: patch };
         const written = apiStateOf(
           await client.patch(resources.pods, name, body, {

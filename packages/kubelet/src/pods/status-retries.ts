@@ -40,7 +40,7 @@ export class PeriodicRetries implements StatusRetries {
 
   failed(uid: string, nodeName: string, error: unknown): void {
     rethrowBrokenInvariant(error);
-    this.#logger.warn({ err: error, podUid: uid }, 'cannot update the status of a pod');
+    this.#logger.warn({ err: error, podUid: uid }, 'Failed to update status for pod');
     getOrInsert(this.#failed, nodeName, () => new Set()).add(uid);
     this.#addAtNextSync(uid);
   }

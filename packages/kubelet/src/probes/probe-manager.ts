@@ -27,6 +27,8 @@ export interface ProbeManagerOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly scope: Scope;
+  /** As upstream, each sync of a pod also runs the readiness probes of its containers that are not ready. */
+  readonly probesOnSync?: boolean | undefined;
   /** Called when a probe's status changes, so that the pod is synced. */
   readonly onStatusChange: (podUid: string) => void;
 }
@@ -40,6 +42,8 @@ interface Worker {
   pod: BoundPod;
   podIp: string;
   state: ProbeState;
+  /** Whether the pod was synced since a sync last caused a probe. */
+  wasSynced?: boolean;
   /** Number of results, by upstream's `result` label. */
   readonly resultCounts: Map<string, number>;
   /** Stops the worker's loop. Undefined while no loop runs, because the result cannot change. */
@@ -59,6 +63,8 @@ const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
 };
 /** A kubelet younger than this may have adopted running containers, and spreads their first probes. */
 const FRESH_KUBELET_MS = 10_000;
+/** Upstream's syncs of one pod are at least one relist apart. */
+const SYNC_GAP_MS = 1_000;
 
 export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
@@ -165,7 +171,7 @@ export class ProbeManager implements ProbeStatuses {
   /** The pod's annotations may have changed a simulated result, so an idle worker probes again. */
   #continue(worker: Worker, pod: BoundPod, podIp: string): void {
     const changed = worker.pod !== pod;
-    Object.assign(worker, { pod, podIp });
+    Object.assign(worker, { pod, podIp, wasSynced: true });
     if (changed && worker.controller === undefined && !worker.state.stopped) this.#run(worker, 0);
   }
 
@@ -189,14 +195,28 @@ export class ProbeManager implements ProbeStatuses {
   }
 
   async #loop(worker: Worker, firstDelayMs: number, signal: AbortSignal): Promise<void> {
-    const { clock } = this.#options;
     const timing = probeTiming(worker.probe);
     let waitMs = firstDelayMs;
-    while (!worker.state.stopped && Number.isFinite(waitMs) && (await pause(clock, waitMs, signal))) {
+    while (!worker.state.stopped && Number.isFinite(waitMs) && (await this.#waitForTurn(worker, waitMs, signal))) {
       const held = worker.kind !== 'startup' && !this.#hasStarted(worker);
       // A container that has just started up should not wait a whole period for its readiness.
       waitMs = held ? Math.min(timing.periodMs, 200) : await this.#probeOnce(timing, worker, signal);
     }
+  }
+
+  /** @returns false if the signal has aborted */
+  async #waitForTurn(worker: Worker, waitMs: number, signal: AbortSignal): Promise<boolean> {
+    const { clock, probesOnSync } = this.#options;
+    const hasFailed = worker.resultCounts.size > 0 && worker.state.status !== 'success';
+    const isEager = probesOnSync === true && worker.kind === 'readiness' && hasFailed;
+    let leftMs = waitMs;
+    for (; isEager && leftMs > SYNC_GAP_MS; leftMs -= SYNC_GAP_MS) {
+      if (!(await pause(clock, SYNC_GAP_MS, signal))) return false;
+      if (!worker.wasSynced) continue;
+      worker.wasSynced = false;
+      return true;
+    }
+    return pause(clock, leftMs, signal);
   }
 
   #hasStarted(worker: Worker): boolean {

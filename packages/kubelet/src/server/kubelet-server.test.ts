@@ -512,7 +512,7 @@ describe('KubeletServer', () => {
   it('answers with 401 when a token cannot be reviewed, and logs why', async () => {
     const answer = await get('/metrics', { cert: '', key: '' }, { authorization: 'Bearer unreviewed' });
     expect(answer).toMatchObject({ status: 401, body: 'Unauthorized' });
-    expect(logger.warn).toHaveBeenCalledWith(expect.anything(), 'cannot authenticate a request');
+    expect(logger.warn).toHaveBeenCalledWith(expect.anything(), 'Unable to authenticate the request due to an error');
   });
 
   it.each([

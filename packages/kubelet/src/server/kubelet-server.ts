@@ -159,7 +159,7 @@ export class KubeletServer {
     const { tls, access, logger } = this.#options;
     const served = servedNode(this.#options, dialledAddress(request.socket));
     const caller = await callerOf(request, { clients: tls.clientCa }, access).catch((error: unknown): undefined => {
-      logger[levelOfFailure(error)]({ err: error }, 'cannot authenticate a request');
+      logger[levelOfFailure(error)]({ err: error }, 'Unable to authenticate the request due to an error');
     });
     await authorize(request, caller, served.nodeName, access, this.#options.disabled);
     return served;

@@ -60,7 +60,7 @@ export class ServiceHealth {
     const served: Served = { close: closerOf(server), check };
     server.maxConnections = CONNECTIONS_MAX;
     server.on('error', (error) =>
-      this.#logger.warn({ err: error, key, port: check.port }, 'cannot serve the health check node port'),
+      this.#logger.warn({ err: error, key, port: check.port }, 'Failed to start healthcheck'),
     );
     server.listen(check.port);
     this.#served.set(key, served);

@@ -96,6 +96,7 @@ describe('staticPod', () => {
     expect(mirror.metadata?.uid).toBeUndefined();
     expect(isMirrorOf(mirror, pod)).toBe(true);
     expect(isMirrorOf(mirror, staticPod(manifest('x:2'), origin))).toBe(false);
+    expect(withMirror(staticPod(manifest('x:2'), origin), mirror).status).toEqual({ phase: 'Pending' });
     expect(withMirror(pod, mirror)).toMatchObject({
       metadata: { uid: pod.metadata?.uid },
       status: { phase: 'Running' },

@@ -91,9 +91,9 @@ export function isMirrorOf(mirror: BoundPod, pod: BoundPod): boolean {
   );
 }
 
-/** A static pod with the status that its mirror shows. */
+/** A static pod with the status that its mirror shows. The mirror of an earlier manifest does not count. */
 export function withMirror(pod: BoundPod, mirror: BoundPod | undefined): BoundPod {
-  if (mirror === undefined) return pod;
+  if (mirror === undefined || !isMirrorOf(mirror, pod)) return pod;
   const { resourceVersion } = mirror.metadata;
   return {
     ...pod,

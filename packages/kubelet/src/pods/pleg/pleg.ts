@@ -45,18 +45,21 @@ export class Pleg extends PodCache {
   start(): void {
     const { scope, runtime, clock, logger } = this.options;
     // The adapter of a runtime needs the events for itself, to tell an OOM kill for example. They wake no pod.
-    scope.run('runtime events', (signal) => runtime.watch(() => undefined, signal));
+    scope.run('runtime events', (signal) => runtime.maintain?.(signal) ?? runtime.watch(() => undefined, signal));
     scope.run('runtime relist', async (signal) => {
       while (await pause(clock, RELIST_PAUSE_MS, signal)) {
         try {
           await this.measureRelist(() => this.#relist());
         } catch (error) {
-          logger.warn({ err: error }, 'cannot list the containers of this node');
+          logger.warn({ err: error }, 'GenericPLEG: Unable to retrieve pods');
         }
       }
     });
     scope.run('runtime check', async (signal) => {
-      while (await pause(clock, RUNTIME_CHECK_MS, signal)) await this.#checkRuntime();
+      while (await pause(clock, RUNTIME_CHECK_MS, signal)) {
+        await this.#checkRuntime();
+        if (this.holdsSyncs) logger.warn({ err: this.problems.join(', ') }, 'Skipping pod synchronization');
+      }
     });
   }
 
@@ -109,7 +112,7 @@ export class Pleg extends PodCache {
       await runtime.version();
       this.#answeredAtMs = clock.monotonicMs();
     } catch (error) {
-      logger.warn({ err: error }, 'the container runtime fails its health check');
+      logger.warn({ err: error }, 'Container runtime sanity check failed');
     }
   }
 }
