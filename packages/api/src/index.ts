@@ -13,6 +13,7 @@ export type * from './meta/table.ts';
 export * from './names/names.ts';
 export * from './nodes/cloud-provider.ts';
 export * from './nodes/kubelet-address.ts';
+export * from './nodes/kubelet-labels.ts';
 export * from './nodes/node-selector.ts';
 export * from './nodes/tolerations.ts';
 export * from './nodes/zone.ts';

@@ -15,6 +15,7 @@ import { cpuShares } from './cgroups/plan/container-cgroup.ts';
 import { criOptions } from './config/cri-options.ts';
 import { fixedKubeletFlags } from './config/fixed-flags.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
+import { checkOwnLabels } from './config/plan/node-flags.ts';
 import { kubeletGates } from './config/plan/validation.ts';
 import { serveHealthz } from './config/serve-healthz.ts';
 import { kubeletConfigFormat } from './config-format.ts';
@@ -57,6 +58,8 @@ runDaemon({
 
 /** Interval between attempts to connect to the engine. */
 const ENGINE_RETRY_MS = 1_000;
+
+const LOCKED_OUT = 'No valid client certificate is found and the server is responsive, exiting.';
 
 /** Retries until the engine answers, since it may be restarting. With --stand-in, systemd does that. */
 async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
@@ -170,6 +173,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const rootDirectory = resolve(flags['root-dir']);
   const { podLogsDirectory, logLimits, logCheckMs } = criOptions(flags);
   const given = configOf(flags, host);
+  if (host.standsIn) checkOwnLabels(given.labels);
   const givenIps = host.standsIn ? withoutForeignAddresses(given.nodeIps, host.logger) : given.nodeIps;
   const config: KubeletConfig = {
     ...given,
@@ -195,6 +199,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     bootstrapKubeconfig: flags['bootstrap-kubeconfig'],
     certificateDirectory: certificateDirectory(flags),
     rotate: flags['rotate-certificates'],
+    onLockedOut: host.standsIn ? () => host.exit(1, LOCKED_OUT) : undefined,
     hasStaticPods: statics && (() => statics.list().length > 0),
   });
   const adapters = await createAdapters(flags, config, connection, host);

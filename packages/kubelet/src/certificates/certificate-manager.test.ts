@@ -1,6 +1,7 @@
 import { mkdtemp, readdir, readlink, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { unauthorized } from '@wherry/api';
 import { createMetrics, Scope, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -157,4 +158,31 @@ describe('a certificate', () => {
     await until('it is there', () => changes.length === 1);
     expect(api.requests).toHaveLength(1);
   });
+});
+
+it.each([
+  ['refuses', unauthorized(), true],
+  ['is down', new Error('connection refused'), false],
+])('after five minutes in which the API server %s, being locked out is reported or not', async (_, error, isReported) => {
+  const clock = new VirtualClock();
+  const stop = new AbortController();
+  let isLockedOut = false;
+  const manager = new CertificateManager({
+    template,
+    withClient: () => Promise.reject(error),
+    onLockedOut() {
+      isLockedOut = true;
+    },
+    metrics: { renewalFailed() {} },
+    clock,
+    random: seededRandom(1),
+    logger: silentLogger,
+  });
+  const running = manager.obtain(stop.signal);
+  await clock.advance(290_000);
+  expect(isLockedOut).toBe(false);
+  await clock.advance(60_000);
+  stop.abort();
+  await running;
+  expect(isLockedOut).toBe(isReported);
 });

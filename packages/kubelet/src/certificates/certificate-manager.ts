@@ -1,5 +1,6 @@
 // Upstream: staging/src/k8s.io/client-go/util/certificate/certificate_manager.go.
 
+import { StatusError } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
@@ -23,6 +24,8 @@ export interface CertificateManagerOptions {
    */
   readonly withClient: <T>(current: ParsedKeyPair | undefined, work: (client: ApiClient) => Promise<T>) => Promise<T>;
   readonly onChange: (pair: ParsedKeyPair) => void;
+  /** Called when the API server refuses a request, and the node has had no valid certificate for five minutes. */
+  readonly onLockedOut?: (() => void) | undefined;
   readonly metrics: CertificateMetrics;
   readonly clock: Clock;
   readonly random: Random;
@@ -31,6 +34,7 @@ export interface CertificateManagerOptions {
 
 /** Timers are limited to 24 days and the wall clock may jump, so the deadline is checked at least this often. */
 const SLEEP_MS_MAX = 3_600_000;
+const LOCKED_OUT_MS = 300_000;
 const RETRY_MS_MIN = 2_000;
 const RETRY_MS_MAX = 32_000;
 /** Minimum interval between two requests to the signer, even for very short-lived certificates. */
@@ -64,6 +68,7 @@ export class CertificateManager {
   /** Retries until a certificate is issued. The API server may be down, or the approval may be manual. */
   async obtain(signal: AbortSignal): Promise<void> {
     const { name, clock, random, logger } = this.#options;
+    const startedMs = clock.now();
     for (let waitMs = RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, RETRY_MS_MAX)) {
       try {
         await this.#renew(signal);
@@ -71,6 +76,8 @@ export class CertificateManager {
       } catch (error) {
         if (signal.aborted) return;
         this.#options.metrics.renewalFailed();
+        const withoutMs = clock.now() - Math.max(startedMs, this.#current?.info.notAfterMs ?? 0);
+        if (error instanceof StatusError && withoutMs > LOCKED_OUT_MS) this.#options.onLockedOut?.();
         logger.warn(
           { err: error, certificate: name },
           'Failed while requesting a signed certificate from the control plane',

@@ -18,6 +18,7 @@ import {
 import {
   type Clock,
   type FaultInjector,
+  inGoWording,
   type Logger,
   type Metrics,
   type Random,
@@ -41,6 +42,7 @@ export interface ClientCredentialsOptions {
   readonly certificateDirectory: string;
   readonly rotate: boolean;
   readonly standsIn?: boolean | undefined;
+  readonly onLockedOut?: CertificateManagerOptions['onLockedOut'];
   readonly hasStaticPods?: (() => boolean) | undefined;
   readonly clock: Clock;
   readonly random: Random;
@@ -129,7 +131,10 @@ async function initialCredentials(
       return await ownCredentials(options, store);
     } catch (error) {
       if (bootstrapKubeconfig === undefined) throw error;
-      logger.warn({ err: messageOf(error), kubeconfig }, 'unable to read existing bootstrap client config');
+      logger.warn(
+        { err: inGoWording(messageOf(error)), kubeconfig },
+        'unable to read existing bootstrap client config',
+      );
     }
   }
   try {
@@ -179,7 +184,14 @@ function newCertificateManager(
     const client = createClient({ ...connectionFor(current), faults: options.faults });
     return work(client).finally(() => client.close());
   };
-  const request = { name: 'client', template, signerName: SIGNER, usages: USAGES, metrics };
+  const request = {
+    name: 'client',
+    template,
+    signerName: SIGNER,
+    usages: USAGES,
+    metrics,
+    onLockedOut: options.onLockedOut,
+  };
   return new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, found.pair);
 }
 

@@ -149,7 +149,9 @@ export class EvictionManager {
 
   async #reclaim(threshold: Threshold, observed: Observations): Promise<void> {
     const { pods, usage, events, nodeName, softGraceMs, reclaimDisk, observe, logger } = this.#options;
-    const attempt = `Attempting to reclaim ${resourceOf(threshold)}`;
+    const resourceName = resourceOf(threshold);
+    logger.info({ resourceName }, 'Eviction manager: attempting to reclaim');
+    const attempt = `Attempting to reclaim ${resourceName}`;
     events.event(nodeReference(nodeName), 'Warning', 'EvictionThresholdMet', attempt);
     if (conditionOf(threshold) === 'DiskPressure') {
       await reclaimDisk().catch((error: unknown) =>
@@ -157,6 +159,7 @@ export class EvictionManager {
       );
       if (!isMet(threshold, await observe())) return;
     }
+    logger.info({ resourceName }, 'Eviction manager: must evict pod(s) to reclaim');
     const ranked = rankForEviction(await usage(pods()), threshold);
     const first = ranked.find(({ pod }) => !isCriticalPod(pod));
     if (first === undefined) return;

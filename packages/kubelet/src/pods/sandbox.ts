@@ -2,6 +2,7 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_sandbox.go.
 
 import { allContainers, type BoundPod } from '@wherry/api';
+import { inGoWording } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { podCgroup } from '../cgroups/plan/pod-cgroup.ts';
@@ -86,7 +87,7 @@ export async function beginSandbox(
   const { events, logger, network } = environment;
   const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
-    const message = messageOf(error);
+    const message = inGoWording(messageOf(error));
     logger.warn({ err: error, pod: identityOf(pod) }, 'Failed to create sandbox for pod');
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };

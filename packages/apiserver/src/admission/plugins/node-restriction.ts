@@ -4,6 +4,7 @@ import {
   type ApiObject,
   type CertificateSigningRequest,
   forbidden,
+  isForbiddenNodeLabel,
   type Node,
   notFound,
   type PersistentVolumeClaim,
@@ -19,7 +20,7 @@ import { nodeOf } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, isCreate } from '../chain.ts';
 import { checkMirrorPod } from './mirror-pod.ts';
-import { changedLabels, isForbiddenNodeLabel } from './node-labels.ts';
+import { changedLabels } from './node-labels.ts';
 import { tokenProblem } from './node-tokens.ts';
 
 const podStatusSchema = schemaOf(resources.pods).field('status');

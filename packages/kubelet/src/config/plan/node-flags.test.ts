@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { hollowAddress } from '../../hollow/plan/address.ts';
-import { isExternalProvider, parseLabels, parseNodeIps, parseTaint } from './node-flags.ts';
+import { checkOwnLabels, isExternalProvider, parseLabels, parseNodeIps, parseTaint } from './node-flags.ts';
 
 it('parseLabels keeps everything after the first equals sign as the value', () => {
   expect(parseLabels(['type=hollow', 'empty='])).toEqual({ type: 'hollow', empty: '' });
@@ -47,4 +47,9 @@ it.each([
 it('the only cloud provider is "external"', () => {
   expect([undefined, '', 'external'].map((flag) => isExternalProvider(flag))).toEqual([false, false, true]);
   expect(() => isExternalProvider('aws')).toThrow('"aws" was specified, but built-in cloud providers are disabled');
+});
+
+it('refuses the labels that a node may not give itself', () => {
+  const labels = { a: '', 'node.kubernetes.io/b': '', 'node-role.kubernetes.io/worker': '' };
+  expect(() => checkOwnLabels(labels)).toThrow('--node-labels: [node-role.kubernetes.io/worker]');
 });

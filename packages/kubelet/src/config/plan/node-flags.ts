@@ -1,6 +1,6 @@
 // Parses the flags for labels, taints, addresses and the cloud provider.
 
-import type { Taint } from '@wherry/api';
+import { isForbiddenNodeLabel, type Taint } from '@wherry/api';
 import { canonicalIp, familyOf, parseIp } from '@wherry/formats';
 
 const effects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
@@ -8,6 +8,15 @@ const effects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute
 /** @param flags each `key=value` */
 export function parseLabels(flags: readonly string[]): Readonly<Record<string, string>> {
   return Object.fromEntries(flags.map((label) => label.split('=', 2)).map(([key = '', value = '']) => [key, value]));
+}
+
+/** @throws Error with upstream's message for labels that a node may not give itself */
+export function checkOwnLabels(labels: Readonly<Record<string, string>>): void {
+  const forbidden = Object.keys(labels).filter(isForbiddenNodeLabel).sort();
+  if (forbidden.length === 0) return;
+  throw new Error(
+    `failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${forbidden.join(' ')}]`,
+  );
 }
 
 /**

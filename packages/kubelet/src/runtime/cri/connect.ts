@@ -6,10 +6,9 @@ import { cgroupMounts } from '../../cgroups/plan/resource-usage.ts';
 import { cgroupVersion } from '../../cgroups/pod-cgroups.ts';
 import { runCommand } from '../../host/commands.ts';
 import type { ConnectOptions } from '../docker/connect.ts';
-import { podOf } from '../docker/labels.ts';
 import { CriClient, unlessUnimplemented } from './cri-client.ts';
 import { CriRuntime, type CriRuntimeOptions } from './cri-runtime.ts';
-import { SANDBOX_READY } from './messages.ts';
+import { runningPodUids } from './statuses.ts';
 
 export interface CriOptions
   extends ConnectOptions,
@@ -56,9 +55,8 @@ export async function connectCri(options: CriOptions): Promise<CriRuntime> {
       isCgroupV2: cgroupVersion(mounts) === 2,
     });
     await runtime.checkNetwork();
-    // Also those that were started under another name of the node: removing a slice ends its processes.
-    const running = (await client.call('ListPodSandbox')).items.filter(({ state }) => state === SANDBOX_READY);
-    await groups?.removeOrphans((uid) => running.some(({ labels }) => podOf(labels).uid === uid));
+    const running = await runningPodUids(client);
+    await groups?.removeOrphans((uid) => running.has(uid));
     logger.info({ endpoint, runtime: name, version }, 'using a CRI runtime');
     return runtime;
   } catch (error) {

@@ -8,6 +8,7 @@ import { containerLabels } from '../docker/labels.ts';
 import { sandboxConfig } from './configs.ts';
 import { CriRuntime } from './cri-runtime.ts';
 import { criMessages, criMethods } from './messages.ts';
+import { runningPodUids } from './statuses.ts';
 
 const throughWire = (type, value) => criMessages.decode(type, criMessages.encode(type, value));
 
@@ -74,4 +75,23 @@ it.each([
 ])('reports the version %s as %s', async (version, shown) => {
   const runtime = new CriRuntime({ name: 'containerd', client: { call: async () => ({ version }) } });
   expect(await runtime.version()).toBe(`containerd://${shown}`);
+});
+
+it('stops a sandbox that has to stay only once', async () => {
+  const { runtime, requests } = crio();
+  await runtime.pod(podIdentity);
+  await runtime.remove('s');
+  expect(requests.StopPodSandbox).toEqual({ id: 's' });
+  requests.StopPodSandbox = undefined;
+  await runtime.remove('s');
+  expect(requests.StopPodSandbox).toBeUndefined();
+});
+
+it('takes a pod for running while its sandbox or a container does, whoever started it', async () => {
+  const item = (uid, state) => ({ state, labels: { 'io.kubernetes.pod.uid': uid } });
+  const lists = {
+    ListPodSandbox: [item('a', 0), item('b', 1), item('c', 1)],
+    ListContainers: [item('b', 1), item('c', 2)],
+  };
+  expect([...(await runningPodUids({ call: async (name) => ({ items: lists[name] }) }))]).toEqual(['a', 'b']);
 });

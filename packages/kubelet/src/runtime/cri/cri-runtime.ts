@@ -67,6 +67,8 @@ export class CriRuntime extends CriImages implements Runtime {
   networkProblem: string | undefined;
   readonly #options: CriRuntimeOptions;
   readonly #statuses: Statuses;
+  /** A dead sandbox stays for its containers. Stopping it at each sync would run its CNI plugins each time. */
+  readonly #stopped = new Set<string>();
   readonly #hints = new Hints();
   readonly #groups: ContainerCgroups;
   readonly #usage = new CgroupReader();
@@ -201,7 +203,8 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async stopSandbox(id: string): Promise<void> {
-    await this.client.call('StopPodSandbox', { id }).catch(unlessNotFound);
+    if (!this.#stopped.has(id)) await this.client.call('StopPodSandbox', { id }).catch(unlessNotFound);
+    if (this.#statuses.known.has(id)) this.#stopped.add(id);
     await this.#groups.ended(id);
   }
 
@@ -266,6 +269,7 @@ export class CriRuntime extends CriImages implements Runtime {
 
   async #forget(id: string): Promise<void> {
     this.#statuses.known.delete(id);
+    this.#stopped.delete(id);
     this.#usage.forget(id);
     await this.#groups.removed(id);
   }

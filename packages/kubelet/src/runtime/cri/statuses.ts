@@ -74,6 +74,20 @@ export class Statuses {
   }
 }
 
+/**
+ * The pods that have any process, also those that were started under another name of the node. Their cgroups must stay,
+ * since removing a slice ends its processes.
+ */
+export async function runningPodUids(client: CriClient): Promise<ReadonlySet<string>> {
+  const { items: sandboxes } = await client.call('ListPodSandbox');
+  const { items: containers } = await client.call('ListContainers');
+  const running = [
+    ...sandboxes.filter(({ state }) => state === SANDBOX_READY),
+    ...containers.filter(({ state }) => containerPhases[state] === 'running'),
+  ];
+  return new Set(running.map(({ labels }) => podOf(labels).uid));
+}
+
 function readSandbox(status: SandboxStatus, info: Info): SandboxEntry {
   const { id, state, labels, network } = status;
   const ready = state === SANDBOX_READY;
