@@ -9,7 +9,7 @@ import { Student } from './student.ts';
 const student = new Student('challenges');
 const usersCluster = join(student.home, 'challenge');
 /** A member that replaces another at its address dials that one, and so itself, until it has replayed the removal. */
-const expectedErrors = ['client refused', 'peer refused us'];
+const expectedErrors = ['peer refused us'];
 const reportLogs = () =>
   reportDaemonLogs('challenge-2', logsIn(join(student.home, 'challenge-2/logs')), expectedErrors);
 

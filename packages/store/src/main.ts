@@ -1,8 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { type Host, runDaemon } from '@wherry/daemon';
+import { probePeers } from './peer/prober.ts';
 import { listenForMetrics } from './server/client-listener.ts';
+import { isRemoval, reportFatal } from './server/fatal-error.ts';
 import { readGates } from './server/feature-gates.ts';
 import { checkTlsFlags, flags, type StoreFlags, warningsOf } from './server/flags.ts';
+import { listenOnceAvailable } from './server/late-address.ts';
 import { type NodePlatformParts, nodePlatform, platformWithoutTls } from './server/node-platform.ts';
 import type { StorePlatform } from './server/platform.ts';
 import { raisePriority } from './server/priority.ts';
@@ -12,24 +15,34 @@ import type { TlsFiles } from './transport/listen.ts';
 
 async function start(values: StoreFlags, host: Host): Promise<void> {
   try {
+    await serve(values, host);
+  } catch (error) {
+    if (!host.standsIn) throw error;
+    if (isRemoval(error)) process.exit(reportFatal(error, host));
+    host.logger.warn({ err: error }, 'failed to start etcd');
+    throw error;
+  }
+}
+
+async function serve(values: StoreFlags, host: Host): Promise<void> {
+  try {
     await raisePriority();
   } catch (error) {
     host.logger.debug({ err: error }, 'not permitted to raise the process priority');
   }
   const tls = values['unsafe-no-tls'] ? undefined : await readCertificates(values);
   const server = await runMember(values, host, platformOf(values, tls, host));
+  host.scope.run('prober', (signal) => probePeers(server, host, signal));
   for (const url of values['listen-metrics-urls']) {
-    host.scope.onClose(await listenForMetrics(url, tls?.clientTls, server));
+    await listenOnceAvailable(url, () => listenForMetrics(url, tls?.clientTls, server), host);
   }
 }
 
 type Certificates = Pick<NodePlatformParts, 'clientTls' | 'peerTls'>;
 
-function platformOf(values: StoreFlags, tls: Certificates | undefined, { logger, faults }: Host): StorePlatform {
-  const onFatal = (error: unknown): never => {
-    logger.error({ err: error }, 'cannot go on');
-    process.exit(1);
-  };
+function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Host): StorePlatform {
+  const { logger, faults } = host;
+  const onFatal = (error: unknown): never => process.exit(reportFatal(error, host));
   const common = { pid: process.pid, logger, onFatal, skipsSync: values['unsafe-no-fsync'] };
   if (tls === undefined) return platformWithoutTls(common);
   return nodePlatform({ ...common, ...tls, peerCommonName: values['peer-cert-allowed-cn'], faults });

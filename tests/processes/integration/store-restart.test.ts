@@ -124,7 +124,7 @@ describe('one member', () => {
     await (await store.client()).status();
     const stranger = await store.client('clients/admin', 500);
     await expect(stranger.range(all)).rejects.toMatchObject({ kind: 'unavailable' });
-    while (!store.output.includes('client refused')) await sleep(20);
+    while (!store.output.includes('rejected connection on client endpoint')) await sleep(20);
   });
 });
 

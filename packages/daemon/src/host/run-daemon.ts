@@ -134,7 +134,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   daemon.start(flags, host).catch((error: unknown) => {
-    const asUpstream = daemon.standIn?.program === 'etcd' ? 'failed to start etcd' : 'command failed';
+    const asUpstream = daemon.standIn?.program === 'etcd' ? 'discovery failed' : 'command failed';
     if (!ending) crash(withoutStack(error), host.standsIn ? asUpstream : 'start failed');
   });
 }

@@ -1,5 +1,5 @@
 import { setNewest } from '@wherry/formats';
-import { TokenBucket } from '../clock/token-bucket.ts';
+import { TokenBucket, type TokenRate } from '../clock/token-bucket.ts';
 import type { LogFields } from './logger.ts';
 
 /** Without a limit, the API server of 1,000 nodes logs 1 MB a second while the store is full. */
@@ -9,10 +9,15 @@ const MESSAGES_MAX = 1_000;
 /** Limits how often a daemon logs the same message. */
 export class RepeatLimit {
   readonly #messages = new Map<string, { readonly bucket: TokenBucket; skipped: number }>();
+  readonly #rate: TokenRate;
+
+  constructor(rate: TokenRate = RATE) {
+    this.#rate = rate;
+  }
 
   /** The fields to log, with the number of records skipped since the last; undefined to skip this one. */
   admit(fields: LogFields, message: string, monotonicMs: number): LogFields | undefined {
-    const state = this.#messages.get(message) ?? { bucket: new TokenBucket(RATE), skipped: 0 };
+    const state = this.#messages.get(message) ?? { bucket: new TokenBucket(this.#rate), skipped: 0 };
     setNewest(this.#messages, message, state, MESSAGES_MAX);
     const { skipped } = state;
     if (!state.bucket.take(monotonicMs)) {

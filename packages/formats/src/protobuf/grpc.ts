@@ -105,3 +105,10 @@ export function decodeGrpcStatusText(text: string): string {
     return text;
   }
 }
+
+/** gRPC status codes by number, as Go's `codes.Code` prints them. */
+export const grpcCodeNames: readonly string[] =
+  `OK Canceled Unknown InvalidArgument DeadlineExceeded NotFound AlreadyExists PermissionDenied
+  ResourceExhausted FailedPrecondition Aborted OutOfRange Unimplemented Internal Unavailable DataLoss Unauthenticated`.split(
+    /\s+/,
+  );

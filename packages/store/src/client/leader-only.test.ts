@@ -52,7 +52,10 @@ describe('a store client with several endpoints', () => {
     };
     await connectTo({ late }, { logger }).put({ key: '/a', value: 'x' });
     expect(tries).toBeGreaterThanOrEqual(5);
-    expect(told).toEqual(['store endpoint not usable', 'store endpoint is usable again']);
+    expect(told).toEqual([
+      'grpc: addrConn.createTransport failed to connect to the store',
+      'store endpoint is usable again',
+    ]);
   });
 
   it('does not wait for a member that accepts but never responds', async () => {

@@ -4,6 +4,7 @@ import { isStoreError, StoreError } from '../schema/errors.ts';
 import type { MemberId } from '../schema/messages.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import { dial, type Endpoints, type EndpointsParts, type RequestKind } from './endpoints.ts';
+import { CONNECT_FAILED, connectFailure } from './failure-log.ts';
 import { Standby } from './standby.ts';
 
 /** Timeout for connecting to one endpoint and getting its status. */
@@ -165,7 +166,7 @@ export class LeaderOnly implements Endpoints {
     const { logger } = this.#parts;
     const level = this.#unusable.has(endpoint) ? 'debug' : 'warn';
     this.#unusable.add(endpoint);
-    logger[level]({ err: error, endpoint }, 'store endpoint not usable');
+    logger[level](connectFailure(endpoint, error), CONNECT_FAILED);
   }
 
   async #dial(endpoint: string, signal: AbortSignal): Promise<StoreConnection> {

@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import { limitedWarnings, type Warn } from '../diagnostics/warnings.ts';
 import { isStoreError, StoreError } from '../schema/errors.ts';
 import type {
   DeleteRangeRequest,
@@ -12,6 +13,7 @@ import type { StoreConnection } from '../transport/connection.ts';
 import { type Method, methods } from '../transport/methods.ts';
 import type { StoreConnector } from './connector.ts';
 import type { Endpoints, RequestKind } from './endpoints.ts';
+import { CALL_FAILED, callFailure } from './failure-log.ts';
 import { LeaderOnly } from './leader-only.ts';
 import { RemoteWatch } from './remote-watch.ts';
 import { RoundRobin } from './round-robin.ts';
@@ -44,11 +46,13 @@ export function createStoreClient(options: StoreClientOptions): StoreClient {
 class RemoteStore implements StoreClient {
   readonly #options: StoreClientOptions;
   readonly #endpoints: Endpoints;
+  readonly #warn: Warn;
   readonly #watches = new Set<RemoteWatch>();
 
   constructor(options: StoreClientOptions) {
     if (options.endpoints.length === 0) throw new Error('Cannot make a store client without endpoints');
     this.#options = options;
+    this.#warn = limitedWarnings(options);
     this.#endpoints = options.balancing === 'roundRobin' ? new RoundRobin(options) : new LeaderOnly(options);
   }
 
@@ -126,8 +130,9 @@ class RemoteStore implements StoreClient {
     });
     const forward = () => deadline.abort(options?.signal?.reason);
     options?.signal?.addEventListener('abort', forward, { once: true });
+    let attempt = 0;
     try {
-      for (let attempt = 0; ; attempt++) {
+      for (; ; attempt++) {
         const connection = await this.#endpoints.connection(deadline.signal);
         sent = true;
         try {
@@ -135,15 +140,29 @@ class RemoteStore implements StoreClient {
         } catch (error) {
           const delayMs = this.#retryDelayMs(method, connection, error, attempt);
           if (delayMs === undefined) throw error;
+          this.#logFailure(method.path, attempt, error, deadline.signal);
           lastFailure = error;
           sent = false;
           if (delayMs > 0) await clock.sleep(delayMs, deadline.signal);
         }
       }
+    } catch (error) {
+      this.#logFailure(method.path, attempt, error, deadline.signal);
+      throw error;
     } finally {
       timer.cancel();
       options?.signal?.removeEventListener('abort', forward);
     }
+  }
+
+  #logFailure(path: string, attempt: number, error: unknown, deadline: AbortSignal): void {
+    if (this.#endpoints.closed) return;
+    const method = `/etcdserverpb.${path}`;
+    const target = this.#options.endpoints.join();
+    this.#warn(
+      { ...callFailure(error, deadline.aborted), logger: 'etcd-client', target, method, attempt },
+      CALL_FAILED,
+    );
   }
 
   #retryDelayMs(method: RequestKind, connection: StoreConnection, error: unknown, attempt: number): number | undefined {

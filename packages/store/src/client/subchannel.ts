@@ -1,9 +1,11 @@
 // Upstream: gRPC, clientconn.go (addrConn) and its default backoff.
+
 import { pause } from '@wherry/daemon';
 import { StoreError } from '../schema/errors.ts';
 import type { StoreConnection } from '../transport/connection.ts';
 import { methods } from '../transport/methods.ts';
 import { dial, type EndpointsParts } from './endpoints.ts';
+import { CONNECT_FAILED, connectFailure } from './failure-log.ts';
 import { Liveness } from './liveness.ts';
 
 const BACKOFF_MS_MIN = 1_000;
@@ -51,7 +53,7 @@ export class Subchannel {
         this.#ready = await this.#connect(Math.max(CONNECT_MS_MIN, backoffMs), signal, () => closed.resolve());
       } catch (error) {
         if (signal.aborted) return;
-        logger.warn({ err: error, endpoint, backoffMs: Math.round(backoffMs) }, 'store endpoint not usable');
+        logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
         failures++;
         await pause(clock, backoffMs, signal);
         continue;

@@ -29,9 +29,10 @@ export interface Contents {
 
 /**
  * Changes nothing. A missing directory is empty.
+ * @param ignoresOthers as etcd does, start empty beside other files than `member`, such as `member.bak`
  * @throws ForeignData if a member that started here could hide data
  */
-export async function readContents(dataDir: string): Promise<Contents> {
+export async function readContents(dataDir: string, ignoresOthers = false): Promise<Contents> {
   const outer = await listWithoutSystemFiles(dataDir);
   const inner = await listWithoutSystemFiles(join(dataDir, MEMBER));
   const unknown = [
@@ -39,7 +40,8 @@ export async function readContents(dataDir: string): Promise<Contents> {
     ...inner.filter((name) => !isKnownInMember(name)).map((name) => join(MEMBER, name)),
   ];
   const kind = kindOfMember(dataDir, inner);
-  if (kind === 'empty' && unknown.length > 0) {
+  const isIgnored = ignoresOthers && inner.every(isKnownInMember);
+  if (kind === 'empty' && unknown.length > 0 && !isIgnored) {
     throw refusal(
       dataDir,
       `it has no data of this store or of etcd in "${MEMBER}", but it has ${listed(unknown)}. ` +

@@ -116,7 +116,8 @@ export async function statusOfAll(clients: readonly Channel[]) {
       throw timeout.aborted ? new CallFailed(0, `${client.url} did not answer in ${STATUS_MS_MAX} ms`) : error;
     });
     const own = list.members.find(({ clientUrls }) => clientUrls.includes(client.url));
-    return { member: own?.name ?? '', ...status, leader: status.leader === own?.id };
+    const errors = status.errors.map((error) => error.replace(/^memberID:\d+ alarm:(\w+) $/, '$1'));
+    return { member: own?.name ?? '', ...status, errors, leader: status.leader === own?.id };
   });
   return { members };
 }

@@ -36,16 +36,11 @@ export async function bootstrapFromPeers(flags: ClusterFlags, parts: JoiningPart
     /** A follower may not have applied the addition yet, so the others are asked too. */
     let unaware: string | undefined;
     for (const { name, peerUrl } of others) {
-      const response = await fetchCluster(addressOf(peerUrl), parts);
+      const response = await fetchCluster(peerUrl, RESPONSE_MS_MAX, parts);
       if (response === undefined) continue;
-      const own = response.cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
-      if (own === undefined) {
-        unaware = name;
-        continue;
-      }
-      const { token, initialMembers } = response.cluster;
-      const identity = { clusterId: response.clusterId, memberId: own.id };
-      return { identity, cluster: new ClusterState(token, initialMembers) };
+      const bootstrap = asAddedMember(response, ownPeerUrls);
+      if (bootstrap !== undefined) return bootstrap;
+      unaware = name;
     }
     if (unaware !== undefined) {
       throw new Error(
@@ -65,10 +60,28 @@ interface ClusterResponse {
   readonly cluster: ClusterState;
 }
 
-function fetchCluster(address: Address, parts: JoiningParts): Promise<ClusterResponse | undefined> {
+/** @returns undefined if no member has one of these URLs */
+export function asAddedMember(
+  { clusterId, cluster }: ClusterResponse,
+  ownPeerUrls: readonly string[],
+): Bootstrap | undefined {
+  const own = cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
+  if (own === undefined) return undefined;
+  return {
+    identity: { clusterId, memberId: own.id },
+    cluster: new ClusterState(cluster.token, cluster.initialMembers),
+  };
+}
+
+/** Resolves to undefined if the peer does not answer. */
+export function fetchCluster(
+  peerUrl: string,
+  timeoutMs: number,
+  parts: JoiningParts,
+): Promise<ClusterResponse | undefined> {
   return new Promise((resolve) => {
-    const socket = parts.connect(address);
-    const timer = parts.clock.setTimer(RESPONSE_MS_MAX, () => socket.destroy());
+    const socket = parts.connect(addressOf(peerUrl));
+    const timer = parts.clock.setTimer(timeoutMs, () => socket.destroy());
     socket.on('secureConnect', () => {
       socket.write(peerFrame(peerFrames.describeCluster));
     });
@@ -79,7 +92,9 @@ function fetchCluster(address: Address, parts: JoiningParts): Promise<ClusterRes
       resolve({ clusterId, cluster: ClusterState.decode(Buffer.from(reader.sizedBytes())) });
       socket.destroy();
     });
-    socket.on('error', (error) => parts.logger.debug({ err: error }, 'a member does not answer'));
+    socket.on('error', (error) =>
+      parts.logger.warn({ err: error, address: peerUrl }, 'failed to get cluster response'),
+    );
     socket.on('close', () => {
       timer.cancel();
       resolve(undefined);

@@ -22,6 +22,8 @@ export const peerFrames = {
   /** A forwarded request and its response, matched by the frame's id. */
   request: 11,
   response: 12,
+  /** Its `response` has the peer's time. Sent only after `ANSWERS_PROBES`, since releases up to 0.3 lack it. */
+  probe: 13,
   /** Sent by a joining member instead of `hello`, and answered by `cluster`. */
   describeCluster: 20,
   cluster: 21,
@@ -29,6 +31,9 @@ export const peerFrames = {
 
 /** Raft messages and snapshot chunks are about 1 MiB at most, unless a single entry or value is larger. */
 export const PEER_FRAME_BYTES_MAX = 64 << 20;
+
+/** The second byte of `welcome`. */
+export const ANSWERS_PROBES = 1;
 
 export interface Hello {
   readonly clusterId: number;
@@ -66,6 +71,9 @@ export interface Rejection {
   readonly kind: 'wrongPeer' | 'removed' | 'duplicate' | 'lostData';
   readonly reason: string;
 }
+
+/** How the reason of a `wrongPeer` from another cluster begins. */
+export const CLUSTER_MISMATCH = 'cluster ID mismatch';
 
 const rejectionKinds: readonly Rejection['kind'][] = ['wrongPeer', 'removed', 'duplicate', 'lostData'];
 

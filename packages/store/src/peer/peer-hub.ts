@@ -6,7 +6,7 @@ import type { PeerEvents, Peers } from '../replica/peers.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
 import { writeClusterDescription } from './joining.ts';
-import type { Hello, Rejection } from './peer-frames.ts';
+import { CLUSTER_MISMATCH, type Hello, type Rejection } from './peer-frames.ts';
 import { PeerInbox } from './peer-inbox.ts';
 import { PeerLink } from './peer-link.ts';
 
@@ -33,6 +33,8 @@ export interface PeerHubOptions {
   readonly ownPeerUrls: readonly string[];
   /** Peer URLs from --initial-cluster, by member name. They may be newer or older than the replicated ones. */
   readonly flagUrls: ReadonlyMap<string, string>;
+  /** As in etcd, peers do not learn that this member's log is empty, so only a leader's heartbeat can show the loss. */
+  readonly hidesEmptyLog?: boolean | undefined;
   readonly listen: Address;
   readonly network: PeerNetwork;
   readonly clock: Clock;
@@ -64,6 +66,10 @@ export class PeerHub implements Peers {
 
   private constructor(options: PeerHubOptions) {
     this.#options = options;
+  }
+
+  get links(): ReadonlyMap<NodeId, PeerLink> {
+    return this.#links;
   }
 
   start(events: PeerEvents): void {
@@ -132,7 +138,7 @@ export class PeerHub implements Peers {
       open: (address) => this.#options.network.connect(address),
       refuse: (isEmpty) => (isEmpty ? this.#lostData(id) : undefined),
       clock,
-      logger: logger.child({ peer: id.toString(16) }),
+      logger: logger.child({ peer: id.toString(16), 'remote-peer-id': id.toString(16) }),
       onChange: (up) => events.connection(id, up),
       onRejected: ({ kind, reason }) => {
         if (kind !== 'wrongPeer') events.rejected(reason);
@@ -142,9 +148,13 @@ export class PeerHub implements Peers {
     link.start();
   }
 
+  get #showsEmptyLog(): boolean {
+    return !this.#options.hidesEmptyLog && this.#events?.isEmpty() === true;
+  }
+
   #hello(to: NodeId): Hello {
     const { clusterId, self, incarnation, ownPeerUrls } = this.#options;
-    return { clusterId, from: self, to, incarnation, isEmpty: this.#events?.isEmpty() === true, peerUrls: ownPeerUrls };
+    return { clusterId, from: self, to, incarnation, isEmpty: this.#showsEmptyLog, peerUrls: ownPeerUrls };
   }
 
   #addressesOf(id: NodeId): readonly Address[] {
@@ -170,7 +180,7 @@ export class PeerHub implements Peers {
   #accept(socket: ByteStream, remote: string): void {
     const inbox: PeerInbox = new PeerInbox(socket, {
       check: (hello) => this.#check(hello, inbox),
-      isEmpty: () => this.#events?.isEmpty() === true,
+      isEmpty: () => this.#showsEmptyLog,
       describe: (writer) => {
         if (this.#cluster !== undefined) writeClusterDescription(writer, this.#options.clusterId, this.#cluster);
       },
@@ -193,7 +203,7 @@ export class PeerHub implements Peers {
     const wrongPeer = (reason: string): Rejection => ({ kind: 'wrongPeer', reason });
     const hex = (id: number) => id.toString(16);
     if (hello.clusterId !== clusterId) {
-      return wrongPeer(`cluster ID mismatch: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
+      return wrongPeer(`${CLUSTER_MISMATCH}: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
     }
     if (hello.to !== self) return wrongPeer(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
     if (this.#cluster?.isRemoved(hello.from) === true) return { kind: 'removed', reason: removedText(hello.from) };

@@ -7,6 +7,8 @@ import { feedFrames } from '../transport/feed.ts';
 import { ChunkQueue } from './chunk-queue.ts';
 import { readMessage } from './peer-codec.ts';
 import {
+  ANSWERS_PROBES,
+  CLUSTER_MISMATCH,
   type Hello,
   PEER_FRAME_BYTES_MAX,
   peerFrame,
@@ -100,7 +102,10 @@ export class PeerInbox {
       const message = readMessage(new ByteReader(payload));
       if (message.from === this.#hello.from) events.message(message);
     } else if (kind === peerFrames.request) void this.#respond(id, payload);
-    else this.#snapshotFrame(kind, payload, events);
+    else if (kind === peerFrames.probe) {
+      const nowMs = Math.round(this.#parts.clock.now());
+      this.#stream.write(peerFrame(peerFrames.response, (writer) => writer.varint(nowMs), id));
+    } else this.#snapshotFrame(kind, payload, events);
   }
 
   async #respond(id: number, payload: Buffer): Promise<void> {
@@ -131,12 +136,13 @@ export class PeerInbox {
         return;
       }
       this.#accepted = true;
-      this.#stream.write(peerFrame(peerFrames.welcome, (writer) => writer.u8(Number(this.#parts.isEmpty()))));
+      const welcome = Buffer.from([Number(this.#parts.isEmpty()), ANSWERS_PROBES]);
+      this.#stream.write(peerFrame(peerFrames.welcome, (writer) => writer.bytes(welcome)));
     });
   }
 
   #refuse(rejection: Rejection): void {
-    this.#parts.logger.warn({ reason: rejection.reason, remote: this.remote }, 'peer refused');
+    this.#parts.logger.warn({ reason: rejection.reason, remote: this.remote }, refusalMessage(rejection));
     this.#stream.end(peerFrame(peerFrames.refused, (writer) => writeRejection(writer, rejection)));
   }
 
@@ -174,4 +180,9 @@ export class PeerInbox {
       this.#stream.destroy();
     }
   }
+}
+
+function refusalMessage({ kind, reason }: Rejection): string {
+  if (kind === 'removed') return 'rejected stream from remote peer because it was removed';
+  return reason.startsWith(CLUSTER_MISMATCH) ? 'request cluster ID mismatch' : 'peer refused';
 }

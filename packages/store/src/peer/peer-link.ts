@@ -1,5 +1,5 @@
 import type { Clock, Logger, Timer } from '@wherry/daemon';
-import { ByteWriter, exponentialBackoffMs } from '@wherry/formats';
+import { ByteReader, ByteWriter, exponentialBackoffMs, formatHostPort } from '@wherry/formats';
 import type { Message, MessageOf } from '../raft/types.ts';
 import type { Address } from '../replica/identity.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
@@ -7,6 +7,8 @@ import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { writeMessage } from './peer-codec.ts';
 import {
+  ANSWERS_PROBES,
+  CLUSTER_MISMATCH,
   type Hello,
   PEER_FRAME_BYTES_MAX,
   peerFrame,
@@ -46,14 +48,23 @@ export interface PeerLinkParts {
 
 /** The outgoing connection to one peer. It reconnects until closed. */
 export class PeerLink {
+  /** For metrics. */
+  readonly counts = { sentBytes: 0, sentFailures: 0, disconnections: 0 };
   readonly #parts: PeerLinkParts;
   readonly #requests: PeerRequests;
   #socket: ByteStream | undefined;
   readonly #snapshotSockets = new Set<ByteStream>();
   #accepted = false;
+  #answersProbes = false;
+  /** Why the last connection ended; undefined if it was only closed. */
+  #error: Error | undefined;
+  /** Whether it was last logged as active. */
+  #isActive = false;
   #failures = 0;
   /** Index of the current or last address tried. */
   #address = 0;
+  /** That address, for messages. */
+  #target = '';
   #writer: ByteWriter | undefined;
   #timer: Timer | undefined;
   #closed = false;
@@ -67,10 +78,33 @@ export class PeerLink {
     this.#connect();
   }
 
+  get isUp(): boolean {
+    return this.#accepted;
+  }
+
+  /** Resolves to the peer's time, or to why it does not answer; to undefined for a peer of a release without probes. */
+  async probe(): Promise<number | Error | undefined> {
+    const socket = this.#socket;
+    if (!this.#accepted || socket === undefined) return this.#failure;
+    if (!this.#answersProbes) return undefined;
+    const response = await this.#requests.send((id) => {
+      if (socket.writableLength <= OUT_BYTES_MAX) socket.write(peerFrame(peerFrames.probe, undefined, id));
+    });
+    if (response !== undefined) return new ByteReader(response).varint();
+    return socket.destroyed ? this.#failure : new Error(`read tcp ${this.#target}: i/o timeout`);
+  }
+
+  get #failure(): Error {
+    return this.#error ?? new Error('EOF');
+  }
+
   /** @returns false if there is no connection or its buffer is full */
   send(message: Message): boolean {
     const socket = this.#socket;
-    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX) return false;
+    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX) {
+      this.counts.sentFailures++;
+      return false;
+    }
     if (this.#writer === undefined) {
       this.#writer = new ByteWriter(1024);
       queueMicrotask(() => this.#flush());
@@ -78,6 +112,7 @@ export class PeerLink {
     const start = beginFrame(this.#writer, peerFrames.message, 0);
     writeMessage(this.#writer, message);
     endFrame(this.#writer, start);
+    this.counts.sentBytes += this.#writer.length - start;
     return true;
   }
 
@@ -153,7 +188,7 @@ export class PeerLink {
     }
     this.#socket = socket;
     const setDeadline = (timeoutMs: number) => {
-      this.#timer = clock.setTimer(timeoutMs, () => socket.destroy(new Error('no answer to a connection')));
+      this.#timer = clock.setTimer(timeoutMs, () => socket.destroy(new Error(`dial tcp ${this.#target}: i/o timeout`)));
     };
     setDeadline(CONNECT_MS_MAX);
     socket.on('connect', () => {
@@ -162,11 +197,17 @@ export class PeerLink {
     });
     feedFrames(socket, PEER_FRAME_BYTES_MAX, logger, (kind, id, payload) => {
       if (kind === peerFrames.response) this.#requests.resolve(id, payload);
-      else if (kind === peerFrames.welcome) this.#onWelcome(payload[0] === 1);
+      else if (kind === peerFrames.welcome) this.#onWelcome(payload);
       else if (kind === peerFrames.refused) this.#onRejected(readRejection(payload));
       else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
     });
-    socket.on('error', (error) => logger.debug({ err: error }, 'peer connection failed'));
+    socket.on('secureConnect', () => {
+      this.#error = undefined;
+    });
+    socket.on('error', (error) => {
+      this.#error = error;
+      logger.debug({ err: error }, 'peer connection failed');
+    });
     socket.on('close', () => this.#onClose());
   }
 
@@ -175,6 +216,7 @@ export class PeerLink {
     const addresses = this.#parts.addresses();
     const address = addresses[this.#address % Math.max(1, addresses.length)];
     if (address === undefined) return undefined;
+    this.#target = formatHostPort(address.host, address.port);
     const socket = this.#parts.open(address);
     socket.on('secureConnect', () => {
       socket.write(peerFrame(peerFrames.hello, (writer) => writeHello(writer, this.#parts.hello())));
@@ -183,12 +225,17 @@ export class PeerLink {
   }
 
   #onRejected(rejection: Rejection): void {
-    this.#parts.logger.error({ reason: rejection.reason }, 'peer refused us');
+    const { logger } = this.#parts;
+    const { reason } = rejection;
+    this.#error = new Error(reason);
+    if (reason.startsWith(CLUSTER_MISMATCH)) {
+      logger.warn({ reason }, 'request sent was ignored by remote peer due to cluster ID mismatch');
+    } else logger.error({ reason }, 'peer refused us');
     this.#parts.onRejected(rejection);
   }
 
-  #onWelcome(isEmpty: boolean): void {
-    const refused = this.#parts.refuse(isEmpty);
+  #onWelcome([isEmpty, answersProbes]: Buffer): void {
+    const refused = this.#parts.refuse(isEmpty === 1);
     if (refused !== undefined) {
       this.#parts.logger.error({ reason: refused.reason }, 'disconnected from a peer that lost its data');
       this.#socket?.destroy();
@@ -197,6 +244,9 @@ export class PeerLink {
     this.#timer?.cancel();
     this.#accepted = true;
     this.#failures = 0;
+    this.#answersProbes = answersProbes === ANSWERS_PROBES;
+    if (!this.#isActive) this.#parts.logger.info({}, 'peer became active');
+    this.#isActive = true;
     this.#parts.onChange(true);
   }
 
@@ -211,8 +261,14 @@ export class PeerLink {
     this.#accepted = false;
     this.#socket = undefined;
     if (wasUp) {
+      this.#parts.logger.warn({ err: this.#failure }, 'lost TCP streaming connection with remote peer');
       this.#connect();
       return;
+    }
+    if (this.#isActive) {
+      this.#isActive = false;
+      this.counts.disconnections++;
+      this.#parts.logger.warn({ err: this.#failure }, 'peer became inactive (message send to peer failed)');
     }
     if (this.#failures === 0) this.#parts.onChange(false);
     this.#address++;

@@ -17,7 +17,9 @@ export function onHeartbeat(state: RaftState, message: MessageOf<'heartbeat'>): 
   // A heartbeat's commit index never exceeds what this follower acknowledged, so a shorter log means lost data.
   assert(
     message.commit <= lastIndex,
-    () => `Entries ${lastIndex + 1} to ${message.commit} were acknowledged and are lost`,
+    () =>
+      `tocommit(${message.commit}) is out of range [lastIndex(${lastIndex})]. Was the raft log corrupted, truncated, or lost? ` +
+      `Entries ${lastIndex + 1} to ${message.commit} were acknowledged and are lost`,
   );
   state.log.commitTo(message.commit);
   sendOnceTermIsDurable(state, { ...envelope(state, message.from), kind: 'heartbeatReply', round: message.round });

@@ -25,7 +25,12 @@ import { applyCommand, type Command, type CommandResponse, decodeCommand, readPr
 import type { LeaseTimer } from './lease-timer.ts';
 import type { ReplicaOptions } from './options.ts';
 import type { Peers } from './peers.ts';
-import { applyReconfiguration, checkReconfiguration, decodeReconfiguration } from './reconfiguration.ts';
+import {
+  applyReconfiguration,
+  checkReconfiguration,
+  decodeReconfiguration,
+  logReconfiguration,
+} from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
 import type { ReceivedState, State } from './snapshots.ts';
 import type { Waiters } from './waiters.ts';
@@ -49,12 +54,15 @@ export class Applier {
   /** Invariant: `#state` is the result of exactly the entries up to this one. */
   #index: LogIndex;
   #term: Term;
+  /** Entries up to this one were applied before the start too. */
+  readonly #replayedIndex: LogIndex;
 
   constructor(parts: ApplierParts, { mvcc, cluster, persisted }: RecoveredMember) {
     this.#parts = parts;
     this.#state = { mvcc, cluster };
     this.#index = persisted.snapshot.index;
     this.#term = persisted.snapshot.term;
+    this.#replayedIndex = persisted.hardState.commit;
   }
 
   get state(): State {
@@ -98,7 +106,11 @@ export class Applier {
   }
 
   #afterApply(command: Command): void {
-    const { peers, leases, raft } = this.#parts;
+    const { peers, leases, raft, logger } = this.#parts;
+    if (command.kind === 'alarm' && this.#index > this.#replayedIndex) {
+      const { alarm, memberId, on } = command.request;
+      logger.warn({ alarm, from: memberId.toString(16) }, on ? 'alarm raised' : 'alarm disarmed');
+    }
     if (command.kind === 'memberAttributes') peers.setMembers(this.#state.cluster);
     if (command.kind === 'leaseRevoke') leases.forget(command.request.id as LeaseId);
     if (command.kind === 'leaseGrant' && raft.role === 'leader') {
@@ -115,6 +127,7 @@ export class Applier {
     const change = refusal === undefined ? reconfiguration.change : undefined;
     raft.step({ kind: 'configure', index: entry.index, change });
     logger.info({ index: entry.index, ...raft.inspect.configuration, refusal }, 'members changed');
+    if (refusal === undefined) logReconfiguration(logger, reconfiguration);
     peers.setMembers(cluster);
     const proposalId = entry.data.length > 0 ? readProposalId(entry.data) : undefined;
     if (proposalId?.memberId === options.memberId) {

@@ -25,6 +25,10 @@ export class ConsistentReads {
     this.#inFlight = new Waiters(clock, timeoutMs, first);
   }
 
+  get longestWaitMs(): number {
+    return this.#inFlight.longestWaitMs;
+  }
+
   /** @returns false if there are too many reads; `answer` has then been called with the refusal */
   add(answer: Answer<undefined>): boolean {
     if (this.#waiting >= READS_MAX) {

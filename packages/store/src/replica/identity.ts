@@ -20,6 +20,8 @@ export interface ClusterFlags {
   readonly initialCluster: readonly InitialMember[];
   /** Undefined if not given; a member with data then accepts any token. */
   readonly initialClusterToken: string | undefined;
+  /** --stand-in: a start checks the flags and the directory as etcd does, and has none of this store's own guards. */
+  readonly startsAsEtcd?: boolean | undefined;
 }
 
 /**
@@ -48,7 +50,10 @@ export function parseInitialCluster(text: string): InitialMember[] {
 export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | undefined): Bootstrap {
   const { name, initialCluster, initialClusterToken: token = INITIAL_CLUSTER_TOKEN } = flags;
   const self = initialCluster.find((member) => member.name === name);
-  if (self === undefined) throw new Error(`--initial-cluster has no member "${name}", which --name says we are`);
+  if (self === undefined)
+    throw new Error(
+      `couldn't find local name "${name}" in the initial cluster configuration: compare --name and --initial-cluster`,
+    );
   const withIds = (idOf: (member: InitialMember) => number): Bootstrap => {
     const initialMembers = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
     const identity = { memberId: idOf(self), clusterId: deriveClusterId(initialMembers.map(({ id }) => id)) };
@@ -73,6 +78,7 @@ export function checkDirectory(flags: ClusterFlags, { identity, cluster }: Boots
   const own = cluster.member(identity.memberId as NodeId);
   const owner = `member "${own?.name ?? ''}" of cluster ${identity.clusterId.toString(16)}`;
   if (cluster.isRemoved(identity.memberId as NodeId)) throw new ForeignData(removedText(identity.memberId as NodeId));
+  if (flags.startsAsEtcd) return;
   if (own !== undefined && own.name !== '' && own.name !== name) {
     throw new ForeignData(`Cannot use ${dataDir}: it belongs to ${owner}, but --name says "${name}"`);
   }

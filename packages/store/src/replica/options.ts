@@ -1,4 +1,5 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
+import type { RaftEvents } from '../diagnostics/raft-events.ts';
 import type { Raft } from '../raft/raft.ts';
 import { type NodeId, type RaftConfig, raftDefaults } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
@@ -73,9 +74,13 @@ export interface ReplicaParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly events?: RaftEvents;
   /** Called on a broken invariant or disk failure. The process must exit and restart from durable state. */
   readonly onFatal: (error: unknown) => void;
 }
+
+/** etcd's request timeout, which allows for two elections. */
+export const requestTimeoutMs = (electionMs: number): number => 5000 + 2 * electionMs;
 
 /** Entry bytes that the Raft core hands out for applying per output. */
 const APPLY_BYTES_MAX = 32 << 10;

@@ -1,3 +1,4 @@
+import type { Logger } from '@wherry/daemon';
 import { ByteReader, ByteWriter, MalformedBytes } from '@wherry/formats';
 import type { Refusal } from '../mvcc/refusal.ts';
 import type { ConfigurationChange, MemberChange, NodeId } from '../raft/types.ts';
@@ -59,6 +60,15 @@ export function checkReconfiguration(cluster: ClusterState, { change, added }: R
 export function applyReconfiguration(cluster: ClusterState, { change, added }: Reconfiguration): void {
   for (const member of added) cluster.put(member);
   for (const { kind, id } of change.changes) if (kind === 'remove') cluster.remove(id);
+}
+
+export function logReconfiguration(logger: Logger, { change, added }: Reconfiguration): void {
+  for (const { id, peerUrls } of added) {
+    logger.info({ 'added-peer-id': id.toString(16), 'added-peer-peer-urls': peerUrls }, 'added member');
+  }
+  for (const { kind, id } of change.changes) {
+    if (kind === 'remove') logger.info({ 'removed-remote-peer-id': id.toString(16) }, 'removed member');
+  }
 }
 
 function readChange(reader: ByteReader): MemberChange {

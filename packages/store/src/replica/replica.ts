@@ -28,7 +28,7 @@ import { RaftLoop } from './loop/raft-loop.ts';
 import { TaskQueue } from './loop/task-queue.ts';
 import { Ticker } from './loop/ticker.ts';
 import { Maintenance } from './maintenance.ts';
-import { type ReplicaOptions, type ReplicaParts, raftConfigOf } from './options.ts';
+import { type ReplicaOptions, type ReplicaParts, raftConfigOf, requestTimeoutMs } from './options.ts';
 import { encodeReconfiguration, type Reconfiguration } from './reconfiguration.ts';
 import type { RecoveredMember } from './recovery.ts';
 import { exitAfterRemoval } from './removal.ts';
@@ -47,7 +47,7 @@ export class Replica {
   /** Queue for work that may be deferred. */
   readonly tasks: TaskQueue;
   /** Counters for metrics. */
-  readonly counts = { leaderChanges: 0, failedProposals: 0, lateTicks: 0 };
+  readonly counts = { leaderChanges: 0, failedProposals: 0 };
   readonly #parts: ReplicaParts;
   readonly #raft: Raft;
   readonly #writer: LogWriter;
@@ -96,12 +96,8 @@ export class Replica {
     this.leases = new LeaseTimer(clock);
     this.tasks = new TaskQueue(clock);
     this.#leaderWaiters = new LeaderWaiters(clock);
-    this.#ticker = new Ticker(routineClock(clock), heartbeatMs, (late) => {
-      if (late) this.counts.lateTicks++;
-      this.#guard(() => this.#tick());
-    });
-    // etcd's request timeout, which allows for two elections.
-    const timeoutMs = 5000 + 2 * electionMs;
+    this.#ticker = new Ticker(routineClock(clock), heartbeatMs, () => this.#guard(() => this.#tick()));
+    const timeoutMs = requestTimeoutMs(electionMs);
     // Sequence numbers start at random, so that an entry proposed before a restart does not complete a new request.
     this.#proposals = new Waiters(clock, timeoutMs, random.integer(2 ** 48));
     this.#reads = new ConsistentReads(clock, timeoutMs, random.integer(2 ** 48));
@@ -321,6 +317,7 @@ export class Replica {
   }
 
   #afterOutputs(): void {
+    this.#parts.events?.stepped(this.#raft);
     this.#checkLeaderChange();
     this.#reads.applied(this.applied);
   }
@@ -348,6 +345,7 @@ export class Replica {
   #tick(): void {
     this.#loop.step({ kind: 'tick' });
     this.#proposals.refuseOverdue((sequence, startedMs) => this.#leaderLoss.timedOut(sequence, startedMs));
+    this.#parts.events?.tick(this.#reads.longestWaitMs);
     this.#reads.refuseOverdue();
     if (this.isLeader) {
       for (const id of this.leases.takeExpired(this.options.electionMs)) {
@@ -368,6 +366,7 @@ export class Replica {
   }
 
   #send(message: Message): void {
+    this.#parts.events?.sending(message);
     if (message.kind === 'installSnapshot') void this.#snapshotTransfers.send(message);
     else if (!this.#parts.peers.send(message) && message.kind === 'propose') {
       for (const data of message.data) this.#leaderLoss.notForwarded(data);

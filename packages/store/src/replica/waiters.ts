@@ -30,6 +30,13 @@ export class Waiters<T, C> {
     return this.#byNumber.size;
   }
 
+  /** 0 if none is pending. */
+  get longestWaitMs(): number {
+    const [first] = this.#byNumber.numbers();
+    const oldest = first === undefined ? undefined : this.#byNumber.get(first);
+    return oldest === undefined ? 0 : this.#clock.monotonicMs() - oldest.deadlineMs + this.#timeoutMs;
+  }
+
   add(answer: Answer<T>, context: C): number {
     const number = ++this.#last;
     this.#byNumber.set(number, { answer, context, deadlineMs: this.#clock.monotonicMs() + this.#timeoutMs });

@@ -24,6 +24,7 @@ export class ClientGate {
 
   open(): void {
     this.#isOpen = true;
+    this.#logger.info({}, 'ready to serve client requests');
     for (const [stream, serve] of this.#held) {
       if (stream.destroyed) continue;
       serve();

@@ -12,6 +12,7 @@ import type { RunningMember } from './platform.ts';
 const CONNECTIONS_MAX = 4096;
 const HANDSHAKE_MS_MAX = 10_000;
 
+const REJECTED = 'rejected connection on client endpoint';
 const HTTP1_PROTOCOL = 'http/1.1';
 /** How the connection preface of HTTP/2 begins. */
 const HTTP2_START = 'PRI ';
@@ -40,7 +41,7 @@ export function listenForClients(address: Address, tls: TlsFiles, parts: Running
       else if (socket.alpnProtocol === CLIENT_PROTOCOL) parts.serveFrames(socket);
       else pages.emit('connection', socket);
     },
-    (fields) => parts.grpc.logger.warn(fields, 'client refused'),
+    (fields) => parts.grpc.logger.warn(fields, REJECTED),
   );
   server.maxConnections = CONNECTIONS_MAX;
   return listen(server, address);
@@ -69,7 +70,7 @@ export async function listenForMetrics(
   const pages = pagesServer(grpc.pages);
   const isSecure = tls !== undefined && url.startsWith('https:');
   const { host, port } = addressOf(url, isSecure ? 'https' : 'http');
-  const refused = (fields: LogFields): void => grpc.logger.warn(fields, 'client refused');
+  const refused = (fields: LogFields): void => grpc.logger.warn(fields, REJECTED);
   const server = isSecure ? mutualTlsServer(tls, {}, (socket) => pages.emit('connection', socket), refused) : pages;
   server.maxConnections = CONNECTIONS_MAX;
   const close = closerOf(server);

@@ -90,6 +90,12 @@ export const flags = {
     default: [],
     help: 'URLs that serve /metrics, /health, /livez, /readyz and /raft',
   },
+  metrics: {
+    kind: 'string',
+    default: 'basic',
+    choices: ['basic', 'extensive'],
+    help: 'extensive adds the histogram grpc_server_handling_seconds',
+  },
   'watch-progress-notify-interval': {
     kind: 'duration',
     default: PROGRESS_INTERVAL_MS,
@@ -154,7 +160,9 @@ export function checkFlags(values: StoreFlags): void {
   const heartbeat = values['heartbeat-interval'];
   const election = values['election-timeout'];
   if (election < 5 * heartbeat) {
-    throw new Error(`--election-timeout ${election} must be at least 5 times --heartbeat-interval ${heartbeat}`);
+    throw new Error(
+      `--election-timeout[${election}ms] should be at least as 5 times as --heartbeat-interval[${heartbeat}ms]`,
+    );
   }
   if (values['listen-peer-urls'].length !== 1) throw new Error('Give exactly one --listen-peer-urls');
 }

@@ -1,5 +1,7 @@
 import type { Clock, Logger } from '@wherry/daemon';
 import { ByteReader, MalformedBytes } from '@wherry/formats';
+import type { CallMetrics } from '../diagnostics/call-metrics.ts';
+import { grpcCodes } from '../etcd/server/status.ts';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { checkKey } from '../mvcc/validate.ts';
 import { NO_MEMBER } from '../raft/types.ts';
@@ -7,7 +9,7 @@ import type { Command, CommandResponse } from '../replica/command.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { Answer } from '../replica/waiters.ts';
 import type { Codec, HeaderFields } from '../schema/codec.ts';
-import type { StoreErrorKind } from '../schema/errors.ts';
+import { type StoreErrorKind, storeErrors } from '../schema/errors.ts';
 import { type OnFrame, requests, responses } from '../schema/frames.ts';
 import {
   compactRequest,
@@ -48,6 +50,7 @@ import type { Requests } from '../service/requests.ts';
 import { WatchStream } from '../service/watch-stream.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
+import { methods } from '../transport/methods.ts';
 import { OutBuffer } from '../transport/out-buffer.ts';
 
 export interface SessionParts {
@@ -57,7 +60,18 @@ export interface SessionParts {
   readonly logger: Logger;
   /** Called for each request, for metrics. */
   readonly onRequest: (kind: number) => void;
+  readonly calls?: CallMetrics;
 }
+
+interface FramedCall {
+  readonly id: number;
+  /** The gRPC method that it counts as, if etcd has one. */
+  readonly path: string | undefined;
+}
+
+const grpcPaths = new Map<number, string>(
+  Object.values(methods).map(({ kind, path }) => [kind, `/etcdserverpb.${path}`]),
+);
 
 /**
  * Serves the framed protocol on one client connection. Responses are sent as they complete, in any order. Watches share
@@ -122,49 +136,55 @@ export class FramedSession {
   #request(kind: number, id: number, payload: Buffer): void {
     const reader = new ByteReader(payload);
     const service = this.#parts.requests;
+    const call = { id, path: grpcPaths.get(kind) };
     switch (kind) {
       case requests.range:
-        service.range(rangeRequest.read(reader), this.#answerWith(id, rangeResponse));
+        service.range(rangeRequest.read(reader), this.#answerWith(call, rangeResponse));
         return;
       case requests.put:
-        this.#command(id, { kind: 'put', request: putRequest.read(reader) }, payload, putResponse);
+        this.#command(call, { kind: 'put', request: putRequest.read(reader) }, payload, putResponse);
         return;
       case requests.deleteRange:
         this.#command(
-          id,
+          call,
           { kind: 'deleteRange', request: deleteRangeRequest.read(reader) },
           payload,
           deleteRangeResponse,
         );
         return;
       case requests.txn:
-        this.#command(id, { kind: 'txn', request: txnRequest.read(reader) }, payload, txnResponse);
+        this.#command(call, { kind: 'txn', request: txnRequest.read(reader) }, payload, txnResponse);
         return;
       case requests.compact:
-        this.#command(id, { kind: 'compact', request: compactRequest.read(reader) }, payload, compactResponse);
+        this.#command(call, { kind: 'compact', request: compactRequest.read(reader) }, payload, compactResponse);
         return;
       case requests.leaseGrant:
         service.leaseGrant(
           leaseGrantRequest.read(reader),
-          this.#answerWith(id, leaseGrantResponse) as Answer<CommandResponse>,
+          this.#answerWith(call, leaseGrantResponse) as Answer<CommandResponse>,
         );
         return;
       case requests.leaseRevoke:
-        this.#command(id, { kind: 'leaseRevoke', request: leaseIdRequest.read(reader) }, payload, leaseRevokeResponse);
+        this.#command(
+          call,
+          { kind: 'leaseRevoke', request: leaseIdRequest.read(reader) },
+          payload,
+          leaseRevokeResponse,
+        );
         return;
       case requests.leaseKeepAlive:
-        service.leaseKeepAlive(leaseIdRequest.read(reader).id, this.#answerWith(id, leaseKeepAliveResponse));
+        service.leaseKeepAlive(leaseIdRequest.read(reader).id, this.#answerWith(call, leaseKeepAliveResponse));
         return;
       case requests.leaseTimeToLive: {
         const request = leaseTimeToLiveRequest.read(reader);
-        service.leaseTimeToLive(request.id, request.keys === true, this.#answerWith(id, leaseTimeToLiveResponse));
+        service.leaseTimeToLive(request.id, request.keys === true, this.#answerWith(call, leaseTimeToLiveResponse));
         return;
       }
       case requests.leader:
-        service.leaderOtherThan(leaderRequest.read(reader).not, this.#answerWith(id, statusResponse));
+        service.leaderOtherThan(leaderRequest.read(reader).not, this.#answerWith(call, statusResponse));
         return;
       case requests.status:
-        this.#answerWith(id, statusResponse)(service.status());
+        this.#answerWith(call, statusResponse)(service.status());
         return;
       default:
         this.#refuse(id, { refused: 'invalidArgument', detail: `unknown request ${kind}` });
@@ -173,18 +193,20 @@ export class FramedSession {
 
   /** The caller must pass the response codec that matches the command's kind; the types cannot check this. */
   #command(
-    id: number,
+    call: FramedCall,
     command: Command,
     encoded: Buffer,
     codec: Codec<PutResponse> | Codec<DeleteRangeResponse> | Codec<TxnResponse> | Codec<CompactResponse>,
   ): void {
-    this.#parts.requests.command(command, encoded, this.#answerWith(id, codec as Codec<CommandResponse>));
+    this.#parts.requests.command(command, encoded, this.#answerWith(call, codec as Codec<CommandResponse>));
   }
 
-  #answerWith<T extends object>(id: number, codec: Codec<T>): Answer<T> {
+  #answerWith<T extends object>({ id, path }: FramedCall, codec: Codec<T>): Answer<T> {
+    const ended = path === undefined ? undefined : this.#parts.calls?.begin(path);
     this.#inFlight++;
     return (outcome) => {
       this.#inFlight--;
+      ended?.(isRefusal(outcome) ? storeErrors[outcome.refused].grpcCode : grpcCodes.ok);
       if (this.#closed) return;
       if (isRefusal(outcome)) this.#refuse(id, outcome);
       else this.#out.frame(responses.ok, id, (writer) => codec.write(writer, outcome, this.#headerFields()));

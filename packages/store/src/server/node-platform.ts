@@ -64,14 +64,15 @@ function peerNetwork({ peerTls, peerCommonName: allowedCommonName, logger, fault
         protocols,
         (socket, commonName) => {
           if (allowedCommonName !== undefined && commonName !== allowedCommonName) {
-            logger.warn({ commonName, allowedCommonName }, "peer refused: its certificate is not a member's");
+            const err = { message: "client certificate authentication failed: it is not a member's" };
+            logger.warn({ err, commonName, allowedCommonName }, 'rejected connection on peer endpoint');
             socket.destroy();
             return;
           }
           socket.setNoDelay(true);
           accept(socket, `${socket.remoteAddress}:${socket.remotePort}`);
         },
-        (fields) => logger.warn(fields, 'peer refused'),
+        (fields) => logger.warn(fields, 'rejected connection on peer endpoint'),
       );
       return listen(server, address);
     },

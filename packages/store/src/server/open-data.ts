@@ -21,14 +21,14 @@ export interface DataParts extends Pick<StorePlatform, 'onFatal'> {
  * @throws Error if it is in use, or has data that cannot be served
  */
 export async function openData(flags: ClusterFlags, parts: DataParts): Promise<MemberData> {
-  const { dataDir } = flags;
+  const { dataDir, startsAsEtcd } = flags;
   const { pid, logger, onFatal, skipsSync } = parts;
   // Refuse a foreign directory before the lock adds anything to it.
-  await readContents(dataDir);
+  await readContents(dataDir, startsAsEtcd);
   const lockParts = { pid, logger, platform: process.platform, clock: systemClock, random: systemRandom };
   const unlock = await lockDirectory(dataDir, lockParts);
   try {
-    const { kind, unknown } = await readContents(dataDir);
+    const { kind, unknown } = await readContents(dataDir, startsAsEtcd);
     const real = await openRealDisk(join(dataDir, MEMBER));
     if (kind === 'etcd' || kind === 'imported') {
       const { importRestored, finishImport } = await import('../import/import.ts');

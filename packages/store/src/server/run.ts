@@ -45,6 +45,8 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       progressMs: progressMs > 0 ? Math.max(progressMs, PROGRESS_MS_MIN) : undefined,
       initialCorruptCheck:
         values['experimental-initial-corrupt-check'] || readGates(values['feature-gates']).initialCorruptCheck,
+      startsAsEtcd: host.standsIn,
+      hasExtensiveMetrics: values.metrics === 'extensive',
       hasEtcdProbes: host.standsIn,
       snapshotCount: values['snapshot-count'],
     },

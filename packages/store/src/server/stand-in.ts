@@ -73,7 +73,6 @@ export const fixedFlags: FixedFlags = {
     'max-snapshots': 5,
     'max-txn-ops': TXN_OPS_MAX,
     'max-wals': 5,
-    metrics: 'basic',
     'socket-reuse-address': true,
     'socket-reuse-port': false,
     'strict-reconfig-check': true,

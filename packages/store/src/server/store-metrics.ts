@@ -1,9 +1,11 @@
 import type { Metrics } from '@wherry/daemon';
+import { type DiagnosticsParts, tookFields } from '../diagnostics/warnings.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import { STORE_VERSION } from '../service/requests.ts';
 import type { Disk, DiskFile } from '../wal/disk.ts';
 
+const FSYNC_MS_MAX = 1_000;
 /** etcd's buckets for a disk write. */
 const FSYNC_BUCKETS_SECONDS = Array.from({ length: 14 }, (_, i) => 0.001 * 2 ** i);
 
@@ -34,11 +36,9 @@ export function addStoreMetrics(metrics: Metrics, replica: Replica): void {
   gauge('etcd_server_proposals_applied_total', 'Consensus proposals applied.', () => replica.applied);
   gauge('etcd_server_proposals_pending', 'Proposals waiting to commit.', () => replica.pendingProposals);
   counter('etcd_server_proposals_failed_total', 'Failed proposals seen.', () => counts.failedProposals);
-  counter(
-    'etcd_server_heartbeat_send_failures_total',
-    'Ticks that came too late because the loop was busy.',
-    () => counts.lateTicks,
-  );
+  gauge('etcd_server_is_learner', 'Whether this member is a learner.', () => Number(replica.isLearner));
+  const id = { server_id: replica.options.memberId.toString(16) };
+  metrics.gauge('etcd_server_id', "This member's ID.", ['server_id']).set(id, 1);
   gauge(
     'etcd_server_quota_backend_bytes',
     'Current backend storage quota size in bytes.',
@@ -56,18 +56,27 @@ export function addStoreMetrics(metrics: Metrics, replica: Replica): void {
 }
 
 /** Wraps a disk to record the duration of each durable write. */
-export function measuredDisk(disk: Disk, metrics: Metrics, nowMs: () => number): Disk {
+export function measuredDisk(disk: Disk, { metrics, clock, logger }: DiagnosticsParts): Disk {
   const fsync = metrics.histogram(
     'etcd_disk_wal_fsync_duration_seconds',
     'The latency distributions of fsync called by WAL.',
     FSYNC_BUCKETS_SECONDS,
   );
+  // etcd commits to its log and then to bbolt. Here one write does both.
+  const commit = metrics.histogram(
+    'etcd_disk_backend_commit_duration_seconds',
+    'The same writes as those of the WAL, since the store has no separate backend.',
+    FSYNC_BUCKETS_SECONDS,
+  );
   const measured = (file: DiskFile): DiskFile => ({
     ...file,
     async writeDurably(bytes, position, mayBlock) {
-      const startedMs = nowMs();
+      const startedMs = clock.monotonicMs();
       await file.writeDurably(bytes, position, mayBlock);
-      fsync.observe((nowMs() - startedMs) / 1000);
+      const tookMs = clock.monotonicMs() - startedMs;
+      fsync.observe(tookMs / 1000);
+      commit.observe(tookMs / 1000);
+      if (tookMs > FSYNC_MS_MAX) logger.warn(tookFields(tookMs, FSYNC_MS_MAX), 'slow fdatasync');
     },
   });
   return {

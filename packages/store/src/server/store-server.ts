@@ -7,14 +7,19 @@ import {
   type Random,
   routineClock,
 } from '@wherry/daemon';
+import { CallMetrics } from '../diagnostics/call-metrics.ts';
+import { healthReports } from '../diagnostics/health-reports.ts';
+import { RaftEvents } from '../diagnostics/raft-events.ts';
+import { slowRanges } from '../diagnostics/slow-ranges.ts';
 import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
 import { forceNewCluster } from '../operator/force-new-cluster.ts';
-import { bootstrapFromPeers } from '../peer/joining.ts';
+import { bootstrapAsEtcd, joinAsEtcd } from '../peer/etcd-bootstrap.ts';
+import { bootstrapFromPeers, type JoiningParts } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import { addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
 import { Ticker } from '../replica/loop/ticker.ts';
-import { type ReplicaOptions, replicaDefaults } from '../replica/options.ts';
+import { type ReplicaOptions, replicaDefaults, requestTimeoutMs } from '../replica/options.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
 import { Replica } from '../replica/replica.ts';
 import { handleLeaseRequest } from '../service/forwarded-leases.ts';
@@ -57,6 +62,7 @@ export interface StoreServerOptions
   /** --initial-cluster-state=existing: with an empty directory, join a running cluster instead of bootstrapping one. */
   readonly joinsExisting?: boolean;
   readonly forcesNewCluster?: boolean;
+  readonly hasExtensiveMetrics?: boolean;
   readonly initialCorruptCheck?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
@@ -80,6 +86,7 @@ export interface StoreServerParts {
 export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
+  readonly links: PeerHub['links'];
   close(): Promise<void>;
 }
 
@@ -89,13 +96,16 @@ function bootstrap(
   known: WalIdentity | undefined,
   { clock, logger, platform }: StoreServerParts,
 ): Bootstrap | Promise<Bootstrap> {
-  if (known !== undefined || !options.joinsExisting) return bootstrapFromFlags(options, known);
-  return bootstrapFromPeers(options, {
+  if (known !== undefined) return bootstrapFromFlags(options, known);
+  const joining: JoiningParts = {
     connect: (address) => platform.peers.connect(address),
     clock,
     logger,
     ownPeerUrls: options.advertisePeerUrls,
-  });
+  };
+  if (options.startsAsEtcd)
+    return options.joinsExisting ? joinAsEtcd(options, joining) : bootstrapAsEtcd(options, joining);
+  return options.joinsExisting ? bootstrapFromPeers(options, joining) : bootstrapFromFlags(options, known);
 }
 
 /** Recovers a member, connects it to its peers and serves clients. If a step fails, everything opened is closed. */
@@ -110,7 +120,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     opened.push(() => data.close());
     const { files, mayBlock } = data;
     const faulty = faults === undefined ? data.disk : faultyDisk(data.disk, faults.registry, clock);
-    const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, metrics, () => clock.monotonicMs());
+    const disk = measuredDisk(bugs.disk?.(faulty) ?? faulty, parts);
     const recover = (): Promise<RecoveredMember> =>
       recoverMember(
         disk,
@@ -156,6 +166,10 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
         clock,
         random,
         logger,
+        events: new RaftEvents(
+          { memberId, heartbeatMs, electionMs, requestTimeoutMs: requestTimeoutMs(electionMs) },
+          parts,
+        ),
         onFatal: platform.onFatal,
         Raft: bugs.Raft,
         LeaderLoss: failures.LeaderLoss,
@@ -171,24 +185,33 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     health.addReady('leader', () => (replica.raft.leader === NO_MEMBER ? 'no leader' : undefined));
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));
     const sessions = new Set<FramedSession>();
-    const requests = new Requests(replica, random);
+    const requests = new Requests(replica, random, slowRanges(parts));
     const callPeer: CallPeer = (member, payload) => hub.request(member, payload);
     requests.forwardWith(new LeaseForwarding(replica, callPeer));
-    const cluster = new MemberOperations({ replica, requests, callPeer, clock, random });
+    const cluster = new MemberOperations({
+      replica,
+      requests,
+      callPeer,
+      clock,
+      random,
+      logger,
+      alarmsNeedQuorum: options.startsAsEtcd,
+    });
     const checkParts = { replica, callPeer, clock, logger };
     hub.onRequest(
       (payload) =>
         cluster.answer(payload) ?? answerHashRequest(payload, checkParts) ?? handleLeaseRequest(requests, payload),
     );
     const onRequest = countRequests(metrics);
-    const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics);
-    const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, pages });
+    const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, healthReports(parts));
+    const calls = new CallMetrics(parts, options.hasExtensiveMetrics === true);
+    const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);
     const mayServe = failures.mayServe(replica);
     const checked = options.initialCorruptCheck ? mayServe.then(() => compareWithPeers(checkParts)) : mayServe;
     checked.then(() => gate.open(), platform.onFatal);
     const openSession = (stream: ByteStream): void => {
-      const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest });
+      const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest, calls });
       sessions.add(session);
       stream.on('close', () => sessions.delete(session));
     };
@@ -213,7 +236,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { ...member, clients, close };
+    return { ...member, clients, links: hub.links, close };
   } catch (error) {
     await close();
     throw error;
@@ -230,6 +253,7 @@ function openPeers(
     self: identity.memberId as NodeId,
     incarnation: 1 + random.integer(2 ** 48),
     ownPeerUrls: options.advertisePeerUrls,
+    hidesEmptyLog: options.startsAsEtcd,
     flagUrls: new Map(options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
     listen: addressOf(
       options.listenPeerUrl,

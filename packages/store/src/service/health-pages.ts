@@ -1,4 +1,5 @@
 // Upstream: etcd, server/etcdserver/api/etcdhttp/health.go.
+import type { HealthReports } from '../diagnostics/health-reports.ts';
 import { NO_MEMBER } from '../raft/types.ts';
 import type { Replica } from '../replica/replica.ts';
 import { storeErrors } from '../schema/errors.ts';
@@ -28,7 +29,12 @@ const probes = new Map<string, Readonly<Record<string, Check>>>([
 ]);
 
 /** etcd's /livez and /readyz, each also with `/<check>`, `?verbose` and `?exclude=<check>`. */
-export async function probePage(replica: Replica, path: string, query: URLSearchParams): Promise<Page> {
+export async function probePage(
+  replica: Replica,
+  path: string,
+  query: URLSearchParams,
+  reports?: HealthReports,
+): Promise<Page> {
   const [, probe = '', ...only] = path.split('/');
   const all = Object.entries(probes.get(probe) ?? {});
   const named = all.filter(([name]) => only.length === 0 || name === only.join('/'));
@@ -38,16 +44,21 @@ export async function probePage(replica: Replica, path: string, query: URLSearch
   for (const [name, check] of named) {
     if (only.length === 0 && query.has('exclude', name)) continue;
     const problem = await check(replica);
+    reports?.check(probe, name, problem === undefined);
     hasFailed ||= problem !== undefined;
     report += problem === undefined ? `[+]${name} ok\n` : `[-]${name} failed: ${problem}\n`;
   }
-  if (hasFailed) return textPage(503, `${report}\n`);
+  if (hasFailed) {
+    reports?.probeFailed(path, report);
+    return textPage(503, `${report}\n`);
+  }
   return textPage(200, `${query.has('verbose') ? report : ''}ok\n`);
 }
 
 /** etcd's /health, with `?exclude=<alarm>` and `?serializable=true`. */
-export async function healthPage(replica: Replica, query: URLSearchParams): Promise<Page> {
+export async function healthPage(replica: Replica, query: URLSearchParams, reports?: HealthReports): Promise<Page> {
   const reason = await reasonOf(replica, query);
+  reports?.health(reason);
   return jsonPage(reason === '' ? 200 : 503, { health: String(reason === ''), reason });
 }
 

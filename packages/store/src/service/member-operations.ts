@@ -1,4 +1,4 @@
-import type { Clock, Random } from '@wherry/daemon';
+import type { Clock, Logger, Random } from '@wherry/daemon';
 import { isRefusal, type Refusal } from '../mvcc/refusal.ts';
 import { votersOf } from '../raft/quorum.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
@@ -10,7 +10,7 @@ import type { Replica } from '../replica/replica.ts';
 import type { StatusResponse } from '../schema/messages.ts';
 import type { Alarm, AlarmAction, ClusterOperations, MemberInfo } from './cluster-operations.ts';
 import type { CallPeer } from './lease-forwarding.ts';
-import { mayAddVoter, mayPromote, mayRemove } from './member-rules.ts';
+import { mayAddVoter, mayPromote, mayRemove, rejectionMessage } from './member-rules.ts';
 import type { Requests } from './requests.ts';
 
 /** First byte of a peer request that carries a `LeaderOperation`. `lease-forwarding.ts` uses the other values. */
@@ -36,6 +36,9 @@ export interface MemberOperationsParts {
   readonly callPeer: CallPeer;
   readonly clock: Clock;
   readonly random: Random;
+  readonly logger: Logger;
+  /** As in etcd, only a member with a quorum lists the alarms. */
+  readonly alarmsNeedQuorum?: boolean | undefined;
 }
 
 /**
@@ -92,6 +95,8 @@ export class MemberOperations implements ClusterOperations {
   }
 
   async alarm(request: AlarmAction): Promise<readonly Alarm[] | Refusal> {
+    const refusal = request.action === 'get' && this.#parts.alarmsNeedQuorum ? await this.#readIndex() : undefined;
+    if (refusal !== undefined) return refusal;
     const { cluster } = this.#parts.replica;
     if (request.action === 'get') return cluster.alarms;
     const on = request.action === 'activate';
@@ -111,7 +116,7 @@ export class MemberOperations implements ClusterOperations {
   answer(payload: Buffer): Promise<Buffer> | undefined {
     if (payload[0] !== OPERATION) return undefined;
     const operation: LeaderOperation = JSON.parse(payload.subarray(1).toString());
-    return this.#execute(operation).then((outcome) => Buffer.from(JSON.stringify(outcome)));
+    return this.#executeAndLog(operation).then((outcome) => Buffer.from(JSON.stringify(outcome)));
   }
 
   async #changeMembers(operation: LeaderOperation): Promise<readonly MemberInfo[] | Refusal> {
@@ -123,11 +128,18 @@ export class MemberOperations implements ClusterOperations {
   async #runOnLeader(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
     const { replica, callPeer } = this.#parts;
     const { leader } = replica.raft;
-    if (replica.isLeader) return this.#execute(operation);
+    if (replica.isLeader) return this.#executeAndLog(operation);
     if (leader === NO_MEMBER) return { refused: 'noLeader' };
     const payload = Buffer.concat([Buffer.from([OPERATION]), Buffer.from(JSON.stringify(operation))]);
     const answer = await callPeer(leader, payload);
     return answer === undefined ? { refused: 'timeout' } : JSON.parse(answer.toString());
+  }
+
+  async #executeAndLog(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
+    const outcome = await this.#execute(operation);
+    const message = isRefusal(outcome) ? rejectionMessage(operation.kind, outcome) : undefined;
+    if (message !== undefined) this.#parts.logger.warn({ operation }, message);
+    return outcome;
   }
 
   async #execute(operation: LeaderOperation): Promise<ChangeResult | Refusal> {

@@ -39,6 +39,15 @@ export function mayPromote(replica: Replica, id: NodeId): Refusal | undefined {
   return match < READY_FRACTION * log.committed ? { refused: 'learnerNotReady' } : undefined;
 }
 
+/** What etcd logs when one of these checks refuses an operation; undefined for any other refusal. */
+export function rejectionMessage(operation: string, { refused, detail }: Refusal): string | undefined {
+  if (refused === 'learnerNotReady') return 'rejecting promote learner: learner is not ready';
+  if (refused === 'notEnoughStarted') return `rejecting member ${operation} request; not enough healthy members`;
+  if (refused !== 'unhealthy') return undefined;
+  const reason = detail ?? 'local member has not been connected to all peers, reconfigure breaks active quorum';
+  return `rejecting member ${operation} request; ${reason}`;
+}
+
 function countVoters(replica: Replica): {
   readonly voters: number;
   readonly started: number;

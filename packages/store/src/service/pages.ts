@@ -1,19 +1,25 @@
 import type { Health, Metrics } from '@wherry/daemon';
+import type { HealthReports } from '../diagnostics/health-reports.ts';
 import type { Replica } from '../replica/replica.ts';
 import { ETCD_VERSION } from '../schema/limits.ts';
 import { healthPage, probePage } from './health-pages.ts';
-import { jsonPage, NOT_FOUND, type Pages, textPage } from './page.ts';
+import { jsonPage, type Pages, textPage } from './page.ts';
 import { raftPage } from './raft-page.ts';
 
 /**
  * The HTTP endpoints of the client port and of --listen-metrics-urls: etcd's, and /raft.
  * @param health the checks that `wherry status` shows; without them, /livez and /readyz have etcd's
  */
-export function clientPages(replica: Replica, health: Health | undefined, metrics: Metrics): Pages {
+export function clientPages(
+  replica: Replica,
+  health: Health | undefined,
+  metrics: Metrics,
+  reports?: HealthReports,
+): Pages {
   return async (target) => {
     const [path = '', search] = target.split('?');
     const query = new URLSearchParams(search);
-    if (path === '/health') return healthPage(replica, query);
+    if (path === '/health') return healthPage(replica, query, reports);
     if (path === '/raft') return jsonPage(200, raftPage(replica));
     if (path === '/version') {
       const [major, minor] = ETCD_VERSION.split('.');
@@ -22,9 +28,9 @@ export function clientPages(replica: Replica, health: Health | undefined, metric
     if (path === '/metrics') {
       return { status: 200, type: metrics.registry.contentType, body: await metrics.registry.metrics() };
     }
-    if (health === undefined) return probePage(replica, path, query);
+    if (health === undefined) return probePage(replica, path, query, reports);
     if (path === '/metrics/slis') return textPage(200, health.slis());
     const answer = await health.answer(path, query.has('verbose'));
-    return answer === undefined ? NOT_FOUND : textPage(answer.status, answer.body);
+    return answer === undefined ? probePage(replica, path, query, reports) : textPage(answer.status, answer.body);
   };
 }

@@ -1,4 +1,5 @@
 import type { Random } from '@wherry/daemon';
+import type { TimeRange } from '../diagnostics/slow-ranges.ts';
 import { range } from '../mvcc/range.ts';
 import type { Refusal } from '../mvcc/refusal.ts';
 import { txn } from '../mvcc/txn.ts';
@@ -41,9 +42,11 @@ export const STORE_VERSION = '0.3.0';
 export class Requests {
   readonly #replica: Replica;
   readonly #random: Random;
+  readonly #timeRange: TimeRange | undefined;
   #forwarding: LeaseForwarding | undefined;
 
-  constructor(replica: Replica, random: Random) {
+  constructor(replica: Replica, random: Random, timeRange?: TimeRange) {
+    this.#timeRange = timeRange;
     this.#replica = replica;
     this.#random = random;
   }
@@ -76,7 +79,12 @@ export class Requests {
       answer({ refused: 'corrupt' });
       return;
     }
-    const serve = (outcome: Refusal | undefined) => answer(outcome ?? limitedRange(range(this.#replica.mvcc, request)));
+    const ended = this.#timeRange?.(request);
+    const serve = (failure: Refusal | undefined): void => {
+      const outcome = failure ?? limitedRange(range(this.#replica.mvcc, request));
+      ended?.(outcome);
+      answer(outcome);
+    };
     if (request.serializable === true) serve(undefined);
     else this.#replica.read(serve);
   }

@@ -1,7 +1,13 @@
 import type { Server, Socket } from 'node:net';
 import { createServer, type TLSSocket, type TlsOptions } from 'node:tls';
 import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions } from '@wherry/daemon';
+import { ByteWriter, formatHostPort } from '@wherry/formats';
+import { beginFrame, endFrame, responses } from '../schema/frames.ts';
+import { CLIENT_PROTOCOL } from '../schema/limits.ts';
 import { followKeyPair, type KeyPair } from './key-pair.ts';
+import { alertFor, handshakeProblem, NO_CERTIFICATE } from './tls-failures.ts';
+
+const ALERT_MS_MAX = 1_000;
 
 /** PEM texts for one side of a mutual TLS connection. */
 export interface TlsFiles extends KeyPair {
@@ -42,15 +48,18 @@ export function mutualTlsServer(
     minVersion: 'TLSv1.3',
     ...options,
   });
+  const report = ({ remoteAddress: remote, remotePort = 0 }: Socket, message: string, more: LogFields = {}): void =>
+    refused({ err: new Error(message), ...more, remote, 'remote-addr': remote && formatHostPort(remote, remotePort) });
   const server = createServer(optionsOf(tls), (socket) => {
     const certificate = clientCertificate(socket, tls.ca);
     if (certificate.kind === 'trusted') return accept(socket, certificate.commonName);
-    const certificateError =
-      certificate.kind === 'none' ? "tls: client didn't provide a certificate" : certificate.reason;
-    refused({ certificateError, remote: socket.remoteAddress });
-    socket.destroy();
+    const certificateError = certificate.kind === 'none' ? NO_CERTIFICATE : certificate.reason;
+    const prefix = certificate.kind === 'none' ? '' : 'tls: failed to verify certificate: ';
+    report(socket, prefix + certificateError, { certificateError });
+    if (socket.alpnProtocol === CLIENT_PROTOCOL) endWithAlert(socket, alertFor(certificateError));
+    else socket.destroy();
   });
-  server.on('tlsClientError', (error, socket) => refused({ err: error, remote: socket.remoteAddress }));
+  server.on('tlsClientError', (error, socket) => report(socket, handshakeProblem(error)));
   const refresh = followKeyPair(tls, (pair) => server.setSecureContext(optionsOf(pair)));
   const [handshake] = server.listeners('connection');
   server.removeAllListeners('connection');
@@ -65,4 +74,16 @@ export function mutualTlsServer(
     handshake?.call(server, socket);
   });
   return server;
+}
+
+/** Node.js cannot send a TLS alert after the handshake, so a client of the framed protocol gets a frame in its place. */
+function endWithAlert(socket: TLSSocket, alert: string): void {
+  const writer = new ByteWriter();
+  const start = beginFrame(writer, responses.alert, 0);
+  writer.bytes(Buffer.from(alert));
+  endFrame(writer, start);
+  socket.on('error', () => socket.destroy());
+  // Closing at once, with a request unread, would reset the connection before the client has read the frame.
+  AbortSignal.timeout(ALERT_MS_MAX).addEventListener('abort', () => socket.destroy());
+  socket.end(writer.finish());
 }

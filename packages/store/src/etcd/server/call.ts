@@ -8,6 +8,7 @@ import {
   RefusedGrpcMessage,
   writeGrpcMessage,
 } from '@wherry/formats';
+import type { EndCall } from '../../diagnostics/call-metrics.ts';
 import { REQUEST_FRAME_BYTES_MAX } from '../../schema/limits.ts';
 import type { PingPolicy } from './ping-policy.ts';
 import { type GrpcStatus, grpcCodes, OK, parseTimeout } from './status.ts';
@@ -60,8 +61,16 @@ export class GrpcCall {
   /** The messages of this event loop iteration, coalesced into one write. */
   #writer: ByteWriter | undefined;
   #isFinished = false;
+  readonly #ended: EndCall | undefined;
 
-  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: ConnectionState, logger: Logger) {
+  constructor(
+    stream: ServerHttp2Stream,
+    headers: IncomingHttpHeaders,
+    connection: ConnectionState,
+    logger: Logger,
+    ended?: EndCall,
+  ) {
+    this.#ended = ended;
     this.#stream = stream;
     this.#headers = headers;
     this.#connection = connection;
@@ -137,7 +146,7 @@ export class GrpcCall {
   finish(status: GrpcStatus): void {
     if (!this.open) return;
     this.#flush();
-    this.#end();
+    this.#end(status.code);
     this.#connection.pings.dataSent();
     const stream = this.#stream;
     // A client that is still sending gets RST_STREAM with NO_ERROR after the status (RFC 9113 §8.1).
@@ -171,9 +180,10 @@ export class GrpcCall {
     this.#heldBytes = bytes;
   }
 
-  #end(): void {
+  #end(code?: number): void {
     if (this.#isFinished) return;
     this.#isFinished = true;
+    this.#ended?.(code);
     this.#hold(0);
     this.#deadline?.cancel();
     this.#handler?.closed?.();

@@ -13,9 +13,9 @@ export interface EtcdApi extends GrpcServerParts {
 }
 
 export function createEtcdApi(
-  parts: Omit<ServiceParts, 'context' | 'watches'> & Pick<GrpcServerParts, 'onRequest' | 'pages'>,
+  parts: Omit<ServiceParts, 'context' | 'watches'> & Pick<GrpcServerParts, 'onRequest' | 'calls' | 'pages'>,
 ): EtcdApi {
-  const { replica, clock, logger, onRequest, pages } = parts;
+  const { replica, clock, logger, onRequest, calls, pages } = parts;
   const { clusterId, memberId } = replica.options;
   const watches: ServiceParts['watches'] = new Set();
   const context = Object.assign(() => ({ clusterId, memberId, term: replica.raft.term }), {
@@ -28,6 +28,7 @@ export function createEtcdApi(
     clock,
     logger,
     onRequest,
+    calls,
     pages,
     leaderLost() {
       for (const watch of [...watches]) watch.leaderLost();

@@ -1,6 +1,7 @@
 import { constants, type IncomingHttpHeaders, performServerHandshake, type ServerHttp2Stream } from 'node:http2';
 import type { Duplex } from 'node:stream';
 import { type Clock, closeOnReset, type Logger } from '@wherry/daemon';
+import type { CallMetrics } from '../../diagnostics/call-metrics.ts';
 import { GRPC_CALLS_MAX } from '../../schema/limits.ts';
 import type { Page, Pages } from '../../service/page.ts';
 import { type ConnectionState, GrpcCall } from './call.ts';
@@ -15,6 +16,7 @@ export interface GrpcServerParts extends Pick<ServiceParts, 'replica'> {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly onRequest: () => void;
+  readonly calls?: CallMetrics | undefined;
   readonly pages: Pages;
 }
 
@@ -75,9 +77,9 @@ function serveStream(
     else stream.respond({ ':status': verb === 'POST' ? 415 : 405 }, { endStream: true });
     return;
   }
-  const call = new GrpcCall(stream, headers, connection, parts.logger);
-  const encoding = headers['grpc-encoding'] ?? 'identity';
   const method = parts.methods.get(path);
+  const call = new GrpcCall(stream, headers, connection, parts.logger, method && parts.calls?.begin(path));
+  const encoding = headers['grpc-encoding'] ?? 'identity';
   if (encoding !== 'identity') {
     call.finish({ code: grpcCodes.unimplemented, message: `grpc: no decompressor for "${encoding}"` });
   } else if (method === undefined) call.finish({ code: grpcCodes.unimplemented, message: unknownPath(path, parts) });

@@ -45,7 +45,9 @@ export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string,
     }),
     Defragment: unary(context, nothing, empty, (_, answer) => {
       const defragment = async () => {
+        logger.info({ 'current-db-size-bytes': replica.database.bytes }, 'starting defragment');
         await replica.database.defragment();
+        logger.info({ 'current-db-size-bytes': replica.database.bytes }, 'finished defragment');
         return { revision: replica.mvcc.revision };
       };
       return settle(defragment(), answer, logger);
@@ -66,8 +68,11 @@ export function maintenanceMethods(parts: ServiceParts): Readonly<Record<string,
 function memberStatus({ cluster, replica }: ServiceParts): GrpcStatusResponse {
   const { version, dbSizeBytes, ...status } = cluster.status();
   const revision: Revision = replica.mvcc.revision;
+  const { alarms } = replica.cluster;
+  const others = status.errors.filter((error) => !alarms.some(({ alarm }) => alarm === error));
   return {
     ...status,
+    errors: [...others, ...alarms.map(({ memberId, alarm }) => `memberID:${memberId} alarm:${alarm} `)],
     revision,
     version: `${ETCD_VERSION}+wherry.${version}`,
     dbSizeBytes,

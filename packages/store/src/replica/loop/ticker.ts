@@ -4,11 +4,11 @@ import type { Clock, Timer } from '@wherry/daemon';
 export class Ticker {
   readonly #clock: Clock;
   readonly #everyMs: number;
-  readonly #onTick: (late: boolean) => void;
+  readonly #onTick: () => void;
   #timer: Timer | undefined;
   #stopped = false;
 
-  constructor(clock: Clock, everyMs: number, onTick: (late: boolean) => void) {
+  constructor(clock: Clock, everyMs: number, onTick: () => void) {
     this.#clock = clock;
     this.#everyMs = everyMs;
     this.#onTick = onTick;
@@ -18,8 +18,8 @@ export class Ticker {
     const dueMs = this.#clock.monotonicMs() + this.#everyMs;
     this.#timer = this.#clock.setTimer(this.#everyMs, () => {
       // After a stall, first let the event loop read what peers sent meanwhile, to avoid a false election timeout.
-      if (this.#clock.monotonicMs() - dueMs < this.#everyMs) this.#tick(false);
-      else this.#timer = this.#clock.setTimer(0, () => this.#tick(true));
+      if (this.#clock.monotonicMs() - dueMs < this.#everyMs) this.#tick();
+      else this.#timer = this.#clock.setTimer(0, () => this.#tick());
     });
   }
 
@@ -28,8 +28,8 @@ export class Ticker {
     this.#timer?.cancel();
   }
 
-  #tick(late: boolean): void {
-    this.#onTick(late);
+  #tick(): void {
+    this.#onTick();
     if (!this.#stopped) this.start();
   }
 }
