@@ -1,20 +1,15 @@
-import { runDaemon } from '@wherry/daemon';
+import { runDaemon, tlsPolicyOf } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';
 import { nodePlatform } from './boot/node-platform.ts';
 import { startApiserver } from './boot/start.ts';
 import { readRuntimeConfig } from './resources/runtime-config.ts';
+import { ensureCertificate, fixedFlags, standIn } from './stand-in.ts';
 
 runDaemon({
   name: 'kube-apiserver',
-  standIn: {
-    program: 'kube-apiserver',
-    defaults: ({ texts }) => ({
-      ...(!texts.has('authentication-config') && { 'anonymous-auth': true }),
-      'scheduler-healthz-url': 'https://127.0.0.1:10259/healthz',
-      'controller-manager-healthz-url': 'https://127.0.0.1:10257/healthz',
-    }),
-  },
+  standIn,
   flags,
+  fixedFlags,
   featureGates: [
     'APIResponseCompression',
     'AuthorizePodWebsocketUpgradeCreatePermission',
@@ -24,12 +19,13 @@ runDaemon({
   faultKinds: ['cache', 'watch', 'field', 'client'],
   cachesPods: 'serving',
   check(values) {
-    if (!values['allow-privileged']) {
-      throw new Error('Cannot turn --allow-privileged off: refuse such pods with Pod Security admission');
-    }
+    if (values['etcd-servers'].length === 0) throw new Error('--etcd-servers must be specified');
+    if (values['request-timeout'] <= 0) throw new Error('--request-timeout must be longer than 0');
+    tlsPolicyOf(values);
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
   start: async (values, host) => {
+    if (host.standsIn) await ensureCertificate(values, host);
     await startApiserver(values, host, nodePlatform(host));
   },
 });

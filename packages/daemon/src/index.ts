@@ -46,6 +46,7 @@ export type { StandIn } from './flags/stand-in.ts';
 export { parseBoolean } from './flags/upstream-syntax.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
+export { type FollowedFiles, followFiles } from './host/follow-files.ts';
 export { closeOnReset } from './host/http2-reset.ts';
 export { LOG_BYTES_MAX } from './host/log-output.ts';
 export { createLogger } from './host/pino-logger.ts';

@@ -43,6 +43,7 @@ async function startEtcd(port, peerPort) {
   const url = `http://127.0.0.1:${port}`;
   const stop = start('etcd', {
     'advertise-client-urls': url,
+    'auto-compaction-retention': '1m',
     'data-dir': at('data'),
     'listen-client-urls': url,
     'listen-peer-urls': `http://127.0.0.1:${peerPort}`,
@@ -107,6 +108,9 @@ test('a control plane serves, stops, and starts again on its data with the flags
     'enable-admission-plugins': 'OwnerReferencesPermissionEnforcement',
     'audit-log-format': 'json',
     'audit-log-maxsize': 0,
+    'endpoint-reconciler-type': 'none',
+    'request-timeout': '2m',
+    profiling: 'False',
   });
   expect((await kubectl('get', 'pods', '-o', 'name')).stdout).toBe('pod/kept\n');
   expect((await kubectl('api-versions')).stdout).not.toContain('batch/v1');
@@ -118,5 +122,5 @@ test('the store refuses to serve other hosts without TLS', async () => {
     '--listen-client-urls=http://0.0.0.0:1',
     '--check-flags',
   ]);
-  expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining('Cannot listen on http://0.0.0.0:1') });
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('Cannot listen on http://0.0.0.0:1') });
 });

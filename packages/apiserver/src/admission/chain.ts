@@ -50,6 +50,9 @@ export interface AdmissionPlugin {
   validate?(attributes: AdmissionAttributes): void | Promise<void>;
 }
 
+/** A plugin that gets its name where it is listed. */
+export type PluginHooks = Omit<AdmissionPlugin, 'name'>;
+
 export type Round = 'first' | 'second';
 
 /** A plugin that is also called for requests that store nothing: CONNECT and reviews. */

@@ -65,6 +65,8 @@ export class ExtensionClient {
   readonly #clock: Clock;
   readonly #random: Random;
   readonly #pools = new Map<string, { readonly server: ExtensionServer; readonly connections: Connections }>();
+  /** The one that the pools present. That of `#credentials` is replaced when its file changes. */
+  #certificate: string | undefined;
 
   constructor(credentials: ProxyCredentials | undefined, outbound: Outbound, clock: Clock, random: Random) {
     this.#credentials = credentials;
@@ -84,6 +86,8 @@ export class ExtensionClient {
 
   /** @throws Error for a caBundle without certificates */
   connectionsTo(server: ExtensionServer): Connections {
+    if (this.#certificate !== this.#credentials?.certificate) this.forgetOthers([]);
+    this.#certificate = this.#credentials?.certificate;
     const cached = this.#pools.get(server.name);
     if (cached !== undefined && hasSameTls(cached.server, server)) return cached.connections;
     cached?.connections.close();

@@ -1,4 +1,14 @@
-import { closeSync, fstatSync, openSync, readdirSync, renameSync, statSync, unlinkSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  renameSync,
+  statSync,
+  unlinkSync,
+  writeSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { AuditSink } from './auditor.ts';
@@ -29,15 +39,19 @@ export class AuditLog implements AuditSink {
   #file: number;
   #sizeBytes: number;
   #failing = false;
+  #isClosed = false;
 
   /** @throws when the file cannot be opened */
   constructor(options: AuditLogOptions) {
     this.#options = options;
+    if (this.#isFile) mkdirSync(dirname(options.path), { recursive: true, mode: 0o700 });
     this.#file = this.#open();
     this.#sizeBytes = this.#isFile ? fstatSync(this.#file).size : 0;
   }
 
   write(event: object): undefined {
+    // A watch may end later than the log.
+    if (this.#isClosed) return;
     try {
       this.#sizeBytes += writeSync(this.#file, `${JSON.stringify(event)}\n`);
       if (this.#sizeBytes > this.#options.maxBytes && this.#isFile) this.#rotate();
@@ -51,6 +65,7 @@ export class AuditLog implements AuditSink {
   }
 
   close(): void {
+    this.#isClosed = true;
     if (this.#isFile) closeSync(this.#file);
   }
 

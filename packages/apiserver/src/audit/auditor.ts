@@ -1,11 +1,12 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/filters/audit.go.
 
-import { dns1123SubdomainProblems } from '@wherry/api';
+import { dns1123SubdomainProblems, type Status } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { parseJson, rfc3339Micro, textOfHeader } from '@wherry/formats';
+import { isObject, omit, parseIp, parseJson, rfc3339Micro, textOfHeader } from '@wherry/formats';
 import { apiUserInfo, nobody, type UserInfo } from '../auth/user.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
-import type { RequestInfo } from '../request/request-info.ts';
+import type { Decision } from '../auth/authorizer.ts';
+import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import {
   type AuditDecision,
   type AuditLevel,
@@ -62,6 +63,7 @@ export class AuditContext {
   #caller: UserInfo | undefined;
   #user: UserInfo | undefined;
   #request: RecordedRequest | undefined;
+  #failure: Status | undefined;
   readonly #annotations: Record<string, string> = {};
 
   constructor(options: AuditContextOptions) {
@@ -89,6 +91,15 @@ export class AuditContext {
     this.#user = user;
   }
 
+  setDecision({ kind, reason, error }: Decision): void {
+    if (error === undefined) this.#annotations['authorization.k8s.io/decision'] = kind === 'allow' ? 'allow' : 'forbid';
+    this.#annotations['authorization.k8s.io/reason'] = error === undefined ? reason : 'internal error';
+  }
+
+  setFailure(status: Status): void {
+    this.#failure = omit(status, 'kind', 'apiVersion', 'metadata');
+  }
+
   /**
    * Adds an annotation to the audit event. The first value for a key wins.
    * @param key such as `example.com/reason`; as upstream, keys of another form are dropped
@@ -114,15 +125,21 @@ export class AuditContext {
     if (this.#decision !== undefined) this.#decision = { ...this.#decision, level: 'None' };
   }
 
-  finish(response: ApiResponse): void {
+  /** @param ended aborts when the response has ended */
+  finish(response: ApiResponse, ended: AbortSignal): void {
     if (this.#decision === undefined) {
       // Authentication failed. Upstream logs that at this stage.
       this.#decision = evaluatePolicy(this.#options.policy, nobody, this.#options.info);
       this.#write('ResponseStarted', response);
       return;
     }
-    const isComplete = response.kind === 'bytes' || response.kind === 'chunks';
-    this.#write(isComplete ? 'ResponseComplete' : 'ResponseStarted', response);
+    if (this.#decision.level === 'None') return;
+    const { verb, subresource } = this.#options.info;
+    const isLong = isLongRunning(verb, subresource) || response.kind === 'upgrade';
+    if (isLong) this.#write('ResponseStarted', response);
+    const complete = (): void => this.#write('ResponseComplete', response);
+    if (!isLong || response.kind === 'bytes' || ended.aborted) complete();
+    else ended.addEventListener('abort', complete, { once: true });
   }
 
   #write(stage: AuditStage, response?: ApiResponse): void {
@@ -134,8 +151,9 @@ export class AuditContext {
       ...this.#annotations,
       ...(written === undefined ? {} : { [REVISION_ANNOTATION]: String(written.revision) }),
     };
-    const requestObject = this.#request?.object();
-    const responseObject = decision.level === 'RequestResponse' ? responseJson(response) : undefined;
+    const trimmed = (object: unknown): unknown => (decision.omitManagedFields ? withoutManagedFields(object) : object);
+    const requestObject = trimmed(this.#request?.object());
+    const responseObject = decision.level === 'RequestResponse' ? trimmed(responseJson(response)) : undefined;
     this.#delivery = sink.write({
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
@@ -146,10 +164,10 @@ export class AuditContext {
       verb: info.isResourceRequest ? info.verb : request.method.toLowerCase(),
       user: userOf(this.#caller),
       ...(this.#user === this.#caller ? {} : { impersonatedUser: userOf(this.#user) }),
-      sourceIPs: [request.peer.address],
+      sourceIPs: sourceIps(request),
       userAgent: textOfHeader(request.header('user-agent') ?? '') || undefined,
       ...(info.isResourceRequest ? { objectRef: objectRef(info, written?.name) } : {}),
-      ...(response === undefined ? {} : { responseStatus: { metadata: {}, code: response.status } }),
+      ...(response === undefined ? {} : { responseStatus: { metadata: {}, ...this.#failure, code: response.status } }),
       ...(requestObject === undefined ? {} : { requestObject }),
       ...(responseObject === undefined ? {} : { responseObject }),
       requestReceivedTimestamp: this.#receivedAt,
@@ -169,6 +187,20 @@ function objectRef({ group, version, resource, subresource, namespace, name }: R
     apiVersion: version,
     ...(subresource === '' ? {} : { subresource }),
   };
+}
+
+/** Only the last is certain: a client can write the headers. */
+function sourceIps(request: ApiRequest): readonly string[] {
+  const claimed = [...(request.header('x-forwarded-for')?.split(',') ?? []), request.header('x-real-ip') ?? ''];
+  const valid = [...new Set(claimed.map((text) => text.trim()))].filter((text) => parseIp(text) !== undefined);
+  return valid.at(-1) === request.peer.address ? valid : [...valid, request.peer.address];
+}
+
+function withoutManagedFields(object: unknown): unknown {
+  if (!isObject(object) || !isObject(object['metadata'])) return object;
+  const { metadata, items } = object;
+  const ofList = Array.isArray(items) ? { items: items.map(withoutManagedFields) } : {};
+  return { ...object, metadata: omit(metadata, 'managedFields'), ...ofList };
 }
 
 /** Only JSON responses are recorded. */

@@ -26,9 +26,11 @@ export interface AuditRule {
   /** Paths; a trailing `*` matches any suffix. */
   readonly nonResourceURLs?: readonly string[];
   readonly omitStages?: readonly AuditStage[];
+  readonly omitManagedFields?: boolean;
 }
 
 export interface AuditPolicy {
+  readonly omitManagedFields?: boolean;
   readonly rules: readonly AuditRule[];
   readonly omitStages?: readonly AuditStage[];
 }
@@ -37,6 +39,7 @@ export interface AuditPolicy {
 export interface AuditDecision {
   readonly level: AuditLevel;
   readonly omitStages: ReadonlySet<AuditStage>;
+  readonly omitManagedFields?: boolean | undefined;
 }
 
 const notLogged: AuditDecision = { level: 'None', omitStages: new Set() };
@@ -45,7 +48,11 @@ const notLogged: AuditDecision = { level: 'None', omitStages: new Set() };
 export function evaluatePolicy(policy: AuditPolicy, user: UserInfo, info: RequestInfo): AuditDecision {
   const rule = policy.rules.find((each) => matches(each, user, info));
   if (rule === undefined || rule.level === 'None') return notLogged;
-  return { level: rule.level, omitStages: new Set([...(policy.omitStages ?? []), ...(rule.omitStages ?? [])]) };
+  return {
+    level: rule.level,
+    omitStages: new Set([...(policy.omitStages ?? []), ...(rule.omitStages ?? [])]),
+    omitManagedFields: rule.omitManagedFields ?? policy.omitManagedFields,
+  };
 }
 
 function matches(rule: AuditRule, user: UserInfo, info: RequestInfo): boolean {

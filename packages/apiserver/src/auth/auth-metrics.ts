@@ -26,6 +26,7 @@ export class AuthMetrics {
   readonly #expiration;
   readonly #successes;
   readonly #failures;
+  readonly #errors;
   readonly #decisions;
 
   constructor(metrics: Metrics) {
@@ -42,6 +43,7 @@ export class AuthMetrics {
     );
     this.#successes = attempts.labels({ result: 'success' });
     this.#failures = attempts.labels({ result: 'failure' });
+    this.#errors = attempts.labels({ result: 'error' });
     const decisions = new QuickCounter(
       metrics.registry,
       'authorization_attempts_total',
@@ -60,8 +62,9 @@ export class AuthMetrics {
     if (certificate.kind === 'trusted') this.#expiration.observe((certificate.expiresAtMs - nowMs) / 1000);
   }
 
-  authenticationFailed(): void {
-    this.#failures.inc();
+  authenticationFailed(hadCredentials: boolean): void {
+    if (hadCredentials) this.#errors.inc();
+    else this.#failures.inc();
   }
 
   decided({ kind, error }: Decision): void {

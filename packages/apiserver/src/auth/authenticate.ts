@@ -6,6 +6,10 @@ import type { BearerTokens } from './bearer-tokens.ts';
 import { anonymous, type UserInfo } from './user.ts';
 import { webSocketToken } from './websocket-token.ts';
 
+const INVALID_TOKEN = 'invalid bearer token';
+/** A reason may quote the unverified claims of a token. */
+const REASON_CHARACTERS_MAX = 1_000;
+
 /** The paths that reveal nothing about the cluster. By default all others answer 401 without credentials. */
 const anonymousPaths = /^\/(healthz|livez|readyz|version)(\/|$)/;
 
@@ -29,16 +33,19 @@ export class Authenticator {
   readonly #clock: Clock;
   readonly #tokens: BearerTokens;
   readonly #openPaths: readonly string[];
-  readonly #onFailure: (reason: string) => void;
+  readonly #onFailure: (reason: string | undefined) => void;
   readonly #configured: AnonymousPaths | undefined;
   readonly #frontProxy: FrontProxy | undefined;
 
-  /** @param openPaths further paths that the anonymous user may request, subject to authorization */
+  /**
+   * @param openPaths further paths that the anonymous user may request, subject to authorization
+   * @param onFailure gets no reason for a request without credentials
+   */
   constructor(
     clock: Clock,
     tokens: BearerTokens,
     openPaths: readonly string[],
-    onFailure: (reason: string) => void,
+    onFailure: (reason: string | undefined) => void,
     settings: Settings = {},
   ) {
     this.#configured = settings.anonymous;
@@ -66,12 +73,12 @@ export class Authenticator {
       return this.#fromToken(sent.token);
     }
     if (userOrProblem !== undefined) {
-      throw this.#unauthorized(`client certificate: ${userOrProblem}`);
+      throw this.#unauthorized(userOrProblem);
     }
     if (this.#isOpen(request.path)) {
       return anonymous;
     }
-    throw this.#unauthorized('no credentials');
+    throw this.#unauthorized(undefined);
   }
 
   #isOpen(path: string): boolean {
@@ -82,7 +89,10 @@ export class Authenticator {
   /** Expiry is judged by this server's clock, which a fault may have set apart from the machine's. */
   #checkExpiry(certificate: ClientCertificate): ClientCertificate {
     if (certificate.kind !== 'trusted' || this.#clock.now() <= certificate.expiresAtMs) return certificate;
-    return { kind: 'untrusted', reason: `expired on ${new Date(certificate.expiresAtMs).toISOString()}` };
+    return {
+      kind: 'untrusted',
+      reason: `x509: certificate has expired or is not yet valid: it expired on ${new Date(certificate.expiresAtMs).toISOString()}`,
+    };
   }
 
   async #fromToken(token: string): Promise<UserInfo> {
@@ -90,11 +100,11 @@ export class Authenticator {
     if (result.kind === 'user') {
       return result.user;
     }
-    throw this.#unauthorized(result.kind === 'invalid' ? result.reason : 'unknown token');
+    throw this.#unauthorized(result.kind === 'invalid' ? `[${INVALID_TOKEN}, ${result.reason}]` : INVALID_TOKEN);
   }
 
-  #unauthorized(reason: string): Error {
-    this.#onFailure(reason);
+  #unauthorized(reason: string | undefined): Error {
+    this.#onFailure(reason?.slice(0, REASON_CHARACTERS_MAX));
     return unauthorized();
   }
 }

@@ -1,3 +1,6 @@
+import { alwaysAllow, alwaysDeny } from '../auth/fixed-decisions.ts';
+import type { HandlerOptions } from '../handler/call.ts';
+import { WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import type { FrontProxy } from '@wherry/client';
 import {
   type Clock,
@@ -62,7 +65,7 @@ import type { FailureParts } from './mitigations.ts';
 import type { CorePlatform } from './platform.ts';
 import { registerServerMetrics } from './server-metrics.ts';
 
-export interface ApiserverOptions extends Login {
+export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMsMax' | 'transportSecurity'> {
   readonly storage: Storage;
   readonly clock: Clock;
   readonly random: Random;
@@ -94,6 +97,7 @@ export interface ApiserverOptions extends Login {
   readonly tolerations: TolerationSeconds;
   readonly admission: AdmissionOptions;
   readonly eventTtlSeconds: number;
+  readonly watchSecondsMin?: number;
   readonly isServed?: KindTableOptions['isServed'];
   readonly inflight: InflightLimits;
   readonly priorityAndFairness: boolean;
@@ -176,6 +180,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     clientFaults: faults && new ClientFaults(faults, clock, logger),
     consistency: { ...consistencyRules, ...options.bugs },
     watchMetrics: new WatchMetrics(metrics),
+    watchSecondsMin: options.watchSecondsMin || WATCH_SECONDS_MIN,
     disabledGates: options.disabledGates,
   };
   const bookmarks = new Bookmarks(watchCache, clock);
@@ -212,12 +217,19 @@ export function assemble(options: ApiserverOptions): Apiserver {
     mergedDiscovery: aggregation.discovery,
     jwksUri: options.jwksUri ?? `https://${options.serverAddress}/openid/v1/jwks`,
   });
+  const authMetrics = new AuthMetrics(metrics);
+  const onUnauthenticated = (reason: string | undefined): void => {
+    authMetrics.authenticationFailed(reason !== undefined);
+    // The client gets only 401, so this is where an administrator finds the reason.
+    if (reason !== undefined) logger.warn({ err: { message: reason } }, 'Unable to authenticate the request');
+  };
   const handle = createHandler({
     authenticator: new Authenticator(
       clock,
       bearerTokens,
-      options.bootstrapTokenAuth ? [CLUSTER_INFO_PATH] : [],
-      (reason) => logger.debug({ reason }, 'request not authenticated'),
+      // AlwaysAllow would let anyone change it.
+      options.bootstrapTokenAuth && !options.authorizationModes.includes('AlwaysAllow') ? [CLUSTER_INFO_PATH] : [],
+      onUnauthenticated,
       options,
     ),
     authorizer,
@@ -229,7 +241,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
     routes,
     extensions: new ExtensionProxy({ ...aggregation, frontProxy: options.frontProxy, logger }),
     metrics: new RequestMetrics(metrics),
-    authMetrics: new AuthMetrics(metrics),
+    authMetrics,
+    requestMsMax: options.requestMsMax,
+    transportSecurity: options.transportSecurity,
     compress: platform.compress,
     meter: platform.meter,
     disabledGates: options.disabledGates,
@@ -266,8 +280,14 @@ function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, r
         return new NodeAuthorizer(reader, roleDelay);
       case 'RBAC':
         return roleDelay.guard(rbac);
+      case 'AlwaysAllow':
+        return alwaysAllow;
+      case 'AlwaysDeny':
+        return alwaysDeny;
+      case 'ABAC':
+        throw new Error('authorization-mode "ABAC" is not implemented');
       default:
-        throw new Error(`Unknown authorization mode ${JSON.stringify(mode)}: must be Node, RBAC or Webhook`);
+        throw new Error(`authorization-mode ${JSON.stringify(mode)} is not a valid mode`);
     }
   };
   return (

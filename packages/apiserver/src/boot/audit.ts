@@ -1,3 +1,4 @@
+import { explained } from './files.ts';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
 import type { ApiserverFlags } from './flags.ts';
@@ -16,8 +17,11 @@ export async function startAudit(
   const { 'audit-policy-file': file, 'audit-log-path': path, 'audit-webhook-config-file': kubeconfig } = flags;
   const { clock, logger, metrics, scope } = host;
   if (file === undefined && kubeconfig) logger.warn({}, 'without --audit-policy-file the audit webhook gets no events');
-  if (file === undefined || (path === undefined && !kubeconfig)) return undefined;
-  const policy = parseAuditPolicy(await platform.readFile(file));
+  if (file === undefined && path)
+    logger.warn({}, 'No audit policy file provided, no events will be recorded for log backend');
+  if (file === undefined) return undefined;
+  const policy = await platform.readFile(file).then(parseAuditPolicy).catch(explained('loading audit policy file'));
+  if (path === undefined && !kubeconfig) return undefined;
   const events = metrics.counter(
     'apiserver_audit_event_total',
     'Counter of audit events generated and sent to the audit backend.',
@@ -27,6 +31,7 @@ export async function startAudit(
     'Counter of audit events that failed to be audited properly. Plugin identifies the plugin affected by the error.',
     ['plugin'],
   );
+  let lostEvents = 0;
   const log =
     path === undefined
       ? undefined
@@ -37,7 +42,10 @@ export async function startAudit(
           maxAgeDays: flags['audit-log-maxage'],
           clock,
           logger,
-          onLost: () => errors.inc({ plugin: 'log' }),
+          onLost: () => {
+            lostEvents++;
+            errors.inc({ plugin: 'log' });
+          },
         });
   scope.onClose(() => log?.close());
   const onLost = (count: number) => errors.inc({ plugin: 'webhook' }, count);
@@ -47,8 +55,11 @@ export async function startAudit(
   const sink: AuditSink = {
     write: (event) => {
       events.inc();
+      const lostBefore = lostEvents;
       log?.write(event);
-      return webhook?.write(event);
+      const delivery = webhook?.write(event);
+      const isRefused = lostEvents > lostBefore && flags['audit-log-mode'] === 'blocking-strict';
+      return isRefused ? Promise.resolve(false) : delivery;
     },
   };
   return new Auditor(policy, sink, clock);

@@ -17,14 +17,12 @@ import { openConfiguration } from './configuration-file.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { Login, LoginHost } from './login-flags.ts';
 
-const REASON_CHARACTERS_MAX = 1_000;
-
 /** @throws Error for an invalid flag or file */
 export async function startAuthentication(
   flags: ApiserverFlags,
   host: LoginHost,
 ): Promise<Pick<Login, 'anonymous' | 'externalTokens'>> {
-  const { clock, logger } = host;
+  const { clock } = host;
   const { 'authentication-config': path, 'service-account-issuer': ownIssuers } = flags;
   const apiAudiences = flags['api-audiences'] ?? ownIssuers;
   const algorithms = path ? SIGNING_ALGORITHMS : flags['oidc-signing-algs'];
@@ -60,10 +58,7 @@ export async function startAuthentication(
       if (result.kind === 'invalid') reasons.push(result.reason);
     }
     if (reasons.length === 0) return { kind: 'foreign' };
-    const reason = aggregated(reasons);
-    // The client gets only 401, so this is where an administrator finds the reason. The claims in it are unverified.
-    logger.info({ reason: reason.slice(0, REASON_CHARACTERS_MAX) }, 'unable to authenticate the request');
-    return invalidToken(reason);
+    return invalidToken(aggregated(reasons));
   };
   return { externalTokens, ...(anonymous && { anonymous }) };
 }

@@ -13,6 +13,7 @@ export interface BackgroundOptions {
   /** The address at which clients in the cluster reach this server. */
   readonly address: string;
   readonly port: number;
+  readonly reconcilesEndpoints: boolean;
   /** 0 disables compaction. */
   readonly compactEveryMs: number;
   /** See FailureParts. */
@@ -24,12 +25,14 @@ export interface BackgroundOptions {
 export function runBackground(
   server: Apiserver,
   { scope, clock, logger }: Pick<Host, 'scope' | 'clock' | 'logger'>,
-  { storage, address, port, compactEveryMs, followsLeases, systemObjects }: BackgroundOptions,
+  { storage, address, port, reconcilesEndpoints, compactEveryMs, followsLeases, systemObjects }: BackgroundOptions,
 ): void {
   const { allocation } = server.registry;
   const endpoints = new EndpointReconciler(server, clock, address, port);
-  scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
-  if (followsLeases) scope.run('endpoint lease watch', (signal) => endpoints.followLeases(signal));
+  if (reconcilesEndpoints) {
+    scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
+    if (followsLeases) scope.run('endpoint lease watch', (signal) => endpoints.followLeases(signal));
+  }
   for (const each of systemObjects) {
     const name = `system ${each.resource.resource}`;
     scope.run(name, (signal) => restoreSystemObjects(server, each, clock, logger, signal));

@@ -25,7 +25,7 @@ import { reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 export interface BootstrapOptions {
   readonly serviceRange: string;
   readonly securePort: number;
-  /** PEM. */
+  /** PEM. It may change. */
   readonly clientAuthority: string;
   /** Undefined without --requestheader-client-ca-file. */
   readonly frontProxy: FrontProxy | undefined;
@@ -98,12 +98,12 @@ export function systemObjects(options: BootstrapOptions): readonly SystemObjects
   const ranges = parseServiceRanges(options.serviceRange);
   const service = kubernetesService(addressAt(ranges[0], 1), options.securePort);
   const range = serviceCidr(ranges.map(({ cidr }) => cidr));
-  const authentication = extensionAuthentication(options.clientAuthority, options.frontProxy);
+  const authentication = () => [extensionAuthentication(options.clientAuthority, options.frontProxy)];
   return [
-    { resource: resources.namespaces, objects: systemNamespaces, everyMs: 60_000 },
-    { resource: resources.services, objects: [service], everyMs: 10_000 },
-    { resource: resources.servicecidrs, objects: [range], everyMs: 10_000 },
-    { resource: resources.configmaps, objects: [authentication], everyMs: 60_000, isWatched: true },
+    { resource: resources.namespaces, objects: () => systemNamespaces, everyMs: 60_000 },
+    { resource: resources.services, objects: () => [service], everyMs: 10_000 },
+    { resource: resources.servicecidrs, objects: () => [range], everyMs: 10_000 },
+    { resource: resources.configmaps, objects: authentication, everyMs: 60_000, isWatched: true },
   ];
 }
 
@@ -189,9 +189,9 @@ function ensureServiceCidr({ registry, kinds }: Apiserver, desired: ServiceCIDR)
   });
 }
 
-function ensureAuthenticationConfigMap(
+export function ensureAuthenticationConfigMap(
   { registry, kinds }: Apiserver,
-  { clientAuthority, frontProxy }: BootstrapOptions,
+  { clientAuthority, frontProxy }: Pick<BootstrapOptions, 'clientAuthority' | 'frontProxy'>,
 ): Promise<void> {
   const desired = extensionAuthentication(clientAuthority, frontProxy);
   return createOrChange(registry, kinds, '', 'configmaps', desired, (object) => {

@@ -1,5 +1,6 @@
+import type { KubeletOptions } from '../proxying/kubelets.ts';
 import { type FrontProxy, readYaml } from '@wherry/client';
-import { decodePem, encodePem } from '@wherry/formats';
+import { decodePem, encodePem, messageOf } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
@@ -10,20 +11,21 @@ import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { ApiserverFlags } from './flags.ts';
 
-/** The contents of the files that the flags name. */
+type Replaceable<T> = { -readonly [K in keyof T]: T[K] };
+
+/** The contents of the files that the flags name. `certificateFiles` replaces those that are not read-only. */
 export interface Files {
   readonly certificate: string;
   readonly key: string;
-  readonly clientAuthority: string;
+  /** Empty without --client-ca-file. */
+  clientAuthority: string;
   readonly signingKey: string;
   readonly verifyingKeys: readonly string[];
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly admission: AdmissionConfiguration;
-  readonly proxy: ProxyCredentials | undefined;
-  readonly frontProxy: FrontProxy | undefined;
-  readonly kubelet:
-    | { readonly certificate: string; readonly key: string; readonly authority: string | undefined }
-    | undefined;
+  readonly proxy: Replaceable<ProxyCredentials> | undefined;
+  readonly frontProxy: Replaceable<FrontProxy> | undefined;
+  readonly kubelet: Replaceable<KubeletOptions> | undefined;
 }
 
 const listFlags = [
@@ -36,6 +38,13 @@ const listFlags = [
 
 type ReadFile = (path: string) => Promise<Buffer>;
 
+/** For `catch`: puts upstream's words before an error's message. */
+export function explained(words: string): (cause: unknown) => never {
+  return (cause) => {
+    throw new Error(`${words}: ${messageOf(cause)}`, { cause });
+  };
+}
+
 export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Promise<Files> {
   const read = async (path: string): Promise<string> => String(await readFile(path));
   const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
@@ -46,14 +55,16 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
   const [certificate, key, clientAuthority, signingKey, verifyingKeys] = await Promise.all([
     read(flags['tls-cert-file']),
     read(flags['tls-private-key-file']),
-    read(flags['client-ca-file']),
-    read(flags['service-account-signing-key-file']),
+    flags['client-ca-file'] === '' ? '' : read(flags['client-ca-file']),
+    read(flags['service-account-signing-key-file']).catch(explained('failed to parse service-account-issuer-key-file')),
     Promise.all(flags['service-account-key-file'].map(read)),
   ]);
   const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
   const tokenPath = flags['token-auth-file'];
   const tokenFile = tokenPath === undefined ? new Map() : readTokenFile(await read(tokenPath));
-  const admission = await admissionConfiguration(flags['admission-control-config-file'], readFile);
+  const admission = await admissionConfiguration(flags['admission-control-config-file'], readFile).catch(
+    explained('failed to apply admission: failed to read plugin config'),
+  );
   return {
     certificate,
     key,
@@ -64,7 +75,12 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
     admission,
     proxy: await readPair(flags['proxy-client-cert-file'], flags['proxy-client-key-file']),
     frontProxy: frontProxyOf(flags, clientAuthority, await readOptional(flags['requestheader-client-ca-file'])),
-    kubelet: kubelet && { ...kubelet, authority: await readOptional(flags['kubelet-certificate-authority']) },
+    kubelet: kubelet && {
+      ...kubelet,
+      authority: await readOptional(flags['kubelet-certificate-authority']),
+      addressTypes: flags['kubelet-preferred-address-types'],
+      loopbackPorts: flags['loopback-kubelet-ports'],
+    },
   };
 }
 

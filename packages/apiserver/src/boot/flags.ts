@@ -1,4 +1,5 @@
-import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { bugFlag, type FlagSpec, type FlagValues, tlsPolicyFlags } from '@wherry/daemon';
+import { REQUEST_MS_MAX, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { loginFlags } from './login-flags.ts';
 
 /** The flags, with upstream's names and defaults. */
@@ -16,6 +17,50 @@ export const flags = {
   },
   'tls-cert-file': { kind: 'string', help: 'serving certificate (PEM)' },
   'tls-private-key-file': { kind: 'string', help: 'key of the serving certificate (PEM)' },
+  'cert-dir': {
+    kind: 'string',
+    default: '/var/run/kubernetes',
+    help: 'with --stand-in and without --tls-cert-file: folder of apiserver.crt and apiserver.key, self-signed if absent',
+  },
+  ...tlsPolicyFlags,
+  'http2-max-streams-per-connection': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    help: 'requests that one connection may have open; 0 means 250',
+  },
+  'strict-transport-security-directives': {
+    kind: 'list',
+    default: [],
+    help: 'directives of the header Strict-Transport-Security, such as max-age=31536000',
+  },
+  'external-hostname': {
+    kind: 'string',
+    optional: true,
+    help: 'name of this server in discovery documents; by default --advertise-address',
+  },
+  'endpoint-reconciler-type': {
+    kind: 'string',
+    default: 'lease',
+    choices: ['lease', 'master-count', 'none'],
+    help: 'with none, the endpoints of default/kubernetes are left alone; master-count works as lease',
+  },
+  'request-timeout': {
+    kind: 'duration',
+    default: REQUEST_MS_MAX,
+    help: 'longest time for a request that is no watch or stream',
+  },
+  'min-request-timeout': {
+    kind: 'integer',
+    default: WATCH_SECONDS_MIN,
+    min: 0,
+    help: 'a watch without a timeout lasts between this many seconds and twice as many',
+  },
+  'shutdown-delay-duration': {
+    kind: 'duration',
+    default: 0,
+    help: 'how long a stopping server goes on serving, while /readyz fails',
+  },
   'client-ca-file': { kind: 'string', help: 'CA that signs client certificates (PEM)' },
   'storage-backend': {
     kind: 'string',
@@ -78,11 +123,11 @@ export const flags = {
     help: 'CIDR of cluster IPs; for dual stack one per family, comma separated, the default family first',
   },
   'service-node-port-range': { kind: 'string', default: '30000-32767', help: 'range of node ports' },
-  'allow-privileged': { kind: 'boolean', default: true, help: 'allow privileged containers; cannot be turned off' },
+  'allow-privileged': { kind: 'boolean', default: true, help: 'allow privileged containers' },
   'runtime-config': {
     kind: 'list',
     default: [],
-    help: 'built-in APIs to serve or not: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha; all are served by default',
+    help: 'built-in APIs to serve or not: group/version[/resource]=true|false, or api/all, api/ga, api/beta, api/alpha; by default all are served, and with --stand-in the stable ones',
   },
   'token-auth-file': {
     kind: 'string',
@@ -174,7 +219,7 @@ export const flags = {
   'admission-control-config-file': {
     kind: 'string',
     optional: true,
-    help: 'AdmissionConfiguration (YAML): defaults and exemptions of PodSecurity, limitedResources of ResourceQuota, credentials for webhooks',
+    help: 'AdmissionConfiguration (YAML): defaults and exemptions of PodSecurity, credentials for webhooks, and the settings of other plugins',
   },
   'audit-policy-file': {
     kind: 'string',
@@ -187,6 +232,12 @@ export const flags = {
     help: 'file for audit events, one JSON object a line; - for standard output',
   },
   'audit-log-format': { kind: 'string', default: 'json', choices: ['json'], help: 'format of the audit log' },
+  'audit-log-mode': {
+    kind: 'string',
+    default: 'blocking',
+    choices: ['batch', 'blocking', 'blocking-strict'],
+    help: 'with blocking-strict, a request that cannot be logged is refused; batch works as blocking',
+  },
   'audit-log-maxsize': {
     kind: 'integer',
     default: 0,

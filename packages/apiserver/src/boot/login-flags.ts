@@ -12,7 +12,7 @@ export interface Login {
   readonly authorizers?: (builtIn: (mode: string) => Authorizer) => Authorizer;
 }
 
-export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
+export type LoginHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope' | 'standsIn'>;
 
 const optional = (help: string) => ({ kind: 'string', optional: true, help }) as const;
 const duration = (ms: number, help: string) => ({ kind: 'duration', default: ms, help }) as const;
@@ -49,7 +49,11 @@ export const loginFlags = {
   'authentication-token-webhook-config-file': optional('kubeconfig of a webhook that reviews bearer tokens'),
   'authentication-token-webhook-version': version('TokenReview'),
   'authentication-token-webhook-cache-ttl': duration(120_000, "how long the token webhook's answers are cached"),
-  'authorization-mode': { kind: 'list', default: ['Node', 'RBAC'], help: 'authorizers in order: Node, RBAC, Webhook' },
+  'authorization-mode': {
+    kind: 'list',
+    default: ['Node', 'RBAC'],
+    help: 'authorizers in order: Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny',
+  },
   'authorization-config': optional(
     'AuthorizationConfiguration (YAML), in place of --authorization-mode; reloaded on change',
   ),

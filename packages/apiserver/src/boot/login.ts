@@ -36,7 +36,8 @@ export async function loginFromFlags(
         ? "authorization-mode Webhook's authorization config file not passed"
         : 'cannot specify --authorization-webhook-config-file without mode Webhook',
     );
-  let login: Login = { anonymous: anonymousPaths(flags['anonymous-auth']), authorizationModes: modes };
+  const allowsAnonymous = flags['anonymous-auth'] ?? (host.standsIn ? true : undefined);
+  let login: Login = { anonymous: anonymousPaths(allowsAnonymous), authorizationModes: modes };
   if (isSet('oidc-') || isSet('authentication-')) {
     const { startAuthentication } = await load.authentication();
     login = { ...login, ...(await startAuthentication(flags, host)) };
@@ -45,7 +46,12 @@ export async function loginFromFlags(
     const { startAuthorization } = await load.authorization();
     login = { ...login, ...(await startAuthorization(flags, host)) };
   }
-  return login;
+  if (!modes.includes('AlwaysAllow') || login.anonymous !== 'all') return login;
+  host.logger.warn(
+    {},
+    'AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false',
+  );
+  return { ...login, anonymous: [] };
 }
 
 /** @param isAllowed --anonymous-auth, if it is given */

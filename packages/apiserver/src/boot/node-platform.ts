@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { checkSignature, type Host, platformName } from '@wherry/daemon';
+import { checkSignature, followFiles, type Host, platformName } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
@@ -24,6 +24,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
     readFile: (path) => readFile(path),
     storeConnector: (tls) => networkConnector(tls, faults),
     listen: (options) => HttpServer.listen(options),
+    followFiles,
     openAuditLog: (options) => new AuditLog(options),
     tokenKeys: pemTokenKeys,
     load: {
@@ -31,6 +32,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
       authentication: () => import('./authentication.ts'),
       authorization: () => import('./authorization.ts'),
       auditWebhook: () => import('./audit-webhook.ts'),
+      imagePolicy: () => import('../admission/optional/image-policy.ts'),
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { Clock, Loaded } from '@wherry/daemon';
+import type { Clock, followFiles, Loaded } from '@wherry/daemon';
 import type { CheckSignature } from '@wherry/formats';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
 import type { AuditLog, AuditLogOptions } from '../audit/audit-log.ts';
@@ -28,13 +28,19 @@ export interface CorePlatform {
   outbound(clock: Clock, tunnels?: TunnelOptions): Outbound;
 }
 
+export interface Listener {
+  readonly address: { readonly port: number };
+  close(shutdown?: Shutdown): Promise<void>;
+  useCertificate?(certificate: string, key: string): void;
+}
+
 /** What the API server needs of the machine. `main.ts` passes that of Node.js, and the simulation its own. */
 export interface ApiserverPlatform extends CorePlatform {
   readFile(path: string): Promise<Buffer>;
   storeConnector(tls: StoreTls): StoreConnector;
-  listen(
-    options: ServerOptions,
-  ): Promise<{ readonly address: { readonly port: number }; close(shutdown?: Shutdown): Promise<void> }>;
+  listen(options: ServerOptions): Promise<Listener>;
+  /** Absent where certificates are not real, and never change. */
+  readonly followFiles?: typeof followFiles;
   openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;
   /** From the texts of --service-account-signing-key-file and --service-account-key-file. */
   tokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys;
@@ -44,5 +50,6 @@ export interface ApiserverPlatform extends CorePlatform {
     authentication(): Promise<typeof import('./authentication.ts')>;
     authorization(): Promise<typeof import('./authorization.ts')>;
     auditWebhook(): Promise<typeof import('./audit-webhook.ts')>;
+    imagePolicy?(): Promise<typeof import('../admission/optional/image-policy.ts')>;
   };
 }

@@ -1,6 +1,8 @@
-import { bugParts, Health, type Host, Scope } from '@wherry/daemon';
+import { resources } from '@wherry/api';
+import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
+import { certificateFiles } from './certificate-files.ts';
+import { bugParts, Health, type Host, Scope, tlsPolicyOf } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
-import type { Auditor } from '../audit/auditor.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
@@ -8,18 +10,18 @@ import { PostStartHooks } from '../startup/post-start-hooks.ts';
 import { CacheLoad, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
 import { abruptShutdown } from '../transport/shutdown.ts';
-import { type Apiserver, assemble, loadFromStore } from './assemble.ts';
+import { type Apiserver, type ApiserverOptions, assemble, loadFromStore } from './assemble.ts';
 import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
-import { type BootstrapOptions, bootstrapHooks, systemObjects } from './bootstrap.ts';
+import { type BootstrapOptions, bootstrapHooks, ensureAuthenticationConfigMap, systemObjects } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { loginFromFlags } from './login.ts';
 import type { Login } from './login-flags.ts';
-import { type FailureParts, failurePartsOf, shutdownOf } from './mitigations.ts';
-import type { ApiserverPlatform } from './platform.ts';
+import { failurePartsOf, shutdownOf } from './mitigations.ts';
+import type { ApiserverPlatform, Listener } from './platform.ts';
 import { connectStorage } from './store-client.ts';
 import { StoreHealth } from './store-health.ts';
 
@@ -47,44 +49,55 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const { scope, logger } = host;
   checkFamilies(flags);
   const parts = failurePartsOf(host);
-  const health = new Health();
+  const health = new Health(host.standsIn);
   const files = await readFiles(flags, platform.readFile);
   const auditor = await startAudit(flags, host, platform);
   const login = await loginFromFlags(flags, host, platform);
-  const server = assembleFromFlags(options, parts, files, health, auditor, login);
+  const admission = await admissionFromFlags(options, files);
+  const server = assembleFromFlags(options, files, { ...login, parts, health, admission, ...(auditor && { auditor }) });
   if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
   addHealthChecks(health, options, () => parts.isSynced(server.watchCache));
   let shutdown = shutdownOf(host, flags['shutdown-watch-termination-grace-period']);
-  scope.shutdownMsMax = shutdown.graceMs + CLEANUP_MS_MAX;
+  let delayMs = flags['shutdown-delay-duration'];
+  scope.shutdownMsMax = delayMs + shutdown.graceMs + CLEANUP_MS_MAX;
   const giveUp = (error: unknown): void => {
     if (!(error instanceof StartupFailure)) throw error;
     shutdown = abruptShutdown;
+    delayMs = 0;
     host.exit(FATAL_EXIT_CODE, error.message);
   };
   scope.onClose(() => storage.close());
   const watchScope = scopeOfWatches(host);
   const cacheLoad = new CacheLoad(() => loadFromStore(server, watchScope), host);
+  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
+  let http: Listener;
   try {
-    await parts.startup.beforeListening(storage, cacheLoad, host);
+    const opens = parts.startup.beforeListening(storage, cacheLoad, host);
+    [http] = await Promise.all([listen(server, parts.gate.guard(server.handle), opens, options, files), opens]);
   } catch (error) {
     giveUp(error);
     return health;
   }
-  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
-  const http = await listen(parts.gate.guard(server.handle), options, files);
-  scope.onClose(() => http.close(shutdown));
+  scope.onClose(async () => {
+    if (delayMs > 0) await host.clock.sleep(delayMs);
+    await http.close(shutdown);
+  });
   const { port } = http.address;
   const bootstrap: BootstrapOptions = {
     serviceRange: flags['service-cluster-ip-range'],
     securePort: port,
-    clientAuthority: files.clientAuthority,
+    get clientAuthority() {
+      return files.clientAuthority;
+    },
     frontProxy: files.frontProxy,
     authorizationModes: login.authorizationModes,
   };
   const { first, others } = bootstrapHooks(server, bootstrap);
   logger.info({ address: http.address }, 'listening');
   const load = async (): Promise<void> => {
-    await Promise.all([cacheLoad.run(), server.roleDelay.wait(scope.signal)]);
+    // A new cluster has no roles that a client could wait for.
+    const isNew = server.watchCache.hasLoaded && server.registry.reader.cacheOf(resources.clusterroles).count === 0;
+    await Promise.all([cacheLoad.run(), isNew && host.standsIn ? undefined : server.roleDelay.wait(scope.signal)]);
     hooks.loaded();
     parts.gate.loaded();
   };
@@ -100,6 +113,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
       storage,
       address: flags['advertise-address'],
       port,
+      reconcilesEndpoints: flags['endpoint-reconciler-type'] !== 'none',
       compactEveryMs: flags['etcd-compaction-interval'],
       followsLeases: parts.followsLeases,
       systemObjects: systemObjects(bootstrap),
@@ -121,26 +135,76 @@ function addHealthChecks(health: Health, { flags, host, storage }: StartOptions,
   health.addLive('log', () => undefined);
   health.addLive('etcd', () => storeHealth.live(flags['etcd-healthcheck-timeout']));
   health.addReady('etcd', () => storeHealth.ready(flags['etcd-readycheck-timeout']));
-  health.addReady('informer-sync', () => (isSynced() ? undefined : 'the watch on the store does not run'));
-  health.addReady('shutdown', () => (host.scope.signal.aborted ? 'process is shutting down' : undefined));
+  // The check before it has just waited for the store.
+  health.addReadyzOnly('etcd-readiness', () => storeHealth.live(flags['etcd-readycheck-timeout']));
+  health.addReadyzOnly('informer-sync', () => (isSynced() ? undefined : 'the watch on the store does not run'));
+  health.addReadyzOnly('shutdown', () => (host.scope.signal.aborted ? 'process is shutting down' : undefined));
 }
 
-function listen(handle: Handle, { flags, host, platform }: StartOptions, files: Files) {
+/** Opens the port, and from then on follows the files of certificates. */
+async function listen(
+  server: Apiserver,
+  handle: Handle,
+  opens: Promise<void>,
+  { flags, host, platform }: StartOptions,
+  files: Files,
+): Promise<Listener> {
+  const followed =
+    platform.followFiles &&
+    certificateFiles(flags, files, {
+      serving: (certificate, key) => listener.useCertificate?.(certificate, key),
+      authority() {
+        ensureAuthenticationConfigMap(server, files).catch((error: unknown) =>
+          host.logger.warn({ err: error }, 'cannot publish the new CA for extension API servers'),
+        );
+      },
+    });
   const handshakeErrors = host.metrics.counter(
     'apiserver_tls_handshake_errors_total',
     "Number of requests dropped with 'TLS handshake error from' error",
   );
-  return platform.listen({
+  const listener = await platform.listen({
     handle,
+    opens,
+    tlsPolicy: tlsPolicyOf(flags),
+    streamsMax: flags['http2-max-streams-per-connection'],
     host: flags['bind-address'],
     port: flags['secure-port'],
     certificate: files.certificate,
     key: files.key,
-    authorities: { clients: files.clientAuthority, frontProxy: files.frontProxy?.authority },
+    authorities: {
+      get clients() {
+        return files.clientAuthority;
+      },
+      get frontProxy() {
+        return files.frontProxy?.authority;
+      },
+    },
     clock: host.clock,
     logger: host.logger,
     onHandshakeError: () => handshakeErrors.inc(),
   });
+  for (const each of followed ?? []) platform.followFiles?.(each, host);
+  return listener;
+}
+
+async function admissionFromFlags(
+  { flags, host, platform }: StartOptions,
+  { admission: configuration }: Files,
+): Promise<AdmissionOptions> {
+  const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
+  const both = enable.filter((name) => disable.includes(name));
+  if (host.standsIn && both.length > 0)
+    throw new Error(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
+  const offUpstream = host.standsIn && !enable.includes('NodeRestriction') ? ['NodeRestriction'] : [];
+  const imagePolicy = enable.includes('ImagePolicyWebhook') ? await platform.load.imagePolicy?.() : undefined;
+  return {
+    enable,
+    disable: [...disable, ...offUpstream],
+    configuration,
+    imagePolicyWebhook: imagePolicy?.imagePolicyWebhook,
+    deniesPrivileged: !flags['allow-privileged'],
+  };
 }
 
 async function encryptionFromFlags({ flags, host, storage, platform }: StartOptions): Promise<Encryption | undefined> {
@@ -160,11 +224,8 @@ function checkFamilies(flags: ApiserverFlags): void {
 
 function assembleFromFlags(
   options: StartOptions,
-  parts: FailureParts,
   files: Files,
-  health: Health,
-  auditor: Auditor | undefined,
-  login: Login,
+  prepared: Login & Pick<ApiserverOptions, 'parts' | 'health' | 'admission' | 'auditor'>,
 ): Apiserver {
   const { flags, host, storage, platform } = options;
   const [issuer, ...formerIssuers] = flags['service-account-issuer'];
@@ -178,9 +239,8 @@ function assembleFromFlags(
     logger: host.logger,
     metrics: host.metrics,
     faults: host.faults?.registry,
-    parts,
+    ...prepared,
     bugs: bugParts(bugs, flags.bug, host.faults),
-    health,
     tokens: {
       keys: platform.tokenKeys(files.signingKey, files.verifyingKeys),
       issuers: [issuer, ...formerIssuers],
@@ -191,13 +251,8 @@ function assembleFromFlags(
     jwksUri: flags['service-account-jwks-uri'],
     tokenFile: files.tokenFile,
     bootstrapTokenAuth: flags['enable-bootstrap-token-auth'],
-    kubelets: files.kubelet && {
-      ...files.kubelet,
-      addressTypes: flags['kubelet-preferred-address-types'],
-      loopbackPorts: flags['loopback-kubelet-ports'],
-    },
+    kubelets: files.kubelet,
     podsByKubelet: flags['pods-by-kubelet'],
-    ...(auditor === undefined ? {} : { auditor }),
     proxyCredentials: files.proxy,
     frontProxy: files.frontProxy,
     healthUrls: {
@@ -206,22 +261,19 @@ function assembleFromFlags(
     },
     serviceRange: flags['service-cluster-ip-range'],
     nodePortRange: flags['service-node-port-range'],
-    ...login,
     tolerations: {
       notReady: flags['default-not-ready-toleration-seconds'],
       unreachable: flags['default-unreachable-toleration-seconds'],
     },
-    admission: {
-      enable: flags['enable-admission-plugins'],
-      disable: flags['disable-admission-plugins'],
-      configuration: files.admission,
-    },
+    requestMsMax: flags['request-timeout'],
+    watchSecondsMin: flags['min-request-timeout'],
+    transportSecurity: flags['strict-transport-security-directives'].join('; '),
     eventTtlSeconds: Math.ceil(flags['event-ttl'] / 1000),
-    isServed: readRuntimeConfig(flags['runtime-config']).isServed,
+    isServed: readRuntimeConfig(flags['runtime-config'], host.standsIn).isServed,
     disabledGates: host.disabledGates,
     priorityAndFairness: flags['enable-priority-and-fairness'],
     inflight: { readOnly: flags['max-requests-inflight'], mutating: flags['max-mutating-requests-inflight'] },
-    serverAddress: formatHostPort(flags['advertise-address'], flags['secure-port']),
+    serverAddress: formatHostPort(flags['external-hostname'] ?? flags['advertise-address'], flags['secure-port']),
     platform,
   });
 }

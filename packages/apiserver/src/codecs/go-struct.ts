@@ -2,18 +2,22 @@
 import { quote } from '@wherry/api';
 import { isObject } from '@wherry/formats';
 
-/** A list is written as its one item; an object with the field `*` is a map. */
-type Shape = 'string' | 'boolean' | readonly [Shape] | { readonly [field: string]: Shape };
+interface Scalars {
+  string: string;
+  boolean: boolean;
+  number: number;
+}
 
-export type Decoded<S> = S extends 'string'
-  ? string
-  : S extends 'boolean'
-    ? boolean
-    : S extends readonly [infer Item]
-      ? readonly Decoded<Item>[]
-      : S extends { readonly '*': infer Item }
-        ? Readonly<Record<string, Decoded<Item>>>
-        : { readonly [K in keyof S]?: Decoded<S[K]> };
+/** A list is written as its one item; an object with the field `*` is a map. */
+type Shape = keyof Scalars | readonly [Shape] | { readonly [field: string]: Shape };
+
+export type Decoded<S> = S extends keyof Scalars
+  ? Scalars[S]
+  : S extends readonly [infer Item]
+    ? readonly Decoded<Item>[]
+    : S extends { readonly '*': infer Item }
+      ? Readonly<Record<string, Decoded<Item>>>
+      : { readonly [K in keyof S]?: Decoded<S[K]> };
 
 /**
  * Fields that are null are left out.

@@ -10,7 +10,7 @@ import { Wakeups } from './wakeups.ts';
 /** Objects of one resource that every cluster has. */
 export interface SystemObjects {
   readonly resource: GroupResource;
-  readonly objects: readonly ApiObject[];
+  objects(): readonly ApiObject[];
   /** The period of upstream's controller. */
   readonly everyMs: number;
   /** Whether that controller also acts as soon as an object is deleted. */
@@ -33,7 +33,7 @@ export async function restoreSystemObjects(
   for (;;) {
     await wakeups.next(everyMs, signal);
     if (signal.aborted) return;
-    for (const object of objects) {
+    for (const object of objects()) {
       const subject = { resource: resource.resource, name: object.metadata?.name };
       try {
         const isCreated = await createIfMissing(registry, kinds, resource.group, resource.resource, object);

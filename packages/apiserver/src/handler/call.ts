@@ -55,6 +55,10 @@ export interface HandlerOptions {
   /** Undefined when auditing is off. */
   readonly auditor: Auditor | undefined;
   readonly compress?: typeof gzip | undefined;
+  /** --request-timeout */
+  readonly requestMsMax?: number | undefined;
+  /** The value of the header Strict-Transport-Security; empty for none. */
+  readonly transportSecurity?: string | undefined;
   readonly meter?: Meter | undefined;
   readonly disabledGates?: ReadonlySet<string> | undefined;
   readonly clock: Clock;

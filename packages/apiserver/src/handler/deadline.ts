@@ -9,8 +9,8 @@ import { REQUEST_MS_MAX, WRITE_MS_MAX } from '../request/timeouts.ts';
  * The request's timeout: `?timeout=` if that is shorter than the server's limit.
  * @throws StatusError BadRequest
  */
-export function deadlineMs(query: URLSearchParams, verb: string): number {
-  const allowedMs = isMutating(verb) && verb !== 'deletecollection' ? WRITE_MS_MAX : REQUEST_MS_MAX;
+export function deadlineMs(query: URLSearchParams, verb: string, limitMs = REQUEST_MS_MAX): number {
+  const allowedMs = isMutating(verb) && verb !== 'deletecollection' ? Math.min(WRITE_MS_MAX, limitMs) : limitMs;
   const text = query.get('timeout') ?? '';
   if (text === '') {
     return allowedMs;
@@ -23,8 +23,8 @@ export function deadlineMs(query: URLSearchParams, verb: string): number {
 }
 
 /** The timeout by which flow control limits a request's wait. The shorter timeout of writes does not apply to it. */
-export function queueTimeoutMs(query: URLSearchParams, verb: string): number {
-  return verb === 'watch' ? REQUEST_MS_MAX : deadlineMs(query, 'get');
+export function queueTimeoutMs(query: URLSearchParams, verb: string, limitMs = REQUEST_MS_MAX): number {
+  return verb === 'watch' ? limitMs : deadlineMs(query, 'get', limitMs);
 }
 
 /** The error message of Go's time.ParseDuration. */

@@ -10,7 +10,7 @@ import type { Filter } from './call.ts';
 export class FilterError extends Error {}
 
 /** Turns whatever the later filters or the verb throw into a response. */
-export const withErrorResponses: Filter = async ({ logger }, { request, info, query }, next) => {
+export const withErrorResponses: Filter = async ({ logger }, { request, info, query, audit }, next) => {
   try {
     return await next();
   } catch (error) {
@@ -23,6 +23,7 @@ export const withErrorResponses: Filter = async ({ logger }, { request, info, qu
     if (!(error instanceof StatusError)) logger.error(fields, 'unhandled error in request');
     else if (error.code >= 500) logger.warn(fields, 'request failed');
     const status = error instanceof StatusError ? error : internalError(messageOf(error));
+    audit?.setFailure(status.status);
     return statusResponse(status, errorRepresentation(request, query));
   }
 };

@@ -34,36 +34,32 @@ export const withCompression: Filter = async ({ compress, disabledGates }, { req
   return compress(request, response);
 };
 
-/** Upstream's WithAuditInit, WithCacheControl and WithWarningRecorder. */
-export const withResponseHeaders: Filter = async (_server, { headers, warnings }, next) => {
+/** Upstream's WithAuditInit, WithCacheControl, WithHSTS and WithWarningRecorder. */
+export const withResponseHeaders: Filter = async ({ transportSecurity }, { headers, warnings }, next) => {
   const response = await next();
   Object.assign(response.headers, headers);
   response.headers['cache-control'] ??= 'no-cache, private';
+  if (transportSecurity) response.headers['strict-transport-security'] = transportSecurity;
   if (warnings.length > 0) response.headers['warning'] = warningHeaders(warnings);
   return response;
 };
 
 /** It comes before authentication, so that a request which fails it is recorded too. */
-export const withAuditOfResponse: Filter = async (_server, { audit }, next) => {
+export const withAuditOfResponse: Filter = async (_server, { audit, signal }, next) => {
   const response = await next();
-  audit?.finish(response);
+  audit?.finish(response, signal);
   await audit?.flushed();
   return response;
 };
 
-export const withRequestDeadline: Filter = (_server, call, next) => {
+export const withRequestDeadline: Filter = ({ requestMsMax }, call, next) => {
   const { verb, subresource } = call.info;
-  if (!isLongRunning(verb, subresource)) call.timeoutMs = deadlineMs(call.query, verb);
+  if (!isLongRunning(verb, subresource)) call.timeoutMs = deadlineMs(call.query, verb, requestMsMax);
   return next();
 };
 
 export const withAuthentication: Filter = async ({ authenticator, authMetrics, clock }, call, next) => {
-  try {
-    call.user = await authenticator.authenticate(call.request);
-  } catch (error) {
-    authMetrics.authenticationFailed();
-    throw error;
-  }
+  call.user = await authenticator.authenticate(call.request);
   authMetrics.authenticated(call.request.peer, clock.now());
   return next();
 };
@@ -95,12 +91,12 @@ export const withClientFaults: Filter = ({ registry }, { request, user, info, si
  * A list holds its seats until it is sent, and a watch only until it is established. Other long-running requests take
  * no seats.
  */
-export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock }, call, next) => {
+export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock, requestMsMax }, call, next) => {
   const { user, info, query, signal } = call;
   const takesSeats = info.verb === 'watch' || !isLongRunning(info.verb, info.subresource);
   const arrivedMs = clock.monotonicMs();
   const permit = takesSeats
-    ? await limits.enter(user, info, query, signal, queueTimeoutMs(query, info.verb))
+    ? await limits.enter(user, info, query, signal, queueTimeoutMs(query, info.verb, requestMsMax))
     : unlimited;
   call.latency.add(clock.monotonicMs() - arrivedMs);
   Object.assign(call.headers, permit.headers);
@@ -136,11 +132,12 @@ export const withMeter: Filter = ({ meter, clock }, call, next) => {
   return metered(meter, clock, call, next);
 };
 
-export const withAuthorization: Filter = async ({ authorizer, authMetrics }, { user, info, query }, next) => {
+export const withAuthorization: Filter = async ({ authorizer, authMetrics }, { user, info, query, audit }, next) => {
   const labelSelector = query.get('labelSelector');
   const attributes = labelSelector ? { ...attributesOf(user, info), labelSelector } : attributesOf(user, info);
   const decision = await retryUntilWebhooksAnswer(authorizer, () => authorizer.authorize(attributes));
   authMetrics.decided(decision);
+  audit?.setDecision(decision);
   if (decision.error !== undefined) throw new FilterError(decision.error);
   if (decision.kind === 'allow') return next();
   const groupResource = info.isResourceRequest ? { group: info.group, resource: info.resource } : undefined;

@@ -144,7 +144,7 @@ export class Routes {
   }
 
   async #health(path: string, query: URLSearchParams): Promise<ApiResponse | undefined> {
-    const answer = await this.#options.health.answer(path, query.has('verbose'));
+    const answer = await this.#options.health.answer(path, query.has('verbose'), query.getAll('exclude'));
     return answer === undefined ? undefined : textResponse(answer.status, answer.body);
   }
 

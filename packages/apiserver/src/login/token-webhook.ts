@@ -7,7 +7,7 @@ import { invalidToken, type TokenResult } from '../auth/service-account-tokens.t
 import { decode } from '../codecs/go-struct.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
-import { AnswerCache } from './answer-cache.ts';
+import { AnswerCache } from '../webhook-client/answer-cache.ts';
 
 const userShape = { username: 'string', uid: 'string', groups: ['string'], extra: { '*': ['string'] } } as const;
 const reviewShape = {

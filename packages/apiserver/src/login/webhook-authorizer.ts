@@ -7,7 +7,7 @@ import type { AuthorizationAttributes, Decision } from '../auth/authorizer.ts';
 import { decode } from '../codecs/go-struct.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
-import { AnswerCache } from './answer-cache.ts';
+import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import type { WebhookSettings } from './authorization-configuration.ts';
 
 const reviewShape = { status: { allowed: 'boolean', denied: 'boolean', reason: 'string' } } as const;

@@ -3,7 +3,7 @@ import type { TlsSettings } from '@wherry/daemon';
 
 /** How this server connects to kubelets. */
 export interface KubeletOptions {
-  /** PEM texts. */
+  /** PEM texts. They are replaced when their files change. */
   readonly certificate: string;
   readonly key: string;
   /** Undefined skips verification, upstream's default, since kubelet certificates may be self-signed. */

@@ -36,6 +36,8 @@ export interface Registry {
   readonly clientFaults: ClientFaults | undefined;
   readonly consistency: ConsistencyRules;
   readonly watchMetrics: WatchMetrics;
+  /** A watch without timeoutSeconds lasts between this and twice this. */
+  readonly watchSecondsMin: number;
   readonly disabledGates: ReadonlySet<string> | undefined;
 }
 

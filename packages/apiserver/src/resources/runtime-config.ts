@@ -9,16 +9,18 @@ export interface RuntimeConfig {
 
 /**
  * Reads --runtime-config. A resource takes precedence over its version, and that over a stage such as `api/beta`.
+ * @param isStableOnly as upstream, alpha and beta versions are served only if an entry asks for them
  * @throws Error for a value that is not a boolean
  */
-export function readRuntimeConfig(entries: readonly string[]): RuntimeConfig {
+export function readRuntimeConfig(entries: readonly string[], isStableOnly = false): RuntimeConfig {
   const given = new Map(entries.map(readEntry));
   const known = new Set(['api/alpha', 'api/beta', ...resourceTable.flatMap(keysOf)]);
   const missing = [...given].filter(([key, isEnabled]) => isEnabled && !known.has(key));
   return {
     isServed(resource) {
       const key = keysOf(resource).find((each) => given.has(each));
-      return key === undefined || given.get(key) === true;
+      if (key !== undefined) return given.get(key) === true;
+      return !isStableOnly || keysOf(resource).includes('api/ga');
     },
     warnings: missing.map(([key]) => `--runtime-config ${key} has no effect: this server has no such API`),
   };

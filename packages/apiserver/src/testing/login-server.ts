@@ -51,6 +51,7 @@ export async function startLoginSite(listener: RequestListener) {
     const platform = nodePlatform({});
     const auditor = await startAudit(values, host, platform);
     const started = await startTestServer({
+      logger,
       login: await loginFromFlags(values, host, platform),
       ...(auditor && { auditor }),
     });

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { type ListMeta, type ObjectMeta, requestEntityTooLarge } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
-import type { ClientCertificate, FaultRegistry, Mitigation } from '@wherry/daemon';
+import type { ClientCertificate, FaultRegistry, Logger, Mitigation } from '@wherry/daemon';
 import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
@@ -86,6 +86,7 @@ export interface TestServerOptions {
   readonly admission?: Partial<AdmissionOptions>;
   readonly tokens?: Partial<TokenOptions>;
   readonly auditor?: Auditor;
+  readonly logger?: Logger;
   readonly login?: Login;
   readonly faults?: FaultRegistry;
   /** All by default. */
@@ -108,7 +109,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     storage,
     clock: stallFreeClock,
     random: seededRandom(1),
-    logger: silentLogger,
+    logger: options.logger ?? silentLogger,
     metrics: createMetrics(),
     health: new Health(),
     faults: options.faults,

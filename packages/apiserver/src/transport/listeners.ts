@@ -1,5 +1,6 @@
-import { type AddressInfo, createServer, type ListenOptions, type Server } from 'node:net';
+import { type AddressInfo, createServer, type ListenOptions, type Server, type Socket } from 'node:net';
 import { openExtraListeners } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 
 /** Options of a server's `listen`. */
 export interface Port {
@@ -27,13 +28,17 @@ export const socketOptions = {
 
 /**
  * Listen options that let this process open several sockets on a port.
- * @throws EADDRINUSE when the port is taken
+ * @throws Error when the port is taken
  */
 export async function sharedPort(host: string, port: number): Promise<Port> {
   if (!canShare) return { host, port, reusePort: false };
   // Bind exclusively first: SO_REUSEPORT alone would silently split the clients with a second server on the port.
   const probe = createServer();
-  await listening(probe, { host, port, exclusive: true });
+  await listening(probe, { host, port, exclusive: true }).catch((cause: Error) => {
+    throw new Error(`failed to create listener: failed to listen on ${formatHostPort(host, port)}: ${cause.message}`, {
+      cause,
+    });
+  });
   const boundPort = (probe.address() as AddressInfo).port;
   await new Promise((resolve) => probe.close(resolve));
   return { host, port: boundPort, reusePort: true };
@@ -54,6 +59,19 @@ export function listenOnAll(
   );
   server.maxConnections = Math.ceil(connectionsMax / all.length);
   return openExtraListeners(server, all.slice(1), { ...socketOptions, connectionsMax: server.maxConnections });
+}
+
+/** Delays the TLS handshakes of a new server. Upstream binds its port long before it accepts connections. */
+export function holdConnections(server: Server, opens: Promise<void>): void {
+  const [handshake] = server.listeners('connection');
+  server.removeAllListeners('connection');
+  server.on('connection', (socket: Socket) => {
+    const drop = (): Socket => socket.destroy();
+    socket.on('error', drop);
+    opens.then(() => {
+      if (!socket.destroyed) handshake?.call(server, socket);
+    }, drop);
+  });
 }
 
 function listening(server: Server, options: ListenOptions): Promise<void> {

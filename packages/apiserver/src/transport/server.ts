@@ -8,12 +8,21 @@ import {
 } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type Clock, closeOnReset, closerOf, endOfTurn, type Logger, serverOptions } from '@wherry/daemon';
+import type { TlsOptions } from 'node:tls';
+import {
+  type Clock,
+  closeOnReset,
+  closerOf,
+  endOfTurn,
+  type Logger,
+  serverOptions,
+  type TlsPolicy,
+} from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
 import type { Handle } from '../request/exchange.ts';
 import { createApp } from './app.ts';
 import { serveHttp2 } from './http2.ts';
-import { listenOnAll, sharedPort, socketOptions } from './listeners.ts';
+import { holdConnections, listenOnAll, sharedPort, socketOptions } from './listeners.ts';
 import type { ClientAuthorities } from './peer.ts';
 import { quickShutdown, type Shutdown } from './shutdown.ts';
 import { ResponseSender } from './streams.ts';
@@ -27,7 +36,13 @@ export interface ServerOptions {
   /** PEM texts. */
   readonly certificate: string;
   readonly key: string;
+  /** Read for each request, so they may change. */
   readonly authorities: ClientAuthorities;
+  readonly tlsPolicy?: TlsPolicy;
+  /** For each HTTP/2 connection; 0 for the default. */
+  readonly streamsMax?: number;
+  /** Until this resolves, the port is bound and clients wait in their handshake. */
+  readonly opens?: Promise<void>;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Called for each failed TLS handshake. */
@@ -50,10 +65,13 @@ export class HttpServer {
   readonly address: AddressInfo;
   /** Stops accepting connections and requests, and waits for those in progress. By default it ends the watches. */
   readonly close: (shutdown?: Shutdown) => Promise<void>;
+  /** Serves new connections with another certificate. It throws for a pair that cannot be used. */
+  readonly useCertificate: (certificate: string, key: string) => void;
 
-  private constructor(address: AddressInfo, close: HttpServer['close']) {
+  private constructor(address: AddressInfo, close: HttpServer['close'], useCertificate: HttpServer['useCertificate']) {
     this.address = address;
     this.close = close;
+    this.useCertificate = useCertificate;
   }
 
   static async listen(given: ServerOptions): Promise<HttpServer> {
@@ -73,6 +91,7 @@ export class HttpServer {
       keepAliveTimeout: IDLE_MS_MAX,
     };
     const server = Object.assign(secureServer(options), http1);
+    if (options.opens !== undefined) holdConnections(server, options.opens);
     const destroy = closerOf(server);
     const app = createApp({
       handle,
@@ -95,12 +114,15 @@ export class HttpServer {
     const otherAddresses = await Promise.all(others.map((other) => sharedPort(other, address.port)));
     await app.listen(address);
     const closeOthers = await listenOnAll(server, [address, ...otherAddresses], CONNECTIONS_MAX);
-    return new HttpServer(server.address() as AddressInfo, async (shutdown = quickShutdown) => {
+    const close: HttpServer['close'] = async (shutdown = quickShutdown) => {
       drain.abort(new Error('the server is shutting down'));
       sender.endStreams(shutdown);
       const closed = Promise.all([app.close(), closeOthers()]);
       await awaitConnections(closed, server, destroy, shutdown.graceMs, options);
-    });
+    };
+    return new HttpServer(server.address() as AddressInfo, close, (certificate, key) =>
+      server.setSecureContext(tlsOptions({ ...options, certificate, key })),
+    );
   }
 }
 
@@ -132,14 +154,21 @@ function isUpgrade({ headers }: IncomingMessage): boolean {
   return headers.upgrade?.toLowerCase() !== 'h2c';
 }
 
+function tlsOptions({ certificate, key, authorities, tlsPolicy }: ServerOptions): TlsOptions {
+  return {
+    ...serverOptions({ cert: certificate, key }, Object.values(authorities)),
+    minVersion: 'TLSv1.2',
+    ...tlsPolicy,
+  };
+}
+
 function secureServer(options: ServerOptions): Http2SecureServer {
   return createSecureServer({
     allowHTTP1: true,
-    ...serverOptions({ cert: options.certificate, key: options.key }, Object.values(options.authorities)),
-    minVersion: 'TLSv1.2',
+    ...tlsOptions(options),
     ...socketOptions,
     settings: {
-      maxConcurrentStreams: STREAMS_PER_CONNECTION_MAX,
+      maxConcurrentStreams: options.streamsMax || STREAMS_PER_CONNECTION_MAX,
       initialWindowSize: 1024 * 1024,
       maxHeaderListSize: HEADER_BYTES_MAX,
     },

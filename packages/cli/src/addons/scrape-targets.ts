@@ -9,6 +9,12 @@ const NAMESPACE = 'kube-system';
 const MANAGER = 'wherry-up';
 const METRICS_PORT = { name: 'metrics', port: 9153, protocol: 'TCP' } as const;
 
+interface EndpointPort {
+  readonly name: string;
+  readonly port: number;
+  readonly protocol: 'TCP' | 'UDP';
+}
+
 /** @param gateway this host's address on the nodes' network */
 export async function publishScrapeTargets(
   context: AddonContext,
@@ -30,14 +36,14 @@ export async function publishScrapeTargets(
         service: { namespace: NAMESPACE, name },
         manager: MANAGER,
         address: gateway,
-        ports: [{ name: 'https-metrics', port, protocol: 'TCP' }],
+        ports: leaderPorts(port),
       }),
     ),
   );
   await Promise.all([
     ensureAddon(context, client, 'monitoring'),
     ...leaders.map(({ name, ports }) =>
-      client.apply(resources.endpoints, endpoints(name, gateway, 'https-metrics', ports), options),
+      client.apply(resources.endpoints, endpoints(name, gateway, ports.map(leaderPorts)), options),
     ),
     ...slices.map((slice) => client.apply(resources.endpointslices, slice, options)),
     publishDns(client, specs, gateway, options),
@@ -62,7 +68,7 @@ async function publishDns(
   gateway: string,
   options: Parameters<ApiClient['apply']>[2] & { readonly signal: AbortSignal },
 ): Promise<void> {
-  const ports = specs.filter(({ kind }) => kind === 'dns').map((spec) => Number(flagValue(spec, 'metrics-port')));
+  const ports = specs.filter(({ kind }) => kind === 'dns').map(dnsPorts);
   if (ports.length === 0) return;
   const { spec } = await client.get(resources.services, 'kube-dns', options);
   // With a selector it is the user's, and the controllers write its endpoints.
@@ -73,13 +79,24 @@ async function publishDns(
     const patch = { spec: { ports: [...known, METRICS_PORT] } };
     await client.patch(resources.services, 'kube-dns', patch, { namespace: NAMESPACE, signal: options.signal });
   }
-  await client.apply(resources.endpoints, endpoints('kube-dns', gateway, METRICS_PORT.name, ports), options);
+  await client.apply(resources.endpoints, endpoints('kube-dns', gateway, ports), options);
 }
 
+function dnsPorts(spec: DaemonSpec): readonly EndpointPort[] {
+  const port = Number(flagValue(spec, 'port'));
+  return [
+    { name: 'dns', port, protocol: 'UDP' },
+    { name: 'dns-tcp', port, protocol: 'TCP' },
+    { ...METRICS_PORT, port: Number(flagValue(spec, 'metrics-port')) },
+  ];
+}
+
+const leaderPorts = (port: number): EndpointPort[] => [{ name: 'https-metrics', port, protocol: 'TCP' }];
+
 /** Not mirrored: that would merge the subsets of one address into a slice with several ports of one name. */
-function endpoints(name: string, ip: string, portName: string, ports: readonly number[]): Endpoints {
+function endpoints(name: string, ip: string, portsOfDaemons: readonly (readonly EndpointPort[])[]): Endpoints {
   return {
     metadata: { name, labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },
-    subsets: ports.map((port) => ({ addresses: [{ ip }], ports: [{ name: portName, port, protocol: 'TCP' }] })),
+    subsets: portsOfDaemons.map((ports) => ({ addresses: [{ ip }], ports })),
   };
 }

@@ -91,10 +91,11 @@ export const envtestCommand: CommandDefinition = (parent, context) => {
       .helpOption(false)
       .allowUnknownOption()
       .action(async (args: readonly string[]) => {
-        const { apiserverFlags, storeFlags } = await import('../envtest/daemon-flags.ts');
         const { execDaemon } = await import('../daemons/exec.ts');
-        if (name === 'etcd') await execDaemon(context, 'store', storeFlags(args));
-        else await execDaemon(context, 'apiserver', apiserverFlags(args));
+        // The mitigations make them start and stop at once. A suite's own flags come later, so they win.
+        const standIn = ['--stand-in', '--failures=mitigated'];
+        if (name === 'etcd') await execDaemon(context, 'store', [...standIn, ...args]);
+        else await execDaemon(context, 'apiserver', [...standIn, '--runtime-config=api/all=true', ...args]);
       });
   }
 };

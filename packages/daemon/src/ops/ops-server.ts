@@ -117,7 +117,11 @@ async function handle(options: Handling, request: IncomingMessage, response: Ser
     response.end(url.pathname === '/metrics' ? await registry.metrics() : options.health.slis());
     return;
   }
-  const health = await options.health.answer(url.pathname, url.searchParams.has('verbose'));
+  const health = await options.health.answer(
+    url.pathname,
+    url.searchParams.has('verbose'),
+    url.searchParams.getAll('exclude'),
+  );
   if (health !== undefined) {
     response.writeHead(health.status, {
       'content-type': 'text/plain; charset=utf-8',

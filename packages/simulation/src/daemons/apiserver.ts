@@ -80,7 +80,8 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
     outbound: () => simulatedOutbound(host),
     readFile: async (path) => Buffer.from(readFile(host, path)),
     storeConnector: () => simulatedConnector(host),
-    async listen({ handle, host: ip, port }) {
+    async listen({ handle, host: ip, port, opens }) {
+      await opens;
       const watches = new Set<ChunkQueue>();
       host.budget.chargeForWatches(() => watches.size);
       const service = apiService(handle, watches, host.budget);

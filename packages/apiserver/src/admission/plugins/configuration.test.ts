@@ -79,7 +79,7 @@ describe('plugins', () => {
 
   it('are rejected if the name is unknown', async () => {
     await expect(startTestServer({ admission: { enable: ['Nonsense'] } })).rejects.toThrow(
-      'Unknown admission plugin "Nonsense"',
+      'admission-plugins plugin "Nonsense" is unknown',
     );
   });
 });

@@ -12,6 +12,8 @@ export interface AdmissionConfiguration {
   readonly limitedResources: readonly LimitedResource[];
   /** The credentials that this server presents to webhooks, by webhook type. */
   readonly credentials: Readonly<Record<WebhookType, CredentialsByHost>>;
+  /** Those of plugins that are off by default, by name. Each reads its own when it is enabled. */
+  readonly optional?: Readonly<Record<string, Fields>>;
 }
 
 export const defaultConfiguration: AdmissionConfiguration = {
@@ -59,6 +61,11 @@ export async function readAdmissionConfiguration(
         configuration = { ...configuration, credentials: { ...configuration.credentials, [type]: credentials } };
         break;
       }
+      case 'EventRateLimit':
+      case 'ImagePolicyWebhook':
+      case 'PodNodeSelector':
+        configuration = { ...configuration, optional: { ...configuration.optional, [name]: fields } };
+        break;
       default:
         throw new Error(`Cannot configure admission plugin ${JSON.stringify(name)}: it takes no configuration here`);
     }

@@ -1,4 +1,15 @@
 // Upstream: pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
+import { messageOf } from '@wherry/formats';
+import { alwaysPullImages } from '../optional/always-pull-images.ts';
+import { denyPrivileged } from '../optional/deny-privileged.ts';
+import { eventRateLimit } from '../optional/event-rate-limit.ts';
+import { podNodeSelector } from '../optional/pod-node-selector.ts';
+import {
+  alwaysDeny,
+  denyServiceExternalIps,
+  limitAntiAffinityTopology,
+  namespaceExists,
+} from '../optional/refusals.ts';
 import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
@@ -6,7 +17,7 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { KindTable, StoredKind } from '../../resources/served-kind.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
-import type { AdmissionPlugin } from '../chain.ts';
+import type { AdmissionPlugin, PluginHooks } from '../chain.ts';
 import { MatchConditions } from '../matching/conditions.ts';
 import { type CountEvaluation, podSecurity } from '../pod-security/plugin.ts';
 import { policyText } from '../pod-security/policy.ts';
@@ -58,6 +69,10 @@ export interface AdmissionOptions {
   readonly enable: readonly string[];
   readonly disable: readonly string[];
   readonly configuration: AdmissionConfiguration;
+  /** Loaded only if it is enabled. */
+  readonly imagePolicyWebhook?: typeof import('../optional/image-policy.ts').imagePolicyWebhook | undefined;
+  /** --allow-privileged=false */
+  readonly deniesPrivileged?: boolean;
 }
 
 export interface AdmissionDependencies {
@@ -77,9 +92,16 @@ export interface AdmissionDependencies {
   readonly logger: Logger;
 }
 
-const offByDefault = new Set(['ExtendedResourceToleration', 'OwnerReferencesPermissionEnforcement']);
+/** Upstream's plugins that can only be disabled. */
+const notImplemented = new Set(['NamespaceAutoProvision', 'NodeDeclaredFeatureValidator', 'PodTolerationRestriction']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
-const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificateSigning', 'RBACEscalation']);
+const alwaysOn = new Set([
+  'DenyPrivileged',
+  'DeviceAdminAccess',
+  'ParameterAccess',
+  'PodCertificateSigning',
+  'RBACEscalation',
+]);
 
 /**
  * The enabled plugins, in upstream's order.
@@ -88,18 +110,42 @@ const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificat
 export function admissionPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlugin[] {
   const { enable, disable } = dependencies.admission;
   const all = allPlugins(dependencies);
-  for (const name of [...enable, ...disable]) {
-    if (alwaysOn.has(name) || !all.some((plugin) => plugin.name === name)) {
-      const known = all.map((plugin) => plugin.name).filter((each) => !alwaysOn.has(each));
-      throw new Error(`Unknown admission plugin ${JSON.stringify(name)}: must be one of ${known.join(', ')}`);
-    }
+  const known = all.map(({ name }) => name).filter((name) => !alwaysOn.has(name));
+  for (const [flag, names] of Object.entries({ enable, disable })) {
+    const unknown = names.find((name) => !known.includes(name) && !notImplemented.has(name));
+    if (unknown !== undefined)
+      throw new Error(`${flag}-admission-plugins plugin ${JSON.stringify(unknown)} is unknown`);
   }
-  return all.filter(
-    ({ name }) => alwaysOn.has(name) || (!disable.includes(name) && (enable.includes(name) || !offByDefault.has(name))),
-  );
+  const missing = enable.find((name) => notImplemented.has(name));
+  if (missing !== undefined) throw new Error(`enable-admission-plugins plugin "${missing}" is not implemented`);
+  return all
+    .filter(({ name }) => !disable.includes(name))
+    .flatMap((entry) => {
+      if (!('create' in entry)) return [entry];
+      return enable.includes(entry.name) ? [initialized(entry, dependencies.admission.configuration)] : [];
+    });
 }
 
-function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlugin[] {
+/** A plugin that is off by default. */
+interface Optional {
+  readonly name: string;
+  create(configuration: unknown): PluginHooks;
+}
+
+function initialized({ name, create }: Optional, { optional }: AdmissionConfiguration): AdmissionPlugin {
+  try {
+    return { ...create(optional?.[name]), name };
+  } catch (cause) {
+    throw new Error(`couldn't init admission plugin "${name}": ${messageOf(cause)}`, { cause });
+  }
+}
+
+function withoutImagePolicy(): never {
+  throw new Error('this server cannot call its webhook');
+}
+
+function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlugin | Optional)[] {
+  const { imagePolicyWebhook = withoutImagePolicy, deniesPrivileged } = dependencies.admission;
   const { reader, objects, quotas, rbac, authorizer, clock, random, metrics } = dependencies;
   const { podSecurity: podSecurityOptions, limitedResources, credentials } = dependencies.admission.configuration;
   const caller = new WebhookCaller({
@@ -118,18 +164,29 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     parameters: new Parameters(dependencies.kinds, reader),
   };
   return [
+    ...(deniesPrivileged ? [denyPrivileged] : []),
+    { name: 'AlwaysAdmit', create: () => ({}) },
     namespaceLifecycle(reader),
+    { name: 'NamespaceExists', create: () => namespaceExists(reader) },
+    { name: 'LimitPodHardAntiAffinityTopology', create: () => limitAntiAffinityTopology },
     limitRanger(reader),
     serviceAccount(reader, random, clock),
     nodeRestriction(reader, authorizer),
     taintNodesByCondition,
+    { name: 'AlwaysPullImages', create: () => alwaysPullImages },
+    { name: 'ImagePolicyWebhook', create: (configuration) => imagePolicyWebhook(configuration, clock) },
     podSecurity(reader, clock, podSecurityOptions, evaluationCounter(metrics)),
+    { name: 'PodNodeSelector', create: (configuration) => podNodeSelector(configuration, reader) },
     priority(reader),
     defaultTolerationSeconds(dependencies.tolerations),
-    extendedResourceToleration,
+    { name: 'EventRateLimit', create: (configuration) => eventRateLimit(configuration, clock) },
+    { name: 'ExtendedResourceToleration', create: () => extendedResourceToleration },
     defaultStorageClass(reader),
     storageObjectInUseProtection,
-    ownerReferencesPermissionEnforcement(dependencies.kinds, authorizer),
+    {
+      name: 'OwnerReferencesPermissionEnforcement',
+      create: () => ownerReferencesPermissionEnforcement(dependencies.kinds, authorizer),
+    },
     persistentVolumeClaimResize(reader),
     runtimeClass(reader),
     certificateApproval(authorizer),
@@ -137,6 +194,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     clusterTrustBundleAttest(authorizer),
     certificateSubjectRestriction,
     defaultIngressClass(reader),
+    { name: 'DenyServiceExternalIPs', create: () => denyServiceExternalIps },
     podTopologyLabels(reader),
     deviceAdminAccess(reader),
     parameterAccess(dependencies),
@@ -147,6 +205,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlug
     validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'validating')),
     validatingAdmissionWebhook(reader, selection, caller),
     resourceQuota(new QuotaReservations({ reader, objects, quotas, clock, limitedResources }), quotas.cache),
+    { name: 'AlwaysDeny', create: () => alwaysDeny },
   ];
 }
 

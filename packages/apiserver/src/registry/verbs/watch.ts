@@ -16,9 +16,6 @@ import { type ListOptions, parseListOptions } from '../options.ts';
 import { watchEncoder } from '../responses/watch-encoders.ts';
 import { type EntrySelection, selectionOf } from '../selection.ts';
 
-/** A watch without timeoutSeconds lasts between this and twice this (upstream's --min-request-timeout). */
-const TIMEOUT_SECONDS_MIN = 1_800;
-
 type Start = Omit<WatcherStart, 'backlogMax'> | { readonly expired: Status };
 
 export async function watch(context: StoredContext, bookmarks: Bookmarks): Promise<ApiResponse> {
@@ -94,7 +91,7 @@ function run(
     endWithError(output, encoder, start.expired);
     return;
   }
-  const seconds = options.timeoutSeconds || TIMEOUT_SECONDS_MIN * (1 + random.next());
+  const seconds = options.timeoutSeconds || context.registry.watchSecondsMin * (1 + random.next());
   const end = (reason: WatchEnd | 'timeout' | 'gone' | 'fault', error?: unknown): void => {
     timer.cancel();
     unsubscribeFaults?.();
