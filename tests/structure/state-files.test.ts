@@ -5,6 +5,7 @@ import { codeOnly, isTestSupport, matches, readSources, withoutComments } from '
 const exceptions = {
   'daemon/src/host/state-files.ts': 'these functions',
   'daemon/src/host/log-output.ts': 'a log',
+  'daemon/src/host/process-name.ts': 'a setting of the kernel',
   'apiserver/src/audit/audit-log.ts': 'a log',
   'cli/src/host/spawn-detached.ts': 'a log',
   'cli/src/lifecycle/restart-exited.ts': 'a log',

@@ -5,6 +5,7 @@ export {
   type Credentials,
   DelegatedAccess,
 } from './access/delegated-access.ts';
+export { authoritiesIn } from './access/published-authorities.ts';
 export {
   authenticated,
   bearerToken,
@@ -49,7 +50,8 @@ export { logPlan, type PlanRecord } from './plans/log-plan.ts';
 export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';
-export { securePortFlags, serveSecurePort } from './platform/secure-port.ts';
+export { serveSecurePort } from './platform/secure-port.ts';
+export { fixedLeaderFlags, securePortFlags } from './platform/secure-port-flags.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';

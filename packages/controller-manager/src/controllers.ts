@@ -153,6 +153,22 @@ export function isKnownController(name: string): boolean {
   return controllers.has(canonicalName(name));
 }
 
+/** Upstream's controllers that this manager lacks. */
+const absent: readonly string[] = [
+  'device-taint-eviction-controller',
+  'kube-apiserver-serving-clustertrustbundle-publisher-controller',
+  'legacy-serviceaccount-token-cleaner-controller',
+  'podcertificaterequest-cleaner-controller',
+  'selinux-warning-controller',
+  'storage-version-migrator-controller',
+  'storageversion-garbage-collector-controller',
+  'volumeattributesclass-protection-controller',
+];
+
+export function disablesAbsentController(entry: string): boolean {
+  return absent.some((name) => entry === `-${name}`);
+}
+
 /** The controllers that `--controllers` selects. `name` and `-name` take precedence over `*`. */
 export function chosenControllers(entries: readonly string[]): ReadonlyMap<string, StartController> {
   const named = new Set(entries.filter((entry) => !entry.startsWith('-')).map(canonicalName));

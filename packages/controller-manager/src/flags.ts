@@ -1,7 +1,7 @@
 import { leaderElectionFlags, requestLimitFlags, securePortFlags } from '@wherry/client';
 import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { nodeMaskSizes } from './controllers/node-ipam/mask-sizes.ts';
-import { controllerNames, isKnownController } from './controllers.ts';
+import { controllerNames, disablesAbsentController, isKnownController } from './controllers.ts';
 import type { Options } from './runtime/options.ts';
 
 const workers = (count: number, subject: string) =>
@@ -16,12 +16,16 @@ const workers = (count: number, subject: string) =>
 const maskSize = (max: number, subject: string) =>
   ({ kind: 'integer', default: 0, min: 0, max, help: `prefix length of a node's ${subject}` }) as const;
 
+const ofSigner = (file: string, signer: string) =>
+  ({ kind: 'string', optional: true, help: `${file} for the signer kubernetes.io/${signer} alone` }) as const;
+
 /** Upstream's default, for each controller. */
 export const REQUEST_LIMIT = { qps: 20, burst: 30 };
 
 /** Names, units and defaults follow upstream. Durations are in milliseconds once parsed. */
 export const flags = {
   kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
+  master: { kind: 'string', optional: true, help: 'URL of the API server, in the place of that in the kubeconfig' },
   ...requestLimitFlags(REQUEST_LIMIT),
   'use-service-account-credentials': {
     kind: 'boolean',
@@ -42,6 +46,7 @@ export const flags = {
     default: ['*'],
     help: "controllers to run: '*' enables all except bootstrap-signer-controller and token-cleaner-controller, 'name' enables one, '-name' disables one",
   },
+  'enable-garbage-collector': { kind: 'boolean', default: true, help: 'run the garbage collector' },
   'allocate-node-cidrs': {
     kind: 'boolean',
     default: false,
@@ -109,6 +114,14 @@ export const flags = {
     help: 'CA certificate for signing CertificateSigningRequests',
   },
   'cluster-signing-key-file': { kind: 'string', optional: true, help: 'private key for --cluster-signing-cert-file' },
+  'cluster-signing-kube-apiserver-client-cert-file': ofSigner('CA certificate', 'kube-apiserver-client'),
+  'cluster-signing-kube-apiserver-client-key-file': ofSigner('private key', 'kube-apiserver-client'),
+  'cluster-signing-kubelet-client-cert-file': ofSigner('CA certificate', 'kube-apiserver-client-kubelet'),
+  'cluster-signing-kubelet-client-key-file': ofSigner('private key', 'kube-apiserver-client-kubelet'),
+  'cluster-signing-kubelet-serving-cert-file': ofSigner('CA certificate', 'kubelet-serving'),
+  'cluster-signing-kubelet-serving-key-file': ofSigner('private key', 'kubelet-serving'),
+  'cluster-signing-legacy-unknown-cert-file': ofSigner('CA certificate', 'legacy-unknown'),
+  'cluster-signing-legacy-unknown-key-file': ofSigner('private key', 'legacy-unknown'),
   'cluster-signing-duration': {
     kind: 'duration',
     default: 365 * 24 * 3_600_000,
@@ -232,8 +245,10 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
   }
   if (values['cluster-signing-duration'] <= 0) problems.push('--cluster-signing-duration must be longer than 0');
   for (const entry of values.controllers) {
-    if (entry !== '*' && !isKnownController(entry.replace(/^-/, ''))) {
-      problems.push(`--controllers names "${entry}", known are ${controllerNames().join(', ')}`);
+    if (entry !== '*' && !disablesAbsentController(entry) && !isKnownController(entry.replace(/^-/, ''))) {
+      problems.push(
+        `--controllers names "${entry}", which is not in the list of known controllers: ${controllerNames().join(', ')}`,
+      );
     }
   }
   const { 'cloud-provider': provider = '', 'local-machines': machines = '' } = values;

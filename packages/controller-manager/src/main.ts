@@ -5,17 +5,19 @@ import { NAME, runControllerManager } from './run.ts';
 import { runHostCommand } from './runtime/host-commands.ts';
 import { nodeCryptography } from './runtime/node-cryptography.ts';
 import { listMachines } from './runtime/node-machines.ts';
+import { fixedFlags, standIn } from './stand-in.ts';
 
 runDaemon({
   name: NAME,
-  standIn: { program: 'kube-controller-manager', defaults: () => ({ 'bind-address': ['0.0.0.0'] }) },
+  standIn,
+  fixedFlags,
   flags,
   featureGates: ['DynamicResourceAllocation', 'MaxUnavailableStatefulSet'],
   cachesPods: true,
   hasBuildInfo: true,
   start: (values, host) =>
     runControllerManager(values, host, {
-      ...nodePlatform(host),
+      ...nodePlatform(host, { master: values.master, environment: process.env }),
       runHostCommand,
       listMachines,
       cryptography: nodeCryptography,

@@ -1,5 +1,6 @@
 import {
   ClientThrottle,
+  EventRecorder,
   LeaderElector,
   leaderConnections,
   onLeaseLost,
@@ -14,6 +15,7 @@ import { startControllers } from './manager.ts';
 import { failureChoices } from './mitigations.ts';
 import type { ControllerContext } from './runtime/context.ts';
 import { ControllerClients, USER_AGENT } from './runtime/controller-clients.ts';
+import { readSigningFiles } from './signing-files.ts';
 
 export const NAME = USER_AGENT;
 /** More concurrent requests cost the API server memory without completing sooner. */
@@ -27,7 +29,6 @@ export async function runControllerManager(
 ): Promise<void> {
   const { metrics } = host;
   const { runHostCommand, cryptography, listMachines } = platform;
-  const options = parseOptions(values, readFiles(values, platform), host.disabledGates);
   const parts = bugParts(bugs, values.bug, host.faults);
   const { limit, releasesLease, ...choices } = failureChoices(values, host);
   const connection = { userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics };
@@ -41,8 +42,12 @@ export async function runControllerManager(
   const clients = new ControllerClients({ ...host, client, anonymous, throttle, limit });
   const leading = metrics.gauge('leader_election_master_status', 'Whether this process leads', ['name']);
   leading.set({ name: NAME }, 0);
-  await serveSecurePort(values, host, platform, new Health());
+  const health = new Health(host.standsIn);
+  await serveSecurePort(values, host, platform, health);
+  // Upstream reads the port's files first, so they are the ones that a missing folder is reported by.
+  const options = parseOptions(values, readFiles(values, host, platform), host.disabledGates);
   const gated = host.disabledGates?.has('DynamicResourceAllocation') ? ['-resourceclaim-controller'] : [];
+  if (!values['enable-garbage-collector']) gated.push('-garbage-collector-controller');
   const controllers = chosenControllers([...values.controllers, ...gated]);
   const lead = (): void => {
     leading.set({ name: NAME }, 1);
@@ -73,17 +78,26 @@ export async function runControllerManager(
     renewDeadlineMs: values['leader-elect-renew-deadline'],
     retryPeriodMs: values['leader-elect-retry-period'],
     releasesLease,
+    events: platform.recordsLeaders && new EventRecorder({ ...host, client: clients.manager, component: NAME }),
   });
+  health.addReady('leaderElection', () => elector.problem);
   elector.run(host.scope, lead, onLeaseLost(host));
 }
 
-function readFiles(values: Flags, { readFile }: Platform): Files {
-  const text = (path: string | undefined) => (path ? String(readFile(path)) : undefined);
-  const cert = text(values['cluster-signing-cert-file']);
-  const key = text(values['cluster-signing-key-file']);
+function readFiles(values: Flags, host: Host, platform: Platform): Files {
+  const text = (path: string | undefined, failure: string): string | undefined => {
+    try {
+      return path ? String(platform.readFile(path)) : undefined;
+    } catch (cause) {
+      throw new Error(failure, { cause });
+    }
+  };
   return {
-    rootCa: text(values['root-ca-file']),
-    serviceAccountKey: text(values['service-account-private-key-file']),
-    clusterSigning: cert === undefined || key === undefined ? undefined : { cert, key },
+    rootCa: text(values['root-ca-file'], `error parsing root-ca-file at ${values['root-ca-file']}`),
+    serviceAccountKey: text(
+      values['service-account-private-key-file'],
+      'error reading key for service account token controller',
+    ),
+    clusterSigning: readSigningFiles(values, host, platform),
   };
 }

@@ -13,7 +13,7 @@ incident:
   differences: >-
     The year is a minute, only the serving certificate expires, and the nodes are hollow. Only the clients' symptoms are
     the report's. Today's kube-apiserver reloads a renewed file by itself, so in the replay the file expires too. The
-    repair includes a restart, because Wherry's API server reads the file only at its start.
+    restart in the repair is not needed for that.
 cluster: { hollowNodes: 3, failures: upstream }
 steps:
   - run: pki renew apiserver --validity 60s

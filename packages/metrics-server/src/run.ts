@@ -4,6 +4,7 @@ import { type Node, type ObjectMeta, type Pod, resources, type Stored, type Stor
 import {
   type ApiClient,
   type Authorities,
+  authoritiesIn,
   DelegatedAccess,
   EndpointPublisher,
   InformerFactory,
@@ -11,7 +12,6 @@ import {
 } from '@wherry/client';
 import { Health, type Host, pause, routineClock } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
-import { authoritiesIn } from './access/delegated-auth.ts';
 import type { Serving } from './api/routes.ts';
 import type { Flags } from './flags.ts';
 import { Scraper, type ScraperOptions } from './scrape/scraper.ts';

@@ -7,6 +7,7 @@ export const REQUEST_LIMIT = { qps: 50, burst: 100 };
 export const flags = {
   config: { kind: 'string', optional: true, help: 'KubeSchedulerConfiguration file; its settings override flags' },
   kubeconfig: { kind: 'string', optional: true, help: 'kubeconfig of the API server' },
+  master: { kind: 'string', optional: true, help: 'URL of the API server, in the place of that in the kubeconfig' },
   ...requestLimitFlags(REQUEST_LIMIT),
   'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses of /healthz, /livez, /readyz and /metrics' },
   'secure-port': {

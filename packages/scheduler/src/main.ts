@@ -1,4 +1,4 @@
-import { nodePlatform } from '@wherry/client';
+import { fixedLeaderFlags, nodePlatform } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';
 import { NAME, runScheduler } from './run.ts';
@@ -6,14 +6,18 @@ import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 
 runDaemon({
   name: NAME,
-  standIn: { program: 'kube-scheduler' },
+  standIn: { program: 'kube-scheduler', defaults: () => ({ kubeconfig: '' }) },
+  fixedFlags: {
+    ignored: { ...fixedLeaderFlags.ignored, 'pod-max-in-unschedulable-pods-duration': '5m' },
+    refused: { ...fixedLeaderFlags.refused, 'write-config-to': '' },
+  },
   flags,
   featureGates: ['DynamicResourceAllocation'],
   cachesPods: true,
   hasBuildInfo: true,
   start: (values, host) =>
     runScheduler(values, host, {
-      ...nodePlatform(host),
+      ...nodePlatform(host, { master: values.master, environment: process.env }),
       attemptsEndpoint,
       loaded: (module) => module,
       async connectExtenders(configured) {

@@ -1,6 +1,7 @@
 import {
   ClientThrottle,
   DelegatedAccess,
+  EventRecorder,
   InformerFactory,
   type LeaderElectionOptions,
   LeaderElector,
@@ -70,8 +71,11 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
     scope,
     loaded: platform.loaded,
   });
-  const health = new Health();
-  health.addReady('informer-sync', () => (scheduling.hasSynced() ? undefined : 'caches have not synced'));
+  const health = new Health(host.standsIn);
+  const isSynced = () => (scheduling.hasSynced() ? undefined : 'caches have not synced');
+  health.addReadyzOnly('informer-sync', isSynced);
+  health.addReadyzOnly('sched-handler-sync', isSynced);
+  health.addReadyzOnly('shutdown', () => (scope.signal.aborted ? 'process is shutting down' : undefined));
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
   await serveSecurePort(flags, host, platform, health, (clientCa) =>
     platform.attemptsEndpoint?.(attempts, new DelegatedAccess(connection, clock), clientCa),
@@ -87,7 +91,11 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
     client: throttle.limited(electionClient, settings.limit),
     identity: `${platform.hostname}_${random.uuid()}`,
     ...election.lease,
+    events:
+      platform.recordsLeaders &&
+      new EventRecorder({ ...host, client: eventClient, component: settings.profiles[0]?.schedulerName ?? NAME }),
   });
+  health.addReady('leaderElection', () => elector.problem);
   scope.run('stand for election', async (signal) => {
     if (syncsBeforeElection(host)) await scheduling.synced(signal);
     elector.run(scope, scheduling.lead, onLeaseLost(host));

@@ -3,9 +3,9 @@
 import { dns1123SubdomainProblems, type Status } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
 import { isObject, omit, parseIp, parseJson, rfc3339Micro, textOfHeader } from '@wherry/formats';
+import type { Decision } from '../auth/authorizer.ts';
 import { apiUserInfo, nobody, type UserInfo } from '../auth/user.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
-import type { Decision } from '../auth/authorizer.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import {
   type AuditDecision,

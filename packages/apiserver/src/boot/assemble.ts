@@ -1,6 +1,3 @@
-import { alwaysAllow, alwaysDeny } from '../auth/fixed-decisions.ts';
-import type { HandlerOptions } from '../handler/call.ts';
-import { WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import type { FrontProxy } from '@wherry/client';
 import {
   type Clock,
@@ -26,6 +23,7 @@ import { Authenticator, CLUSTER_INFO_PATH } from '../auth/authenticate.ts';
 import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
 import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
+import { alwaysAllow, alwaysDeny } from '../auth/fixed-decisions.ts';
 import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
 import { RoleDelay } from '../auth/role-delay.ts';
@@ -39,6 +37,7 @@ import type { Aggregation, ControllerContext } from '../controllers/context.ts';
 import { ClientFaults } from '../faults/client-faults.ts';
 import { FlowControl } from '../flowcontrol/flow-control.ts';
 import { type InflightLimits, MaxInFlight } from '../flowcontrol/max-in-flight.ts';
+import type { HandlerOptions } from '../handler/call.ts';
 import { Dispatcher } from '../handler/dispatch.ts';
 import { createHandler } from '../handler/handler.ts';
 import { Routes } from '../handler/non-resource-routes.ts';
@@ -55,6 +54,7 @@ import { ConnectHandler } from '../registry/subresources/connect.ts';
 import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
 import type { DataSize, Handle } from '../request/exchange.ts';
+import { WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { ObjectStore } from '../resources/object-store.ts';
 import { KindTable, type KindTableOptions } from '../resources/served-kind.ts';
 import type { Storage } from '../storage/storage.ts';

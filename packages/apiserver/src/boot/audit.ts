@@ -1,6 +1,6 @@
-import { explained } from './files.ts';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
+import { explained } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';

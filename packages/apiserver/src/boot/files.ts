@@ -1,4 +1,3 @@
-import type { KubeletOptions } from '../proxying/kubelets.ts';
 import { type FrontProxy, readYaml } from '@wherry/client';
 import { decodePem, encodePem, messageOf } from '@wherry/formats';
 import {
@@ -9,6 +8,7 @@ import {
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
+import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiserverFlags } from './flags.ts';
 
 type Replaceable<T> = { -readonly [K in keyof T]: T[K] };

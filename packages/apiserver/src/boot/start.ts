@@ -1,8 +1,7 @@
 import { resources } from '@wherry/api';
-import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
-import { certificateFiles } from './certificate-files.ts';
 import { bugParts, Health, type Host, Scope, tlsPolicyOf } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
+import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
@@ -15,6 +14,7 @@ import { startAudit } from './audit.ts';
 import { runBackground } from './background.ts';
 import { type BootstrapOptions, bootstrapHooks, ensureAuthenticationConfigMap, systemObjects } from './bootstrap.ts';
 import { bugs } from './bugs.ts';
+import { certificateFiles } from './certificate-files.ts';
 import type { Encryption } from './encryption.ts';
 import { type Files, readFiles } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';

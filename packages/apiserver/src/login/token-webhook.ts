@@ -5,9 +5,9 @@ import { messageOf } from '@wherry/formats';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
 import { invalidToken, type TokenResult } from '../auth/service-account-tokens.ts';
 import { decode } from '../codecs/go-struct.ts';
+import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
-import { AnswerCache } from '../webhook-client/answer-cache.ts';
 
 const userShape = { username: 'string', uid: 'string', groups: ['string'], extra: { '*': ['string'] } } as const;
 const reviewShape = {

@@ -5,9 +5,9 @@ import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { AuthorizationAttributes, Decision } from '../auth/authorizer.ts';
 import { decode } from '../codecs/go-struct.ts';
+import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
-import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import type { WebhookSettings } from './authorization-configuration.ts';
 
 const reviewShape = { status: { allowed: 'boolean', denied: 'boolean', reason: 'string' } } as const;

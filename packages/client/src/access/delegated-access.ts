@@ -91,15 +91,8 @@ export class DelegatedAccess implements Access {
     return this.refuseCaller(byToken, verb, path);
   }
 
-  /**
-   * Authorizes a request for a non-resource path.
-   * @returns undefined when it is allowed
-   */
-  async refuseCaller(caller: Caller | undefined, verb: string, path: string): Promise<Denial | undefined> {
-    if (caller === undefined) return { code: 401, message: 'Unauthorized' };
-    const { allowed } = await this.permit(caller, { nonResourceAttributes: { verb, path } });
-    if (allowed) return undefined;
-    return { code: 403, message: `forbidden: User "${caller.name}" cannot ${verb} path "${path}"` };
+  refuseCaller(caller: Caller | undefined, verb: string, path: string): Promise<Denial | undefined> {
+    return refuseCaller(this, caller, verb, path);
   }
 
   authenticate(token: string): Promise<Caller | undefined> {
@@ -127,4 +120,20 @@ export class DelegatedAccess implements Access {
     };
     return this.#permissions.get(JSON.stringify(spec), load, ({ allowed }) => (allowed ? allowedMs : deniedMs));
   }
+}
+
+/**
+ * Authorizes a request for a non-resource path.
+ * @returns undefined when it is allowed
+ */
+export async function refuseCaller(
+  access: Access,
+  caller: Caller | undefined,
+  verb: string,
+  path: string,
+): Promise<Denial | undefined> {
+  if (caller === undefined) return { code: 401, message: 'Unauthorized' };
+  const { allowed } = await access.permit(caller, { nonResourceAttributes: { verb, path } });
+  if (allowed) return undefined;
+  return { code: 403, message: `forbidden: User "${caller.name}" cannot ${verb} path "${path}"` };
 }

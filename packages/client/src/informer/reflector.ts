@@ -17,7 +17,7 @@
 // Upstream: k8s.io/client-go/tools/cache/reflector.go, ListAndWatch.
 
 import { type ApiObject, isExpired, isNotFound, objectKey, type Resource, StatusError, type Stored } from '@wherry/api';
-import { type Clock, jitter, type Logger, pause, type Random } from '@wherry/daemon';
+import { type Clock, inGoWording, jitter, type Logger, pause, type Random } from '@wherry/daemon';
 import { describeError, rethrowBrokenInvariant, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
 import type { InformerCache } from './informer.ts';
@@ -81,10 +81,13 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       logger.info({ resource: resource.resource }, 'watch expired, listing again');
     } else {
       isLost = true;
+      const problem = inGoWording(describeError(error));
+      const type = `*${resource.version}.${resource.kind}`;
+      const reason = attempt.during === 'list' ? `failed to list ${type}: ${problem}` : problem;
       // NotFound is expected for a short time after a CustomResourceDefinition is deleted.
       logger[isNotFound(error) ? 'info' : 'warn'](
-        { resource: resource.resource, reason: describeError(error), backoffMs: Math.round(waitMs) },
-        'list or watch failed',
+        { resource: resource.resource, type, reason, backoffMs: Math.round(waitMs) },
+        'Failed to watch',
       );
     }
     if (waitMs > 0) await pause(clock, waitMs, signal);

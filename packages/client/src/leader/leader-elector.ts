@@ -13,6 +13,7 @@ import {
 } from '@wherry/daemon';
 import { rfc3339Micro } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
+import type { EventRecorder } from '../events/event-recorder.ts';
 import { withTimeout } from '../transport/timeout.ts';
 import { type HeldLease, type RenewUntilLost, renewUntilDeadline, renewUntilInDoubt } from './renewal.ts';
 
@@ -46,8 +47,12 @@ export interface LeaderElectionOptions extends Mitigated {
    * @default true
    */
   readonly releasesLease?: boolean;
+  /** Records each new leader. */
+  readonly events?: Pick<EventRecorder, 'event'> | undefined;
 }
 
+/** How long after the end of its lease a process that still leads counts as unhealthy. */
+const UNHEALTHY_AFTER_MS = 20_000;
 const JITTER_FACTOR = 1.2;
 const REQUEST_TIMEOUT_MS_MIN = 1_000;
 
@@ -56,7 +61,8 @@ const REQUEST_TIMEOUT_MS_MIN = 1_000;
  * on this process's monotonic clock. That tolerates any clock skew between candidates, but not different clock rates.
  */
 export class LeaderElector {
-  readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations'>>;
+  readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations' | 'events'>>;
+  readonly #events: LeaderElectionOptions['events'];
   readonly #renewUntilLost: RenewUntilLost;
   #observed: { readonly record: string; readonly atMs: number } | undefined;
   #lease: Lease | undefined;
@@ -71,11 +77,22 @@ export class LeaderElector {
       ...options,
       clock: routineClock(options.clock),
     };
+    this.#events = options.events;
     this.#renewUntilLost = isMitigated(options, 'step-down-at-once') ? renewUntilInDoubt : renewUntilDeadline;
   }
 
   get isLeader(): boolean {
     return this.#leading;
+  }
+
+  /** For the health check `leaderElection`. */
+  get problem(): string | undefined {
+    const isStuck = this.#leading && this.#isExpired(UNHEALTHY_AFTER_MS);
+    return isStuck ? `failed election to renew leadership on lease ${this.#options.name}` : undefined;
+  }
+
+  get #lock(): string {
+    return `${this.#options.namespace}/${this.#options.name}`;
   }
 
   /**
@@ -84,14 +101,25 @@ export class LeaderElector {
    */
   run(scope: Scope, lead: () => void, onLost: (reason: string) => void): void {
     scope.run('leader election', async (signal) => {
+      const { logger, name, identity } = this.#options;
+      logger.info({}, `attempting to acquire leader lease ${this.#lock}...`);
       if (!(await this.#acquire(signal))) return;
       this.#leading = true;
-      this.#options.logger.info({ lease: this.#options.name, identity: this.#options.identity }, 'became leader');
+      logger.info({}, `successfully acquired lease ${this.#lock}`);
+      logger.info({ lease: name, identity }, 'became leader');
+      this.#events?.event(
+        { ...this.#lease, apiVersion: 'coordination.k8s.io/v1', kind: 'Lease' },
+        'Normal',
+        'LeaderElection',
+        `${identity} became leader`,
+      );
       lead();
       const lost = await this.#renewUntilLost(this.#held(signal), signal);
       this.#leading = false;
-      if (lost !== undefined) onLost(`lease ${this.#options.name} ${lost}`);
-      else if (this.#options.releasesLease) await this.#release();
+      if (lost !== undefined) {
+        logger.info({}, `failed to renew lease ${this.#lock}: it ${lost}`);
+        onLost(`lease ${name} ${lost}`);
+      } else if (this.#options.releasesLease) await this.#release();
     });
   }
 
@@ -128,14 +156,20 @@ export class LeaderElector {
    */
   async #tryAcquireOrRenew(closed: AbortSignal, signal = closed): Promise<boolean> {
     const { logger, name } = this.#options;
-    const failed = (error: unknown) => {
-      if (!closed.aborted && !isConflict(error))
-        logger.warn({ err: error, lease: name }, 'leader election: request failed');
-      return false;
-    };
+    const failed =
+      (message: string) =>
+      (error: unknown): false => {
+        if (!closed.aborted && !isConflict(error)) logger.warn({ err: error, lease: name }, message);
+        return false;
+      };
     const isValid = this.#leading && this.#isHolder() && !this.#isExpired();
-    if (isValid && (await this.#renewOptimistically(signal).catch(failed))) return true;
-    return !signal.aborted && this.#readAndUpdate(signal).catch(failed);
+    if (isValid && (await this.#renewOptimistically(signal).catch(failed('Failed to update lock optimistically'))))
+      return true;
+    if (signal.aborted) return false;
+    const lease = await this.#read(signal).catch(failed(`error retrieving resource lock ${this.#lock}`));
+    if (lease === false) return false;
+    const failure = lease === undefined ? 'error initially creating leader election record' : 'Failed to update lock';
+    return this.#createOrUpdate(lease, signal).catch(failed(failure));
   }
 
   /** Limits one request to half the renew deadline, as client-go does, so that a lost one leaves time for another. */
@@ -152,9 +186,8 @@ export class LeaderElector {
     this.#observe(await this.#request(signal, send));
   }
 
-  async #readAndUpdate(signal: AbortSignal): Promise<boolean> {
+  async #createOrUpdate(lease: Lease | undefined, signal: AbortSignal): Promise<boolean> {
     const { client, clock, namespace, name } = this.#options;
-    const lease = await this.#read(signal);
     const now = rfc3339Micro(clock.now());
     if (lease === undefined) {
       const spec = { ...this.#record(now), acquireTime: now, leaseTransitions: 0 };
@@ -216,11 +249,11 @@ export class LeaderElector {
   }
 
   /** The holder's duration counts, not this candidate's: the holder's renew deadline is below only its own. */
-  #isExpired(): boolean {
+  #isExpired(forMs = 0): boolean {
     const { clock, leaseDurationMs } = this.#options;
     const seconds = this.#lease?.spec?.leaseDurationSeconds;
     const durationMs = seconds === undefined ? leaseDurationMs : seconds * 1000;
-    return this.#observed !== undefined && clock.monotonicMs() - this.#observed.atMs >= durationMs;
+    return this.#observed !== undefined && clock.monotonicMs() - this.#observed.atMs >= durationMs + forMs;
   }
 
   /**

@@ -1,20 +1,22 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { type Host, selfSignedPair, startOpsServer } from '@wherry/daemon';
+import { followFiles, type Host, selfSignedPair, startOpsServer } from '@wherry/daemon';
 import { omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
-import { readConnection } from '../kubeconfig/read-connection.ts';
+import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-connection.ts';
 import type { Platform } from './platform.ts';
 
-export function nodePlatform({ scope, faults, logger, clock, random }: Host): Platform {
+export function nodePlatform({ scope, faults, logger, clock, random }: Host, source: ConnectionSource = {}): Platform {
   return {
     hostname: hostname(),
     callerOf,
+    followFiles,
+    recordsLeaders: true,
     selfSign: (hosts) => selfSignedPair(hosts, clock.now(), random),
     readFile: (path) => readFileSync(path),
     connect(kubeconfig, { metrics, isAnonymous, ...options }) {
-      const read = readConnection(kubeconfig);
+      const read = daemonConnection(kubeconfig, source);
       const connection = isAnonymous === true ? omit(read, 'cert', 'key', 'token', 'headers') : read;
       const client = createClient({ ...connection, faults, ...options }, metrics);
       scope.onClose(() => client.close());

@@ -1,4 +1,4 @@
-import type { Metrics, OpsServerOptions } from '@wherry/daemon';
+import type { followFiles, Metrics, OpsServerOptions } from '@wherry/daemon';
 import type { callerOf } from '../access/caller-of.ts';
 import type { ApiClient } from '../api/api-client.ts';
 
@@ -18,11 +18,16 @@ export interface ConnectOptions {
 export interface Platform {
   readonly hostname: string;
   readFile(path: string): Buffer;
+  /** @param kubeconfig empty for the ServiceAccount of the pod in which the daemon runs */
   connect(kubeconfig: string, options: ConnectOptions): ApiClient;
   /** Serves health checks and metrics. */
   serveOps(options: OpsServerOptions): Promise<void>;
   /** Absent where there is no HTTP server. */
   readonly callerOf?: typeof callerOf;
+  /** Whether a new leader writes an Event. A simulation's does not, so that the seeds of earlier releases replay. */
+  readonly recordsLeaders?: true;
+  /** Absent where certificates are not real, and never change. */
+  readonly followFiles?: typeof followFiles;
   /** Makes a certificate for these hosts. Absent where there is no TLS. */
   selfSign?(hosts: readonly string[]): { readonly cert: string; readonly key: string };
 }

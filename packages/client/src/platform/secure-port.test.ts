@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { callerOf } from '../access/caller-of.ts';
 import { ApiClient } from '../api/api-client.ts';
 import { json, ScriptedTransport } from '../testing/scripted-transport.ts';
-import { securePortFlags, serveSecurePort } from './secure-port.ts';
+import { serveSecurePort } from './secure-port.ts';
+import { securePortFlags } from './secure-port-flags.ts';
 
 /** Every token but `bad` names a user, and the user `prometheus` may get /metrics. */
 function review({ body }) {

@@ -58,6 +58,14 @@ describe('multiplexed requests', () => {
     expect([sessions.length, String(body)]).toEqual([1, '{"a":1}']);
   });
 
+  it('may be read after they have arrived completely', async () => {
+    const { body } = await transport.request(watch);
+    await once(streams[0].end('two\n'), 'close');
+    // Its response follows the end of the first on the same connection.
+    await transport.request(watch);
+    expect(await text(body)).toBe('one\ntwo\n');
+  });
+
   it('share a connection, and others have their own', async () => {
     const responses = await Promise.all(Array.from({ length: 30 }, () => transport.request(watch)));
     expect(responses.map(({ status }) => status)).toEqual(Array(30).fill(200));

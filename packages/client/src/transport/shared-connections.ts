@@ -98,7 +98,7 @@ export class SharedConnections {
       stream.once('response', (headers) => {
         stream.setTimeout(0);
         const { [constants.HTTP2_HEADER_STATUS]: status = 0, ...rest } = headers;
-        resolve({ status: Number(status), headers: rest, body: stream });
+        resolve({ status: Number(status), headers: rest, body: bodyOf(stream) });
       });
     });
   }
@@ -192,6 +192,19 @@ export class SharedConnections {
 interface Session {
   readonly http2: ClientHttp2Session;
   streams: number;
+}
+
+/**
+ * An HTTP/2 stream is `closed` once all of it has arrived, also if nothing was read yet. The iterator of Node.js 24.21
+ * takes that for a premature close.
+ */
+function bodyOf(stream: ClientHttp2Stream): ApiResponse['body'] {
+  async function* buffered(): AsyncGenerator<Buffer> {
+    for (let chunk = stream.read(); chunk !== null; chunk = stream.read()) yield chunk;
+  }
+  return {
+    [Symbol.asyncIterator]: () => (stream.closed && !stream.destroyed ? buffered() : stream[Symbol.asyncIterator]()),
+  };
 }
 
 /** A PING health check. Without it, a peer whose host or network has failed would go unnoticed for hours. */

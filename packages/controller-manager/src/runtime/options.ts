@@ -20,7 +20,8 @@ export interface Options {
   readonly rootCa: string | undefined;
   /** PEM. */
   readonly serviceAccountKey: string | undefined;
-  readonly clusterSigning: { readonly cert: string; readonly key: string } | undefined;
+  /** The CA of each signer. It is replaced when its files change. */
+  readonly clusterSigning: ReadonlyMap<string, { readonly cert: string; readonly key: string }> | undefined;
   readonly clusterSigningDurationMs: number;
   readonly resourceQuotaSyncPeriodMs: number;
   /**

@@ -2,7 +2,8 @@ import { createServer, type IncomingMessage, type RequestListener, type Server, 
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import { formatHostPort, messageOf } from '@wherry/formats';
-import { serverOptions } from '../tls/options.ts';
+import { type OwnCertificate, serverOptions } from '../tls/options.ts';
+import type { TlsPolicy } from '../tls/policy.ts';
 import type { Health } from './health.ts';
 import { closerOf, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
@@ -23,6 +24,11 @@ export interface OpsServerOptions {
     readonly clientCa?: string;
     /** Clients that `refuse` is not asked about may also use plain HTTP on the same port. */
     readonly alsoPlain?: boolean;
+    /** Requests client certificates also without `clientCa`, for a CA that is known only later. */
+    readonly requestsCertificates?: boolean;
+    readonly policy?: TlsPolicy;
+    /** Gets a function that serves new connections with another certificate. */
+    readonly follow?: (useCertificate: (pair: OwnCertificate) => void) => void;
   };
   /**
    * Asked about each request that does not come from loopback.
@@ -32,6 +38,8 @@ export interface OpsServerOptions {
     request: IncomingMessage,
     path: string,
   ) => Promise<{ readonly code: number; readonly message: string } | undefined>;
+  /** `refuse` is asked about requests from loopback too, as upstream. */
+  readonly distrustsLoopback?: boolean;
   /** Handles other paths, which otherwise return 404. */
   readonly extra?: RequestListener;
 }
@@ -48,7 +56,7 @@ const TLS_HANDSHAKE = 22;
 export async function startOpsServer(options: OpsServerOptions): Promise<OpsServer> {
   const listener = listenerOf(options);
   const { host, port, tls } = options;
-  const server: Server = tls ? createTlsServer(serverOptions(tls, [tls.clientCa]), listener) : createServer(listener);
+  const server: Server = tls ? tlsServer(tls, listener) : createServer(listener);
   if (tls?.alsoPlain) acceptPlain(server, options.refuse === undefined ? () => true : isLoopback);
   const close = closerOf(server);
   const address = await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port));
@@ -61,6 +69,16 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
  */
 export function startHealthSocket(path: string, health: Health): Promise<() => Promise<void>> {
   return listenOnPrivateSocket(createServer(listenerOf({ health, metrics: undefined })), path);
+}
+
+function tlsServer(tls: NonNullable<OpsServerOptions['tls']>, listener: RequestListener): Server {
+  const optionsOf = (pair: OwnCertificate) => ({ ...serverOptions(pair, [tls.clientCa]), ...tls.policy });
+  const server = createTlsServer(
+    { ...optionsOf(tls), ...(tls.requestsCertificates && { requestCert: true }) },
+    listener,
+  );
+  tls.follow?.((pair) => server.setSecureContext(optionsOf(pair)));
+  return server;
 }
 
 type Handling = Omit<OpsServerOptions, 'host' | 'port' | 'tls'>;
@@ -106,7 +124,8 @@ function acceptPlain(server: Server, isAllowed: (socket: Socket) => boolean): vo
 
 async function handle(options: Handling, request: IncomingMessage, response: ServerResponse): Promise<void> {
   const url = new URL(request.url ?? '/', 'http://daemon');
-  const refusal = isLoopback(request.socket) ? undefined : await options.refuse?.(request, url.pathname);
+  const isTrusted = !options.distrustsLoopback && isLoopback(request.socket);
+  const refusal = isTrusted ? undefined : await options.refuse?.(request, url.pathname);
   if (refusal !== undefined) {
     response.writeHead(refusal.code, { 'content-type': 'text/plain; charset=utf-8' }).end(`${refusal.message}\n`);
     return;

@@ -167,7 +167,7 @@ const rules: readonly Rule[] = [
   },
   {
     phase: 'detection',
-    pattern: /^list or watch failed/,
+    pattern: /^(Failed to watch|list or watch failed)/,
     label: 'certificate',
     when: mentions('certificate has expired'),
     say: () => 'Cannot connect to the API server, whose certificate has expired.',

@@ -137,7 +137,7 @@ describe('on three store members', () => {
     expect(told(view)).toMatch(
       /^fault: store-1, store-2 are killed.*detection: Knows no leader.*reaction: Wins the election.*impact: The API served no consistent read for (49|5\d).*recovery: The API serves reads again/s,
     );
-    const retries = view.activity.filter(({ text }) => text.startsWith('list or watch failed'));
+    const retries = view.activity.filter(({ text }) => text.startsWith('Failed to watch'));
     expect(retries).toHaveLength(1);
     expect(retries[0].repeats.items.length).toBeGreaterThan(5);
     expect(view.activity.some(({ text }) => text.endsWith('create pods/default/web'))).toBe(true);

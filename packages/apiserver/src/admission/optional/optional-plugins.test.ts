@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startTestServer } from '../../testing/test-server.ts';
+import { startTestServer, type TestServer } from '../../testing/test-server.ts';
 import { defaultConfiguration } from '../plugins/configuration.ts';
 import { imagePolicyWebhook } from './image-policy.ts';
 
@@ -15,7 +15,7 @@ const webhook = createServer(async (request, response) => {
   response.writeHead(image === 'unknown' ? 400 : 200, { 'content-type': 'application/json' });
   response.end(JSON.stringify({ status: { allowed: image !== 'unsigned', reason: image } }));
 });
-let api;
+let api: TestServer;
 
 beforeAll(async () => {
   await once(webhook.listen(0, '127.0.0.1'), 'listening');

@@ -1,5 +1,15 @@
 // Upstream: pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
+
+import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import type { Authorizer } from '../../auth/authorizer.ts';
+import type { RbacAuthorizer } from '../../auth/rbac.ts';
+import type { ObjectReader } from '../../cache/object-reader.ts';
+import type { ObjectStore } from '../../resources/object-store.ts';
+import type { KindTable, StoredKind } from '../../resources/served-kind.ts';
+import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
+import type { AdmissionPlugin, PluginHooks } from '../chain.ts';
+import { MatchConditions } from '../matching/conditions.ts';
 import { alwaysPullImages } from '../optional/always-pull-images.ts';
 import { denyPrivileged } from '../optional/deny-privileged.ts';
 import { eventRateLimit } from '../optional/event-rate-limit.ts';
@@ -10,15 +20,6 @@ import {
   limitAntiAffinityTopology,
   namespaceExists,
 } from '../optional/refusals.ts';
-import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
-import type { Authorizer } from '../../auth/authorizer.ts';
-import type { RbacAuthorizer } from '../../auth/rbac.ts';
-import type { ObjectReader } from '../../cache/object-reader.ts';
-import type { ObjectStore } from '../../resources/object-store.ts';
-import type { KindTable, StoredKind } from '../../resources/served-kind.ts';
-import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
-import type { AdmissionPlugin, PluginHooks } from '../chain.ts';
-import { MatchConditions } from '../matching/conditions.ts';
 import { type CountEvaluation, podSecurity } from '../pod-security/plugin.ts';
 import { policyText } from '../pod-security/policy.ts';
 import { PolicyMetrics } from '../policies/metrics.ts';

@@ -30,6 +30,7 @@ import {
   needsSigning,
   type RequestedSubject,
   retentionLeftMs,
+  reviewAgainMs,
   stateOf,
   validationError,
 } from './plan.ts';
@@ -74,7 +75,10 @@ export function startCertificateApproving(context: ControllerContext): void {
       await writeStatus(sync, request, 'approval', withCondition(request, condition), approvalWhy[kind]);
       return undefined;
     }
-    return undefined;
+    if (kinds.length === 0) return undefined;
+    context.logger.debug({ request: name, kinds }, 'recognized csr, but subject access review was not approved');
+    // No watch tells of a permission that is granted later.
+    return { requeueAfterMs: reviewAgainMs(request, context.clock.now()) };
   });
 }
 
@@ -129,12 +133,13 @@ export function startCertificateSigning(context: ControllerContext): void {
   }
   const requests = context.caches.of(resources.certificatesigningrequests);
   const controller = new Controller(context, 'certificatesigningrequest-signing-controller');
-  let authority: CertificateAuthority | undefined;
   controller.watchPrimary(requests);
   controller.run(WORKERS, [requests], async (name, sync) => {
     const request = requests.get(name);
     if (request === undefined || !needsSigning(request)) return undefined;
-    authority ??= new CertificateAuthority(clusterSigning, context.random, context.cryptography);
+    const pair = clusterSigning.get(request.spec.signerName);
+    if (pair === undefined) return undefined;
+    const authority = new CertificateAuthority(pair, context.random, context.cryptography);
     const now = rfc3339(context.clock.now());
     const { pkcs10, subject } = parseSpec(request);
     const problem = validationError(request, subject);

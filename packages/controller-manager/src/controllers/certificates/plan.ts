@@ -41,6 +41,15 @@ export function retentionLeftMs(request: CertificateSigningRequest, nowMs: numbe
   return Math.max(0, since + RETENTION_MS[awaitsSigner ? 'pending' : state] - nowMs);
 }
 
+const REVIEW_AGAIN_MS_MIN = 200;
+const REVIEW_AGAIN_MS_MAX = 1_000_000;
+
+/** Waiting for as long as the request is old doubles the wait each time, as upstream's back-off does. */
+export function reviewAgainMs(request: CertificateSigningRequest, nowMs: number): number {
+  const ageMs = nowMs - (parseApiTime(request.metadata?.creationTimestamp) ?? nowMs);
+  return Math.min(Math.max(ageMs, REVIEW_AGAIN_MS_MIN), REVIEW_AGAIN_MS_MAX);
+}
+
 export function needsSigning(request: CertificateSigningRequest): boolean {
   const { certificate = '' } = request.status ?? {};
   return stateOf(request) === 'approved' && certificate === '' && SIGNERS.has(request.spec.signerName);

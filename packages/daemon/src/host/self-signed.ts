@@ -2,7 +2,7 @@
 import { isIP } from 'node:net';
 import { createCertificate, SERIAL_BYTES } from '@wherry/formats';
 import type { Random } from '../random/random.ts';
-import { newPrivateKey, signerOf } from './keys.ts';
+import { newPrivateKey, signerOf } from '../tls/keys.ts';
 
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;

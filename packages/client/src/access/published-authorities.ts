@@ -1,5 +1,5 @@
 // Upstream: staging/src/k8s.io/apiserver/pkg/server/options/authentication.go.
-import type { Authorities } from '@wherry/client';
+import type { Authorities } from './caller-of.ts';
 
 function listIn(data: Readonly<Record<string, string>>, key: string): readonly string[] {
   return JSON.parse(data[`requestheader-${key}`] ?? '[]') as readonly string[];

@@ -1,0 +1,131 @@
+// Who may read the port of the scheduler and of the controller-manager.
+// Upstream: authentication.go and authorization.go in k8s.io/apiserver/pkg/server/options.
+import { resources } from '@wherry/api';
+import type { Host, OpsServerOptions } from '@wherry/daemon';
+import { messageOf, parseBundle } from '@wherry/formats';
+import type { Authorities } from '../access/caller-of.ts';
+import { type Access, DelegatedAccess, refuseCaller } from '../access/delegated-access.ts';
+import { authoritiesIn } from '../access/published-authorities.ts';
+import type { ApiClient } from '../api/api-client.ts';
+import { withTimeout } from '../transport/timeout.ts';
+import type { Platform } from './platform.ts';
+import type { SecurePortFlags } from './secure-port-flags.ts';
+
+const LOOKUP_MS_MAX = 5_000;
+const LOOKUP_EVERY_MS = 10_000;
+
+const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
+
+/** For a stand-in that has no kubeconfig for reviews. */
+const onlyMasters: Access = {
+  authenticate: async () => undefined,
+  permit: async ({ groups }) =>
+    groups.includes('system:masters') ? { allowed: true } : { allowed: false, reason: '' },
+};
+
+/** The CAs that the flags name. They change with their files. */
+export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Platform): Authorities {
+  const authorities: { -readonly [K in keyof Authorities]: Authorities[K] } = { clients: undefined };
+  const follow = (purpose: string, path: string | undefined, failure: string, use: (text: string) => void): void => {
+    if (path === undefined) return;
+    const initial = explaining(failure, () => String(platform.readFile(path)));
+    use(initial);
+    const apply = ([text = '']: readonly string[]): void => {
+      parseBundle(text);
+      use(text);
+    };
+    platform.followFiles?.({ purpose, paths: [path], texts: [initial], apply }, host);
+  };
+  follow('client-ca-bundle', flags['client-ca-file'], 'unable to load client CA provider', (text) => {
+    authorities.clients = text;
+  });
+  const proxyFailure = 'unable to create request header authentication config';
+  follow('request-header', flags['requestheader-client-ca-file'], proxyFailure, (authority) => {
+    authorities.frontProxy = {
+      authority,
+      allowedNames: flags['requestheader-allowed-names'],
+      userHeaders: flags['requestheader-username-headers'],
+      uidHeaders: flags['requestheader-uid-headers'],
+      groupHeaders: flags['requestheader-group-headers'],
+      extraPrefixes: flags['requestheader-extra-headers-prefix'],
+    };
+  });
+  return authorities;
+}
+
+/** @returns undefined if anyone may read everything */
+export function delegatedAuthorization(
+  flags: SecurePortFlags,
+  host: Host,
+  platform: Platform,
+  given: Authorities,
+): OpsServerOptions['refuse'] {
+  const kubeconfig = flags['authorization-kubeconfig'];
+  if (kubeconfig === undefined && !host.standsIn) return undefined;
+  const connect = (purpose: string, path: string | undefined): ApiClient | undefined => {
+    if (path === undefined) return undefined;
+    return explaining(`failed to get delegated ${purpose} kubeconfig`, () =>
+      platform.connect(path, { userAgent: 'delegated-auth' }),
+    );
+  };
+  const ttls = {
+    tokenMs: flags['authentication-token-webhook-cache-ttl'],
+    allowedMs: flags['authorization-webhook-cache-authorized-ttl'],
+    deniedMs: flags['authorization-webhook-cache-unauthorized-ttl'],
+  };
+  const accessBy = (client: ApiClient | undefined): Access =>
+    client ? new DelegatedAccess(client, host.clock, ttls) : onlyMasters;
+  const client = connect('authentication', flags['authentication-kubeconfig'] ?? kubeconfig);
+  const authenticator = accessBy(client);
+  const authorizer = accessBy(connect('authorization', kubeconfig));
+  const looksUp = host.standsIn && !flags['authentication-skip-lookup'] && !(given.clients && given.frontProxy);
+  const lookUp = client && looksUp ? publishedAuthorities(client, host) : undefined;
+  return async (request, path) => {
+    if (flags['authorization-always-allow-paths'].some((pattern) => matchesPath(pattern, path))) return undefined;
+    const published = await lookUp?.();
+    const authorities = {
+      clients: given.clients ?? published?.clients,
+      frontProxy: given.frontProxy ?? published?.frontProxy,
+    };
+    const caller = await platform.callerOf?.(request, authorities, authenticator);
+    // An invalid token gets 401. A request without one is anonymous, which RBAC may allow.
+    const otherwise = request.headers.authorization === undefined ? anonymous : undefined;
+    return refuseCaller(authorizer, caller ?? otherwise, (request.method ?? '').toLowerCase(), path);
+  };
+}
+
+/** Reads the CAs that the API server publishes, when a request needs them. While that fails, the last ones stay. */
+function publishedAuthorities(client: ApiClient, { clock, logger }: Host): () => Promise<Authorities | undefined> {
+  let known: Authorities | undefined;
+  let reading: Promise<void> | undefined;
+  let startedMs = Number.NEGATIVE_INFINITY;
+  const read = async (signal: AbortSignal): Promise<void> => {
+    const { data = {} } = await client.get(resources.configmaps, 'extension-apiserver-authentication', {
+      namespace: 'kube-system',
+      signal,
+    });
+    known = authoritiesIn(data);
+  };
+  return async () => {
+    if (clock.monotonicMs() - startedMs >= LOOKUP_EVERY_MS) {
+      startedMs = clock.monotonicMs();
+      reading = withTimeout(clock, LOOKUP_MS_MAX, read).catch((error: unknown) =>
+        logger.warn({ err: error }, 'Error looking up in-cluster authentication configuration'),
+      );
+    }
+    await reading;
+    return known;
+  };
+}
+
+function explaining<T>(failure: string, work: () => T): T {
+  try {
+    return work();
+  } catch (cause) {
+    throw new Error(`${failure}: ${messageOf(cause)}`, { cause });
+  }
+}
+
+function matchesPath(pattern: string, path: string): boolean {
+  return pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : path === pattern;
+}

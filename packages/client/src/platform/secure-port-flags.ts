@@ -1,0 +1,91 @@
+import { type FixedFlags, type FlagSpec, type FlagValues, fixedServerFlags, tlsPolicyFlags } from '@wherry/daemon';
+
+export const securePortFlags = {
+  'tls-cert-file': {
+    kind: 'string',
+    optional: true,
+    help: 'certificate for --secure-port; clients that need no credentials may still use plain HTTP',
+  },
+  'tls-private-key-file': { kind: 'string', optional: true, help: 'private key for --tls-cert-file' },
+  ...tlsPolicyFlags,
+  'client-ca-file': { kind: 'string', optional: true, help: 'CA for client certificates on --secure-port' },
+  'requestheader-client-ca-file': {
+    kind: 'string',
+    optional: true,
+    help: 'CA of authenticating proxies, which name the user in headers',
+  },
+  'requestheader-allowed-names': {
+    kind: 'list',
+    default: [],
+    help: "common names that such a proxy's certificate may have; any if empty",
+  },
+  'requestheader-username-headers': {
+    kind: 'list',
+    default: ['x-remote-user'],
+    help: "a proxy's headers with the user name",
+  },
+  'requestheader-uid-headers': { kind: 'list', default: [], help: "a proxy's headers with the user UID" },
+  'requestheader-group-headers': {
+    kind: 'list',
+    default: ['x-remote-group'],
+    help: "a proxy's headers with the groups",
+  },
+  'requestheader-extra-headers-prefix': {
+    kind: 'list',
+    default: ['x-remote-extra-'],
+    help: "prefixes of a proxy's headers with extra user attributes",
+  },
+  'authentication-skip-lookup': {
+    kind: 'boolean',
+    default: false,
+    help: 'with --stand-in: do not ask the API server for the CAs that no flag names',
+  },
+  'authentication-token-webhook-cache-ttl': {
+    kind: 'duration',
+    default: 10_000,
+    help: 'how long a valid token is cached',
+  },
+  'authorization-webhook-cache-authorized-ttl': {
+    kind: 'duration',
+    default: 10_000,
+    help: 'how long a permission is cached',
+  },
+  'authorization-webhook-cache-unauthorized-ttl': {
+    kind: 'duration',
+    default: 0,
+    help: 'how long a refusal is cached',
+  },
+  'authentication-kubeconfig': {
+    kind: 'string',
+    optional: true,
+    help: 'kubeconfig for TokenReviews of bearer tokens; by default --authorization-kubeconfig',
+  },
+  'authorization-kubeconfig': {
+    kind: 'string',
+    optional: true,
+    help: 'kubeconfig for SubjectAccessReviews of clients that are not on loopback; if not set, anyone may read metrics',
+  },
+  'authorization-always-allow-paths': {
+    kind: 'list',
+    default: ['/healthz', '/readyz', '/livez'],
+    help: 'paths that need no authorization; a trailing * matches any rest',
+  },
+} as const satisfies FlagSpec;
+
+export type SecurePortFlags = FlagValues<typeof securePortFlags> & {
+  readonly 'bind-address': readonly string[];
+  readonly 'secure-port': number;
+};
+
+/** Those that the scheduler and the controller manager share. */
+export const fixedLeaderFlags: FixedFlags = {
+  ignored: {
+    ...fixedServerFlags.ignored,
+    'authentication-tolerate-lookup-failure': true,
+    'cert-dir': '',
+    'disable-http2-serving': true,
+    'http2-max-streams-per-connection': 0,
+    'kube-api-content-type': 'application/json',
+  },
+  refused: { ...fixedServerFlags.refused, 'leader-elect-resource-lock': 'leases' },
+};

@@ -1,0 +1,48 @@
+// Upstream: cmd/kube-controller-manager/app/certificates.go, and pkg/controller/certificates/signer/ca_provider.go.
+import type { Platform } from '@wherry/client';
+import type { Host } from '@wherry/daemon';
+import { messageOf, parseKeyPair } from '@wherry/formats';
+import type { Flags } from './flags.ts';
+import type { Options } from './runtime/options.ts';
+
+/** By the start of their flags. */
+const signers = [
+  ['cluster-signing-kube-apiserver-client', 'kubernetes.io/kube-apiserver-client'],
+  ['cluster-signing-kubelet-client', 'kubernetes.io/kube-apiserver-client-kubelet'],
+  ['cluster-signing-kubelet-serving', 'kubernetes.io/kubelet-serving'],
+  ['cluster-signing-legacy-unknown', 'kubernetes.io/legacy-unknown'],
+] as const;
+
+/**
+ * Reads the CAs of the signers, and follows their files.
+ * @throws Error for flags that contradict each other, or a file that cannot be used
+ */
+export function readSigningFiles(values: Flags, host: Host, platform: Platform): Options['clusterSigning'] {
+  const pairs = new Map<string, { readonly cert: string; readonly key: string }>();
+  const follow = (prefix: 'cluster-signing' | (typeof signers)[number][0], names: readonly string[]): void => {
+    const paths = [values[`${prefix}-cert-file`] ?? '', values[`${prefix}-key-file`] ?? ''];
+    if (paths.includes('')) return;
+    if (names.some((name) => pairs.has(name))) {
+      throw new Error(
+        'cannot specify --cluster-signing-{cert,key}-file and other --cluster-signing-*-file flags at the same time',
+      );
+    }
+    const apply = ([cert = '', key = '']: readonly string[]): void => {
+      parseKeyPair(cert, key);
+      for (const name of names) pairs.set(name, { cert, key });
+    };
+    try {
+      const texts = paths.map((path) => String(platform.readFile(path)));
+      apply(texts);
+      platform.followFiles?.({ purpose: 'csr-controller', paths, texts, apply }, host);
+    } catch (cause) {
+      throw new Error(`error reading CA cert file "${paths[0]}": ${messageOf(cause)}`, { cause });
+    }
+  };
+  follow(
+    'cluster-signing',
+    signers.map(([, name]) => name),
+  );
+  for (const [prefix, name] of signers) follow(prefix, [name]);
+  return pairs.size === 0 ? undefined : pairs;
+}

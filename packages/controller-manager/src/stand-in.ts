@@ -1,0 +1,48 @@
+import { fixedLeaderFlags } from '@wherry/client';
+import type { FixedFlags, StandIn } from '@wherry/daemon';
+
+export const standIn: StandIn = {
+  program: 'kube-controller-manager',
+  defaults: () => ({ 'bind-address': ['0.0.0.0'], kubeconfig: '' }),
+};
+
+export const fixedFlags: FixedFlags = {
+  ignored: {
+    ...fixedLeaderFlags.ignored,
+    'attach-detach-reconcile-sync-period': '1m',
+    'cloud-config': '',
+    'concurrent-ephemeralvolume-syncs': 5,
+    'concurrent-service-syncs': 1,
+    'concurrent-serviceaccount-token-syncs': 5,
+    'concurrent-validating-admission-policy-status-syncs': 5,
+    'controller-start-interval': '0s',
+    'disable-attach-detach-reconcile-sync': false,
+    'enable-hostpath-provisioner': false,
+    'endpoint-updates-batch-period': '0s',
+    'endpointslice-updates-batch-period': '0s',
+    'external-cloud-volume-plugin': '',
+    'flex-volume-plugin-dir': '',
+    'max-endpoints-per-slice': 100,
+    'min-resync-period': '12h',
+    'mirroring-endpointslice-updates-batch-period': '0s',
+    'mirroring-max-endpoints-per-subset': 1000,
+    'namespace-sync-period': '5m',
+    'pv-recycler-increment-timeout-nfs': 30,
+    'pv-recycler-minimum-timeout-hostpath': 60,
+    'pv-recycler-minimum-timeout-nfs': 300,
+    'pv-recycler-pod-template-filepath-hostpath': '',
+    'pv-recycler-pod-template-filepath-nfs': '',
+    'pv-recycler-timeout-increment-hostpath': 30,
+    'pvclaimbinder-sync-period': '15s',
+    'route-reconciliation-period': '10s',
+  },
+  refused: {
+    ...fixedLeaderFlags.refused,
+    'cidr-allocator-type': 'RangeAllocator',
+    'disable-force-detach-on-timeout': false,
+    'enable-dynamic-provisioning': true,
+    'enable-leader-migration': false,
+    'leader-migration-config': '',
+    'legacy-service-account-token-clean-up-period': '',
+  },
+};
