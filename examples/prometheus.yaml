@@ -48,6 +48,12 @@ data:
             source_labels: [__meta_kubernetes_service_label_app_kubernetes_io_name, __meta_kubernetes_endpoint_port_name]
             regex: kube-(scheduler|controller-manager);https-metrics
           - { source_labels: [__meta_kubernetes_service_label_app_kubernetes_io_name], target_label: job }
+      - job_name: kube-etcd
+        kubernetes_sd_configs: *system
+        relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_label_app_kubernetes_io_name, __meta_kubernetes_endpoint_port_name]
+            regex: kube-etcd;http-metrics
       - job_name: kube-dns
         kubernetes_sd_configs: *system
         relabel_configs:

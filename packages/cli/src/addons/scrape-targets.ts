@@ -28,22 +28,27 @@ export async function publishScrapeTargets(
     specs
       .filter((spec) => spec.kind === kind && listensOn(spec, gateway))
       .map((spec) => Number(flagValue(spec, 'secure-port')));
-  const leaders = ['scheduler', 'controller-manager'].map((kind) => ({ name: `kube-${kind}`, ports: portsOf(kind) }));
-  const slices = leaders.flatMap(({ name, ports }) =>
+  const leaders = ['scheduler', 'controller-manager'].map((kind) => ({
+    name: `kube-${kind}`,
+    namedPorts: leaderPorts,
+    ports: portsOf(kind),
+  }));
+  const services = [...leaders, { name: 'kube-etcd', namedPorts: storePorts, ports: storeMetricsPorts(specs, gateway) }];
+  const slices = services.flatMap(({ name, namedPorts, ports }) =>
     ports.map((port, index) =>
       ownSlice({
         name: `${name}-${index + 1}`,
         service: { namespace: NAMESPACE, name },
         manager: MANAGER,
         address: gateway,
-        ports: leaderPorts(port),
+        ports: namedPorts(port),
       }),
     ),
   );
   await Promise.all([
     ensureAddon(context, client, 'monitoring'),
-    ...leaders.map(({ name, ports }) =>
-      client.apply(resources.endpoints, endpoints(name, gateway, ports.map(leaderPorts)), options),
+    ...services.map(({ name, namedPorts, ports }) =>
+      client.apply(resources.endpoints, endpoints(name, gateway, ports.map(namedPorts)), options),
     ),
     ...slices.map((slice) => client.apply(resources.endpointslices, slice, options)),
     publishDns(client, specs, gateway, options),
@@ -55,6 +60,15 @@ export async function publishScrapeTargets(
     if (slices.some((slice) => slice.metadata?.name === metadata.name)) continue;
     await unlessNotFound(client.delete(resources.endpointslices, metadata.name, { namespace: NAMESPACE, signal }));
   }
+}
+
+function storeMetricsPorts(specs: readonly DaemonSpec[], gateway: string): readonly number[] {
+  const prefixes = [gateway, '0.0.0.0'].map((host) => `http://${host}:`);
+  return specs
+    .filter(({ kind }) => kind === 'store')
+    .flatMap((spec) => flagValue(spec, 'listen-metrics-urls').split(','))
+    .filter((url) => prefixes.some((prefix) => url.startsWith(prefix)))
+    .map((url) => Number(new URL(url).port));
 }
 
 /** An official program, or one with the user's own `--bind-address`, may listen on loopback only. */
@@ -92,6 +106,7 @@ function dnsPorts(spec: DaemonSpec): readonly EndpointPort[] {
 }
 
 const leaderPorts = (port: number): EndpointPort[] => [{ name: 'https-metrics', port, protocol: 'TCP' }];
+const storePorts = (port: number): EndpointPort[] => [{ name: 'http-metrics', port, protocol: 'TCP' }];
 
 /** Not mirrored: that would merge the subsets of one address into a slice with several ports of one name. */
 function endpoints(name: string, ip: string, portsOfDaemons: readonly (readonly EndpointPort[])[]): Endpoints {

@@ -36,6 +36,9 @@ function store(config: ClusterConfig, ports: StorePorts, layout: ClusterLayout, 
   const all = config.ports.stores;
   const file = (name: string): string => join(layout.pki, 'etcd', name);
   const name = storeName(index);
+  // etcd would exit, because it starts before the nodes' bridge has its address.
+  const gateway = config.official?.etcd === undefined ? nodeNetwork(config)?.gateway : undefined;
+  const metricsHosts = gateway === undefined ? [LOOPBACK] : [LOOPBACK, gateway];
   return {
     name,
     kind: 'store',
@@ -52,7 +55,7 @@ function store(config: ClusterConfig, ports: StorePorts, layout: ClusterLayout, 
       // After a membership change, a member with an empty data directory must join instead of bootstrapping.
       ...(config.storeMembers === undefined ? [] : ['--initial-cluster-state=existing']),
       ...(config.storeQuotaBytes === undefined ? [] : [`--quota-backend-bytes=${config.storeQuotaBytes}`]),
-      `--listen-metrics-urls=http://${LOOPBACK}:${ports.metrics}`,
+      `--listen-metrics-urls=${metricsHosts.map((host) => `http://${host}:${ports.metrics}`).join()}`,
       `--cert-file=${file('server.crt')}`,
       `--key-file=${file('server.key')}`,
       `--trusted-ca-file=${file('ca.crt')}`,
