@@ -53,6 +53,7 @@ import { CustomKinds } from '../registry/custom/custom-kinds.ts';
 import { ConnectHandler } from '../registry/subresources/connect.ts';
 import { Reviews } from '../registry/virtual/reviews.ts';
 import { WatchMetrics } from '../registry/watch-metrics.ts';
+import { ClientMetrics } from '../request/client-metrics.ts';
 import type { DataSize, Handle } from '../request/exchange.ts';
 import { WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { ObjectStore } from '../resources/object-store.ts';
@@ -143,7 +144,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const { kubelets } = options;
   const tunnels = options.podsByKubelet && kubelets !== undefined ? { kubelets, reader } : undefined;
   const outbound = platform.outbound(clock, tunnels);
-  const webhooks = new WebhookClient({ outbound, reader, clock, random });
+  const clientMetrics = new ClientMetrics(metrics);
+  const webhooks = new WebhookClient({ clientMetrics, outbound, reader, clock, random });
   const conversion = { client: webhooks, random };
   const customKinds = new CustomKinds({ kinds, watchCache, reader, clock, logger, conversion });
   const quotas = kinds.storedKind('', 'resourcequotas');
@@ -169,6 +171,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     reader,
     admission,
     ownWrites: parts.ownWrites,
+    clientMetrics,
     authorizer,
     allocation,
     endpoints: kinds.storedKind('', 'endpoints'),

@@ -60,7 +60,7 @@ export class EndpointReconciler {
   }
 
   async publish(): Promise<void> {
-    await this.#renew();
+    await this.#server.registry.clientMetrics.ownWrite('PUT', this.#renew());
     await this.#write(await this.#leasedAddresses());
   }
 

@@ -26,7 +26,7 @@ export async function createIfMissing(
   try {
     // Defaulting changes objects in place; bootstrap data is shared.
     const copy = parseJson(JSON.stringify(object)) as ApiObject;
-    await createObject(registry, {
+    const creation = createObject(registry, {
       kind,
       storedKind,
       namespace,
@@ -37,6 +37,7 @@ export async function createIfMissing(
       managed: apiServerManager,
       ownContext: registry.ownWrites.contextOfCreate(registry, { kind, storedKind, namespace, name }),
     });
+    await registry.clientMetrics.ownWrite('POST', creation);
     return true;
   } catch (error) {
     if (isAlreadyExists(error)) {
@@ -88,7 +89,7 @@ export async function changeExisting(
   // The cache has logged it. An error here would keep the server from starting, or from reconciling other objects.
   if (storedKind.cache.unreadable.has(storedKind.cache.key(namespace, name))) return;
   const write = { kind: kinds.storedVersion(group, resource), storedKind, namespace, name };
-  await registry.objects.update(storedKind, namespace, name, { dryRun: false }, async (current) => {
+  const update = registry.objects.update(storedKind, namespace, name, { dryRun: false }, async (current) => {
     const old = current.object();
     const next = change(old);
     if (next === undefined) return { kind: 'keep' };
@@ -99,6 +100,7 @@ export async function changeExisting(
     const object = await registry.ownWrites.update(registry, write, old, next);
     return { kind: 'write', object };
   });
+  await registry.clientMetrics.ownWrite('PUT', update);
 }
 
 /** Updates or removes a cluster-scoped object, unless it has been deleted meanwhile. */

@@ -9,6 +9,7 @@ import type { ObjectReader } from '../cache/object-reader.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import type { Representation } from '../codecs/negotiate.ts';
 import type { ClientFaults } from '../faults/client-faults.ts';
+import type { ClientMetrics } from '../request/client-metrics.ts';
 import type { ApiRequest } from '../request/exchange.ts';
 import type { ObjectStore } from '../resources/object-store.ts';
 import type { ServedKind, StoredKind } from '../resources/served-kind.ts';
@@ -25,6 +26,7 @@ export interface Registry {
   readonly reader: ObjectReader;
   readonly admission: AdmissionChain;
   readonly ownWrites: OwnWriteAdmission;
+  readonly clientMetrics: ClientMetrics;
   readonly authorizer: Authorizer;
   readonly allocation: ServiceAllocation;
   readonly endpoints: StoredKind;

@@ -56,3 +56,15 @@ it('a webhook can refuse or change an update, but not make it invalid', async ()
   await update();
   expect((await test.request('GET', OWN)).json.data).toEqual({ a: 'b', c: 'd' });
 });
+
+it('counts own writes and calls of webhooks as client-go does', async () => {
+  await using stack = new AsyncDisposableStack();
+  const { test, webhooks, create, update } = await start(stack, new Set());
+  await create();
+  await webhooks[Symbol.asyncDispose]();
+  await expect(update()).rejects.toThrow('failed calling webhook');
+  const { text } = await test.request('GET', '/metrics');
+  expect(text).toContain('rest_client_requests_total{code="500",host="loopback",method="PUT"} 1');
+  expect(text).toMatch(/^rest_client_requests_total\{code="200",host="\S+:\d+",method="POST"\} 1$/m);
+  expect(text).toContain('rest_client_requests_total{code="<error>"');
+});

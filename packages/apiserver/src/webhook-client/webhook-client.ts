@@ -7,6 +7,7 @@ import type { Clock, Random } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Connections, Destination, Outbound } from '../proxying/outbound.ts';
+import type { ClientMetrics } from '../request/client-metrics.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
 import { WebhookConnections } from './connections.ts';
 import { type CredentialsByHost, credentialsFor } from './credentials.ts';
@@ -54,6 +55,7 @@ export interface WebhookClientOptions {
   readonly reader: ObjectReader;
   readonly clock: Clock;
   readonly random: Random;
+  readonly clientMetrics?: ClientMetrics;
 }
 
 export class WebhookClient {
@@ -70,15 +72,17 @@ export class WebhookClient {
    * @throws WebhookCallError
    */
   async post(config: WebhookClientConfig, call: WebhookCall): Promise<unknown> {
-    const { reader, random } = this.#options;
+    const { reader, random, clientMetrics } = this.#options;
     const { address, pool, authorization } = this.#route(config, call);
     const path = `${address.path}?timeout=${formatDuration(Math.ceil(call.timeoutMs / 1000) * 1000)}`;
     const { signal, done } = this.#deadline(call);
+    const host = address.origin.slice('https://'.length);
+    let status: number | undefined;
     try {
       const servers = serversOf(address, reader);
       const server = servers[random.integer(servers.length)] as Destination;
       const headers = {
-        host: address.origin.slice('https://'.length),
+        host,
         ...(authorization && { authorization }),
         accept: 'application/json, */*',
         'content-type': 'application/json',
@@ -86,6 +90,7 @@ export class WebhookClient {
         'user-agent': 'kube-apiserver-admission',
       };
       const response = await pool.send({ ...server, method: 'POST', path, headers, body: call.body, signal });
+      status = response.statusCode;
       return await readResponse(response, call.responseBytesMax ?? RESPONSE_BYTES_MAX);
     } catch (error) {
       if (error instanceof ResponseError) throw new WebhookCallError(error.message, error.code, { cause: error });
@@ -93,6 +98,7 @@ export class WebhookClient {
       const url = JSON.stringify(`${address.origin}${path}`);
       throw new WebhookCallError(`Post ${url}: ${goErrorText(cause)}`, 400, { cause });
     } finally {
+      clientMetrics?.count(host, 'POST', status);
       done();
     }
   }
