@@ -33,7 +33,10 @@ export async function publishScrapeTargets(
     namedPorts: leaderPorts,
     ports: portsOf(kind),
   }));
-  const services = [...leaders, { name: 'kube-etcd', namedPorts: storePorts, ports: storeMetricsPorts(specs, gateway) }];
+  const services = [
+    ...leaders,
+    { name: 'kube-etcd', namedPorts: storePorts, ports: storeMetricsPorts(specs, gateway) },
+  ];
   const slices = services.flatMap(({ name, namedPorts, ports }) =>
     ports.map((port, index) =>
       ownSlice({

@@ -123,6 +123,7 @@ export interface Address {
  * @throws Error
  */
 export function addressOf(url: string, scheme: 'http' | 'https' = 'https'): Address {
+  if (!URL.canParse(url)) throw new Error(`Cannot use "${url}": it must look like ${scheme}://host:port`);
   const { protocol, hostname, port } = new URL(url);
   if (protocol !== `${scheme}:`) throw new Error(`Cannot use ${url}: the store supports only ${scheme}`);
   if (port === '') throw new Error(`Cannot use ${url}: it has no port`);

@@ -101,7 +101,7 @@ export function scanRecord(bytes: Buffer, offset: number): Scanned {
   if (size > RECORD_BYTES_MAX || next > bytes.length) return bad(`length ${size} leads past the end`);
   const actual = crc32c(bytes, offset + 8, next);
   if (actual !== checksum)
-    return bad(`walpb: crc mismatch: checksum ${checksum.toString(16)}, but the bytes have ${actual.toString(16)}`);
+    return bad(`checksum ${checksum.toString(16)}, but the bytes have ${actual.toString(16)} (walpb: crc mismatch)`);
   try {
     const reader = new ByteReader(bytes, offset + HEADER_BYTES, next);
     const type = bytes[offset + 12] ?? 0;
