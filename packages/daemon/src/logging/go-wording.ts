@@ -10,7 +10,7 @@ const connectFailures: Readonly<Record<string, string>> = {
 /** Rewrites the system errors of Node.js in a text as Go words them, since those are what runbooks quote. */
 export function inGoWording(text: string): string {
   return text
-    .replace(/\bconnect (E[A-Z]+) (\S*[^\s:,;)])/g, (whole, code: string, address: string) => {
+    .replace(/\bconnect (E[A-Z]+) (\S*[^\s:,;)"])/g, (whole, code: string, address: string) => {
       const failure = connectFailures[code];
       if (failure === undefined) return whole;
       return `dial ${address.startsWith('/') ? 'unix' : 'tcp'} ${address}: connect: ${failure}`;

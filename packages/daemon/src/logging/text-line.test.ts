@@ -32,6 +32,7 @@ test.each(['', 'panic: x', '{"level":"info"}', line({}).slice(0, -3)])('%j is le
 
 test.each([
   ['Get: connect ECONNREFUSED 10.0.0.1:6443', 'Get: dial tcp 10.0.0.1:6443: connect: connection refused'],
+  ['desc = "connect ECONNREFUSED 10.0.0.1:2379"', 'desc = "dial tcp 10.0.0.1:2379: connect: connection refused"'],
   ['connect ENOENT /run/a.sock', 'dial unix /run/a.sock: connect: no such file or directory'],
   ["ENOENT: no such file or directory, open '/no'", 'open /no: no such file or directory'],
   ['listen EADDRINUSE: address already in use 0.0.0.0:1', 'listen tcp 0.0.0.0:1: bind: address already in use'],
