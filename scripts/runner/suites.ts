@@ -252,6 +252,12 @@ const full: Queue = [
     what: "each challenge's check fails, and passes after its solution",
   },
   {
+    name: 'lab/drills',
+    what: "each drill shows its signs and is repaired by its solution, on Wherry and on upstream's programs",
+    packages: machines,
+    minutesMax: 150,
+  },
+  {
     name: 'processes/api-servers',
     formerName: 'api-servers',
     what: "the official API server on Wherry's store, encryption at rest, and load",

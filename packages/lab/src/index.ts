@@ -13,6 +13,9 @@ export type { ContainerRuns, DaemonLog, ExperimentCluster } from './cluster/expe
 export type { ClusterInternals, DaemonProcess, InternalsObserver, StoreWrite } from './cluster/internals.ts';
 export type { DaemonState, LabCluster, Member } from './cluster/lab-cluster.ts';
 export * from './deprecated.ts';
+export type { Drill, DrillScript, DrillSign, DrillSize, DrillStep } from './drills/drill.ts';
+export { readDrill } from './drills/read-drill.ts';
+export { drillOfSeed } from './drills/seed.ts';
 export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
 export { allSteps, type Experiment, hasLimits, missingFlags } from './experiments/experiment.ts';
 export { readExperiment } from './experiments/read-experiment.ts';

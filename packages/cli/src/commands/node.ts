@@ -43,7 +43,8 @@ export const nodeCommands: CommandDefinition = (parent, context) => {
     .action(async (flags: ImageFlags) => (await import('../machines/nodes.ts')).buildImage(context, flags));
 };
 
-function withPrograms(command: Command): Command {
+/** Adds the options that choose and find the programs of a machine. */
+export function withPrograms(command: Command): Command {
   const [official, officialDir] = officialOptions();
   official.description =
     "take upstream's programs in the place of Wherry's: some of etcd,apiserver,scheduler,controller-manager,proxy,kubelet, or all";

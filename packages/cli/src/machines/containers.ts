@@ -24,11 +24,11 @@ const STOP_SECONDS = 30;
 const NOT_MODIFIED = 304;
 
 /** containerd cannot work on an overlay, and with both folders a machine outlives `docker system prune`. */
-const volumeFolders = ['etc', 'var'];
+export const volumeFolders = ['etc', 'var'];
 
 export const machinesPrefix = (layout: ClusterLayout): string => `${resourcePrefix(layout)}-kubeadm`;
 
-const labelsOf = ({ record }: MachineCluster): Record<string, string> => ({ [OWNER_LABEL]: record.prefix });
+export const labelsOf = ({ record }: MachineCluster): Record<string, string> => ({ [OWNER_LABEL]: record.prefix });
 
 export async function ensureMachineNetwork(cluster: MachineCluster): Promise<void> {
   const { context, docker, record } = cluster;
@@ -156,7 +156,7 @@ export async function ensureBalancer(cluster: MachineCluster): Promise<void> {
   await balancer.start();
 }
 
-const ownedBy = (prefix: string) => ({ filters: { label: [`${OWNER_LABEL}=${prefix}`] } });
+export const ownedBy = (prefix: string) => ({ filters: { label: [`${OWNER_LABEL}=${prefix}`] } });
 
 export async function hasMachineData(docker: Docker, prefix: string): Promise<boolean> {
   return ((await docker.listVolumes(ownedBy(prefix))).Volumes ?? []).length > 0;

@@ -39,15 +39,19 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
       await kubeadm(machine, [...join, '--control-plane', '--certificate-key', key], progress);
   }
 
-  const admin = Buffer.from(await first.run(['cat', ADMIN_KUBECONFIG]));
   const joinWorker = async (machine: Machine): Promise<void> => {
     await kubeadm(machine, join, progress);
-    // So that kubectl works in every machine's shell.
-    await machine.shell('umask 077; rm -f .kube/config; cat >.kube/config', [], { input: Readable.from([admin]) });
+    await giveKubeconfig(first, machine);
   };
   await Promise.all(cluster.workers.filter((machine) => bare.has(machine)).map(joinWorker));
   if (cluster.workers.length === 0) await Promise.all(controlPlanes.map(allowPods));
   return true;
+}
+
+/** So that kubectl works in a worker's shell too. */
+export async function giveKubeconfig(controlPlane: Machine, worker: Machine): Promise<void> {
+  const admin = Buffer.from(await controlPlane.run(['cat', ADMIN_KUBECONFIG]));
+  await worker.shell('umask 077; rm -f .kube/config; cat >.kube/config', [], { input: Readable.from([admin]) });
 }
 
 async function initialize(cluster: MachineCluster, machine: Machine, progress: Progress): Promise<void> {

@@ -65,7 +65,10 @@ export async function ensureMachineImage(
   if (await hasImage(docker, reference)) return reference;
 
   const base = await ensureBase(context, engine, architecture, progress);
-  const release = released.map((file): LayerEntry => ({ kind: 'file', ...file, path: `release/${file.path}` }));
+  // The drills' files have their solutions, which a student's search of a machine must not find.
+  const release = released
+    .filter(({ path }) => !path.startsWith('packages/lab/drills/'))
+    .map((file): LayerEntry => ({ kind: 'file', ...file, path: `release/${file.path}` }));
   const files = [...release, ...(await readEntries(programs))];
   const args = {
     ...containerProxies(context, engine.host),

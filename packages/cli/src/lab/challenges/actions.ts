@@ -8,9 +8,9 @@ import type { Context } from '../../context/context.ts';
 import type { ClusterLayout } from '../../state/layout.ts';
 import { labCluster } from '../sites/lab-cluster.ts';
 import { allChallenges } from './catalog.ts';
-import { challengeCluster, readProgress, requireStarted, writeProgress } from './progress.ts';
+import { challengeCluster, type Progress, readProgress, requireStarted, writeProgress } from './progress.ts';
 
-const SYMPTOM_REMAINS = 2;
+export const SYMPTOM_REMAINS = 2;
 
 export function playOptions(context: Context, layout: ClusterLayout): PlayOptions {
   const { clock, random, signal } = context;
@@ -18,7 +18,7 @@ export function playOptions(context: Context, layout: ClusterLayout): PlayOption
 }
 
 /** Commands such as `status` follow WHERRY_CLUSTER; kubectl and commands such as `get` follow KUBECONFIG. */
-const exportLine = ({ name, kubeconfig }: ClusterLayout): string =>
+export const exportLine = ({ name, kubeconfig }: ClusterLayout): string =>
   `export WHERRY_CLUSTER=${name} KUBECONFIG=${shellWord(kubeconfig)}`;
 
 export function list(context: Context, output: 'json' | undefined): void {
@@ -33,6 +33,7 @@ export function list(context: Context, output: 'json' | undefined): void {
   const rows = entries.map(({ name, title, difficulty, state = '' }) => [name, difficulty, title, state]);
   if (output === 'json') context.terminal.out(JSON.stringify(entries, undefined, 2));
   else context.terminal.out(table(['NAME', 'DIFFICULTY', 'PROBLEM', 'STATE'], rows));
+  if (output === undefined) context.terminal.err('\nWith --drills, this lists the drills on machines of kubeadm.');
 }
 
 export function show(context: Context, name: string | undefined): void {
@@ -53,10 +54,19 @@ Then:
   ${command} stop        remove the cluster`);
 }
 
-/** After the last hint, prints all of them. */
 export async function hint(context: Context, name: string | undefined): Promise<void> {
   const { challenge, layout, progress } = requireStarted(context, name);
-  const hints = challenge.hints.map((text, index, all) => `Hint ${index + 1} of ${all.length}: ${text}`);
+  await showNextHint(context, layout, progress, challenge.hints);
+}
+
+/** After the last hint, prints all of them. */
+export async function showNextHint(
+  context: Context,
+  layout: ClusterLayout,
+  progress: Progress,
+  texts: readonly string[],
+): Promise<void> {
+  const hints = texts.map((text, index, all) => `Hint ${index + 1} of ${all.length}: ${text}`);
   const next = hints[progress.hintsShown];
   const noMore = `There are no more hints. "${typedCommand(context)} lab challenge solution" explains the cause.`;
   context.terminal.out(next ?? [...hints, noMore].join('\n\n'));

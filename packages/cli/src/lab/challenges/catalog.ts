@@ -21,5 +21,7 @@ export function findChallenge(context: Pick<Context, 'root'>, name: string): Cha
   const files = challengeFiles(context);
   const path = files.get(name);
   if (path !== undefined) return readChallenge(name, readFileSync(path, 'utf8'));
-  throw new Failure(`There is no challenge ${JSON.stringify(name)}: there are ${[...files.keys()].join(', ')}`);
+  throw new Failure(
+    `There is no challenge ${JSON.stringify(name)}: there are ${[...files.keys()].join(', ')}, and the drills of "list --drills"`,
+  );
 }

@@ -18,6 +18,9 @@ import {
   writeProgress,
 } from './progress.ts';
 
+export const UNSET_ADVICE =
+  'To point kubectl and wherry at your own clusters again:\n\nunset WHERRY_CLUSTER KUBECONFIG';
+
 /** Hollow nodes need neither Docker nor root. */
 const clusterFlags = { nodes: 0, hollowNodes: 3, bindAddress: LOOPBACK };
 
@@ -70,5 +73,5 @@ export async function stop(context: Context, name: string | undefined): Promise<
   const isMeant = last !== undefined && (name === undefined || readProgress(last)?.name === name);
   const layout = isMeant ? last : requireStarted(context, name).layout;
   await runDown(context, layout.name, true);
-  context.terminal.out('To point kubectl and wherry at your own clusters again:\n\nunset WHERRY_CLUSTER KUBECONFIG');
+  context.terminal.out(UNSET_ADVICE);
 }

@@ -1,0 +1,22 @@
+// Decides whether a command of `wherry lab challenge` means a drill, or a challenge on hollow nodes.
+import { Failure } from '@wherry/kubectl/failure';
+import type { Context } from '../context/context.ts';
+import { findChallenge } from '../lab/challenges/catalog.ts';
+import { start as startChallenge } from '../lab/challenges/lifecycle.ts';
+import { isDrillName } from './catalog.ts';
+import { removeCluster, type StartFlags, start as startDrill } from './lifecycle.ts';
+import { drillCluster } from './progress.ts';
+
+export const meansDrill = (context: Context, name: string | undefined): boolean =>
+  drillCluster(context) !== undefined || (name !== undefined && isDrillName(context, name));
+
+export async function start(context: Context, name: string, flags: StartFlags): Promise<void> {
+  if (isDrillName(context, name)) return startDrill(context, name, flags);
+  // First, so that a mistyped name removes nothing.
+  findChallenge(context, name);
+  if (flags.seed !== undefined || flags.official !== undefined)
+    throw new Failure(`--seed and --official are for drills, and "${name}" is a challenge on hollow nodes`);
+  const machines = drillCluster(context);
+  if (machines !== undefined) await removeCluster(context, machines);
+  await startChallenge(context, name, flags.reuse === true);
+}

@@ -1,0 +1,154 @@
+import { join } from 'node:path';
+import { Progress } from '@wherry/kubectl';
+import { describeError, Failure } from '@wherry/kubectl/failure';
+import type { Drill } from '@wherry/lab';
+import type { Context } from '../context/context.ts';
+import { UNSET_ADVICE } from '../lab/challenges/lifecycle.ts';
+import { challengeCluster, unusedCluster } from '../lab/challenges/progress.ts';
+import { chooseSeed } from '../lab/runs.ts';
+import { rejectCopiedFolder, runMachinesDown } from '../machines/down.ts';
+import { formatOfficial, parseOfficial } from '../machines/installer/outside-programs.ts';
+import { MachineCluster } from '../machines/machine-cluster.ts';
+import { readMachinesRecord } from '../machines/record.ts';
+import { runDown } from '../operations/down.ts';
+import { hasRecord } from '../state/folder-contents.ts';
+import { unlessDamaged } from '../state/format-version.ts';
+import type { ClusterLayout } from '../state/layout.ts';
+import { withLock } from '../state/lock.ts';
+import type { OfficialFlags } from '../state/official.ts';
+import { explanationOf, show } from './actions.ts';
+import { loadDrill, sourceOf } from './catalog.ts';
+import { verifyPrograms, withApi } from './check.ts';
+import { makeHealthyCluster } from './healthy-cluster.ts';
+import {
+  challengeCommand,
+  type DrillProgress,
+  drillCluster,
+  readDrillProgress,
+  requireDrill,
+  writeDrillProgress,
+} from './progress.ts';
+import { observeSigns, runStep } from './scripts.ts';
+import { readFingerprints } from './shop.ts';
+
+export interface StartFlags extends OfficialFlags {
+  readonly reuse?: true;
+  readonly seed?: string;
+  readonly yes?: true;
+}
+
+/** `wherry lab challenge start` for a drill. It takes the place of the last challenge or drill. */
+export async function start(context: Context, name: string, flags: StartFlags): Promise<void> {
+  const { reuse, seed: givenSeed, ...programs } = flags;
+  const seed = chooseSeed(context, givenSeed);
+  const source = sourceOf(context, name, seed);
+  const drill = loadDrill(context, source, seed);
+  const layout = await layoutFor(context, flags.official);
+  const steps = new Progress(context.terminal, context.clock);
+  await withDrillLock(context, layout, async () => {
+    const reused = reuse ? await reusableCluster(context, layout, drill) : undefined;
+    const progress: DrillProgress = { ...unstarted, name, source, seed };
+    // Written first, so that the cluster of an interrupted start is not taken for one of the user's.
+    await writeDrillProgress(layout, progress);
+    const cluster = reused ?? (await makeHealthyCluster(context, layout, { ...programs, ...drill.size }, steps));
+    const found = await steps.step(
+      'breaking the cluster, and waiting for the symptoms',
+      () => breakCluster(cluster, loadDrill(context, source, seed, cluster)),
+      () => 'the cluster is broken',
+    );
+    await writeDrillProgress(layout, { ...progress, ...found, state: 'started' });
+    if (found.observations.some(({ isSeen }) => !isSeen))
+      context.terminal.err(`Warning: a sign did not appear. "${challengeCommand(context, 'solution')}" tells which`);
+  });
+  context.terminal.err('');
+  show(context, name);
+}
+
+const unstarted: Omit<DrillProgress, 'name' | 'source' | 'seed'> = {
+  state: 'starting',
+  hintsShown: 0,
+  played: [],
+  variables: {},
+  hasGivenUp: false,
+  objects: {},
+  observations: [],
+};
+
+/** Keeps two starts apart. The cluster's own lock cannot, since `up` takes and releases it in between. */
+const withDrillLock = <T>(context: Context, layout: ClusterLayout, work: () => Promise<T>): Promise<T> =>
+  withLock({ ...layout, lock: join(layout.folder, 'drill.lock') }, context.pid, work);
+
+/** Removes the last challenge's cluster, unless it has machines with the programs that are asked for. */
+async function layoutFor(context: Context, official: string | undefined): Promise<ClusterLayout> {
+  const wanted = official === undefined ? undefined : formatOfficial(parseOfficial(official));
+  const last = challengeCluster(context);
+  if (last === undefined) return unusedCluster(context);
+  const record = unlessDamaged(() => readMachinesRecord(last));
+  if (record !== undefined && (wanted === undefined || wanted === formatOfficial(record.official)))
+    rejectCopiedFolder(last);
+  else await removeCluster(context, last);
+  return last;
+}
+
+/** @returns the last drill's cluster if it can take this one as it is; otherwise it prints why not */
+async function reusableCluster(
+  context: Context,
+  layout: ClusterLayout,
+  { size }: Drill,
+): Promise<MachineCluster | undefined> {
+  const last = readDrillProgress(layout);
+  if (last === undefined) return undefined;
+  const cluster = new MachineCluster(context, layout);
+  const findObstacle = async (): Promise<string | undefined> => {
+    if (last.state !== 'solved') return 'its drill is not solved';
+    if (cluster.record.controlPlanes !== size.controlPlanes || cluster.record.nodes !== size.nodes)
+      return 'this drill needs another size';
+    return verifyPrograms(cluster).then(() => undefined, describeError);
+  };
+  const obstacle = await findObstacle();
+  if (obstacle === undefined) return cluster;
+  context.terminal.err(`Cannot reuse the last cluster: ${obstacle}`);
+  return undefined;
+}
+
+async function breakCluster(
+  cluster: MachineCluster,
+  { fault, signs }: Drill,
+): Promise<Pick<DrillProgress, 'objects' | 'observations'>> {
+  try {
+    const objects = await withApi(cluster, readFingerprints);
+    for (const step of fault) await runStep(cluster, step);
+    return { objects, observations: await observeSigns(cluster, signs) };
+  } catch (cause) {
+    cluster.context.signal.throwIfAborted();
+    throw new Failure('Cannot prepare the drill; start it again', { cause });
+  }
+}
+
+/** `wherry lab challenge give-up`. The explanation comes first, to be read while the machines boot. */
+export async function giveUp(context: Context, name: string | undefined): Promise<void> {
+  const started = requireDrill(context, name);
+  const { drill, cluster, progress } = started;
+  const { layout } = cluster;
+  await withDrillLock(context, layout, async () => {
+    context.terminal.out(`${explanationOf(started)}\n`);
+    await writeDrillProgress(layout, { ...progress, hasGivenUp: true, state: 'started' });
+    await makeHealthyCluster(context, layout, drill.size, new Progress(context.terminal, context.clock));
+    await writeDrillProgress(layout, { ...progress, hasGivenUp: true, state: 'solved' });
+  });
+}
+
+/** `wherry lab challenge stop`. It also removes what a failed start left. */
+export async function stop(context: Context, name: string | undefined): Promise<void> {
+  const last = drillCluster(context);
+  const isMeant = last !== undefined && (name === undefined || readDrillProgress(last)?.name === name);
+  await removeCluster(context, isMeant ? last : requireDrill(context, name).cluster.layout);
+  context.terminal.out(UNSET_ADVICE);
+}
+
+export function removeCluster(context: Context, layout: ClusterLayout): Promise<void> {
+  return withDrillLock(context, layout, async () => {
+    if (hasRecord(layout, 'machines')) await runMachinesDown(context, layout, layout.name, true);
+    else await runDown(context, layout.name, true);
+  });
+}
