@@ -13,7 +13,7 @@ export class DockerMember {
   readonly home: string;
   readonly #command: string;
 
-  constructor({ folder, command }: InstalledPackage) {
+  constructor({ folder, command }: Pick<InstalledPackage, 'folder' | 'command'>) {
     this.home = join(folder, 'home');
     this.#command = command;
     mkdirSync(this.home, { recursive: true });

@@ -1,18 +1,21 @@
-// One control plane and a worker, for a user who has Wherry from its tarball and is no root.
-import { cpSync, mkdirSync, rmSync } from 'node:fs';
+// One control plane and a worker, for a user who has a release of Wherry and is no root.
+import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { writeRelease } from '../../../packages/cli/src/bundles/release.ts';
 import { condaPackages } from '../../../packages/cli/src/machines/installer/outside-programs.ts';
 import { fetchFromConda } from '../../harness/conda-programs.ts';
 import { eventually } from '../../harness/eventually.ts';
+import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
-import { type InstalledPackage, installPackage, removePackage } from '../../processes/package/installed-package.ts';
+import { testFolder } from '../../harness/test-folder.ts';
 import { DockerMember } from '../in-container/docker-member.ts';
 import { docker, ETCDCTL, FIRST, SLOW, TestMachines } from './test-machines.ts';
 
 const PUBLISHED = 19_467;
 
-let installed: InstalledPackage;
+const folder = testFolder('machines-member');
+
 let cluster: TestMachines;
 let hostBefore: string[];
 
@@ -37,12 +40,15 @@ const stateOf = async (name: string) => {
 };
 
 beforeAll(async () => {
-  installed = await installPackage('machines');
-  const member = new DockerMember(installed);
-  const programs = join(installed.folder, 'programs');
+  rmSync(folder, { recursive: true, force: true });
+  await writeRelease(repository, folder);
+  const member = new DockerMember({ folder, command: join(folder, 'wherry') });
+  const programs = join(folder, 'bin');
   mkdirSync(programs);
+  // With their times, so that the image of the other tests fits.
+  await succeed('cp', ['-p', process.execPath, programs]);
   for (const name of ['kubeadm', 'kubectl', 'coredns'])
-    cpSync(join(await fetchFromConda([condaPackages[name]]), name), join(programs, name), { preserveTimestamps: true });
+    await succeed('cp', ['-p', join(await fetchFromConda([condaPackages[name]]), name), programs]);
   cluster = new TestMachines('machines-member', join(member.home, '.wherry'));
   cluster.launch = (words, { environment, ...options }) =>
     member.wherry(words, { ...environment, WHERRY_OFFICIAL_DIR: programs }, true, options);
@@ -54,7 +60,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await cluster?.remove();
-  if (installed !== undefined) await removePackage(installed);
+  rmSync(folder, { recursive: true, force: true });
 });
 
 test('a machine changes nothing on its host, and cannot set its kernel or open its disks', async () => {
