@@ -4,6 +4,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:https';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { loopbackCertificates, renderKubeconfig } from '@wherry/pki';
@@ -120,6 +121,17 @@ test('each new leader writes an Event', async () => {
   await eventually('both lead', async () =>
     expect(JSON.parse((await get(apiPort, path, first.admin)).body).items).toHaveLength(2),
   );
+});
+
+test('a server without a store holds its port', async () => {
+  const [port, absent] = await freePorts(2);
+  const flags = `--bind-address=127.0.0.1 --secure-port=${port} --etcd-servers=http://127.0.0.1:${absent} --cert-dir=own`;
+  start('apiserver', `${flags} --service-account-key-file=sa.key --service-account-signing-key-file=sa.key`);
+  await eventually('a connection is accepted', async () => {
+    await using socket = connect(port, '127.0.0.1');
+    await once(socket, 'connect');
+  });
+  await expect(get(port, '/livez', { signal: AbortSignal.timeout(500) })).rejects.toThrow();
 });
 
 test('audit events tell why a request was refused, and when a watch has ended', async () => {

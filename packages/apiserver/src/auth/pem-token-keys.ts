@@ -7,16 +7,28 @@ import { checkTokenKey } from './token-key.ts';
 /**
  * @param signingKey PEM of the private key that signs
  * @param verifyingKeys PEM files, each with one or more of the keys that verify
+ * @param trustsSigningKey upstream does not, so with a wrong public key it refuses the tokens that it has issued
  */
-export function pemTokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys {
-  const signing = createPrivateKey(signingKey);
-  const all = [createPublicKey(signing), ...verifyingKeys.flatMap(tokenPublicKeys)];
+export function pemTokenKeys(signingKey: string, verifyingKeys: readonly string[], trustsSigningKey = true): TokenKeys {
+  const signing = parseSigningKey(signingKey);
+  const all = [...(trustsSigningKey ? [createPublicKey(signing)] : []), ...verifyingKeys.flatMap(tokenPublicKeys)];
   // A key that is in several files counts once.
   const byKeyId = new Map(all.map((key) => [tokenKeyId(key), key]));
   return {
     sign: (claims) => signToken(claims, signing),
     verifying: Array.from(byKeyId, ([kid, key]) => verifyingKey(kid, key)),
   };
+}
+
+function parseSigningKey(pem: string): KeyObject {
+  try {
+    return createPrivateKey(pem);
+  } catch (cause) {
+    throw new Error(
+      'failed to parse service-account-issuer-key-file: data does not contain a valid RSA or ECDSA private key',
+      { cause },
+    );
+  }
 }
 
 function verifyingKey(kid: string, key: KeyObject): TokenKeys['verifying'][number] {

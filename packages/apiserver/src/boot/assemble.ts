@@ -49,6 +49,7 @@ import { ServiceAllocation } from '../registry/allocation/service-allocation.ts'
 import { Bookmarks } from '../registry/bookmarks.ts';
 import { type ConsistencyRules, consistencyRules } from '../registry/consistency-rules.ts';
 import type { Registry } from '../registry/context.ts';
+import { conversionMetrics } from '../registry/custom/conversion-metrics.ts';
 import { CustomKinds } from '../registry/custom/custom-kinds.ts';
 import { ConnectHandler } from '../registry/subresources/connect.ts';
 import { Reviews } from '../registry/virtual/reviews.ts';
@@ -146,7 +147,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const outbound = platform.outbound(clock, tunnels);
   const clientMetrics = new ClientMetrics(metrics);
   const webhooks = new WebhookClient({ clientMetrics, outbound, reader, clock, random });
-  const conversion = { client: webhooks, random };
+  const conversion = { client: webhooks, random, observe: conversionMetrics(metrics, clock) };
   const customKinds = new CustomKinds({ kinds, watchCache, reader, clock, logger, conversion });
   const quotas = kinds.storedKind('', 'resourcequotas');
   const admission = new AdmissionChain(
@@ -172,6 +173,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     admission,
     ownWrites: parts.ownWrites,
     clientMetrics,
+    needsWholeCache: parts.needsWholeCache,
     authorizer,
     allocation,
     endpoints: kinds.storedKind('', 'endpoints'),

@@ -27,7 +27,6 @@ export function runBackground(
   { scope, clock, logger }: Pick<Host, 'scope' | 'clock' | 'logger'>,
   { storage, address, port, reconcilesEndpoints, compactEveryMs, followsLeases, systemObjects }: BackgroundOptions,
 ): void {
-  const { allocation } = server.registry;
   const endpoints = new EndpointReconciler(server, clock, address, port);
   if (reconcilesEndpoints) {
     scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
@@ -45,7 +44,7 @@ export function runBackground(
   scope.run('APIServices', (signal) => runApiServiceController(server, clock, logger, signal));
   scope.run('custom resource definitions', (signal) => runCrdController(server, clock, logger, signal));
   scope.run('bookmarks', (signal) => server.bookmarks.run(signal));
-  scope.run('allocation repair', (signal) => repairRegularly(allocation, clock, logger, signal));
+  scope.run('allocation repair', (signal) => repairRegularly(server, clock, logger, signal));
   if (compactEveryMs > 0) {
     scope.run('compaction', (signal) => compactRegularly(storage, clock, logger, compactEveryMs, signal));
   }

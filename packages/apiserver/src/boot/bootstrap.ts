@@ -14,6 +14,7 @@ import { type Json, jsonEqual } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
+import { warnOfOtherServiceCidr } from '../controllers/range-warnings.ts';
 import type { SystemObjects } from '../controllers/system-objects.ts';
 import { addressAt, parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { forEachConcurrently } from '../registry/concurrently.ts';
@@ -180,8 +181,12 @@ async function ensureService(server: Apiserver, desired: Service): Promise<void>
 }
 
 /** Creates the default ServiceCIDR, or adds the second IP family to it. */
-function ensureServiceCidr({ registry, kinds }: Apiserver, desired: ServiceCIDR): Promise<void> {
+function ensureServiceCidr(server: Apiserver, desired: ServiceCIDR): Promise<void> {
+  const { registry, kinds } = server;
   const cidrs = desired.spec?.cidrs ?? [];
+  const stored = registry.reader.read(resources.servicecidrs, '', 'kubernetes');
+  if (stored !== undefined && stored.spec?.cidrs?.join() !== cidrs[0])
+    return warnOfOtherServiceCidr(server, stored, cidrs);
   return createOrChange(registry, kinds, 'networking.k8s.io', 'servicecidrs', desired, (existing) => {
     const [first, ...others] = (existing as ServiceCIDR).spec?.cidrs ?? [];
     const lacksSecond = cidrs.length === 2 && others.length === 0 && first === cidrs[0];

@@ -1,4 +1,5 @@
 // Loaded only with --encryption-provider-config.
+import { qualified } from '@wherry/api';
 import type { Host } from '@wherry/daemon';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { providersOf, readEncryptionConfiguration } from '../encryption/configuration.ts';
@@ -23,8 +24,15 @@ export async function startEncryption(
 ): Promise<Encryption> {
   const file = await openConfiguration('encryption', path, readEncryptionConfiguration, host);
   let rules = file.initial;
+  const operations = host.metrics.counter(
+    'apiserver_storage_transformation_operations_total',
+    'Encryptions and decryptions of stored values',
+    ['resource', 'transformation_type', 'status'],
+  );
+  const count = (key: string, direction: string, hasFailed: boolean): void =>
+    operations.labels(qualified(resourceAt(key)), direction, hasFailed ? 'unknown-non-grpc' : 'OK').inc();
   return {
-    storage: encryptedStorage(plain, () => rules, new KeyPrefix('/registry', etcdPrefix), host.random),
+    storage: encryptedStorage(plain, () => rules, new KeyPrefix('/registry', etcdPrefix), host.random, count),
     reloadAutomatically: (watchCache) =>
       file.follow((next) => {
         const previous = rules;

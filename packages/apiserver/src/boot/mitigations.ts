@@ -23,6 +23,8 @@ export interface FailureParts {
   readonly cache: CacheRules;
   /** For the check `informer-sync` of /readyz. */
   isSynced(watchCache: WatchCache): boolean;
+  /** See `Registry`. Such a cache also keeps a starting server from becoming ready. */
+  readonly needsWholeCache: boolean;
   readonly estimateWrite: EstimateWrite;
   readonly ownWrites: OwnWriteAdmission;
   /** Whether a dead server leaves the endpoints when its lease expires, and not at another server's next renewal. */
@@ -47,6 +49,7 @@ export function failurePartsOf(host: Mitigated & { readonly clock: Clock }): Fai
       newRetention: isPatient ? () => retentionByAge : () => new RingRetention(),
     },
     isSynced: outlastsQuorum ? ({ live }) => live : ({ hasLoaded }) => hasLoaded,
+    needsWholeCache: !outlastsQuorum,
     estimateWrite: isMitigated(host, 'free-watchers') ? freeWatchers : seatsForWatchers,
     ownWrites: isMitigated(host, 'own-writes-skip-admission') ? skipAdmission : admitOwnWrites,
     followsLeases: isMitigated(host, 'quick-shutdown'),

@@ -9,7 +9,7 @@ import { nodeOutbound } from '../proxying/node-outbound.ts';
 import { HttpServer } from '../transport/server.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
-export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatform {
+export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mitigations'>): ApiserverPlatform {
   return {
     name: platformName(),
     nodeVersion: process.version,
@@ -26,7 +26,7 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
     listen: (options) => HttpServer.listen(options),
     followFiles,
     openAuditLog: (options) => new AuditLog(options),
-    tokenKeys: pemTokenKeys,
+    tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, mitigations === undefined),
     load: {
       encryption: () => import('./encryption.ts'),
       authentication: () => import('./authentication.ts'),

@@ -14,6 +14,24 @@ export function registerServerMetrics(metrics: Metrics, { kinds, reader, version
   registerBuildInfo(metrics, version);
   registerObjectCounts(metrics, kinds);
   registerApiServices(metrics, reader);
+  registerDecodeErrors(metrics, kinds);
+}
+
+function registerDecodeErrors(metrics: Metrics, kinds: KindTable): void {
+  const errors = metrics.counter('apiserver_storage_decode_errors_total', 'Stored values that could not be decoded', [
+    'group',
+    'resource',
+  ]);
+  Object.assign(errors, {
+    collect: () => {
+      errors.reset();
+      for (const { group, resource, cache } of new Set(
+        [...kinds.all()].flatMap(({ storedKind }) => storedKind ?? []),
+      )) {
+        if (cache.decodeErrors > 0) errors.inc({ group, resource }, cache.decodeErrors);
+      }
+    },
+  });
 }
 
 function registerObjectCounts(metrics: Metrics, kinds: KindTable): void {

@@ -1,10 +1,11 @@
 import { resources } from '@wherry/api';
-import { bugParts, Health, type Host, Scope, tlsPolicyOf } from '@wherry/daemon';
+import { bugParts, Health, type HealthCheck, type Host, Scope, tlsPolicyOf } from '@wherry/daemon';
 import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
+import { unsyncedInformers } from '../startup/informer-sync.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
 import { CacheLoad, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -56,7 +57,10 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const admission = await admissionFromFlags(options, files);
   const server = assembleFromFlags(options, files, { ...login, parts, health, admission, ...(auditor && { auditor }) });
   if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
-  addHealthChecks(health, options, () => parts.isSynced(server.watchCache));
+  addHealthChecks(health, options, () => {
+    if (!parts.isSynced(server.watchCache)) return 'the watch on the store does not run';
+    return parts.needsWholeCache ? unsyncedInformers(server.registry.reader) : undefined;
+  });
   let shutdown = shutdownOf(host, flags['shutdown-watch-termination-grace-period']);
   let delayMs = flags['shutdown-delay-duration'];
   scope.shutdownMsMax = delayMs + shutdown.graceMs + CLEANUP_MS_MAX;
@@ -129,7 +133,7 @@ function scopeOfWatches({ scope, logger }: Host): Scope {
   return watches;
 }
 
-function addHealthChecks(health: Health, { flags, host, storage }: StartOptions, isSynced: () => boolean): void {
+function addHealthChecks(health: Health, { flags, host, storage }: StartOptions, informerSync: HealthCheck): void {
   const storeHealth = new StoreHealth(storage, host.clock);
   // Always healthy: logging is synchronous, and a process that cannot log exits.
   health.addLive('log', () => undefined);
@@ -137,7 +141,7 @@ function addHealthChecks(health: Health, { flags, host, storage }: StartOptions,
   health.addReady('etcd', () => storeHealth.ready(flags['etcd-readycheck-timeout']));
   // The check before it has just waited for the store.
   health.addReadyzOnly('etcd-readiness', () => storeHealth.live(flags['etcd-readycheck-timeout']));
-  health.addReadyzOnly('informer-sync', () => (isSynced() ? undefined : 'the watch on the store does not run'));
+  health.addReadyzOnly('informer-sync', informerSync);
   health.addReadyzOnly('shutdown', () => (host.scope.signal.aborted ? 'process is shutting down' : undefined));
 }
 

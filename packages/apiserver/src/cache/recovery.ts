@@ -3,7 +3,7 @@
 import { isStorageError } from '../storage/storage.ts';
 
 /** How long the watch is opened again after its first error. */
-const RETRY_MS_MAX = 30_000;
+export const RETRY_MS_MAX = 30_000;
 /** An error this long after the previous one counts as a first error. */
 const RESET_AFTER_MS = 60_000;
 

@@ -8,6 +8,7 @@ import { ChangeEvent } from './event.ts';
 import type { History } from './history.ts';
 import { PagedLists, type Snapshot } from './paged-lists.ts';
 import type { ProtobufMessages } from './protobuf-messages.ts';
+import { RETRY_MS_MAX } from './recovery.ts';
 import { SortedEntries } from './sorted-entries.ts';
 import { checkIdentity, readStored } from './stored-object.ts';
 import { isWithin, type UnreadableObject, UnreadableObjects, unreadableError } from './unreadable-objects.ts';
@@ -84,6 +85,10 @@ export class ResourceCache {
   readonly #pendingWrites = new Map<string, { write: PendingWrite | undefined }>();
   /** Their entries, if they have any, are their last readable versions. */
   readonly unreadable = new UnreadableObjects();
+  /** Values that could not be decoded, for the metrics. */
+  decodeErrors = 0;
+  /** Monotonic. Upstream's cache retries its watch on an unreadable value, and from this time on fails to list. */
+  #listFailsAtMs = 0;
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
   readonly #newest: Entry[] = [];
   /** The events that the watchers have not been woken for. */
@@ -180,6 +185,7 @@ export class ResourceCache {
       this.#notify(new ChangeEvent(item.revision, entry, undefined));
     }
     this.unreadable.replace(unreadable);
+    this.#listFailsAtMs = this.#clock.monotonicMs();
     for (const entry of previousEntries.values()) {
       if (this.get(entry.namespace, entry.name) === undefined) {
         this.#notify(new ChangeEvent(revision, undefined, entry));
@@ -218,6 +224,7 @@ export class ResourceCache {
       this.unreadable.delete(event.key);
       return new ChangeEvent(event.revision, read, this.#store(read));
     }
+    if (this.unreadable.find() === undefined) this.#listFailsAtMs = this.#clock.monotonicMs() + RETRY_MS_MAX;
     // Unlike a damaged value, one whose encryption key is lost was in force until this start.
     this.unreadable.add(read, isBeforeStart && read.failedStep === 'decryption');
     if (!isBeforeStart) this.#logUnreadable(read);
@@ -228,8 +235,18 @@ export class ResourceCache {
     return undefined;
   }
 
-  #logUnreadable({ key, problem }: UnreadableObject): void {
-    this.#logger.warn({ key, problem }, 'failed to prepare current and previous objects');
+  /** The object for which upstream's cache could not be filled now, and for how long that has been so. */
+  get listFailure(): { readonly cause: UnreadableObject; readonly forMs: number } | undefined {
+    const cause = this.unreadable.find();
+    if (cause === undefined) return undefined;
+    const forMs = this.#clock.monotonicMs() - this.#listFailsAtMs;
+    return forMs < 0 ? undefined : { cause, forMs };
+  }
+
+  #logUnreadable(object: UnreadableObject): void {
+    const { key, problem } = object;
+    const { message } = unreadableError(object, 'list');
+    this.#logger.warn({ err: { message }, key, problem }, 'failed to prepare current and previous objects');
   }
 
   /** The events since the last call. Drop their frames once the watchers have advanced. */
@@ -304,6 +321,7 @@ export class ResourceCache {
       checkIdentity(decoded, key.slice(this.resource.prefix.length), this.resource.namespaced);
       return this.#normalized(key, decoded === object ? json : this.encode(decoded), revision, decoded, item.isStale);
     } catch (error) {
+      this.decodeErrors++;
       return { ...this.#split(key), failedStep: 'decoding', problem: messageOf(error) };
     }
   }

@@ -4,6 +4,7 @@ import { seededRandom, silentLogger, systemClock } from '@wherry/daemon';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
+import { unsyncedInformers } from '../startup/informer-sync.ts';
 import { damages } from '../testing/damage.ts';
 import { startTestServer } from '../testing/test-server.ts';
 
@@ -63,7 +64,7 @@ describe.each([
     for (const { group, apiVersion, resource, kind, namespaced, cache } of storedKinds) {
       const namespace = namespaced ? 'kube-public' : undefined;
       const key = cache.key(namespace, 'broken');
-      const list = `/${group === '' ? 'api' : 'apis'}/${apiVersion}/${resource}`;
+      const list = `/${group === '' ? 'api' : 'apis'}/${apiVersion}/${resource}?limit=500`;
       const object = { kind, apiVersion, metadata: { name: 'broken', namespace, uid: 'u' } };
       const others = await watch(`${CORE}/secrets?watch=1&resourceVersion=${server.watchCache.revision}`);
       for (const [name, damage] of Object.entries(damages)) {
@@ -85,7 +86,7 @@ describe.each([
     for (const { key } of items) await put(key, GARBAGE);
     const { status } = await start({ storage, mitigations });
     expect(await status('GET', '/api/v1/pods')).toBe(200);
-    expect(await status('GET', '/api/v1/namespaces')).toBe(500);
+    expect(await status('GET', '/api/v1/namespaces')).toBe(mitigations === UPSTREAM ? 429 : 500);
   });
 
   it('a server that starts after the deletion serves the resource', async () => {
@@ -114,6 +115,19 @@ describe.each([
     await put(`/registry/${path}`, undefined);
     expect(await status('POST', `${CORE}/pods`, pod('b'))).toBe(201);
   });
+});
+
+it('with upstream failures, a Secret that is unreadable at the start stops all Secrets and readiness', async () => {
+  const first = await start();
+  await first.put('/registry/secrets/kube-public/a', GARBAGE);
+  const { server, status, put } = await start({ storage: first.storage, mitigations: UPSTREAM });
+  const codes = () => Promise.all(['', '?limit=1', '/b'].map((rest) => status('GET', `${CORE}/secrets${rest}`)));
+  expect(await codes()).toEqual([429, 200, 404]);
+  expect(await status('GET', `${CORE}/secrets?watch=1`)).toBe(429);
+  expect(unsyncedInformers(server.registry.reader)).toBe('1 informers not started yet: [*v1.Secret]');
+  await put('/registry/secrets/kube-public/a', undefined);
+  expect(await codes()).toEqual([200, 200, 404]);
+  expect(unsyncedInformers(server.registry.reader)).toBeUndefined();
 });
 
 describe('an object that is overwritten', () => {

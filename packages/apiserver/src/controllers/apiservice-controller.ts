@@ -90,6 +90,10 @@ async function setAvailability(
   clock: Clock,
 ): Promise<void> {
   if (hasCondition(service, availability)) return;
+  if (availability.reason === 'FailedDiscoveryCheck') {
+    const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
+    server.registry.logger.warn({ err }, 'an APIService is unavailable');
+  }
   await changeIfPresent(server, resources.apiservices, service.metadata.name, (existing) => {
     if (hasCondition(existing, availability)) return undefined;
     const before = getCondition(existing.status?.conditions, 'Available');

@@ -32,7 +32,7 @@ export class EndpointReconciler {
       try {
         await this.publish();
       } catch (error) {
-        logger.warn({ err: error }, 'could not publish the API server among the endpoints of default/kubernetes');
+        logger.warn({ err: error }, 'unable to sync kubernetes service');
       }
     } while (await pause(this.#clock, RENEW_EVERY_MS, signal));
     // An unreachable store must not delay shutdown; the lease then expires by itself.

@@ -1,6 +1,7 @@
 import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
-import type { ServiceAllocation } from '../registry/allocation/service-allocation.ts';
 import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
+import type { ControllerContext } from './context.ts';
+import { warnOfServicesOutOfRange } from './range-warnings.ts';
 
 /** As long as a request may take: a node port that two repairs find without a Service has leaked. */
 const REPAIR_EVERY_MS = 60_000;
@@ -25,14 +26,15 @@ export async function compactRegularly(
 
 /** Periodically repairs the allocations of cluster IPs and node ports. */
 export async function repairRegularly(
-  allocation: ServiceAllocation,
+  server: ControllerContext,
   clock: Clock,
   logger: Logger,
   signal: AbortSignal,
 ): Promise<void> {
   do {
     try {
-      await allocation.repair();
+      await server.registry.allocation.repair();
+      await warnOfServicesOutOfRange(server);
     } catch (error) {
       logger.warn({ err: error }, 'repair of service allocations failed');
     }

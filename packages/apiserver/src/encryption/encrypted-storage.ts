@@ -9,19 +9,26 @@ import { decrypt, encrypt } from './transform.ts';
  * Encrypts values on their way to the store, and decrypts them on their way back. A value that cannot be decrypted is
  * returned with its `problem`, so that it fails only the requests that need it.
  * @param rules the rules in force, which a reload may change
+ * @param count called for each value of a resource that has providers
  */
 export function encryptedStorage(
   storage: Storage,
   rules: () => EncryptionRules,
   keys: KeyPrefix,
   random: Random,
+  count?: (key: string, direction: 'from_storage' | 'to_storage', hasFailed: boolean) => void,
 ): Storage {
   function sealed(key: string, value: Uint8Array): Uint8Array {
-    return encrypt(providersOf(rules(), resourceAt(key)) ?? [], keys.inStore(key), value, random);
+    const providers = providersOf(rules(), resourceAt(key));
+    if (providers !== undefined) count?.(key, 'to_storage', false);
+    return encrypt(providers ?? [], keys.inStore(key), value, random);
   }
   function opened<T extends StoredValue>(item: T): T {
     const providers = providersOf(rules(), resourceAt(item.key));
-    return providers === undefined ? item : { ...item, ...decrypt(providers, keys.inStore(item.key), item.value) };
+    if (providers === undefined) return item;
+    const decrypted = decrypt(providers, keys.inStore(item.key), item.value);
+    count?.(item.key, 'from_storage', decrypted.problem !== undefined);
+    return { ...item, ...decrypted };
   }
   const outcome = (result: WriteOutcome): WriteOutcome =>
     result.done || result.current === undefined ? result : { done: false, current: opened(result.current) };

@@ -21,6 +21,9 @@ export const withErrorResponses: Filter = async ({ logger }, { request, info, qu
       return textResponse(500, `Internal Server Error: ${JSON.stringify(uri)}: ${error.message}\n`);
     }
     if (!(error instanceof StatusError)) logger.error(fields, 'unhandled error in request');
+    // Without a reason it is a `genericError`, such as one of the store.
+    else if (error.code === 500 && !error.status.reason)
+      logger.warn(fields, 'request failed: apiserver received an error that is not an metav1.Status');
     else if (error.code >= 500) logger.warn(fields, 'request failed');
     const status = error instanceof StatusError ? error : internalError(messageOf(error));
     audit?.setFailure(status.status);

@@ -1,6 +1,9 @@
 // Whether the watch cache can answer a read.
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/ready.go, and waitUntilFreshAndBlock in watch_cache.go.
-import { StatusError, timeout, tooManyRequests } from '@wherry/api';
+import { qualified, StatusError, timeout, tooManyRequests } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
+import { unreadableError } from '../cache/unreadable-objects.ts';
+import { awaitConversion } from '../resources/custom-conversion.ts';
 import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../resources/object-store.ts';
 import type { StoredContext } from './context.ts';
 
@@ -11,9 +14,39 @@ const RETRY_AFTER_GROWTH = 0.06;
 /** @throws StatusError TooManyRequests while the cache is (re)initializing */
 export function checkCacheIsReady({ registry }: StoredContext): void {
   const { notReadyForMs } = registry.watchCache;
-  if (notReadyForMs === undefined) return;
-  const seconds = Math.floor(Math.exp((RETRY_AFTER_GROWTH * notReadyForMs) / 1000));
-  throw tooManyRequests('storage is (re)initializing', Math.min(seconds, RETRY_AFTER_SECONDS_MAX));
+  if (notReadyForMs !== undefined) throw initializing(notReadyForMs);
+}
+
+/**
+ * Upstream has a cache for each version of a resource, and fills it with all objects or not at all.
+ * @returns the error for the reads that need that cache, if it cannot be filled; a promise only if a webhook is called
+ */
+export function fillFailure({
+  registry,
+  kind,
+  storedKind,
+}: StoredContext): Promise<StatusError | undefined> | StatusError | undefined {
+  const { group, resource, cache } = storedKind;
+  // Upstream has no cache of events.
+  if (!registry.needsWholeCache || (group === '' && resource === 'events')) return undefined;
+  const { listFailure } = cache;
+  if (listFailure) return initializing(listFailure.forMs, unreadableError(listFailure.cause, 'list'));
+  return awaitConversion(kind, cache.entries())?.then(
+    () => undefined,
+    (error: unknown) => {
+      registry.logger.warn(
+        { err: error, resource: qualified(storedKind) },
+        'cacher: unexpected ListAndWatch error; reinitializing',
+      );
+      return initializing(0, error);
+    },
+  );
+}
+
+function initializing(forMs: number, cause?: unknown): StatusError {
+  const seconds = Math.floor(Math.exp((RETRY_AFTER_GROWTH * forMs) / 1000));
+  const detail = cause === undefined ? '' : `: ${messageOf(cause)}`;
+  return tooManyRequests(`storage is (re)initializing${detail}`, Math.min(seconds, RETRY_AFTER_SECONDS_MAX));
 }
 
 /** Waits until the cache has every write acknowledged so far. Returns false if it lags by more than 3 s. */

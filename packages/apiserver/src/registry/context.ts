@@ -40,6 +40,8 @@ export interface Registry {
   readonly watchMetrics: WatchMetrics;
   /** A watch without timeoutSeconds lasts between this and twice this. */
   readonly watchSecondsMin: number;
+  /** Whether one object that cannot be read or converted keeps its whole resource's cache from serving. */
+  readonly needsWholeCache: boolean;
   readonly disabledGates: ReadonlySet<string> | undefined;
 }
 

@@ -99,7 +99,7 @@ async function publishDns(
   await client.apply(resources.endpoints, endpoints('kube-dns', gateway, ports), options);
 }
 
-function dnsPorts(spec: DaemonSpec): readonly EndpointPort[] {
+export function dnsPorts(spec: DaemonSpec): readonly EndpointPort[] {
   const port = Number(flagValue(spec, 'port'));
   return [
     { name: 'dns', port, protocol: 'UDP' },

@@ -1,4 +1,4 @@
-import { isNamespaceTerminating, isNotFound } from '@wherry/api';
+import { isNamespaceTerminating, isNotFound, StatusError } from '@wherry/api';
 import type { Logger, Scope } from '@wherry/daemon';
 
 export interface EventLimits {
@@ -70,7 +70,9 @@ export class EventQueue {
       } catch (error) {
         // A failed event is not retried. Failure is expected when the namespace is terminating or deleted.
         const level = signal.aborted || isNamespaceTerminating(error) || isNotFound(error) ? 'debug' : 'warn';
-        this.#logger[level]({ err: error, dropped: this.#dropped }, 'cannot write an event');
+        const message =
+          error instanceof StatusError ? 'Server rejected event (will not retry!)' : 'Unable to write event';
+        this.#logger[level]({ err: error, dropped: this.#dropped }, message);
       }
     }
     this.#writers--;

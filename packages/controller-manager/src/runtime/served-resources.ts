@@ -58,7 +58,13 @@ export class ServedResources {
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
     this.#controller.queue.add(KEY);
     this.#controller.run(1, [], async (_, { signal }) => {
-      this.#syncWatches((await discover(this.#context.client, signal)).resources);
+      const { resources: found, failed } = await discover(this.#context.client, signal);
+      if (failed.length > 0)
+        this.#controller.logger.warn(
+          { groups: failed },
+          'failed to discover some groups: unable to retrieve the complete list of server APIs',
+        );
+      this.#syncWatches(found);
       this.#discovered.resolve();
       return { requeueAfterMs: RESYNC_MS };
     });

@@ -3,6 +3,7 @@
 import {
   type ApiObject,
   type Binding,
+  isConflict,
   isNotFound,
   type Pod,
   type Resource,
@@ -83,6 +84,9 @@ export class Binder {
     } catch (error) {
       cluster.forget(info);
       if (signal.aborted) return;
+      // A pod that was deleted or bound meanwhile is routine.
+      const level = isNotFound(error) || isConflict(error) ? 'debug' : 'warn';
+      logger[level]({ err: error, pod: info.key, node: nodeName }, 'Error scheduling pod; retrying');
       queue.failed(queued, clock.monotonicMs());
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
       // A nomination that stayed would send the pod to the same node again.

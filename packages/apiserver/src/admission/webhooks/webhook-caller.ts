@@ -81,6 +81,7 @@ export class WebhookCaller {
       }
       if (failurePolicy !== 'Ignore') {
         observe(error.code, 'calling_webhook_error');
+        logger.warn({ err: error, webhook: name }, 'Failed calling webhook, failing closed');
         this.#remainingMs(request);
         throw internalError(error.message, { cause: error });
       }

@@ -253,6 +253,18 @@ export class ServiceAllocation {
     }
   }
 
+  /** The Services that keep cluster IPs or node ports of a former range. */
+  outOfRange(): readonly OutOfRange[] {
+    const { reader, nodePorts } = this.#options;
+    const ranges = this.#ranges();
+    const portRange = `${nodePorts.range.from}-${nodePorts.range.to}`;
+    return [...reader.all(resources.services)].flatMap((service) => {
+      const addresses = addressesOf(service).filter((address) => !ranges.some((range) => isUsable(range, address)));
+      const ports = portsOf(service).filter((port) => !nodePorts.inRange(port));
+      return addresses.length + ports.length === 0 ? [] : [{ service, addresses, ports, portRange }];
+    });
+  }
+
   /** Releases allocations without a Service and restores missing ones, which a crash between two writes can cause. */
   async repair(): Promise<void> {
     const { reader, nodePorts } = this.#options;
@@ -285,6 +297,13 @@ export class ServiceAllocation {
     await this.#release(orphans, []);
     await nodePorts.repair(ports);
   }
+}
+
+interface OutOfRange {
+  readonly service: Service;
+  readonly addresses: readonly string[];
+  readonly ports: readonly number[];
+  readonly portRange: string;
 }
 
 /** What one write of a Service has claimed so far. */

@@ -14,6 +14,7 @@ import { genericError } from '../../request/generic-error.ts';
 import { reviewOf } from '../../webhook-client/review-type.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';
+import type { ObserveConversion } from './conversion-metrics.ts';
 
 const GROUP = 'apiextensions.k8s.io';
 const TIMEOUT_MS = 30_000;
@@ -22,6 +23,7 @@ const reviewVersions = ['v1', 'v1beta1'];
 export interface ConversionOptions {
   readonly client: Pick<WebhookClient, 'post'>;
   readonly random: Random;
+  readonly observe: ObserveConversion;
 }
 
 /**
@@ -32,11 +34,20 @@ export type Convert = (objects: readonly ApiObject[], apiVersion: string) => Pro
 
 /** Undefined for conversion strategy None. */
 export function conversionOf(
-  { spec: { conversion } }: CustomResourceDefinition,
+  { metadata, spec: { conversion } }: CustomResourceDefinition,
   options: ConversionOptions,
 ): Convert | undefined {
   const webhook = conversion?.strategy === 'Webhook' ? conversion.webhook : undefined;
-  return webhook && ((objects, apiVersion) => convert(webhook, options, objects, apiVersion));
+  if (webhook === undefined) return undefined;
+  const versionOf = (apiVersion = ''): string => apiVersion.slice(apiVersion.indexOf('/') + 1);
+  return (objects, apiVersion) => {
+    const labels = {
+      crd_name: metadata?.name ?? '',
+      from_version: versionOf(objects[0]?.apiVersion),
+      to_version: versionOf(apiVersion),
+    };
+    return options.observe(labels, convert(webhook, options, objects, apiVersion));
+  };
 }
 
 async function convert(

@@ -216,3 +216,22 @@ describe('a field selector', () => {
     expect(await names(path('v1'))).toEqual(['a']);
   });
 });
+
+it('with upstream failures, one object that cannot be converted stops the lists of every namespace', async () => {
+  await using other = await startTestServer({ storage: api.storage, mitigations: new Set() });
+  const value = place('kept', 'v1', { host: 'a', port: '1' });
+  const stored = { ...value, metadata: { name: 'kept', namespace: 'default', uid: 'u' } };
+  await api.storage.create('/registry/net.example/places/default/kept', Buffer.from(JSON.stringify(stored)));
+  const webhook = { clientConfig: { url: null, service: { namespace: 'default', name: 'absent' } } };
+  const patch = { body: { spec: { conversion: { webhook } } }, contentType: 'application/merge-patch+json' };
+  expect((await api.request('PATCH', `${definitions}/places.net.example`, patch)).status).toBe(200);
+  await other.server.registry.objects.fresh();
+  await other.server.customKinds.settled();
+  const empty = '/apis/net.example/v2/namespaces/kube-public/places';
+  expect((await other.request('GET', empty)).json).toMatchObject({
+    code: 429,
+    message: expect.stringContaining('conversion webhook for'),
+  });
+  expect((await other.request('GET', `${empty}?limit=1`)).status).toBe(200);
+  expect((await api.request('GET', empty)).status).toBe(200);
+});

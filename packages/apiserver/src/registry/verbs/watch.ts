@@ -10,7 +10,7 @@ import type { ApiResponse, StreamOutput } from '../../request/exchange.ts';
 import { awaitConversion } from '../../resources/custom-conversion.ts';
 import { REVISION_WAIT_MS_MAX, withStatusErrors } from '../../resources/object-store.ts';
 import type { Bookmarks } from '../bookmarks.ts';
-import { checkCacheIsReady, revisionTooLarge } from '../cache-readiness.ts';
+import { checkCacheIsReady, fillFailure, revisionTooLarge } from '../cache-readiness.ts';
 import type { StoredContext } from '../context.ts';
 import { type ListOptions, parseListOptions } from '../options.ts';
 import { watchEncoder } from '../responses/watch-encoders.ts';
@@ -22,6 +22,9 @@ export async function watch(context: StoredContext, bookmarks: Bookmarks): Promi
   const options = withName(parseListOptions(context.query, true), context.info.name);
   const selection = selectionOf(context, options);
   checkCacheIsReady(context);
+  const filling = fillFailure(context);
+  const failure = filling && (await filling);
+  if (failure !== undefined) throw failure;
   const lag = await awaitInitialState(context, options);
   context.storedKind.cache.unreadable.check(selection.namespace, selection.name);
   const encoder = watchEncoder(context);

@@ -7,6 +7,7 @@ import {
   needsSigning,
   type RequestedSubject,
   retentionLeftMs,
+  reviewAgainMs,
   validationError,
 } from './plan.ts';
 
@@ -132,4 +133,12 @@ describe('a signer rejects, with upstream’s message,', () => {
   ])('%s', (_, spec, subject, expected) => {
     expect(validationError(requestOf(spec), subjectOf(subject))).toBe(expected);
   });
+});
+
+it.each([
+  [0, 200],
+  [3_000, 3_000],
+  [7_200_000, 1_000_000],
+])('a request that is not allowed after %d ms is reviewed again in %d ms', (ageMs, waitMs) => {
+  expect(reviewAgainMs({ metadata: { creationTimestamp: '1970-01-01T00:00:01Z' } }, 1_000 + ageMs)).toBe(waitMs);
 });

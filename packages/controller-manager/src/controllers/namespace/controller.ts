@@ -22,7 +22,6 @@ import { type DeletionResult, groupResource, KUBERNETES_FINALIZER, type Namespac
 const CHANGED_MS = 250;
 /** Requeue delay after an object in a terminating namespace is deleted; it batches deletions. */
 const BATCH_MS = 50;
-const PAGE_LIMIT = 500;
 const BACKOFF = { baseMs: 500, maxMs: 60_000 };
 
 /** A `DeletionResult` while it is being collected. */
@@ -140,14 +139,7 @@ async function deleteResource(
   }
 }
 
+/** Without a limit, as upstream. So a resource whose watch cache cannot be filled holds every namespace. */
 async function listAll({ context, key: namespace, signal }: Sync, resource: Resource): Promise<readonly Stored[]> {
-  const items: Stored[] = [];
-  let token: string | undefined;
-  do {
-    const options = { namespace, signal, limit: PAGE_LIMIT, ...(token !== undefined && { continue: token }) };
-    const page = await context.client.list(resource, options);
-    items.push(...page.items);
-    token = page.metadata.continue;
-  } while (token !== undefined && token !== '');
-  return items;
+  return (await context.client.list(resource, { namespace, signal })).items;
 }

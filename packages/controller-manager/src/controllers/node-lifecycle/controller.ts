@@ -131,6 +131,11 @@ class NodeLifecycle {
     const wasDown = this.#zones.allDown;
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
+    const { logger } = this.#controller;
+    if (!wasDown && this.#zones.allDown)
+      logger.info({}, 'Controller detected that all Nodes are not-Ready. Entering master disruption mode');
+    if (wasDown && !this.#zones.allDown)
+      logger.info({}, 'Controller detected that some Nodes are Ready. Exiting master disruption mode');
     // Upstream counts a node only once its status is written, so an outage in which that failed is no disruption.
     const isMarked = (node: Node) => !isConditionTrue(node.status?.conditions, 'Ready');
     if (wasDown && !this.#zones.allDown && nodes.some(isMarked)) {

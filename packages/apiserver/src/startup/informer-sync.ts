@@ -1,0 +1,43 @@
+// Upstream: NewInformerSyncHealthz in k8s.io/apiserver/pkg/server/healthz.
+import { resources } from '@wherry/api';
+import type { ObjectReader } from '../cache/object-reader.ts';
+
+/** What kube-apiserver's authentication, authorization and admission read through shared informers. */
+const informed = [
+  resources.clusterrolebindings,
+  resources.clusterroles,
+  resources.endpointslices,
+  resources.flowschemas,
+  resources.ingressclasses,
+  resources.ipaddresses,
+  resources.limitranges,
+  resources.mutatingwebhookconfigurations,
+  resources.namespaces,
+  resources.nodes,
+  resources.persistentvolumes,
+  resources.pods,
+  resources.priorityclasses,
+  resources.prioritylevelconfigurations,
+  resources.resourcequotas,
+  resources.resourceslices,
+  resources.rolebindings,
+  resources.roles,
+  resources.runtimeclasses,
+  resources.secrets,
+  resources.serviceaccounts,
+  resources.servicecidrs,
+  resources.services,
+  resources.storageclasses,
+  resources.validatingadmissionpolicies,
+  resources.validatingadmissionpolicybindings,
+  resources.validatingwebhookconfigurations,
+  resources.volumeattachments,
+];
+
+/** An informer never syncs while its resource has an object that has been unreadable since the server's start. */
+export function unsyncedInformers(reader: ObjectReader): string | undefined {
+  const unsynced = informed.filter((resource) => reader.find(resource)?.unreadable.findNeverRead() !== undefined);
+  if (unsynced.length === 0) return undefined;
+  const types = unsynced.map(({ version, kind }) => `*${version}.${kind}`);
+  return `${types.length} informers not started yet: [${types.join(' ')}]`;
+}
