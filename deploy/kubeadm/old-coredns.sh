@@ -4,6 +4,8 @@
 set -eu
 lines='^ *disable (success|denial) '
 
+# Each start of kubectl would take processor time from the control plane, which is still starting.
+until curl --silent --insecure --max-time 10 --output /dev/null "$(sed -n 's/^ *server: //p' "$KUBECONFIG")/livez"; do sleep 0.5; done
 until before=$(kubectl --namespace kube-system get configmap coredns --output yaml); do sleep 1; done
 after=$(printf '%s\n' "$before" | grep -Ev "$lines")
 [ "$after" != "$before" ] || exit 0

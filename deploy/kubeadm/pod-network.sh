@@ -4,8 +4,13 @@
 #   pod-network.sh start|stop
 set -eu
 range=${POD_RANGE:-10.244.0.0/16}
-device=${DEVICE:-$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')}
 
+# With Debian's "allow-hotplug", network-online.target does not wait for DHCP.
+for second in $(seq 60); do
+  device=${DEVICE:-$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')}
+  if [ -n "$device" ] || [ "$1" = stop ]; then break; fi
+  sleep 1
+done
 if [ -z "$device" ]; then
   echo 'pod-network.sh: there is no default route: set DEVICE in /etc/default/wherry-pod-network' >&2
   exit 1
@@ -13,6 +18,12 @@ fi
 
 nft 'add table ip wherry-pod-network; delete table ip wherry-pod-network'
 ip route flush exact "$range" dev "$device"
+for side in --source --destination; do
+  rule="FORWARD $side $range --jump ACCEPT"
+  if iptables --wait --check $rule 2>/dev/null; then iptables --wait --delete $rule; fi
+  # Docker and ufw set this chain's policy to DROP. A machine in a container has neither.
+  if [ "$1" = start ] && ! systemd-detect-virt --quiet --container; then iptables --wait --append $rule; fi
+done
 if [ "$1" = stop ]; then
   echo 0 >"/proc/sys/net/ipv4/conf/$device/proxy_arp"
   exit 0
@@ -20,7 +31,8 @@ fi
 
 echo 1 >"/proc/sys/net/ipv4/conf/$device/proxy_arp"
 echo 0 >"/proc/sys/net/ipv4/neigh/$device/proxy_delay"
-ip route add "$range" dev "$device"
+# systemd-networkd removes the routes of any other protocol when it restarts.
+ip route add "$range" dev "$device" protocol kernel
 # After the rules of kube-proxy, which have priority 100.
 nft --file - <<END
 table ip wherry-pod-network {

@@ -17,8 +17,16 @@ done
 [ -e /etc/default/kubelet ] || echo 'KUBELET_EXTRA_ARGS=' >/etc/default/kubelet
 [ -e /etc/cni/pod-network.template ] || cp "$here/pod-network.template" /etc/cni/
 
-sed "s|@SANDBOX_IMAGE@|$sandbox_image|" "$here/containerd.toml" >$config.new
-if [ "$cni" = none ]; then sed -i /^conf_template/d $config.new; fi
+{
+  # Docker may have its containers and images in the folders that the former file names.
+  if [ -e $config ]; then sed -En '/^\s*\[/q; /^\s*(root|state)\s*=/p' $config; fi
+  sed "s|@SANDBOX_IMAGE@|$sandbox_image|" "$here/containerd.toml"
+} >$config.new
+if [ "$cni" = none ]; then
+  sed -i /^conf_template/d $config.new
+  # containerd has made this from the template, and would prefer it to an add-on's file.
+  if grep -qs pod-network.template $config; then rm -f /etc/cni/net.d/10-containerd-net.conflist; fi
+fi
 if cmp -s $config.new $config; then rm $config.new; else mv --backup=numbered $config.new $config; fi
 
 cp -R "$here"/units/* /usr/lib/systemd/system/

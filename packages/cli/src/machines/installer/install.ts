@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, lstatSync, readlinkSync, realpathSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { mkdir, readFile, rm, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { findSystemProgram, KUBERNETES_VERSION, renameDurably, writeAtomically } from '@wherry/daemon';
@@ -30,9 +30,15 @@ export interface InstallFlags {
 }
 
 const KUBELET = '/usr/bin/kubelet';
+const CNI_FOLDER = '/etc/cni/net.d';
+/** containerd makes this file from its template, unless the folder has another network. */
+const OWN_NETWORK = '10-containerd-net.conflist';
 
 /** `wherry node install`: prepares this Debian or Ubuntu for `kubeadm init` and `kubeadm join`. It can be repeated. */
-export async function installMachine(context: Context, flags: InstallFlags): Promise<void> {
+export async function installMachine(caller: Context, flags: InstallFlags): Promise<void> {
+  // After Debian's "su", PATH lacks the folders in which dpkg and the scripts expect their tools.
+  const PATH = `${caller.environment['PATH'] ?? '/usr/bin'}:/usr/sbin:/sbin`;
+  const context = { ...caller, environment: { ...caller.environment, PATH } };
   const official = parseOfficial(flags.official);
   const isImage = flags.forImage === true;
   const place = isImage ? 'container' : 'vm';
@@ -40,6 +46,8 @@ export async function installMachine(context: Context, flags: InstallFlags): Pro
   const progress = new Progress(context.terminal, context.clock);
   const what = 'a kubelet, kubeadm and containerd on this host, and replace the configuration of containerd,';
   await confirmInstall(context, what, 'apt-get and systemctl', { say: () => undefined, yes: flags.yes });
+  // sudo keeps a stricter umask, and every user must be able to run kubectl.
+  process.umask(0o022);
 
   await progress.step(
     'installing packages with apt-get',
@@ -58,13 +66,14 @@ export async function installMachine(context: Context, flags: InstallFlags): Pro
     yes: true,
   };
   const programs = await findOutsidePrograms(context, search, progress);
+  // Before the programs are copied, since the next attempt would find a refused kubeadm among the copies.
+  const tags = await imageTags(context, programs, official);
   await progress.step(
     'copying programs',
     () => installPrograms(context, programs, official),
     () => 'kubelet, kubeadm, kubectl, etcdctl and etcdutl are in /usr/bin',
   );
 
-  const tags = await imageTags(context, official);
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
   await progress.step(
     'making images',
@@ -78,6 +87,7 @@ export async function installMachine(context: Context, flags: InstallFlags): Pro
     () => runProgram(join(SCRIPTS, 'system.sh'), [place, sandbox, flags.cni], context),
     () => 'the units of containerd and the kubelet are enabled',
   );
+  if (!isImage) warnOfObstacles(context, flags);
   context.terminal.out(`Next, on the first machine:\n  kubeadm init --config ${KUBEADM_CONFIG}`);
   context.terminal.out('It prints the "kubeadm join" for the others.');
 }
@@ -89,7 +99,21 @@ function checkHost({ userId, platform, environment }: Context, isImage: boolean)
     throw refusal(`it is no Debian or Ubuntu. ${inContainers}`);
   if (userId !== 0) throw refusal('that needs root. Use sudo');
   if (!isImage && !existsSync('/run/systemd/system')) throw refusal(`systemd does not run. ${inContainers}`);
+  if (!isImage && !existsSync('/run/dbus/system_bus_socket'))
+    throw refusal('the kubelet needs D-Bus, which does not run. Install the package dbus');
   if (isForeign(KUBELET)) throw refusal(`${KUBELET} belongs to another installation. Remove that first`);
+}
+
+/** What would keep the node from working, and is for the host's owner to change. */
+function warnOfObstacles({ terminal }: Context, { cni }: InstallFlags): void {
+  if (existsSync('/proc/swaps') && /^\//m.test(readFileSync('/proc/swaps', 'utf8')))
+    terminal.err(
+      'Warning: the kubelet does not start while swap is on. Run "swapoff -a", and remove it from /etc/fstab',
+    );
+  const networks = readdirSync(CNI_FOLDER).filter((name) => /\.(conf|conflist|json)$/.test(name));
+  const [first = OWN_NETWORK] = networks.sort();
+  if (cni === 'ptp' && first !== OWN_NETWORK)
+    terminal.err(`Warning: pods get the network of ${join(CNI_FOLDER, first)}. Move that file away, or use --cni none`);
 }
 
 /** Whether something is there that is not one of the installer's links. */
@@ -136,9 +160,13 @@ async function link(program: string, path: string): Promise<void> {
 }
 
 /** @throws Failure if kubeadm cannot install this version of Kubernetes */
-async function imageTags(context: Context, official: readonly UpstreamProgram[]): Promise<ImageTags> {
+async function imageTags(
+  context: Context,
+  programs: ReadonlyMap<OutsideProgram, string>,
+  official: readonly UpstreamProgram[],
+): Promise<ImageTags> {
   const versionOf = async (program: OutsideProgram, ...args: string[]): Promise<string> => {
-    const version = /\d+\.\d+\.\d+/.exec(await runProgram(join(PROGRAMS, program), args, context))?.[0];
+    const version = /\d+\.\d+\.\d+/.exec(await runProgram(programs.get(program) ?? program, args, context))?.[0];
     if (version === undefined) throw new Failure(`"${program} ${args.join(' ')}" prints no version`);
     return version;
   };
