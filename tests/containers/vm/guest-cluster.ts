@@ -124,7 +124,8 @@ export class GuestCluster implements AsyncDisposable {
 
 /** Without the client's usual timeouts: they would count the host's seconds. */
 function patientTransport({ ca, cert, key }: ServerConnection, port: number): Transport {
-  const agent = new Agent({ ca, cert, key, keepAlive: true });
+  // The certificate that kubeadm makes does not name 127.0.0.1.
+  const agent = new Agent({ ca, cert, key, servername: 'kubernetes', keepAlive: true });
   return {
     async request({ method, path, headers, body }) {
       const length = { 'content-length': Buffer.byteLength(body ?? '') };

@@ -11,6 +11,8 @@ import { GuestCluster } from './guest-cluster.ts';
 import * as hosts from './hosts.ts';
 import { ipvsCluster } from './ipvs-cluster.ts';
 import { checkoutImage, runInGuest } from './kernel-tests.ts';
+import { kubeadmInContainer } from './kubeadm-container.ts';
+import { kubeadmOnHosts } from './kubeadm-hosts.ts';
 import { freePort, Machine, type User } from './machine.ts';
 import {
   behindFirewalld,
@@ -63,6 +65,8 @@ const scenarios: readonly Scenario[] = [
       'ipvs-cluster': ipvsCluster,
     },
   },
+  { name: 'machine', user: 'member', parts: { machine: kubeadmInContainer } },
+  { name: 'kubeadm', user: 'root', kubeconfig: '/etc/kubernetes/admin.conf', parts: { kubeadm: kubeadmOnHosts } },
   { name: 'ufw', user: 'root', parts: { ufw: behindUfw }, tearDown: down },
   { name: 'firewalld', user: 'root', parts: { firewalld: behindFirewalld }, tearDown: down },
   {
@@ -78,6 +82,7 @@ const options = { tarball: { type: 'string' }, keep: { type: 'boolean' } } as co
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
 const wanted = positionals.length === 0 ? known.filter((part) => !(part in packagesOfParts)) : positionals;
+const hasKubeadm = wanted.includes('machine') || wanted.includes('kubeadm');
 const problem = await findProblem();
 if (problem !== undefined) {
   console.error(problem);
@@ -87,7 +92,11 @@ if (problem !== undefined) {
 const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
 const morePackages = wanted.flatMap((part) => packagesOfParts[part] ?? []);
-const disk = await makeDisk(values.tarball === undefined ? undefined : resolve(values.tarball), morePackages);
+const disk = await makeDisk(
+  values.tarball === undefined ? undefined : resolve(values.tarball),
+  morePackages,
+  hasKubeadm,
+);
 for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario, disk);
 console.log(`\n${report.passed} steps passed, ${report.failed.length} failed`);
 for (const name of report.failed) console.log(`  ✗ ${name}`);
@@ -102,6 +111,8 @@ async function findProblem(): Promise<string | undefined> {
     if ((await run('sh', ['-c', `command -v ${program}`])).code !== 0)
       return `${program} is missing: apt-get install qemu-system-x86 qemu-utils debootstrap e2fsprogs openssh-client`;
   }
+  if (hasKubeadm && (await run('sh', ['-c', 'command -v micromamba && docker version'])).code !== 0)
+    return 'The parts "machine" and "kubeadm" need micromamba and a running Docker, to build the disk';
   return undefined;
 }
 
@@ -142,7 +153,9 @@ async function play(scenario: Scenario, disk: Disk): Promise<void> {
 
 async function saveLogs(machine: Machine): Promise<void> {
   const logs = '/root/.wherry/*/logs/* /home/member/.wherry/*/logs/* /var/lib/docker/volumes/*/_data/*/logs/*';
-  const { stdout } = await machine.run(`journalctl --no-pager -n 3000; tail -n 300 ${logs}`);
+  const podLogs = '/var/log/pods/*/*/* /var/lib/docker/volumes/*/_data/log/pods/*/*/*';
+  const journals = "journalctl -n 3000; journalctl -n 3000 --file '/var/lib/docker/volumes/*/_data/log/journal/*/*'";
+  const { stdout } = await machine.run(`${journals}; tail -n 300 ${logs} ${podLogs}`);
   writeFileSync(join(machine.folder, 'guest.log'), stdout);
   console.log(`Logs of ${machine.name}: ${machine.folder}`);
 }

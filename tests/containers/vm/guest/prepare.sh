@@ -49,8 +49,6 @@ mkdir -p /etc/systemd/system-generators
 for generator in ssh sysv gpt-auto; do ln -s /dev/null /etc/systemd/system-generators/systemd-$generator-generator; done
 find /etc/apparmor.d -maxdepth 1 -type f ! -name runc ! -name busybox ! -name unprivileged_userns -delete
 
-# Images are made anew when their files' times change, and mkfs.ext4 keeps whole seconds only.
-find /usr/local -type f -exec touch -d "@$(date +%s)" {} +
 ip link set lo up
 dockerd --bridge=none --iptables=false --ip-forward=false --storage-driver=overlay2 >/tmp/dockerd.log 2>&1 &
 engine=$!
@@ -59,6 +57,7 @@ if ! timeout 300 sh -c 'until docker version >/dev/null 2>&1; do sleep 1; done';
   exit 1
 fi
 wherry image samples
+if [ -e /tmp/machine.tar ]; then docker load --input /tmp/machine.tar; fi
 kill $engine
 wait $engine
 rm -rf /tmp/* /root/.cache /root/.wherry

@@ -1,0 +1,51 @@
+// What must hold on any cluster of kubeadm under cgroup v2, on VMs and in containers.
+import assert from 'node:assert/strict';
+import { type Pod, resources } from '@wherry/api';
+import { type GuestCluster, namespace } from './guest-cluster.ts';
+import type { Report } from './report.ts';
+
+/** A pod and a Service of that name, which answer with it. busybox starts much faster than Node.js under emulation. */
+export async function startServer(cluster: GuestCluster, name: string, nodeName: string): Promise<Pod> {
+  const labels = { app: name };
+  const command = ['sh', '-c', `echo ${name} >/tmp/index.html && exec busybox httpd -f -h /tmp`];
+  const containers = [{ name: 'main', image: 'wherry/echo:1', command, resources: { limits: { memory: '32Mi' } } }];
+  const spec = { nodeName, containers };
+  await cluster.api.create(resources.pods, { metadata: { name, labels }, spec }, { namespace });
+  const service = { metadata: { name }, spec: { selector: labels, ports: [{ port: 80 }] } };
+  await cluster.api.create(resources.services, service, { namespace });
+  const [pod] = await cluster.readyPods(name, 1);
+  return pod;
+}
+
+/** @returns the answers that a new pod on that node gets. It waits for each, since a Service's rules come later. */
+export async function fetchFromPod(
+  cluster: GuestCluster,
+  nodeName: string,
+  hosts: readonly string[],
+): Promise<readonly string[]> {
+  const fetches = hosts.map((host) => `until busybox wget -qO- http://${host} 2>/dev/null; do sleep 2; done`);
+  const { log } = await runPod(cluster, `client-${nodeName}`, fetches.join('; '), { nodeName });
+  return log.trim().split('\n');
+}
+
+export async function checkNode(cluster: GuestCluster, report: Report, nodeName: string): Promise<void> {
+  const spec = { nodeName, limits: { memory: '32Mi', cpu: '500m' } };
+  await report.step("a container's cgroup has its limits", async () => {
+    const { log } = await runPod(cluster, 'limits', 'cd /sys/fs/cgroup; cat memory.max memory.oom.group cpu.max', spec);
+    assert.equal(log, `${32 << 20}\n1\n50000 100000\n`);
+  });
+  await report.step('a container that exceeds its memory limit is OOMKilled', async () => {
+    // containerd watches for the kill only once the container has started.
+    const outcome = await runPod(cluster, 'oom', 'sleep 5; exec busybox tail /dev/zero', spec);
+    assert.deepEqual(outcome, { phase: 'Failed', exitCode: 137, reason: 'OOMKilled', log: '' });
+  });
+  await report.step('a pod resolves outside names beside systemd-resolved', async () => {
+    const { log } = await runPod(cluster, 'outside', 'nslookup -type=a outside.test.', { nodeName });
+    assert.match(log, /203\.0\.113\.7/);
+  });
+}
+
+async function runPod(cluster: GuestCluster, name: string, script: string, spec: object) {
+  await cluster.startPod(name, script, spec);
+  return cluster.outcome(name);
+}
