@@ -12,7 +12,7 @@ import { readLocation } from './location.ts';
 import { configShape } from './stored-config.ts';
 
 /** What a command may leave that is killed before it has written anything of the cluster. */
-const TRACE = /^((drill\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json|removal-error\.log)$/;
+const TRACE = /^((drill\.)?lock(\.stale)*|\..+\.tmp|made-by-lab-run|challenge\.json(\.copy)?|removal-error\.log)$/;
 /** The names of a cluster's parts. Any other program could use them too. */
 const PART =
   /^(pki|data|logs|runs?|faults|cni|containerd|kubeconfigs?|audit-policy\.yaml|tunnel\.log|(cluster|container|joined|machines|location)\.json.*)$/;
