@@ -9,7 +9,7 @@ command -v containerd >/dev/null || packages="$packages containerd"
 command -v busybox >/dev/null || packages="$packages busybox-static"
 
 if [ "${1:-}" = container ]; then
-  packages="$packages systemd systemd-sysv dbus haproxy bash-completion iputils-ping jq kmod less mount nano netbase sudo vim-tiny"
+  packages="$packages systemd systemd-sysv dbus haproxy bash-completion iputils-ping jq kmod less mount nano net-tools netbase sudo vim-tiny"
   printf 'force-unsafe-io\npath-exclude=/usr/share/locale/*\n' >/etc/dpkg/dpkg.cfg.d/wherry
   # A base of bootstrap.sh.
   if [ -d /var/cache/bootstrap ]; then

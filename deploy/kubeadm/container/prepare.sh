@@ -25,7 +25,7 @@ printf '[Journal]\nReadKMsg=no\nAudit=\nSystemMaxUse=200M\n' >/etc/systemd/journ
 echo 'd /tmp 1777 root root -' >/etc/tmpfiles.d/tmp.conf
 ln -sf /usr/bin/vim.tiny /usr/local/bin/vim
 ln -sf /etc/kubernetes/admin.conf /root/.kube/config
-for program in nc netstat nslookup wget; do ln -sf "$(command -v busybox)" /usr/local/bin/$program; done
+for program in nc nslookup wget; do ln -sf "$(command -v busybox)" /usr/local/bin/$program; done
 for program in kubectl kubeadm; do $program completion bash >/usr/share/bash-completion/completions/$program; done
 
 rm -f /etc/containerd/config.toml.~* /var/lib/dbus/machine-id
