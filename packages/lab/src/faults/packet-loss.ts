@@ -31,18 +31,18 @@ export function beginLoss(loss: PacketLoss, forMs: number): string {
   const { group, peers = [], directions = [] } = loss.connections ?? {};
   const timeout = `timeout ${Math.ceil(forMs / 1000)}s`;
   const limit = Math.round((percent * RANDOM_END) / 100);
-  const verdict = limit === RANDOM_END ? 'drop' : `meta random < ${limit} drop`;
+  const drop = limit === RANDOM_END ? 'drop' : `meta random < ${limit} drop`;
+  // nft 1.1 refuses a match on an address after this lookup.
+  const verdict = `meta nfproto @lasting ${drop}`;
   const rules = (end: 'saddr' | 'daddr', addresses: readonly string[], way: 'iifname' | 'oifname') =>
     [
       ...addresses.map((address) => `${address.includes(':') ? 'ip6' : 'ip'} ${end} ${address}`),
       ...(device === undefined ? [] : [`${way} "${device}"`]),
-    ].map((match) => `meta nfproto @lasting ${match} ${verdict}`);
+    ].map((match) => `${match} ${verdict}`);
   // An arriving packet has no owner, so the connection is marked as a packet leaves.
   const marks = peers.map((peer) => `meta skgid ${group} ${endpoint('d', peer)} ct mark set ${group}`);
   const marked = directions.flatMap((direction) =>
-    peers.map(
-      (peer) => `meta nfproto @lasting ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${verdict}`,
-    ),
+    peers.map((peer) => `ct mark ${group} ${endpoint(direction === 'in' ? 's' : 'd', peer)} ${verdict}`),
   );
   const chain = (hook: string, lines: readonly string[]) =>
     lines.length === 0 ? [] : [`chain tracked-${hook} { type filter hook ${hook} priority 0;`, ...lines, '}'];
