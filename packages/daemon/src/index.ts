@@ -25,6 +25,7 @@ export {
   type Mitigation,
   mitigationNames,
   mitigationsOf,
+  failsAsUpstream,
 } from './faults/mitigations.ts';
 export { type ConfigFormat, configurationOf, featureGatesField, fixedLoggingFields } from './flags/config-format.ts';
 export { type FixedFlags, fixedServerFlags } from './flags/fixed-flags.ts';
@@ -43,7 +44,7 @@ export {
 } from './flags/flags.ts';
 export { isKubernetesGate } from './flags/known-gates.ts';
 export type { StandIn } from './flags/stand-in.ts';
-export { parseBoolean } from './flags/upstream-syntax.ts';
+export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { type FollowedFiles, followFiles } from './host/follow-files.ts';
@@ -93,3 +94,6 @@ export { readAtMost } from './streams/read-at-most.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';
 export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
+export { type TlsAlert, TlsAlerts } from './tls/alert.ts';
+export { handshakeProblem } from './logging/handshake-problem.ts';
+export { readEtcdBundle } from './tls/verify-peer.ts';

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { type Host, runDaemon } from '@wherry/daemon';
+import { type Host, runDaemon, failsAsUpstream, readEtcdBundle } from '@wherry/daemon';
 import { probePeers } from './peer/prober.ts';
 import { listenForMetrics } from './server/client-listener.ts';
 import { isRemoval, reportFatal } from './server/fatal-error.ts';
@@ -30,7 +30,7 @@ async function serve(values: StoreFlags, host: Host): Promise<void> {
   } catch (error) {
     host.logger.debug({ err: error }, 'not permitted to raise the process priority');
   }
-  const tls = values['unsafe-no-tls'] ? undefined : await readCertificates(values);
+  const tls = values['unsafe-no-tls'] ? undefined : await readCertificates(values, host);
   const server = await runMember(values, host, platformOf(values, tls, host));
   host.scope.run('prober', (signal) => probePeers(server, host, signal));
   for (const url of values['listen-metrics-urls']) {
@@ -43,7 +43,7 @@ type Certificates = Pick<NodePlatformParts, 'clientTls' | 'peerTls'>;
 function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Host): StorePlatform {
   const { logger, faults } = host;
   const onFatal = (error: unknown): never => process.exit(reportFatal(error, host));
-  const common = { pid: process.pid, logger, onFatal, skipsSync: values['unsafe-no-fsync'] };
+  const common = { pid: process.pid, logger, onFatal, skipsSync: values['unsafe-no-fsync'], waitsForLock: failsAsUpstream(host) };
   if (tls === undefined) return platformWithoutTls(common);
   return nodePlatform({ ...common, ...tls, peerCommonName: values['peer-cert-allowed-cn'], faults });
 }
@@ -53,18 +53,18 @@ function check(values: StoreFlags): readonly string[] {
   return [...warningsOf(values), ...readGates(values['feature-gates']).warnings];
 }
 
-async function readCertificates(values: StoreFlags): Promise<Certificates> {
+async function readCertificates(values: StoreFlags, host: Host): Promise<Certificates> {
   const [clientTls, peerTls] = await Promise.all([
-    readTls(values['trusted-ca-file'], values['cert-file'], values['key-file']),
-    readTls(values['peer-trusted-ca-file'], values['peer-cert-file'], values['peer-key-file']),
+    readTls(host, values['trusted-ca-file'], values['cert-file'], values['key-file']),
+    readTls(host, values['peer-trusted-ca-file'], values['peer-cert-file'], values['peer-key-file']),
   ]);
   return { clientTls, peerTls };
 }
 
 /** `checkTlsFlags` has made sure that the paths are given. */
-async function readTls(ca = '', cert = '', key = ''): Promise<TlsFiles> {
+async function readTls(host: Host, ca = '', cert = '', key = ''): Promise<TlsFiles> {
   const [caText, certText, keyText] = await Promise.all([ca, cert, key].map((path) => readFile(path, 'utf8')));
-  return { ca: caText ?? '', cert: certText ?? '', key: keyText ?? '', paths: { cert, key } };
+  return { ca: readEtcdBundle(caText ?? '', failsAsUpstream(host)), cert: certText ?? '', key: keyText ?? '', paths: { cert, key } };
 }
 
 // The same bundle runs the operations of `wherry store`, so they need no second program.

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { checkSignature, followFiles, type Host, platformName } from '@wherry/daemon';
+import { checkSignature, followFiles, type Host, platformName, failsAsUpstream } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
@@ -26,7 +26,7 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
     listen: (options) => HttpServer.listen(options),
     followFiles,
     openAuditLog: (options) => new AuditLog(options),
-    tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, mitigations === undefined),
+    tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, !failsAsUpstream({ mitigations })),
     load: {
       encryption: () => import('./encryption.ts'),
       authentication: () => import('./authentication.ts'),

@@ -68,6 +68,11 @@ export function isMitigated({ mitigations }: Mitigated, name: Mitigation): boole
   return mitigations === undefined || mitigations.has(name);
 }
 
+/** `--failures upstream`, whatever its mitigations: it decides how a wrong file or contradictory data end. */
+export function failsAsUpstream({ mitigations }: Mitigated): boolean {
+  return mitigations !== undefined;
+}
+
 /** @throws Error for an unknown name */
 export function mitigationsOf(flags: FlagValues<typeof failureFlags>): Mitigated['mitigations'] {
   const chosen = new Set<Mitigation>();

@@ -8,6 +8,12 @@ export interface StandIn {
   version?(): string;
   /** That program's defaults, where they differ from the daemon's own. */
   defaults?(given: GivenFlags): Readonly<Record<string, FlagValue>>;
+  /**
+   * Refuses a command line that this program refuses, and that the daemon itself would take or refuse in other words.
+   * @param given returns the last text of a flag; undefined if it was not given
+   * @throws UsageError, or an Error that the program would log
+   */
+  check?(given: (name: string) => string | undefined): void;
 }
 
 export const standInFlags = {

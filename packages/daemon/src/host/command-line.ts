@@ -97,6 +97,7 @@ async function read<S extends FlagSpec>(
     const ofKubernetes = versionText(versionInfo(platformName(), process.version), version === 'raw');
     return `${daemon.standIn?.version?.() ?? ofKubernetes}\n`;
   }
+  standIn?.check?.((flag) => given.texts.get(flag)?.at(-1));
   const spec: S & typeof commonFlags = { ...unlisted, ...listed };
   const hasGates = given.texts.has('feature-gates') && !daemon.readsFeatureGates;
   const hasFiles = daemon.configFormat !== undefined && (given.texts.has('config') || given.texts.has('config-dir'));
@@ -128,6 +129,7 @@ function report(name: string, standIn: StandIn | undefined, error: unknown): num
   }
   const err = inGoWording(problems.length === 1 ? problems.join() : `[${problems.join(', ')}]`);
   const logger = createLogger(name, 'info', systemClock, { isText: true });
-  logger.error({ err }, standIn.program === 'etcd' ? 'failed to verify flags' : 'command failed');
+  if (standIn.program === 'etcd') logger.warn({ err }, 'failed to verify flags');
+  else logger.error({ err }, 'command failed');
   return 1;
 }

@@ -22,6 +22,9 @@ import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
 import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
 
+/** The exit code of klog.Fatalf. */
+const FATAL_EXIT_CODE = 255;
+
 /** The dependencies that `runDaemon` injects into a daemon. */
 export interface Host extends Mitigated {
   readonly clock: Clock;
@@ -92,7 +95,8 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     ).unref();
     const startedMs = systemClock.monotonicMs();
     void scope.close().then(() => {
-      if (endsWithReason) logger.error({}, reason);
+      if (endsWithReason && code === FATAL_EXIT_CODE) logger.fatal?.({}, reason);
+      else if (endsWithReason) logger.error({}, reason);
       else logger.info({ code, tookMs: Math.round(systemClock.monotonicMs() - startedMs) }, 'stopped');
       process.exit(code);
     });
@@ -134,8 +138,11 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
   daemon.start(flags, host).catch((error: unknown) => {
-    const asUpstream = daemon.standIn?.program === 'etcd' ? 'discovery failed' : 'command failed';
-    if (!ending) crash(withoutStack(error), host.standsIn ? asUpstream : 'start failed');
+    if (ending) return;
+    if (!host.standsIn) crash(withoutStack(error), 'start failed');
+    if (daemon.standIn?.program !== 'etcd') crash(withoutStack(error), 'command failed');
+    logger.fatal?.({ err: withoutStack(error) }, 'discovery failed');
+    process.exit(1);
   });
 }
 

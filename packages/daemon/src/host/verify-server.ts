@@ -6,6 +6,7 @@ import { contextOptions, type OwnCertificate } from '../tls/options.ts';
 import { PeerKeyError } from '../tls/peer-keys.ts';
 import { expiryOf, poolOf, verifyPeer } from '../tls/verify-peer.ts';
 import { systemClock } from './system-clock.ts';
+import { TlsAlerts } from '../tls/alert.ts';
 
 /** As in a kubeconfig; `ca`, `cert` and `key` are PEM. */
 export interface TlsSettings extends OwnCertificate {
@@ -32,6 +33,8 @@ interface Resumption {
 /** The `code` of the error of a connection whose server is not trusted. */
 export const UNTRUSTED_SERVER = 'ERR_TLS_UNTRUSTED_SERVER';
 
+const alerts = new TlsAlerts('client');
+
 /** Parses keys and certificates once, which takes longer than a handshake. */
 export class TlsClient {
   readonly #settings: TlsSettings;
@@ -56,10 +59,16 @@ export class TlsClient {
     };
   }
 
+  /** With `options.socket`, a server that is not trusted gets an alert, which it can log. */
   connect(options: ConnectionOptions & { readonly host: string }): TLSSocket {
     const { host } = options;
     const serverName = isIP(host) === 0 ? { servername: host } : {};
     const socket = connect({ ...serverName, ...options, ...this.options });
+    const transport = options.socket;
+    if (transport !== undefined) {
+      socket.on('keylog', (line) => alerts.noteKey(line, socket));
+      socket.once(UNTRUSTED_SERVER, () => alerts.send('badCertificate', socket, transport));
+    }
     return this.verify(socket, host);
   }
 
@@ -93,6 +102,7 @@ export class TlsClient {
       const resumed = socket.isSessionReused() ? resumption?.offered : undefined;
       const verdict = resumed ?? this.#verdict(socket, host);
       if ('problem' in verdict) {
+        emit(UNTRUSTED_SERVER);
         socket.destroy(Object.assign(new Error(verdict.problem), { code: UNTRUSTED_SERVER }));
         return false;
       }

@@ -23,5 +23,6 @@ export function inGoWording(text: string): string {
     .replace(/\bgetaddrinfo ENOTFOUND ([\w.-]+)/g, 'dial tcp: lookup $1: no such host')
     .replace(/\b(read|write) ECONNRESET/g, '$1: connection reset by peer')
     .replace(/\bEISDIR: illegal operation on a directory, read/g, 'read: is a directory')
-    .replace(/\bE[A-Z]+: ([a-z /-]+), (open|stat|mkdir) '([^']*)'/g, '$2 $3: $1');
+    .replace(/\bEISDIR: illegal operation on a directory/g, 'EISDIR: is a directory')
+    .replace(/\bE[A-Z]+: ([a-z /-]+), (open|stat|mkdir|scandir) '([^']*)'/g, '$2 $3: $1');
 }

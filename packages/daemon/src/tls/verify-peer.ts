@@ -1,16 +1,7 @@
 // Gets a peer's certificates from Node, which does not give them as they were sent, and verifies them as Go does.
 import type { DetailedPeerCertificate, TLSSocket } from 'node:tls';
 import * as tls from 'node:tls';
-import {
-  type Certificate,
-  CertificatePool,
-  getOrInsert,
-  parseBundle,
-  parseCertificate,
-  screenIntermediates,
-  setNewest,
-  verifyCertificate,
-} from '@wherry/formats';
+import { type Certificate, CertificatePool, getOrInsert, parseBundle, parseCertificate, screenIntermediates, setNewest, verifyCertificate, decodePem } from '@wherry/formats';
 import { checkSignature } from './keys.ts';
 import { checkPeerKeys } from './peer-keys.ts';
 
@@ -24,6 +15,8 @@ const UNFREED_BYTES_MAX = 2 << 20;
  * reason for a refusal.
  */
 const UNSCREENED_MAX = 2;
+
+const TRUSTS_NOBODY = '# no certificates';
 
 interface Connection {
   /** The peer's own certificate; undefined if it sent none. */
@@ -44,9 +37,21 @@ let unfreedBytes = 0;
  * @throws Error for a bundle without a certificate
  */
 export function poolOf(bundle: string): CertificatePool {
+  if (bundle === TRUSTS_NOBODY) return new CertificatePool([]);
   const pool = pools.get(bundle) ?? new CertificatePool(parseBundle(bundle || machineBundle()));
   setNewest(pools, bundle, pool, POOLS_MAX);
   return pool;
+}
+
+/**
+ * Checks a CA file of the store or of its client.
+ * @param isLenient as in etcd, a file without PEM blocks is accepted, and nobody is trusted then
+ * @throws Error for a bundle without a certificate
+ */
+export function readEtcdBundle(text: string, isLenient: boolean): string {
+  if (isLenient && decodePem(text).length === 0) return TRUSTS_NOBODY;
+  parseBundle(text);
+  return text;
 }
 
 /** The system's CAs as for Go (with `SSL_CERT_FILE` and `SSL_CERT_DIR`), and Node's own with `NODE_EXTRA_CA_CERTS`. */

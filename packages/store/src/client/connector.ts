@@ -44,7 +44,7 @@ export function networkConnector(tls: StoreTls, faults?: FaultInjector): StoreCo
       const socket = isSecure
         ? client().connect({
             ...address,
-            socket: faults?.connect(address),
+            socket: faults?.connect(address) ?? connectPlain(address),
             ALPNProtocols: [CLIENT_PROTOCOL, GRPC_PROTOCOL],
           })
         : connectPlain(address);

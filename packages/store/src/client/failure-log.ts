@@ -1,8 +1,7 @@
 // Upstream: gRPC, clientconn.go (createTransport); etcd, client/v3/retry_interceptor.go.
-import type { LogFields } from '@wherry/daemon';
+import { type LogFields, handshakeProblem } from '@wherry/daemon';
 import { describeError, grpcCodeNames } from '@wherry/formats';
 import { isStoreError, storeErrors } from '../schema/errors.ts';
-import { handshakeProblem } from '../transport/tls-failures.ts';
 
 export const CONNECT_FAILED = 'grpc: addrConn.createTransport failed to connect to the store';
 export const CALL_FAILED = 'retrying of unary invoker failed';

@@ -210,7 +210,6 @@ export class FramedConnection implements StoreConnection {
   }
 
   #frame(kind: number, id: number, payload: Buffer): void {
-    if (kind === responses.alert) throw new Error(payload.toString());
     const watch = this.#watches.get(id)?.events;
     if (kind === responses.ok) {
       this.#calls.take(id)?.resolve(payload);

@@ -14,6 +14,7 @@ import { lockName, MEMBER } from './contents.ts';
 
 const ATTEMPTS_MAX = 8;
 const RETRY_MS_MAX = 50;
+const WAIT_MS = 500;
 const NO_SOCKETS = ['EPERM', 'EACCES', 'ENOTSUP', 'ENOSYS', 'EINVAL', 'EIO'];
 
 export interface LockParts {
@@ -54,8 +55,23 @@ export async function lockDirectory(dataDir: string, parts: LockParts): Promise<
   }
 }
 
+/** Locks a data directory once its holder has ended. Upstream: etcd, server/storage/backend.go, OpenBackend. */
+export async function waitForDirectory(dataDir: string, parts: LockParts): Promise<Release> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await lockDirectory(dataDir, parts);
+    } catch (error) {
+      if (!(error instanceof DirectoryInUse)) throw error;
+      if (attempt === 1) parts.logger.info({ reason: error.message }, 'db file is flocked by another process, or taking too long');
+    }
+    await parts.clock.sleep(WAIT_MS);
+  }
+}
+
+class DirectoryInUse extends Error {}
+
 function inUse(dataDir: string, pid: string | undefined): Error {
-  return new Error(`Cannot use ${dataDir}: ${pid === undefined ? 'another process' : `process ${pid}`} is using it`);
+  return new DirectoryInUse(`Cannot use ${dataDir}: ${pid === undefined ? 'another process' : `process ${pid}`} is using it`);
 }
 
 async function claim(path: string, { pid, platform, logger }: LockParts): Promise<Release> {

@@ -16,6 +16,10 @@ const BOOTSTRAP_MS_MAX = 1_000;
  */
 export async function bootstrapAsEtcd(flags: ClusterFlags, parts: JoiningParts): Promise<Bootstrap> {
   const bootstrap = bootstrapFromFlags(flags, undefined);
+  if (new Set(flags.initialCluster.map(({ peerUrl }) => peerUrl)).size < flags.initialCluster.length) {
+    const listed = flags.initialCluster.map(({ name, peerUrl }) => `${name}=${peerUrl}`);
+    throw new Error(`initial cluster ${listed.join()} has duplicate url`);
+  }
   const id = bootstrap.identity.memberId as NodeId;
   for (const { name, peerUrl } of flags.initialCluster) {
     if (name === flags.name) {

@@ -35,6 +35,8 @@ export interface PeerHubOptions {
   readonly flagUrls: ReadonlyMap<string, string>;
   /** As in etcd, peers do not learn that this member's log is empty, so only a leader's heartbeat can show the loss. */
   readonly hidesEmptyLog?: boolean | undefined;
+  /** As in etcd, a peer that has moved works, but fails its probes until `member update`. */
+  readonly probesListedUrls?: boolean | undefined;
   readonly listen: Address;
   readonly network: PeerNetwork;
   readonly clock: Clock;
@@ -135,6 +137,10 @@ export class PeerHub implements Peers {
     const link = new PeerLink({
       hello: () => this.#hello(id),
       addresses: () => this.#addressesOf(id),
+      listed: () => {
+        const urls = this.#options.probesListedUrls ? this.#cluster?.member(id)?.peerUrls : undefined;
+        return (urls ?? []).map((url) => addressOf(url));
+      },
       open: (address) => this.#options.network.connect(address),
       refuse: (isEmpty) => (isEmpty ? this.#lostData(id) : undefined),
       clock,

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from '@wherry/daemon';
+import { type Clock, type Logger, type Timer, handshakeProblem } from '@wherry/daemon';
 import { ByteReader, ByteWriter, exponentialBackoffMs, formatHostPort } from '@wherry/formats';
 import type { Message, MessageOf } from '../raft/types.ts';
 import type { Address } from '../replica/identity.ts';
@@ -35,6 +35,8 @@ export interface PeerLinkParts {
   readonly hello: () => Hello;
   /** The peer's candidate addresses, most likely first. */
   readonly addresses: () => readonly Address[];
+  /** The addresses in the list of members, if probes are to go there. */
+  readonly listed?: () => readonly Address[];
   readonly open: (address: Address) => ByteStream;
   /** Whether to reject a peer that has accepted the connection, given whether its log is empty. */
   readonly refuse: (isEmpty: boolean) => Rejection | undefined;
@@ -87,6 +89,9 @@ export class PeerLink {
     const socket = this.#socket;
     if (!this.#accepted || socket === undefined) return this.#failure;
     if (!this.#answersProbes) return undefined;
+    const listed = this.#parts.listed?.() ?? [];
+    const isListed = listed.some(({ host, port }) => formatHostPort(host, port) === this.#target);
+    if (!isListed && listed[0] !== undefined) return this.#tryAddress(listed[0]);
     const response = await this.#requests.send((id) => {
       if (socket.writableLength <= OUT_BYTES_MAX) socket.write(peerFrame(peerFrames.probe, undefined, id));
     });
@@ -94,8 +99,22 @@ export class PeerLink {
     return socket.destroyed ? this.#failure : new Error(`read tcp ${this.#target}: i/o timeout`);
   }
 
+  /** Resolves to why no connection can be made; to undefined if one can. */
+  async #tryAddress(address: Address): Promise<Error | undefined> {
+    const { promise, resolve } = Promise.withResolvers<Error | undefined>();
+    const socket = this.#parts.open(address);
+    const timeout = new Error(`dial tcp ${formatHostPort(address.host, address.port)}: i/o timeout`);
+    const timer = this.#parts.clock.setTimer(CONNECT_MS_MAX, () => resolve(timeout));
+    socket.on('secureConnect', () => resolve(undefined));
+    socket.on('error', resolve);
+    const error = await promise;
+    timer.cancel();
+    socket.destroy();
+    return error;
+  }
+
   get #failure(): Error {
-    return this.#error ?? new Error('EOF');
+    return new Error(handshakeProblem(this.#error ?? 'EOF'));
   }
 
   /** @returns false if there is no connection or its buffer is full */

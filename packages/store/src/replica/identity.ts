@@ -1,6 +1,6 @@
 import { hostWithoutBrackets } from '@wherry/formats';
 import type { NodeId } from '../raft/types.ts';
-import { sha256 } from '../wal/checksums.ts';
+import { sha1, sha256 } from '../wal/checksums.ts';
 import { ForeignData, type WalIdentity } from '../wal/recovery.ts';
 import { ClusterState, type Member } from './cluster-state.ts';
 import type { Bootstrap } from './recovery.ts';
@@ -54,6 +54,7 @@ export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | und
     throw new Error(
       `couldn't find local name "${name}" in the initial cluster configuration: compare --name and --initial-cluster`,
     );
+  if (known === undefined && flags.startsAsEtcd) return withEtcdIds(initialCluster, self, token);
   const withIds = (idOf: (member: InitialMember) => number): Bootstrap => {
     const initialMembers = initialCluster.map((member) => toMember(idOf(member) as NodeId, member));
     const identity = { memberId: idOf(self), clusterId: deriveClusterId(initialMembers.map(({ id }) => id)) };
@@ -70,6 +71,18 @@ export function bootstrapFromFlags(flags: ClusterFlags, known: WalIdentity | und
       `${known.clusterId.toString(16)}, which these flags do not mean. It was made by an earlier version, for which a ` +
       'member was its address: start it once more with its former --name, --initial-cluster and --initial-cluster-token',
   );
+}
+
+/**
+ * etcd hashes the peer URLs and the token, as `etcdutl snapshot restore` does. So members whose lists have different
+ * URLs are of different clusters. Upstream: etcd, server/etcdserver/api/membership, computeMemberId and genID.
+ */
+function withEtcdIds(members: readonly InitialMember[], self: InitialMember, token: string): Bootstrap {
+  const fullId = ({ peerUrl }: InitialMember): Buffer => sha1(Buffer.from(peerUrl + token)).subarray(0, 8);
+  const idOf = (member: InitialMember): NodeId => first52Bits(fullId(member)) as NodeId;
+  const clusterId = first52Bits(sha1(Buffer.concat(members.map(fullId).sort(Buffer.compare))));
+  const initialMembers = members.map((member) => toMember(idOf(member), member));
+  return { identity: { memberId: idOf(self), clusterId }, cluster: new ClusterState(token, initialMembers) };
 }
 
 /** @throws ForeignData if the directory belongs to a member other than the one that the flags name */
@@ -109,8 +122,11 @@ function deriveClusterId(ids: readonly NodeId[]): number {
 
 /** A non-zero 52-bit hash, which fits a JavaScript number. */
 function hash(text: string): number {
-  const digest = sha256().update(Buffer.from(text)).digest();
-  return digest.readUIntBE(0, 6) * 16 + (digest.readUInt8(6) >> 4) + 1;
+  return first52Bits(sha256().update(Buffer.from(text)).digest()) + 1;
+}
+
+function first52Bits(digest: Buffer): number {
+  return digest.readUIntBE(0, 6) * 16 + (digest.readUInt8(6) >> 4);
 }
 
 export interface Address {

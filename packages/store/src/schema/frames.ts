@@ -36,8 +36,6 @@ export const responses = {
   /** The watch was created. The payload is a batch without events. */
   watchCreated: 131,
   watchBatch: 132,
-  /** The only frame that a client with a refused certificate gets. The payload is text. */
-  alert: 133,
 } as const;
 
 export function beginFrame(writer: ByteWriter, kind: number, id: number): number {

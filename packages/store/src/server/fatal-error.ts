@@ -16,6 +16,6 @@ export function reportFatal(error: unknown, { logger, standsIn }: Pick<Host, 'lo
     logger.warn({}, 'data-dir used by this member must be removed');
     if (standsIn) return 0;
   }
-  logger.error({ err: error }, 'cannot go on');
+  logger[standsIn ? 'fatal' : 'error']?.({ err: error }, 'cannot go on');
   return standsIn && messageOf(error).startsWith('Invariant broken') ? PANIC : 1;
 }

@@ -70,8 +70,8 @@ export const flags = {
   'quota-backend-bytes': {
     kind: 'integer',
     default: 0,
-    min: 0,
-    help: 'size limit of the state in bytes; 0 means 2 GiB',
+    min: -1,
+    help: 'size limit of the state in bytes; 0 means 2 GiB, and -1 no limit',
   },
   'snapshot-count': {
     kind: 'integer',

@@ -1,4 +1,4 @@
-import { Socket } from 'node:net';
+import { connect, Socket } from 'node:net';
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import type { PeerNetwork } from '../peer/peer-hub.ts';
 import { PEER_PROTOCOL } from '../schema/limits.ts';
@@ -51,7 +51,7 @@ function peerNetwork({ peerTls, peerCommonName: allowedCommonName, logger, fault
     connect(address) {
       try {
         return client()
-          .connect({ ...address, socket: faults?.connect(address), ...protocols })
+          .connect({ ...address, socket: faults?.connect(address) ?? connect(address), ...protocols })
           .setNoDelay(true);
       } catch (error) {
         logger.warn({ err: error }, 'failed to create client certificate');

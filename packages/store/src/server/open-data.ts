@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
 import { listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
-import { lockDirectory } from '../directory/data-lock.ts';
+import { lockDirectory, waitForDirectory } from '../directory/data-lock.ts';
 import type { ClusterFlags } from '../replica/identity.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import { RealSlabFiles } from '../wal/slab-files.ts';
@@ -14,6 +14,8 @@ export interface DataParts extends Pick<StorePlatform, 'onFatal'> {
   readonly logger: Logger;
   /** --unsafe-no-fsync */
   readonly skipsSync?: boolean;
+  /** As etcd does, wait while another process uses the directory. */
+  readonly waitsForLock?: boolean;
 }
 
 /**
@@ -26,7 +28,7 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
   // Refuse a foreign directory before the lock adds anything to it.
   await readContents(dataDir, startsAsEtcd);
   const lockParts = { pid, logger, platform: process.platform, clock: systemClock, random: systemRandom };
-  const unlock = await lockDirectory(dataDir, lockParts);
+  const unlock = await (parts.waitsForLock ? waitForDirectory : lockDirectory)(dataDir, lockParts);
   try {
     const { kind, unknown } = await readContents(dataDir, startsAsEtcd);
     const real = await openRealDisk(join(dataDir, MEMBER));

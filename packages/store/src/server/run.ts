@@ -40,7 +40,7 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       electionMs: values['election-timeout'],
       preVote: values['pre-vote'],
       checkQuorum: values['check-quorum'],
-      quotaBytes: values['quota-backend-bytes'] === 0 ? replicaDefaults.quotaBytes : values['quota-backend-bytes'],
+      quotaBytes: quotaOf(values['quota-backend-bytes']),
       keptEntries: values['snapshot-catchup-entries'],
       progressMs: progressMs > 0 ? Math.max(progressMs, PROGRESS_MS_MIN) : undefined,
       initialCorruptCheck:
@@ -66,4 +66,8 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
   if (schedule)
     host.scope.run('auto compaction', (signal) => compactOnSchedule(schedule, server.replica, host, signal));
   return server;
+}
+
+function quotaOf(flag: number): number {
+  return flag < 0 ? Number.MAX_SAFE_INTEGER : flag || replicaDefaults.quotaBytes;
 }

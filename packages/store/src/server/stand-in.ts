@@ -2,6 +2,7 @@ import { type FixedFlags, type LogLevel, platformName, type StandIn } from '@whe
 import { TXN_OPS_MAX } from '../mvcc/validate.ts';
 import { ETCD_VERSION, GRPC_CALLS_MAX, REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import { certificateFlags, type StoreFlags } from './flags.ts';
+import { checkAsEtcd } from './etcd-refusals.ts';
 
 export const standIn: StandIn = {
   program: 'etcd',
@@ -18,6 +19,7 @@ export const standIn: StandIn = {
       }),
     };
   },
+  check: checkAsEtcd,
   version: () =>
     [
       `etcd Version: ${ETCD_VERSION}`,

@@ -180,7 +180,8 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     if (bugs.read !== undefined) replica.read = bugs.read;
     opened.push(() => replica.close());
     opened.push(() => failures.beforeStop(replica));
-    opened.push(publishAttributes(replica, clock, options));
+    // In etcd only `member update` changes a peer URL.
+    opened.push(publishAttributes(replica, clock, options.startsAsEtcd ? { ...options, advertisePeerUrls: [] } : options));
     addStoreMetrics(metrics, replica);
     health.addReady('leader', () => (replica.raft.leader === NO_MEMBER ? 'no leader' : undefined));
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));
@@ -254,7 +255,8 @@ function openPeers(
     incarnation: 1 + random.integer(2 ** 48),
     ownPeerUrls: options.advertisePeerUrls,
     hidesEmptyLog: options.startsAsEtcd,
-    flagUrls: new Map(options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
+    probesListedUrls: options.startsAsEtcd,
+    flagUrls: new Map(options.startsAsEtcd ? [] : options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
     listen: addressOf(
       options.listenPeerUrl,
       options.listenPeerUrl.startsWith('http:') ? platform.clientScheme : 'https',

@@ -1,13 +1,10 @@
 import type { Server, Socket } from 'node:net';
 import { createServer, type TLSSocket, type TlsOptions } from 'node:tls';
-import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions } from '@wherry/daemon';
-import { ByteWriter, formatHostPort } from '@wherry/formats';
-import { beginFrame, endFrame, responses } from '../schema/frames.ts';
-import { CLIENT_PROTOCOL } from '../schema/limits.ts';
+import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions, handshakeProblem, type TlsAlert, TlsAlerts } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { followKeyPair, type KeyPair } from './key-pair.ts';
-import { alertFor, handshakeProblem, NO_CERTIFICATE } from './tls-failures.ts';
 
-const ALERT_MS_MAX = 1_000;
+const NO_CERTIFICATE = "tls: client didn't provide a certificate";
 
 /** PEM texts for one side of a mutual TLS connection. */
 export interface TlsFiles extends KeyPair {
@@ -44,21 +41,25 @@ export function mutualTlsServer(
   refused: (fields: LogFields) => void,
 ): Server {
   const optionsOf = (pair: TlsFiles): TlsOptions => ({
-    ...serverOptions(pair, [tls.ca]),
+    ...serverOptions(pair),
+    requestCert: true,
     minVersion: 'TLSv1.3',
     ...options,
   });
   const report = ({ remoteAddress: remote, remotePort = 0 }: Socket, message: string, more: LogFields = {}): void =>
     refused({ err: new Error(message), ...more, remote, 'remote-addr': remote && formatHostPort(remote, remotePort) });
+  const alerts = new TlsAlerts('server');
   const server = createServer(optionsOf(tls), (socket) => {
     const certificate = clientCertificate(socket, tls.ca);
     if (certificate.kind === 'trusted') return accept(socket, certificate.commonName);
     const certificateError = certificate.kind === 'none' ? NO_CERTIFICATE : certificate.reason;
     const prefix = certificate.kind === 'none' ? '' : 'tls: failed to verify certificate: ';
     report(socket, prefix + certificateError, { certificateError });
-    if (socket.alpnProtocol === CLIENT_PROTOCOL) endWithAlert(socket, alertFor(certificateError));
-    else socket.destroy();
+    // Node.js has no public name for the connection below an accepted socket.
+    alerts.send(alertFor(certificateError), socket, Reflect.get(socket, '_parent'));
+    socket.destroy();
   });
+  server.on('keylog', (line, socket) => alerts.noteKey(line, socket));
   server.on('tlsClientError', (error, socket) => report(socket, handshakeProblem(error)));
   const refresh = followKeyPair(tls, (pair) => server.setSecureContext(optionsOf(pair)));
   const [handshake] = server.listeners('connection');
@@ -76,14 +77,9 @@ export function mutualTlsServer(
   return server;
 }
 
-/** Node.js cannot send a TLS alert after the handshake, so a client of the framed protocol gets a frame in its place. */
-function endWithAlert(socket: TLSSocket, alert: string): void {
-  const writer = new ByteWriter();
-  const start = beginFrame(writer, responses.alert, 0);
-  writer.bytes(Buffer.from(alert));
-  endFrame(writer, start);
-  socket.on('error', () => socket.destroy());
-  // Closing at once, with a request unread, would reset the connection before the client has read the frame.
-  AbortSignal.timeout(ALERT_MS_MAX).addEventListener('abort', () => socket.destroy());
-  socket.end(writer.finish());
+/** What the client of a Go server is told when its certificate has this problem. */
+function alertFor(problem: string): TlsAlert {
+  if (problem === NO_CERTIFICATE) return 'certificateRequired';
+  if (problem.includes('unknown authority')) return 'unknownCa';
+  return problem.includes('has expired') ? 'certificateExpired' : 'badCertificate';
 }

@@ -9,3 +9,5 @@ export interface Sha256 {
 }
 
 export const sha256 = (): Sha256 => createHash('sha256');
+
+export const sha1 = (bytes: Uint8Array): Buffer => createHash('sha1').update(bytes).digest();

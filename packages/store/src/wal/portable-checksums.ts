@@ -2,6 +2,7 @@
 import { sha256 as portableSha256 } from '@noble/hashes/sha2.js';
 import type { Sha256 } from './checksums.ts';
 import { crcTables } from './crc32c.ts';
+import { sha1 as portableSha1 } from '@noble/hashes/legacy.js';
 
 /** The polynomial of IEEE 802.3, reflected. */
 const table = crcTables(0xedb88320);
@@ -23,3 +24,5 @@ export function sha256(): Sha256 {
   };
   return hash;
 }
+
+export const sha1 = (bytes: Uint8Array): Buffer => Buffer.from(portableSha1(bytes));

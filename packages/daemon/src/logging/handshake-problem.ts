@@ -1,8 +1,6 @@
 // Failed handshakes in the words of Go's crypto/tls, which runbooks quote.
 import { hasCode, messageOf } from '@wherry/formats';
 
-export const NO_CERTIFICATE = "tls: client didn't provide a certificate";
-
 /** Rewrites an error of OpenSSL or Node.js. */
 export function handshakeProblem(error: unknown): string {
   const message = messageOf(error);
@@ -20,10 +18,3 @@ const alertNames = new Map([
   ['unknown ca', 'unknown certificate authority'],
   ['certificate expired', 'expired certificate'],
 ]);
-
-/** What the client of a Go server is told when its certificate has this problem. */
-export function alertFor(problem: string): string {
-  if (problem === NO_CERTIFICATE) return 'remote error: tls: certificate required';
-  if (problem.includes('unknown authority')) return 'remote error: tls: unknown certificate authority';
-  return `remote error: tls: ${problem.includes('has expired') ? 'expired' : 'bad'} certificate`;
-}
