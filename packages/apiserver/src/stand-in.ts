@@ -12,9 +12,11 @@ import {
 } from '@wherry/daemon';
 import { type ApiserverFlags, flags } from './boot/flags.ts';
 import { addressAt, parseServiceRanges } from './registry/allocation/ip-range.ts';
+import { checkAsUpstream } from './upstream-refusals.ts';
 
 export const standIn: StandIn = {
   program: 'kube-apiserver',
+  check: checkAsUpstream,
   defaults({ texts }) {
     const files = filesIn(texts.get('cert-dir')?.at(-1) ?? flags['cert-dir'].default);
     return {

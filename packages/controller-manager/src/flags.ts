@@ -228,7 +228,9 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
     return value;
   };
   if (values['leader-elect-renew-deadline'] >= values['leader-elect-lease-duration']) {
-    problems.push('--leader-elect-renew-deadline must be shorter than --leader-elect-lease-duration');
+    problems.push(
+      '--leader-elect-renew-deadline must be shorter than --leader-elect-lease-duration: leaseDuration must be greater than renewDeadline',
+    );
   }
   if (values['leader-elect-retry-period'] * 1.2 >= values['leader-elect-renew-deadline']) {
     problems.push('--leader-elect-retry-period times 1.2 must be shorter than --leader-elect-renew-deadline');
@@ -253,7 +255,9 @@ export function parseOptions(values: Flags, files: Files, disabledGates?: Readon
   }
   const { 'cloud-provider': provider = '', 'local-machines': machines = '' } = values;
   if (!['', 'external'].includes(provider)) {
-    problems.push(`--cloud-provider is "${provider}", must be external or empty`);
+    problems.push(
+      `--cloud-provider is "${provider}", must be external or empty: built-in cloud providers are disabled`,
+    );
   }
   if (machines !== '' && !['/', 'unix://', 'tcp://'].some((prefix) => machines.startsWith(prefix))) {
     problems.push(`--local-machines is "${machines}", must begin with /, unix:// or tcp://`);

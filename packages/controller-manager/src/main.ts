@@ -1,4 +1,4 @@
-import { nodePlatform } from '@wherry/client';
+import { nodePlatform, readConnection } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';
 import { NAME, runControllerManager } from './run.ts';
@@ -6,6 +6,7 @@ import { runHostCommand } from './runtime/host-commands.ts';
 import { nodeCryptography } from './runtime/node-cryptography.ts';
 import { listMachines } from './runtime/node-machines.ts';
 import { fixedFlags, standIn } from './stand-in.ts';
+import { startAsUpstream } from './start-checks.ts';
 
 runDaemon({
   name: NAME,
@@ -20,6 +21,8 @@ runDaemon({
       ...nodePlatform(host, { master: values.master, environment: process.env }),
       runHostCommand,
       listMachines,
+      startAsUpstream,
+      authorityOf: (kubeconfig) => (kubeconfig === '' ? undefined : readConnection(kubeconfig).ca),
       cryptography: nodeCryptography,
     }),
 });

@@ -7,7 +7,7 @@ import {
   type Platform,
   serveSecurePort,
 } from '@wherry/client';
-import { bugParts, Health, type Host } from '@wherry/daemon';
+import { bugParts, failsAsUpstream, Health, type Host } from '@wherry/daemon';
 import { bugs } from './bugs.ts';
 import { chosenControllers } from './controllers.ts';
 import { type Files, type Flags, parseOptions } from './flags.ts';
@@ -16,17 +16,23 @@ import { failureChoices } from './mitigations.ts';
 import type { ControllerContext } from './runtime/context.ts';
 import { ControllerClients, USER_AGENT } from './runtime/controller-clients.ts';
 import { readSigningFiles } from './signing-files.ts';
+import type { startAsUpstream } from './start-checks.ts';
 
 export const NAME = USER_AGENT;
 /** More concurrent requests cost the API server memory without completing sooner. */
 const CONNECTIONS_MAX = 32;
 
+interface ManagerPlatform
+  extends Platform,
+    Pick<ControllerContext, 'runHostCommand' | 'cryptography' | 'listMachines'> {
+  /** Absent in a simulation, whose files and ranges cannot be wrong, so that the seeds of earlier releases replay. */
+  readonly startAsUpstream?: typeof startAsUpstream;
+  /** The CA of a kubeconfig's cluster. */
+  readonly authorityOf?: (kubeconfig: string) => string | undefined;
+}
+
 /** The whole controller-manager, for `main.ts` and for the simulation. */
-export async function runControllerManager(
-  values: Flags,
-  host: Host,
-  platform: Platform & Pick<ControllerContext, 'runHostCommand' | 'cryptography' | 'listMachines'>,
-): Promise<void> {
+export async function runControllerManager(values: Flags, host: Host, platform: ManagerPlatform): Promise<void> {
   const { metrics } = host;
   const { runHostCommand, cryptography, listMachines } = platform;
   const parts = bugParts(bugs, values.bug, host.faults);
@@ -49,8 +55,9 @@ export async function runControllerManager(
   const gated = host.disabledGates?.has('DynamicResourceAllocation') ? ['-resourceclaim-controller'] : [];
   if (!values['enable-garbage-collector']) gated.push('-garbage-collector-controller');
   const controllers = chosenControllers([...values.controllers, ...gated]);
-  const lead = (): void => {
-    leading.set({ name: NAME }, 1);
+  const start = (): void => {
+    // As upstream's, these checks tell only which controllers run.
+    for (const name of controllers.keys()) health.addReady(name, () => undefined);
     startControllers({
       ...host,
       ...choices,
@@ -62,6 +69,12 @@ export async function runControllerManager(
       cryptography,
       listMachines,
     });
+  };
+  const lead = (): void => {
+    leading.set({ name: NAME }, 1);
+    const checked = failsAsUpstream(host) ? platform.startAsUpstream : undefined;
+    if (checked === undefined) start();
+    else host.scope.run('start', () => checked({ clients, options, controllers }, host, start));
   };
   if (!values['leader-elect']) {
     lead();
@@ -84,7 +97,7 @@ export async function runControllerManager(
   elector.run(host.scope, lead, onLeaseLost(host));
 }
 
-function readFiles(values: Flags, host: Host, platform: Platform): Files {
+function readFiles(values: Flags, host: Host, platform: ManagerPlatform): Files {
   const text = (path: string | undefined, failure: string): string | undefined => {
     try {
       return path ? String(platform.readFile(path)) : undefined;
@@ -93,7 +106,9 @@ function readFiles(values: Flags, host: Host, platform: Platform): Files {
     }
   };
   return {
-    rootCa: text(values['root-ca-file'], `error parsing root-ca-file at ${values['root-ca-file']}`),
+    rootCa:
+      text(values['root-ca-file'], `error parsing root-ca-file at ${values['root-ca-file']}`) ??
+      platform.authorityOf?.(values.kubeconfig),
     serviceAccountKey: text(
       values['service-account-private-key-file'],
       'error reading key for service account token controller',

@@ -3,7 +3,7 @@ import type { FixedFlags, StandIn } from '@wherry/daemon';
 
 export const standIn: StandIn = {
   program: 'kube-controller-manager',
-  defaults: () => ({ 'bind-address': ['0.0.0.0'], kubeconfig: '' }),
+  defaults: () => ({ 'bind-address': ['0.0.0.0'], kubeconfig: '', 'authentication-tolerate-lookup-failure': false }),
 };
 
 export const fixedFlags: FixedFlags = {

@@ -18,6 +18,7 @@ export { FaultRegistry } from './faults/fault-registry.ts';
 export { faultyClock } from './faults/faulty-clock.ts';
 export {
   type FailureMode,
+  failsAsUpstream,
   failureFlags,
   failureModes,
   isMitigated,
@@ -25,7 +26,6 @@ export {
   type Mitigation,
   mitigationNames,
   mitigationsOf,
-  failsAsUpstream,
 } from './faults/mitigations.ts';
 export { type ConfigFormat, configurationOf, featureGatesField, fixedLoggingFields } from './flags/config-format.ts';
 export { type FixedFlags, fixedServerFlags } from './flags/fixed-flags.ts';
@@ -62,6 +62,7 @@ export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
 export { inGoWording } from './logging/go-wording.ts';
+export { handshakeProblem } from './logging/handshake-problem.ts';
 export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';
 export { RepeatLimit } from './logging/repeat-limit.ts';
 export { textLine } from './logging/text-line.ts';
@@ -91,9 +92,8 @@ export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './ran
 export { allSettledOrThrow } from './scope/all-settled.ts';
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
+export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';
 export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
-export { type TlsAlert, TlsAlerts } from './tls/alert.ts';
-export { handshakeProblem } from './logging/handshake-problem.ts';
 export { readEtcdBundle } from './tls/verify-peer.ts';

@@ -12,7 +12,7 @@ import {
   SeriesRecorder,
   serveSecurePort,
 } from '@wherry/client';
-import { Health, type Host, type Loaded } from '@wherry/daemon';
+import { failsAsUpstream, Health, type Host, type Loaded } from '@wherry/daemon';
 import { parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
@@ -85,6 +85,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
     scheduling.lead();
     return;
   }
+  if (failsAsUpstream(host)) checkLease(election.lease);
   const electionClient = connections.forElection(connection, `${NAME}/leader-election`);
   const elector = new LeaderElector({
     ...host,
@@ -113,6 +114,14 @@ type LeaseSettings = Pick<
   'namespace' | 'name' | 'leaseDurationMs' | 'renewDeadlineMs' | 'retryPeriodMs'
 >;
 
+/** Upstream: NewLeaderElector in k8s.io/client-go/tools/leaderelection. */
+function checkLease({ leaseDurationMs = 0, renewDeadlineMs = 0, retryPeriodMs = 0 }: LeaseSettings): void {
+  const refusal = (problem: string): Error => new Error(`couldn't create leader elector: ${problem}`);
+  if (leaseDurationMs <= renewDeadlineMs) throw refusal('leaseDuration must be greater than renewDeadline');
+  if (renewDeadlineMs <= 1.2 * retryPeriodMs)
+    throw refusal('renewDeadline must be greater than retryPeriod*JitterFactor');
+}
+
 async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<Settings> {
   const { disabledGates } = host;
   let read: ReturnType<typeof readConfiguration> | undefined;
@@ -122,7 +131,8 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
     read = parser.readConfiguration(platform.readFile(flags.config), disabledGates);
   }
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
-  const kubeconfig = clientConnection?.kubeconfig || flags.kubeconfig;
+  // kube-scheduler ignores --kubeconfig if it has --config.
+  const kubeconfig = clientConnection?.kubeconfig || (read && host.standsIn ? '' : flags.kubeconfig);
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
   const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') ?? given;
   return {

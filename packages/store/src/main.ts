@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { type Host, runDaemon, failsAsUpstream, readEtcdBundle } from '@wherry/daemon';
+import { failsAsUpstream, type Host, readEtcdBundle, runDaemon } from '@wherry/daemon';
+import { watchPresence } from './directory/presence.ts';
 import { probePeers } from './peer/prober.ts';
 import { listenForMetrics } from './server/client-listener.ts';
 import { isRemoval, reportFatal } from './server/fatal-error.ts';
@@ -33,6 +34,9 @@ async function serve(values: StoreFlags, host: Host): Promise<void> {
   const tls = values['unsafe-no-tls'] ? undefined : await readCertificates(values, host);
   const server = await runMember(values, host, platformOf(values, tls, host));
   host.scope.run('prober', (signal) => probePeers(server, host, signal));
+  if (failsAsUpstream(host)) {
+    host.scope.run('data directory', (signal) => watchPresence(values['data-dir'], host.clock, signal));
+  }
   for (const url of values['listen-metrics-urls']) {
     await listenOnceAvailable(url, () => listenForMetrics(url, tls?.clientTls, server), host);
   }
@@ -43,7 +47,13 @@ type Certificates = Pick<NodePlatformParts, 'clientTls' | 'peerTls'>;
 function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Host): StorePlatform {
   const { logger, faults } = host;
   const onFatal = (error: unknown): never => process.exit(reportFatal(error, host));
-  const common = { pid: process.pid, logger, onFatal, skipsSync: values['unsafe-no-fsync'], waitsForLock: failsAsUpstream(host) };
+  const common = {
+    pid: process.pid,
+    logger,
+    onFatal,
+    skipsSync: values['unsafe-no-fsync'],
+    waitsForLock: failsAsUpstream(host),
+  };
   if (tls === undefined) return platformWithoutTls(common);
   return nodePlatform({ ...common, ...tls, peerCommonName: values['peer-cert-allowed-cn'], faults });
 }
@@ -64,7 +74,12 @@ async function readCertificates(values: StoreFlags, host: Host): Promise<Certifi
 /** `checkTlsFlags` has made sure that the paths are given. */
 async function readTls(host: Host, ca = '', cert = '', key = ''): Promise<TlsFiles> {
   const [caText, certText, keyText] = await Promise.all([ca, cert, key].map((path) => readFile(path, 'utf8')));
-  return { ca: readEtcdBundle(caText ?? '', failsAsUpstream(host)), cert: certText ?? '', key: keyText ?? '', paths: { cert, key } };
+  return {
+    ca: readEtcdBundle(caText ?? '', failsAsUpstream(host)),
+    cert: certText ?? '',
+    key: keyText ?? '',
+    paths: { cert, key },
+  };
 }
 
 // The same bundle runs the operations of `wherry store`, so they need no second program.

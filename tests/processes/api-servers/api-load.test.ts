@@ -38,6 +38,9 @@ beforeAll(async () => {
     subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'flooders' }],
   };
   await admin.request('POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', JSON.stringify(binding));
+  await eventually('the account of the pods exists', () =>
+    admin.request('GET', '/api/v1/namespaces/default/serviceaccounts/default'),
+  );
   let next = 0;
   const create = async () => {
     while (next < PODS) {

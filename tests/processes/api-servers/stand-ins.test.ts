@@ -28,12 +28,12 @@ function start(daemon, flags) {
   child.stderr.on('data', (chunk) => {
     logs[daemon] += chunk;
   });
-  running.push({ child, ended: once(child, 'exit') });
+  running.push({ child, ended: once(child, 'close') });
 }
 
 async function get(port, path, options = {}) {
   const sent = request({ host: '127.0.0.1', port, path, rejectUnauthorized: false, agent: false, ...options });
-  const [response] = await once(sent.end(), 'response');
+  const [response] = await once(sent.end(options.body), 'response');
   const { fingerprint } = response.socket.getPeerCertificate();
   return { status: response.statusCode, headers: response.headers, fingerprint, body: await text(response) };
 }
@@ -70,11 +70,12 @@ beforeAll(async () => {
     '--bind-address=127.0.0.1 --profiling=false --tls-min-version=VersionTLS12 --tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384';
   start(
     'store',
-    `--listen-client-urls=http://127.0.0.1:${etcdPort} --feature-gates=InitialCorruptCheck=true --auto-tls=false`,
+    `--listen-client-urls=http://127.0.0.1:${etcdPort} --advertise-client-urls=http://127.0.0.1:${etcdPort}
+    --feature-gates=InitialCorruptCheck=true --auto-tls=false`,
   );
   start(
     'apiserver',
-    `${hardened} --secure-port=${apiPort} --etcd-servers=http://127.0.0.1:${etcdPort} --cert-dir=.
+    `${hardened} --secure-port=${apiPort} --etcd-servers=127.0.0.1:${etcdPort} --cert-dir=. --service-account-issuer=a
     --client-ca-file=ca.crt --service-account-key-file=sa.key --service-account-signing-key-file=sa.key
     --authorization-mode=Node,RBAC --service-account-lookup=true --strict-transport-security-directives=max-age=1
     --audit-policy-file=policy --audit-log-path=new/audit.log --audit-log-mode=blocking-strict`,
@@ -112,6 +113,9 @@ test.each([
   const withAes = (name) => get(port, '/livez', { maxVersion: 'TLSv1.2', ciphers: `ECDHE-ECDSA-${name}` });
   expect(await withAes('AES256-GCM-SHA384')).toMatchObject({ status: 200 });
   await expect(withAes('AES128-GCM-SHA256')).rejects.toThrow('handshake failure');
+  expect(await (await fetch(`http://127.0.0.1:${port}`)).text()).toBe(
+    'Client sent an HTTP request to an HTTPS server.\n',
+  );
   expect(await get(port, '/metrics')).toMatchObject({ status: 403 });
   expect(await get(port, '/metrics', first.admin)).toMatchObject({ status: 200 });
 });
@@ -123,10 +127,41 @@ test('each new leader writes an Event', async () => {
   );
 });
 
+const send = (method, path, object) =>
+  get(apiPort, path, {
+    ...first.admin,
+    method,
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(object),
+  });
+
+test("the manager publishes its kubeconfig's CA, and its user has no controller's role", async () => {
+  await until(200, apiPort, '/api/v1/namespaces/default/configmaps/kube-root-ca.crt', first.admin);
+  await until(200, managerPort, '/healthz/job-controller', first.admin);
+  const headers = { 'impersonate-user': 'system:kube-controller-manager' };
+  const asManager = { ...first.admin, method: 'DELETE', headers };
+  expect(await get(apiPort, '/api/v1/namespaces/default/pods/a', asManager)).toMatchObject({ status: 403 });
+});
+
+test("a manager exits if a node's pod range is outside its own", async () => {
+  await send('POST', '/api/v1/nodes', { metadata: { name: 'n1' }, spec: { podCIDR: '10.244.0.0/24' } });
+  start(
+    'controller-manager',
+    '--kubeconfig=admin.conf --secure-port=0 --leader-elect=false --allocate-node-cidrs --cluster-cidr=10.200.0.0/16',
+  );
+  expect(await running.at(-1).ended).toEqual([1, null]);
+  expect(logs['controller-manager']).toContain(
+    'failed to mark cidr[10.244.0.0/24] at idx [0] as occupied for node: n1',
+  );
+});
+
 test('a server without a store holds its port', async () => {
   const [port, absent] = await freePorts(2);
   const flags = `--bind-address=127.0.0.1 --secure-port=${port} --etcd-servers=http://127.0.0.1:${absent} --cert-dir=own`;
-  start('apiserver', `${flags} --service-account-key-file=sa.key --service-account-signing-key-file=sa.key`);
+  start(
+    'apiserver',
+    `${flags} --service-account-issuer=a --service-account-key-file=sa.key --service-account-signing-key-file=sa.key`,
+  );
   await eventually('a connection is accepted', async () => {
     await using socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');

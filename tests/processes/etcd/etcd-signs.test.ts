@@ -1,11 +1,11 @@
 // The phrases and exit codes are those of etcd 3.5.16, and of kube-apiserver's client, in the same situations.
-import { rename } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { silentLogger, systemClock, systemRandom } from '@wherry/daemon';
 import { createStoreClient, networkConnector } from '@wherry/store/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
-import { StoreProcesses } from '../../harness/store-processes.ts';
+import { freePorts, StoreProcesses } from '../../harness/store-processes.ts';
 
 async function start(count) {
   const store = await StoreProcesses.make(count, ['--stand-in']);
@@ -66,7 +66,26 @@ test('both ends log why a certificate is refused', async () => {
   await withWrongCa(
     /addrConn.createTransport failed to connect .*authentication handshake failed: .*unknown authority/,
   );
-  await logs('rejected connection on client endpoint');
+  await logs('"rejected connection on client endpoint","error":"remote error: tls: bad certificate"');
   await warningsWith(stranger)(/error reading server preface: remote error: tls: unknown certificate authority/);
   await logs('tls: failed to verify certificate: x509: certificate signed by unknown authority');
+});
+
+test('a member that has moved fails its probes, and one without a CA refuses everyone', async () => {
+  const { store, client, logs } = await start(2);
+  const [port] = await freePorts(1);
+  const former = store.members[1].peerUrl;
+  await store.stop(1, 'SIGKILL');
+  store.members[1].peerUrl = `https://127.0.0.1:${port}`;
+  store.start(1);
+  await eventually('it works', () => client.put({ key: 'a', value: '2' }));
+  const { length } = store.output;
+  const failedProbe = `"prober detected unhealthy status","error":"dial tcp ${new URL(former).host}`;
+  await eventually('the probe', async () => expect(store.output.slice(length)).toContain(failedProbe));
+
+  const junk = join(store.folder, 'junk');
+  await writeFile(junk, 'junk');
+  await store.stop(0, 'SIGKILL');
+  store.start(0, `--peer-trusted-ca-file=${junk}`);
+  await logs('on peer endpoint","error":"tls: failed to verify certificate: x509: certificate signed by unknown');
 });

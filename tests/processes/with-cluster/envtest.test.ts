@@ -120,6 +120,7 @@ test('the store refuses to serve other hosts without TLS', async () => {
   const refused = await run(join(assets, 'etcd'), [
     `--data-dir=${at('data')}`,
     '--listen-client-urls=http://0.0.0.0:1',
+    '--advertise-client-urls=http://127.0.0.1:1',
     '--check-flags',
   ]);
   expect(refused).toMatchObject({ code: 1, stderr: expect.stringContaining('Cannot listen on http://0.0.0.0:1') });

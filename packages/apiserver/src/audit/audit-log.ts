@@ -59,7 +59,8 @@ export class AuditLog implements AuditSink {
     } catch (error) {
       this.#options.onLost();
       // As upstream, requests continue. Logged once, because a full disk fails every write.
-      if (!this.#failing) this.#options.logger.error({ err: error }, 'audit events cannot be written');
+      if (!this.#failing)
+        this.#options.logger.error({ err: error }, "Error in audit plugin 'log': audit events cannot be written");
       this.#failing = true;
     }
   }

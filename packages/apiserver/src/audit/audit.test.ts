@@ -48,7 +48,7 @@ test('parseAuditPolicy reports all errors', () => {
   expect(() =>
     parseAuditPolicy(`${head}omitStages: [Never]\nrules: [{level: All, namespaces: [a], nonResourceURLs: [/a]}]`),
   ).toThrow(
-    'Bad audit policy: omitStages: "Never" is no stage; rules[0].level: "All" is none of None, Metadata, Request, RequestResponse; rules[0].nonResourceURLs: rules cannot apply to both',
+    'Bad audit policy: omitStages: "Never" is no stage; rules[0].level: Unsupported value: "All": supported values: "None", "Metadata", "Request", "RequestResponse"; rules[0].nonResourceURLs: rules cannot apply to both',
   );
 });
 

@@ -99,10 +99,12 @@ export function parseAuditPolicy(source: Source): AuditPolicy {
   const policy = readYaml(source).value as (AuditPolicy & { apiVersion?: string; kind?: string }) | null;
   const problems: string[] = [];
   if (policy?.kind !== 'Policy' || policy.apiVersion !== 'audit.k8s.io/v1') {
-    problems.push('it must be a Policy of audit.k8s.io/v1');
+    problems.push(
+      `failed decoding: no kind "${policy?.kind ?? ''}" is registered for version "${policy?.apiVersion ?? ''}": it must be a Policy of audit.k8s.io/v1`,
+    );
   }
   const rules = Array.isArray(policy?.rules) ? policy.rules : [];
-  if (rules.length === 0) problems.push('rules: at least one is needed');
+  if (rules.length === 0) problems.push('loaded illegal policy with 0 rules');
   const checkStages = (stages: readonly string[] = [], path: string) => {
     for (const stage of stages) {
       if (!auditStages.some((each) => each === stage)) problems.push(`${path}omitStages: "${stage}" is no stage`);
@@ -112,7 +114,9 @@ export function parseAuditPolicy(source: Source): AuditPolicy {
   for (const [index, { level, nonResourceURLs, resources, namespaces, omitStages }] of rules.entries()) {
     const path = `rules[${index}].`;
     if (!auditLevels.includes(level))
-      problems.push(`${path}level: ${JSON.stringify(level)} is none of ${auditLevels.join(', ')}`);
+      problems.push(
+        `${path}level: Unsupported value: ${JSON.stringify(level)}: supported values: "${auditLevels.join('", "')}"`,
+      );
     if (nonResourceURLs?.length && (resources?.length || namespaces?.length)) {
       problems.push(`${path}nonResourceURLs: rules cannot apply to both regular resources and non-resource URLs`);
     }

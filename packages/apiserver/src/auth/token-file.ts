@@ -20,7 +20,7 @@ export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
   for (const [index, line] of lines.entries()) {
     const [token = '', name = '', uid = '', list = ''] = line;
     if (line.length < 3) {
-      const columns = `it has ${line.length} columns, at least 3 are needed: token, user name, user uid`;
+      const columns = `it has ${line.length} columns, but must have at least 3 columns (token, user name, user uid)`;
       throw new Error(`Cannot use entry ${index + 1} of the token file: ${columns}`);
     }
     if (token === '') {

@@ -148,7 +148,15 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const clientMetrics = new ClientMetrics(metrics);
   const webhooks = new WebhookClient({ clientMetrics, outbound, reader, clock, random });
   const conversion = { client: webhooks, random, observe: conversionMetrics(metrics, clock) };
-  const customKinds = new CustomKinds({ kinds, watchCache, reader, clock, logger, conversion });
+  const customKinds = new CustomKinds({
+    kinds,
+    watchCache,
+    reader,
+    clock,
+    logger,
+    conversion,
+    needsStoredVersion: parts.needsWholeCache,
+  });
   const quotas = kinds.storedKind('', 'resourcequotas');
   const admission = new AdmissionChain(
     admissionPlugins({ ...options, reader, objects, quotas, kinds, rbac, authorizer, webhooks }),

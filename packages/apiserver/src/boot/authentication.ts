@@ -41,7 +41,14 @@ export async function startAuthentication(
   if (kubeconfig) {
     const { 'authentication-token-webhook-version': version, 'authentication-token-webhook-cache-ttl': ttlMs } = flags;
     sources.push(
-      tokenWebhook({ endpoint: Endpoint.ofKubeconfig(kubeconfig, clock), version, ttlMs, apiAudiences, clock }),
+      tokenWebhook({
+        endpoint: Endpoint.ofKubeconfig(kubeconfig, clock),
+        version,
+        ttlMs,
+        apiAudiences,
+        clock,
+        logger: host.logger,
+      }),
     );
   }
   jwt.configure(file?.initial.issuers ?? compileIssuers(await entriesOfFlags(flags), ownIssuers));

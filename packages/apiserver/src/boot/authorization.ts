@@ -20,7 +20,11 @@ export async function startAuthorization(flags: ApiserverFlags, host: LoginHost)
     authorizationModes: modes,
     authorizers(builtIn) {
       const built = new Map<string, Authorizer>();
-      const chain = new ConfiguredAuthorizers((mode) => getOrInsert(built, mode, () => builtIn(mode)), host.clock);
+      const chain = new ConfiguredAuthorizers(
+        (mode) => getOrInsert(built, mode, () => builtIn(mode)),
+        host.clock,
+        host.logger,
+      );
       chain.configure(entries);
       file?.follow((next) => {
         // The default bindings depend on them, and are written at the start.

@@ -31,6 +31,8 @@ export interface BootstrapOptions {
   /** Undefined without --requestheader-client-ca-file. */
   readonly frontProxy: FrontProxy | undefined;
   readonly authorizationModes: readonly string[];
+  /** As upstream, nodes then have no rights without the Node authorizer, nor controllers without their accounts. */
+  readonly standsIn?: boolean | undefined;
 }
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -62,7 +64,7 @@ export function bootstrapHooks(
       name: 'rbac/bootstrap-roles',
       retryMs: 1_000,
       deadline: { ms: 30_000, error: `unable to initialize roles: ${TIMED_OUT}` },
-      run: () => runSteps(rbacSteps(server, options.authorizationModes)),
+      run: () => runSteps(rbacSteps(server, options)),
     },
     {
       name: 'scheduling/bootstrap-system-priority-classes',
@@ -108,16 +110,20 @@ export function systemObjects(options: BootstrapOptions): readonly SystemObjects
   ];
 }
 
-function rbacSteps(server: Apiserver, modes: readonly string[]): readonly Step[] {
-  const extra = modes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
+function rbacSteps(server: Apiserver, { authorizationModes, standsIn }: BootstrapOptions): readonly Step[] {
+  const extra = standsIn || authorizationModes.includes('Node') ? [] : bootstrapPolicy.withoutNodeAuthorizer;
+  const bindings = bootstrapPolicy.clusterRoleBindings.filter((binding) => !(standsIn && lendsControllerRole(binding)));
   return [
     ...bootstrapPolicy.clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
-    ...[...bootstrapPolicy.clusterRoleBindings, ...extra].map(
-      (binding) => () => reconcileBinding(server, 'clusterrolebindings', binding),
-    ),
+    ...[...bindings, ...extra].map((binding) => () => reconcileBinding(server, 'clusterrolebindings', binding)),
     ...bootstrapPolicy.roles.map((role) => () => reconcileRole(server, 'roles', role)),
     ...bootstrapPolicy.roleBindings.map((binding) => () => reconcileBinding(server, 'rolebindings', binding)),
   ];
+}
+
+/** Whether it gives a controller's role to the manager's own user. */
+function lendsControllerRole({ roleRef, subjects = [] }: ClusterRoleBinding): boolean {
+  return roleRef?.name?.startsWith('system:controller:') === true && subjects.some(({ kind }) => kind === 'User');
 }
 
 const reconcileRole = ({ registry, kinds }: Apiserver, resource: string, desired: ClusterRole): Promise<void> =>

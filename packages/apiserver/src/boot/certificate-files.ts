@@ -78,11 +78,15 @@ function keyPair(
 
 function bundle(purpose: string, path: string, initial: string, onChange: (text: string) => void): FollowedFiles {
   const checked = (text: string): string => {
+    if (text === '') throw new Error(`missing content for CA bundle "${purpose}::${path}"`);
     try {
       parseBundle(text);
       return text;
     } catch (cause) {
-      throw new Error(`error loading CA bundle for "${purpose}::${path}"`, { cause });
+      throw new Error(
+        `error loading CA bundle for "${purpose}::${path}": data does not contain any valid RSA or ECDSA certificates`,
+        { cause },
+      );
     }
   };
   return { purpose, paths: [path], texts: [checked(initial)], apply: ([text = '']) => onChange(checked(text)) };

@@ -1,4 +1,4 @@
-import type { Clock } from '@wherry/daemon';
+import { type Clock, inGoWording } from '@wherry/daemon';
 import { hostWithoutBrackets, messageOf } from '@wherry/formats';
 import { type Outbound, readBodyText } from '../proxying/outbound.ts';
 import type { ComponentProbe, ComponentProbes } from '../registry/virtual/component-status.ts';
@@ -38,7 +38,10 @@ async function probeHttp(url: string, outbound: Outbound, clock: Clock): ReturnT
     const healthy = response.statusCode === 200;
     return { healthy, message: healthy ? text : `${response.statusCode}: ${text}` };
   } catch (error) {
-    return { healthy: false, message: `Get ${JSON.stringify(url)}: ${messageOf(late.signal.reason ?? error)}` };
+    return {
+      healthy: false,
+      message: `Get ${JSON.stringify(url)}: ${inGoWording(messageOf(late.signal.reason ?? error))}`,
+    };
   } finally {
     timer.cancel();
   }

@@ -2,9 +2,16 @@ import { readFile } from 'node:fs/promises';
 import { readYaml } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { explained } from './files.ts';
 import type { LoginHost } from './login-flags.ts';
 
 const RELOAD_EVERY_MS = 1_000;
+
+const readFailures = {
+  authentication: 'failed to load authentication configuration from file',
+  authorization: 'failed to load AuthorizationConfiguration from file',
+  encryption: 'error reading encryption provider configuration file',
+} as const;
 
 export interface ConfigurationFile<T> {
   readonly initial: T;
@@ -26,7 +33,7 @@ export async function openConfiguration<T>(
       throw new Error(`Cannot use the ${what} configuration ${path}: ${messageOf(cause)}`);
     }
   };
-  let applied = await readFile(path);
+  let applied = await readFile(path).catch(explained(`${readFailures[what]} "${path}"`));
   const name = `apiserver_${what}_config_controller_automatic_reload`;
   const reloads = metrics.counter(`${name}s_total`, `Reloads of the ${what} configuration, by result.`, ['status']);
   const help = `Time of the last reload of the ${what} configuration, by result.`;

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { checkSignature, followFiles, type Host, platformName, failsAsUpstream } from '@wherry/daemon';
+import { checkSignature, failsAsUpstream, followFiles, type Host, platformName, readEtcdBundle } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
 import { pemTokenKeys } from '../auth/pem-token-keys.ts';
@@ -10,6 +10,7 @@ import { HttpServer } from '../transport/server.ts';
 import type { ApiserverPlatform } from './platform.ts';
 
 export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mitigations'>): ApiserverPlatform {
+  const isUpstream = failsAsUpstream({ mitigations });
   return {
     name: platformName(),
     nodeVersion: process.version,
@@ -22,11 +23,12 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
     compress,
     outbound: nodeOutbound,
     readFile: (path) => readFile(path),
-    storeConnector: (tls) => networkConnector(tls, faults),
+    storeConnector: (tls) =>
+      networkConnector(tls.ca === undefined ? tls : { ...tls, ca: readEtcdBundle(tls.ca, isUpstream) }, faults),
     listen: (options) => HttpServer.listen(options),
     followFiles,
     openAuditLog: (options) => new AuditLog(options),
-    tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, !failsAsUpstream({ mitigations })),
+    tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, !isUpstream),
     load: {
       encryption: () => import('./encryption.ts'),
       authentication: () => import('./authentication.ts'),

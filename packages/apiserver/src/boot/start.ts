@@ -1,13 +1,22 @@
 import { resources } from '@wherry/api';
-import { bugParts, Health, type HealthCheck, type Host, Scope, tlsPolicyOf } from '@wherry/daemon';
-import { formatHostPort, isIpv6, parseIp } from '@wherry/formats';
+import {
+  bugParts,
+  failsAsUpstream,
+  Health,
+  type HealthCheck,
+  type Host,
+  inGoWording,
+  Scope,
+  tlsPolicyOf,
+} from '@wherry/daemon';
+import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
-import { unsyncedInformers } from '../startup/informer-sync.ts';
+import { isHookBlocked, unsyncedInformers } from '../startup/informer-sync.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
-import { CacheLoad, StartupFailure } from '../startup/startup.ts';
+import { CacheLoad, NO_STORAGE, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
 import { abruptShutdown } from '../transport/shutdown.ts';
 import { type Apiserver, type ApiserverOptions, assemble, loadFromStore } from './assemble.ts';
@@ -43,15 +52,22 @@ interface StartOptions {
  * @returns its health checks
  */
 export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
-  const plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };
+  const health = new Health(host.standsIn);
+  const files = await readFiles(flags, platform.readFile);
+  let plain: StartOptions;
+  try {
+    plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };
+  } catch (error) {
+    if (!failsAsUpstream(host)) throw error;
+    host.exit(FATAL_EXIT_CODE, `${NO_STORAGE}: ${inGoWording(messageOf(error))}`);
+    return health;
+  }
   const encryption = await encryptionFromFlags(plain);
   const storage = encryption?.storage ?? plain.storage;
   const options = { ...plain, storage };
   const { scope, logger } = host;
   checkFamilies(flags);
   const parts = failurePartsOf(host);
-  const health = new Health(host.standsIn);
-  const files = await readFiles(flags, platform.readFile);
   const auditor = await startAudit(flags, host, platform);
   const login = await loginFromFlags(flags, host, platform);
   const admission = await admissionFromFlags(options, files);
@@ -73,7 +89,12 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   scope.onClose(() => storage.close());
   const watchScope = scopeOfWatches(host);
   const cacheLoad = new CacheLoad(() => loadFromStore(server, watchScope), host);
-  const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period']);
+  const hooks = new PostStartHooks(
+    health,
+    host.clock,
+    flags['livez-grace-period'],
+    (check) => parts.needsWholeCache && isHookBlocked(server.registry.reader, check),
+  );
   let http: Listener;
   try {
     const opens = parts.startup.beforeListening(storage, cacheLoad, host);
@@ -95,6 +116,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     },
     frontProxy: files.frontProxy,
     authorizationModes: login.authorizationModes,
+    standsIn: host.standsIn,
   };
   const { first, others } = bootstrapHooks(server, bootstrap);
   logger.info({ address: http.address }, 'listening');

@@ -10,14 +10,18 @@ import type { ApiserverPlatform } from './platform.ts';
 /** @throws Error for invalid or inconsistent --etcd-* flags */
 export async function connectStorage(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Storage> {
   const { clock, random, logger, metrics } = host;
-  const endpoints = flags['etcd-servers'];
+  // As in etcd's client, an address without a scheme uses TLS if there are files for it.
+  const scheme = flags['etcd-cafile'] || flags['etcd-certfile'] ? 'https' : 'http';
+  const endpoints = flags['etcd-servers'].map((given) => (given.includes('://') ? given : `${scheme}://${given}`));
   for (const endpoint of endpoints) {
     if (!/^https?:\/\/[^/]+\/?$/.test(endpoint)) {
       throw new Error(`Cannot use ${JSON.stringify(endpoint)} of --etcd-servers: it must look like https://host:port`);
     }
   }
   if ((flags['etcd-certfile'] === undefined) !== (flags['etcd-keyfile'] === undefined)) {
-    throw new Error('Cannot use one of --etcd-certfile and --etcd-keyfile without the other');
+    throw new Error(
+      'KeyFile and CertFile must both be present: cannot use one of --etcd-certfile and --etcd-keyfile without the other',
+    );
   }
   const files = { ca: flags['etcd-cafile'], cert: flags['etcd-certfile'], key: flags['etcd-keyfile'] };
   const tls: Record<string, string> = {};

@@ -227,7 +227,7 @@ export class ResourceCache {
     if (this.unreadable.find() === undefined) this.#listFailsAtMs = this.#clock.monotonicMs() + RETRY_MS_MAX;
     // Unlike a damaged value, one whose encryption key is lost was in force until this start.
     this.unreadable.add(read, isBeforeStart && read.failedStep === 'decryption');
-    if (!isBeforeStart) this.#logUnreadable(read);
+    if (!isBeforeStart) this.#logUnreadable(read, 'failed to prepare current and previous objects');
     // No watch event can describe such a change, so the watchers that it concerns must list again.
     for (const watcher of [...this.watchers]) {
       if (isWithin(read, watcher.scope.namespace, watcher.scope.name)) watcher.cutOff();
@@ -243,10 +243,10 @@ export class ResourceCache {
     return forMs < 0 ? undefined : { cause, forMs };
   }
 
-  #logUnreadable(object: UnreadableObject): void {
+  #logUnreadable(object: UnreadableObject, phrase: string): void {
     const { key, problem } = object;
     const { message } = unreadableError(object, 'list');
-    this.#logger.warn({ err: { message }, key, problem }, 'failed to prepare current and previous objects');
+    this.#logger.warn({ err: { message }, key, problem }, phrase);
   }
 
   /** The events since the last call. Drop their frames once the watchers have advanced. */
@@ -269,7 +269,8 @@ export class ResourceCache {
   /** Drops expired history and list snapshots, also when no events arrive, and reminds of an unreadable object. */
   sweep(): void {
     const unreadable = this.unreadable.find();
-    if (unreadable !== undefined) this.#logUnreadable(unreadable);
+    if (unreadable !== undefined)
+      this.#logUnreadable(unreadable, 'cacher: unexpected ListAndWatch error: failed to list');
     this.pagedLists.expire();
     this.history.sweep(this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
   }

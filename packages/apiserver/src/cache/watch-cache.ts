@@ -255,7 +255,10 @@ export class WatchCache {
         this.#live = false;
         if (step === 'resume') step = rules.recovery.after(error, clock.monotonicMs());
         if (step === 'reinitialize') this.#reinitializingSinceMs ??= clock.monotonicMs();
-        logger.warn({ err: error, revision: this.#revision, next: step }, 'watch on the store ended');
+        logger.warn(
+          { err: error, revision: this.#revision, next: step },
+          'watch chan error: the watch on the store ended',
+        );
         await pause(clock, step === 'reinitialize' ? REINITIALIZE_PAUSE_MS : RESTART_PAUSE_MS, signal);
       }
     }

@@ -90,7 +90,7 @@ async function setAvailability(
   clock: Clock,
 ): Promise<void> {
   if (hasCondition(service, availability)) return;
-  if (availability.reason === 'FailedDiscoveryCheck') {
+  if (availability.status === 'False') {
     const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
     server.registry.logger.warn({ err }, 'an APIService is unavailable');
   }

@@ -1,4 +1,4 @@
-import type { Clock } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import { type AuthorizationAttributes, type Authorizer, AuthorizerChain, type Decision } from '../auth/authorizer.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
@@ -29,12 +29,14 @@ interface Attempt {
 export class ConfiguredAuthorizers implements Authorizer {
   readonly #builtIn: (mode: string) => Authorizer;
   readonly #clock: Clock;
+  readonly #logger: Logger;
   #chain = new AuthorizerChain([]);
   #attempt: Attempt | undefined;
 
-  constructor(builtIn: (mode: string) => Authorizer, clock: Clock) {
+  constructor(builtIn: (mode: string) => Authorizer, clock: Clock, logger: Logger) {
     this.#builtIn = builtIn;
     this.#clock = clock;
+    this.#logger = logger;
   }
 
   /** @throws Error for an unusable kubeconfig; the previous chain then stays */
@@ -42,7 +44,7 @@ export class ConfiguredAuthorizers implements Authorizer {
     const authorizers = entries.map((entry, index) =>
       typeof entry === 'string'
         ? this.#builtIn(entry)
-        : this.#interrupting(webhookAuthorizer(entry, this.#clock), index),
+        : this.#interrupting(webhookAuthorizer(entry, this.#clock, this.#logger), index),
     );
     this.#chain = new AuthorizerChain([superuserAuthorizer, ...authorizers]);
   }

@@ -61,7 +61,8 @@ export class IssuerKeys {
       this.#problem = undefined;
     } catch (error) {
       const reason = messageOf(error);
-      if (reason !== this.#problem) logger.warn({ issuer: this.#issuer.url, reason }, "cannot fetch an issuer's keys");
+      const step = this.#keySet === undefined ? 'initializing plugin' : "cannot fetch an issuer's keys";
+      if (reason !== this.#problem) logger.warn({ issuer: this.#issuer.url, reason }, `oidc authenticator: ${step}`);
       this.#problem = reason;
     }
   }

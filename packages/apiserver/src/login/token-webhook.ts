@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go.
 import { authenticated } from '@wherry/client';
-import type { Clock } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
 import { invalidToken, type TokenResult } from '../auth/service-account-tokens.ts';
@@ -21,10 +21,18 @@ export interface TokenWebhookOptions {
   readonly ttlMs: number;
   readonly apiAudiences: readonly string[];
   readonly clock: Clock;
+  readonly logger?: Logger;
 }
 
 /** Authenticates tokens by posting TokenReviews. */
-export function tokenWebhook({ endpoint, version, ttlMs, apiAudiences, clock }: TokenWebhookOptions): ExternalTokens {
+export function tokenWebhook({
+  endpoint,
+  version,
+  ttlMs,
+  apiAudiences,
+  clock,
+  logger,
+}: TokenWebhookOptions): ExternalTokens {
   const cache = new AnswerCache<TokenResult>(clock);
 
   async function ask(body: string, wanted: readonly string[]): Promise<TokenResult> {
@@ -44,7 +52,11 @@ export function tokenWebhook({ endpoint, version, ttlMs, apiAudiences, clock }: 
     const body = JSON.stringify({ kind: 'TokenReview', apiVersion, metadata: {}, spec, status: { user: {} } });
     const result = await cache.get(
       body,
-      () => ask(body, audiences).catch((error: unknown) => invalidToken(messageOf(error))),
+      () =>
+        ask(body, audiences).catch((error: unknown) => {
+          logger?.warn({ err: error }, 'Failed to make webhook authenticator request');
+          return invalidToken(messageOf(error));
+        }),
       ({ kind }) => (kind === 'invalid' ? 0 : ttlMs),
     );
     // The reason is logged, and a webhook may quote the token in it.

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authorizer/webhook/webhook.go.
 import { type LabelOperator, parseLabelSelector, SelectorError } from '@wherry/api';
 import { fromJson, matchAll } from '@wherry/cel';
-import type { Clock } from '@wherry/daemon';
+import type { Clock, Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { AuthorizationAttributes, Decision } from '../auth/authorizer.ts';
 import { decode } from '../codecs/go-struct.ts';
@@ -27,7 +27,7 @@ const OPERATORS: Readonly<Partial<Record<LabelOperator, string>>> = {
 export type AskWebhook = (attributes: AuthorizationAttributes) => Decision | Promise<Decision>;
 
 /** @throws Error for an unusable kubeconfig */
-export function webhookAuthorizer(settings: WebhookSettings, clock: Clock): AskWebhook {
+export function webhookAuthorizer(settings: WebhookSettings, clock: Clock, logger: Logger): AskWebhook {
   const { version, timeoutMs, conditions, authorizedTtlMs, unauthorizedTtlMs } = settings;
   const endpoint = Endpoint.ofKubeconfig(settings.kubeconfig, clock);
   const cache = new AnswerCache<Decision>(clock);
@@ -59,7 +59,11 @@ export function webhookAuthorizer(settings: WebhookSettings, clock: Clock): AskW
     const body = JSON.stringify(review, (key, value) => (value === '' && !/^\d+$/.test(key) ? undefined : value));
     return cache.get(
       body,
-      () => ask(body).catch((error: unknown) => failed(messageOf(error))),
+      () =>
+        ask(body).catch((error: unknown) => {
+          logger.warn({ err: error }, 'Failed to make webhook authorizer request');
+          return failed(messageOf(error));
+        }),
       ({ kind, error }) => (error !== undefined ? 0 : kind === 'allow' ? authorizedTtlMs : unauthorizedTtlMs),
     );
   };

@@ -1,5 +1,6 @@
-import { type KubeletAddress, kubeletAddressOf, type Node, serviceUnavailable } from '@wherry/api';
+import { type KubeletAddress, kubeletAddressOf, type Node } from '@wherry/api';
 import type { TlsSettings } from '@wherry/daemon';
+import { genericError } from '../request/generic-error.ts';
 
 /** How this server connects to kubelets. */
 export interface KubeletOptions {
@@ -18,9 +19,10 @@ export function kubeletTls({ certificate: cert, key, authority: ca }: KubeletOpt
   return { cert, key, ca, insecureSkipTlsVerify: ca === undefined };
 }
 
-/** @throws StatusError ServiceUnavailable when the node has no address of the preferred types */
+/** @throws StatusError 500 when the node has no address of the preferred types */
 export function kubeletAddress(node: Node, { addressTypes }: KubeletOptions): KubeletAddress {
   const address = kubeletAddressOf(node, addressTypes);
   if (address !== undefined) return address;
-  throw serviceUnavailable(`node ${node.metadata?.name ?? ''} has no address of the types ${addressTypes.join(', ')}`);
+  const known = (node.status?.addresses ?? []).map((each) => `{${each.type} ${each.address}}`);
+  throw genericError(`no preferred addresses found; known addresses: [${known.join(' ')}]`);
 }

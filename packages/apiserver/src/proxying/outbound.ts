@@ -1,7 +1,7 @@
 // The interface to all connections that this server opens, except those to the store and for login.
 import type { IncomingHttpHeaders } from 'node:http';
 import { serviceUnavailable } from '@wherry/api';
-import { type Clock, readAtMost, type TlsSettings } from '@wherry/daemon';
+import { type Clock, inGoWording, readAtMost, type TlsSettings } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import type { ApiRequest, ChunksResponse, UpgradeResponse } from '../request/exchange.ts';
 import type { Proxied } from './proxied-url.ts';
@@ -103,7 +103,9 @@ export async function sendInTime(
 }
 
 export function unreachable({ host, port }: Destination, cause: unknown): Error {
-  return serviceUnavailable(`error dialing backend ${formatHostPort(host, port)}: ${messageOf(cause)}`, { cause });
+  return serviceUnavailable(`error dialing backend ${formatHostPort(host, port)}: ${inGoWording(messageOf(cause))}`, {
+    cause,
+  });
 }
 
 /** @throws Error when the body is longer than `bytesMax` */

@@ -2,7 +2,7 @@
 
 import type { IncomingMessage } from 'node:http';
 import { type Duplex, pipeline } from 'node:stream';
-import type { Clock, TlsClient } from '@wherry/daemon';
+import { type Clock, inGoWording, type TlsClient } from '@wherry/daemon';
 import { formatHostPort, responseHead } from '@wherry/formats';
 import { BEARER_PROTOCOL } from '../auth/websocket-token.ts';
 import type { ApiRequest, UpgradeResponse } from '../request/exchange.ts';
@@ -145,7 +145,7 @@ function withoutToken(protocols: string): string {
 }
 
 function badGateway(error: Error, { host, port }: UpgradeTarget): string {
-  const message = `error dialing backend ${formatHostPort(host, port)}: ${error.message}`;
+  const message = `error dialing backend: ${inGoWording(error.message)} (${formatHostPort(host, port)})`;
   const body = JSON.stringify({
     kind: 'Status',
     apiVersion: 'v1',

@@ -26,6 +26,45 @@ export function readRuntimeConfig(entries: readonly string[], isStableOnly = fal
   };
 }
 
+/** Further versions of k8s.io/api. kube-apiserver knows them, though it serves few of them. */
+const registeredVersions: Readonly<Record<string, readonly string[]>> = {
+  'admission.k8s.io': ['v1', 'v1beta1'],
+  'admissionregistration.k8s.io': ['v1alpha1', 'v1beta1'],
+  'apiextensions.k8s.io': ['v1beta1'],
+  'apiregistration.k8s.io': ['v1beta1'],
+  apps: ['v1beta1', 'v1beta2'],
+  'authentication.k8s.io': ['v1alpha1', 'v1beta1'],
+  'authorization.k8s.io': ['v1beta1'],
+  autoscaling: ['v2beta1', 'v2beta2'],
+  batch: ['v1beta1'],
+  'certificates.k8s.io': ['v1alpha1', 'v1beta1'],
+  'coordination.k8s.io': ['v1alpha2', 'v1beta1'],
+  'discovery.k8s.io': ['v1beta1'],
+  'events.k8s.io': ['v1beta1'],
+  extensions: ['v1beta1'],
+  'flowcontrol.apiserver.k8s.io': ['v1beta1', 'v1beta2', 'v1beta3'],
+  'imagepolicy.k8s.io': ['v1alpha1'],
+  'networking.k8s.io': ['v1beta1'],
+  'node.k8s.io': ['v1alpha1', 'v1beta1'],
+  policy: ['v1beta1'],
+  'rbac.authorization.k8s.io': ['v1alpha1', 'v1beta1'],
+  'resource.k8s.io': ['v1alpha3', 'v1beta1', 'v1beta2'],
+  'scheduling.k8s.io': ['v1alpha1', 'v1beta1'],
+  'storage.k8s.io': ['v1alpha1', 'v1beta1'],
+};
+
+/** @throws Error with upstream's message for an entry that names a group or a version that it does not know */
+export function checkRegistered(entries: readonly string[]): void {
+  for (const [key] of entries.map(readEntry)) {
+    const [group = '', version] = key.split('/');
+    if (group === 'api' || version === undefined) continue;
+    const served = resourceTable.filter((resource) => resource.group === group).map((resource) => resource.version);
+    const versions = served.concat(registeredVersions[group] ?? []);
+    if (versions.length === 0) throw new Error(`unknown api groups ${group}`);
+    if (!versions.includes(version)) throw new Error(`group version ${group}/${version} that has not been registered`);
+  }
+}
+
 /** The keys that apply to a resource, the most specific first. */
 function keysOf({ group, version, resource }: ServedResource): readonly string[] {
   const stage = /alpha|beta/.exec(version)?.[0] ?? 'ga';

@@ -1,5 +1,5 @@
 // Upstream: NewInformerSyncHealthz in k8s.io/apiserver/pkg/server/healthz.
-import { resources } from '@wherry/api';
+import { type Resource, resources } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
 
 /** What kube-apiserver's authentication, authorization and admission read through shared informers. */
@@ -40,4 +40,20 @@ export function unsyncedInformers(reader: ObjectReader): string | undefined {
   if (unsynced.length === 0) return undefined;
   const types = unsynced.map(({ version, kind }) => `*${version}.${kind}`);
   return `${types.length} informers not started yet: [${types.join(' ')}]`;
+}
+
+/** What post-start hooks list before they finish, by the names of their checks. */
+const listedByHooks = new Map<string, readonly Resource[]>([
+  ['poststarthook/bootstrap-controller', [resources.services]],
+  [
+    'poststarthook/start-service-ip-repair-controllers',
+    [resources.services, resources.ipaddresses, resources.servicecidrs],
+  ],
+  ['poststarthook/rbac/bootstrap-roles', [resources.clusterroles, resources.clusterrolebindings]],
+  ['poststarthook/crd-informer-synced', [resources.customresourcedefinitions]],
+]);
+
+/** Whether the hook waits for a resource that has been unreadable since the server's start. */
+export function isHookBlocked(reader: ObjectReader, check: string): boolean {
+  return (listedByHooks.get(check) ?? []).some((resource) => reader.find(resource)?.unreadable.findNeverRead());
 }

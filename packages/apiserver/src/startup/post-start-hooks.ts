@@ -54,10 +54,10 @@ export class PostStartHooks {
   readonly #done = new Set<string>();
 
   /** @param livezGraceMs how long `/livez` ignores unfinished hooks */
-  constructor(health: Health, clock: Clock, livezGraceMs: number) {
+  constructor(health: Health, clock: Clock, livezGraceMs: number, isBlocked?: (check: string) => boolean) {
     const startedMs = clock.monotonicMs();
     for (const check of [...loadingHooks, ...bootstrapHookNames.map(checkOf)]) {
-      const ready = () => (this.#done.has(check) ? undefined : 'not finished');
+      const ready = () => (this.#done.has(check) && !isBlocked?.(check) ? undefined : 'not finished');
       const live = () => (clock.monotonicMs() - startedMs < livezGraceMs ? undefined : ready());
       health.addLive(check, live);
       health.addReady(check, ready);

@@ -10,6 +10,8 @@ const LOAD_MS_MAX = 60_000;
 /** Pause between attempts to reach, load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
 
+export const NO_STORAGE = 'Error creating leases: error creating storage factory';
+
 /** The server cannot start. The message is upstream's. */
 export class StartupFailure extends Error {
   override readonly name = 'StartupFailure';
@@ -56,7 +58,7 @@ export const exitOnFailure: Startup = {
   async beforeListening(storage, load, host) {
     // Any member will do, also one without a leader.
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
-    const message = 'Error creating leases: error creating storage factory: context deadline exceeded';
+    const message = `${NO_STORAGE}: context deadline exceeded`;
     await within(dialed, DIAL_MS_MAX, message, host);
     // Once the server listens, all clients come back and compete with the load for the processor.
     await waitAtMost(load.run(), HEAD_START_MS, host);

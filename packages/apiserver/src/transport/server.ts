@@ -15,6 +15,7 @@ import {
   closerOf,
   endOfTurn,
   type Logger,
+  refusePlainHttp,
   serverOptions,
   type TlsPolicy,
 } from '@wherry/daemon';
@@ -102,6 +103,7 @@ export class HttpServer {
     });
     // After the 'request' listener, whose addition makes Node install its compatibility layer.
     useNativeStreams(server, options, sender, drain.signal);
+    server.prependListener('tlsClientError', refusePlainHttp);
     server.on('tlsClientError', (error) => {
       options.onHandshakeError();
       logger.debug({ err: error }, 'TLS handshake failed');

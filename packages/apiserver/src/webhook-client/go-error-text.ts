@@ -1,4 +1,6 @@
 // Translates Node's connection errors to Go's messages, which users know and search for.
+
+import { inGoWording } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 
 const systemErrors: Readonly<Record<string, string>> = {
@@ -20,7 +22,7 @@ export function goErrorText(error: unknown): string {
   const { code = '', message, address, port, hostname } = error as ConnectionError;
   if (code === 'ENOTFOUND') return `dial tcp: lookup ${hostname ?? ''}: no such host`;
   const system = systemErrors[code];
-  if (system === undefined) return message;
+  if (system === undefined) return inGoWording(message);
   return address === undefined
     ? `read: ${system}`
     : `dial tcp ${formatHostPort(address, port ?? 0)}: connect: ${system}`;

@@ -81,7 +81,9 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       logger.info({ resource: resource.resource }, 'watch expired, listing again');
     } else {
       isLost = true;
-      const problem = inGoWording(describeError(error));
+      const problem = isNotFound(error)
+        ? 'the server could not find the requested resource'
+        : inGoWording(describeError(error));
       const type = `*${resource.version}.${resource.kind}`;
       const reason = attempt.during === 'list' ? `failed to list ${type}: ${problem}` : problem;
       // NotFound is expected for a short time after a CustomResourceDefinition is deleted.

@@ -20,7 +20,10 @@ export function daemonConnection(kubeconfig: string, { master, environment = {} 
   if (kubeconfig !== '') return { ...ofFile(kubeconfig), ...(master && { server: master }) };
   if (master) return { server: master };
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = environment;
-  if (!host || !port) throw new Error('invalid configuration: no configuration has been provided: give --kubeconfig');
+  if (!host || !port)
+    throw new Error(
+      'invalid configuration: no configuration has been provided: give --kubeconfig, or with --config its clientConnection.kubeconfig',
+    );
   const read = (name: string): string => readFileSync(`${ACCOUNT_FOLDER}/${name}`, 'utf8');
   return { server: `https://${formatHostPort(host, Number(port))}`, token: read('token').trim(), ca: read('ca.crt') };
 }

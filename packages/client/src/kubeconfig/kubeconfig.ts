@@ -34,7 +34,13 @@ export function loadKubeconfig(source: Source, readFile: (path: string) => strin
   const file = (readYaml(source).value ?? {}) as KubeconfigFile;
   const selected = contextName ?? file['current-context'] ?? '';
   const context = file.contexts?.find(({ name }) => name === selected)?.context;
-  if (context === undefined) throw new Error(`Kubeconfig has no context "${selected}"`);
+  if (context === undefined) {
+    const problem =
+      selected === ''
+        ? 'no configuration has been provided'
+        : `context was not found for specified context: ${selected}`;
+    throw new Error(`Kubeconfig has no context "${selected}": invalid configuration: ${problem}`);
+  }
   const cluster = file.clusters?.find(({ name }) => name === context.cluster)?.cluster;
   if (cluster === undefined) throw new Error(`Kubeconfig has no cluster "${context.cluster ?? ''}"`);
   const user = file.users?.find(({ name }) => name === context.user)?.user ?? {};

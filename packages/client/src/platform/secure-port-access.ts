@@ -1,6 +1,6 @@
 // Who may read the port of the scheduler and of the controller-manager.
 // Upstream: authentication.go and authorization.go in k8s.io/apiserver/pkg/server/options.
-import { resources } from '@wherry/api';
+import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { Host, OpsServerOptions } from '@wherry/daemon';
 import { messageOf, parseBundle } from '@wherry/formats';
 import type { Authorities } from '../access/caller-of.ts';
@@ -13,6 +13,7 @@ import type { SecurePortFlags } from './secure-port-flags.ts';
 
 const LOOKUP_MS_MAX = 5_000;
 const LOOKUP_EVERY_MS = 10_000;
+const LOOKUP_FAILED = 'Error looking up in-cluster authentication configuration';
 
 const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
@@ -51,6 +52,34 @@ export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Pl
     };
   });
   return authorities;
+}
+
+/**
+ * Asks once for the CAs that no flag names, as upstream's programs do at their start.
+ * @throws Error if that fails, and the flags do not tolerate it
+ */
+export async function checkLookup(
+  flags: SecurePortFlags,
+  host: Host,
+  platform: Platform,
+  given: Authorities,
+): Promise<void> {
+  const kubeconfig = flags['authentication-kubeconfig'];
+  if (kubeconfig === undefined || flags['authentication-skip-lookup'] || given.frontProxy) return;
+  const client = platform.connect(kubeconfig, { userAgent: 'delegated-auth' });
+  const lookup = withTimeout(host.clock, LOOKUP_MS_MAX, (signal) => readPublished(client, signal));
+  await lookup.catch(ignoreErrors(isNotFound)).catch((cause: unknown) => {
+    if (!flags['authentication-tolerate-lookup-failure']) {
+      throw new Error('unable to load configmap based request-header-client-ca-file', { cause });
+    }
+    host.logger.warn({ err: cause }, LOOKUP_FAILED);
+  });
+}
+
+async function readPublished(client: ApiClient, signal: AbortSignal): Promise<Authorities | undefined> {
+  const options = { namespace: 'kube-system', signal };
+  const { data = {} } = await client.get(resources.configmaps, 'extension-apiserver-authentication', options);
+  return authoritiesIn(data);
 }
 
 /** @returns undefined if anyone may read everything */
@@ -100,17 +129,13 @@ function publishedAuthorities(client: ApiClient, { clock, logger }: Host): () =>
   let reading: Promise<void> | undefined;
   let startedMs = Number.NEGATIVE_INFINITY;
   const read = async (signal: AbortSignal): Promise<void> => {
-    const { data = {} } = await client.get(resources.configmaps, 'extension-apiserver-authentication', {
-      namespace: 'kube-system',
-      signal,
-    });
-    known = authoritiesIn(data);
+    known = await readPublished(client, signal);
   };
   return async () => {
     if (clock.monotonicMs() - startedMs >= LOOKUP_EVERY_MS) {
       startedMs = clock.monotonicMs();
       reading = withTimeout(clock, LOOKUP_MS_MAX, read).catch((error: unknown) =>
-        logger.warn({ err: error }, 'Error looking up in-cluster authentication configuration'),
+        logger.warn({ err: error }, LOOKUP_FAILED),
       );
     }
     await reading;

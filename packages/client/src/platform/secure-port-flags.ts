@@ -40,6 +40,11 @@ export const securePortFlags = {
     default: false,
     help: 'with --stand-in: do not ask the API server for the CAs that no flag names',
   },
+  'authentication-tolerate-lookup-failure': {
+    kind: 'boolean',
+    default: true,
+    help: 'with --stand-in: start even if the API server does not give those CAs',
+  },
   'authentication-token-webhook-cache-ttl': {
     kind: 'duration',
     default: 10_000,
@@ -81,7 +86,6 @@ export type SecurePortFlags = FlagValues<typeof securePortFlags> & {
 export const fixedLeaderFlags: FixedFlags = {
   ignored: {
     ...fixedServerFlags.ignored,
-    'authentication-tolerate-lookup-failure': true,
     'cert-dir': '',
     'disable-http2-serving': true,
     'http2-max-streams-per-connection': 0,

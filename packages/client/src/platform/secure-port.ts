@@ -3,7 +3,7 @@
 import { type Host, type OpsServerOptions, tlsPolicyOf } from '@wherry/daemon';
 import { parseKeyPair, withoutUndefined } from '@wherry/formats';
 import type { Platform } from './platform.ts';
-import { delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
+import { checkLookup, delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
 import type { SecurePortFlags } from './secure-port-flags.ts';
 
 /** @param extra given the client CA, returns the handler of further paths */
@@ -38,6 +38,7 @@ export async function serveSecurePort(
       extra: extra?.(clientCa),
     }),
   };
+  if (standsIn) await checkLookup(flags, host, platform, authorities);
   for (const address of flags['bind-address']) {
     await platform.serveOps({ ...options, host: address }).catch((cause: Error) => {
       throw new Error(`failed to create listener: ${cause.message}`, { cause });

@@ -1,11 +1,12 @@
 import { type ApiObject, groupVersion, type Resource } from '@wherry/api';
 import { EventRecorder, type Regarding } from '@wherry/client';
+import type { Mitigated } from '@wherry/daemon';
 import type { PlannedEvent } from '../status/events.ts';
 import type { RuntimeContext } from './controller.ts';
 import type { ServedResources } from './served-resources.ts';
 
 /** The dependencies of a controller. Its client and its recorders are its own, and the rest is shared. */
-export interface ControllerContext extends RuntimeContext {
+export interface ControllerContext extends RuntimeContext, Mitigated {
   readonly served: ServedResources;
   /** Whether the mitigation `discount-outage` is on. */
   readonly discountsOutages: boolean;

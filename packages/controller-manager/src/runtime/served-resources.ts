@@ -58,7 +58,7 @@ export class ServedResources {
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
     this.#controller.queue.add(KEY);
     this.#controller.run(1, [], async (_, { signal }) => {
-      const { resources: found, failed } = await discover(this.#context.client, signal);
+      const { resources: found, failed } = await discover(this.#context.client, signal, true);
       if (failed.length > 0)
         this.#controller.logger.warn(
           { groups: failed },

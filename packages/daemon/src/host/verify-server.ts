@@ -2,11 +2,11 @@
 import { isIP, Socket } from 'node:net';
 import { type ConnectionOptions, connect, createSecureContext, type SecureContext, TLSSocket } from 'node:tls';
 import { messageOf } from '@wherry/formats';
+import { TlsAlerts } from '../tls/alert.ts';
 import { contextOptions, type OwnCertificate } from '../tls/options.ts';
 import { PeerKeyError } from '../tls/peer-keys.ts';
 import { expiryOf, poolOf, verifyPeer } from '../tls/verify-peer.ts';
 import { systemClock } from './system-clock.ts';
-import { TlsAlerts } from '../tls/alert.ts';
 
 /** As in a kubeconfig; `ca`, `cert` and `key` are PEM. */
 export interface TlsSettings extends OwnCertificate {

@@ -21,6 +21,11 @@ export function inGoWording(text: string): string {
       'listen tcp $1: bind: cannot assign requested address',
     )
     .replace(/\bgetaddrinfo ENOTFOUND ([\w.-]+)/g, 'dial tcp: lookup $1: no such host')
+    .replace(/\bgetaddrinfo EAI_AGAIN ([\w.-]+)/g, 'dial tcp: lookup $1: server misbehaving')
+    .replace(
+      /(write EPROTO )?\b\w+:error:0A00010B:SSL routines:\w*:wrong version number:\S*\n?/g,
+      'http: server gave HTTP response to HTTPS client',
+    )
     .replace(/\b(read|write) ECONNRESET/g, '$1: connection reset by peer')
     .replace(/\bEISDIR: illegal operation on a directory, read/g, 'read: is a directory')
     .replace(/\bEISDIR: illegal operation on a directory/g, 'EISDIR: is a directory')

@@ -2,6 +2,7 @@ import { createServer, type IncomingMessage, type RequestListener, type Server, 
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import { formatHostPort, messageOf } from '@wherry/formats';
+import { refusePlainHttp } from '../tls/alert.ts';
 import { type OwnCertificate, serverOptions } from '../tls/options.ts';
 import type { TlsPolicy } from '../tls/policy.ts';
 import type { Health } from './health.ts';
@@ -77,6 +78,7 @@ function tlsServer(tls: NonNullable<OpsServerOptions['tls']>, listener: RequestL
     { ...optionsOf(tls), ...(tls.requestsCertificates && { requestCert: true }) },
     listener,
   );
+  server.prependListener('tlsClientError', refusePlainHttp);
   tls.follow?.((pair) => server.setSecureContext(optionsOf(pair)));
   return server;
 }

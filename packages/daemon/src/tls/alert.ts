@@ -3,6 +3,7 @@
 import { type CipherGCMTypes, createCipheriv, createHmac } from 'node:crypto';
 import type { Writable } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
+import { hasCode } from '@wherry/formats';
 
 const descriptions = { badCertificate: 42, certificateExpired: 45, unknownCa: 48, certificateRequired: 116 } as const;
 export type TlsAlert = keyof typeof descriptions;
@@ -42,7 +43,7 @@ export class TlsAlerts {
    * records that OpenSSL has not sent yet. It does nothing below TLS 1.3.
    * @param transport the connection below `socket`
    */
-  send(alert: TlsAlert, socket: TLSSocket, transport: Writable): void {
+  send(alert: TlsAlert, socket: TLSSocket, transport: Writable | null = transportOf(socket)): void {
     const secret = this.#secrets.get(socket);
     const suite = secret && suites[socket.getCipher().standardName];
     if (secret === undefined || suite === undefined) return;
@@ -56,6 +57,15 @@ export class TlsAlerts {
     // The nonce of a key's first record is the IV itself.
     const cipher = createCipheriv(suite.cipher as CipherGCMTypes, key, expand('tls13 iv', NONCE_BYTES));
     cipher.setAAD(header);
-    transport.write(Buffer.concat([header, cipher.update(content), cipher.final(), cipher.getAuthTag()]));
+    transport?.write(Buffer.concat([header, cipher.update(content), cipher.final(), cipher.getAuthTag()]));
   }
+}
+
+/** The connection below a socket that a TLS server has accepted. Node.js has no public name for it. */
+const transportOf = (socket: TLSSocket): Writable | null => Reflect.get(socket, '_parent');
+
+/** A listener of `tlsClientError`, which answers plain HTTP as Go's servers do. */
+export function refusePlainHttp(error: Error, socket: TLSSocket): void {
+  if (!hasCode(error, 'ERR_SSL_HTTP_REQUEST')) return;
+  transportOf(socket)?.write('HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n');
 }

@@ -1,7 +1,17 @@
 // Gets a peer's certificates from Node, which does not give them as they were sent, and verifies them as Go does.
 import type { DetailedPeerCertificate, TLSSocket } from 'node:tls';
 import * as tls from 'node:tls';
-import { type Certificate, CertificatePool, getOrInsert, parseBundle, parseCertificate, screenIntermediates, setNewest, verifyCertificate, decodePem } from '@wherry/formats';
+import {
+  type Certificate,
+  CertificatePool,
+  decodePem,
+  getOrInsert,
+  parseBundle,
+  parseCertificate,
+  screenIntermediates,
+  setNewest,
+  verifyCertificate,
+} from '@wherry/formats';
 import { checkSignature } from './keys.ts';
 import { checkPeerKeys } from './peer-keys.ts';
 

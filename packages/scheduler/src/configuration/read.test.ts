@@ -62,10 +62,10 @@ profiles:
   pluginConfig: [{ name: InterPodAffinity, args: { hardPodAffinityWeight: 101 } }]
 `;
     const mistakes = [
-      'the file: unknown field "shiny"',
+      'the file: strict decoding error: unknown field "shiny"',
       'podMaxBackoffSeconds must be >= 1',
       "profiles.0.plugins.filter.enabled.0 must have required property 'name'",
-      'profiles.0.plugins.filter.enabled.0: unknown field "nam"',
+      'profiles.0.plugins.filter.enabled.0: strict decoding error: unknown field "nam"',
       'profiles.0.pluginConfig.0.args.hardPodAffinityWeight must be <= 100',
     ];
     expect(() => readConfiguration(text)).toThrow(new ConfigurationError(mistakes));

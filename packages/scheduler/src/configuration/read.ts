@@ -23,9 +23,15 @@ export function readConfiguration(source: Source, disabledGates?: ReadonlySet<st
     const relevant = (ajv.errors ?? []).filter(({ keyword }) => keyword !== 'if');
     throw new ConfigurationError(
       relevant.map(({ instancePath, message, params }) => {
+        if (instancePath === '/apiVersion') {
+          const { apiVersion } = read as { readonly apiVersion: unknown };
+          return `apiVersion: no kind "KubeSchedulerConfiguration" is registered for version "${apiVersion}"`;
+        }
         const unknown = (params as { additionalProperty?: string }).additionalProperty;
         const path = instancePath === '' ? 'the file' : instancePath.slice(1).replaceAll('/', '.');
-        return unknown === undefined ? `${path} ${message}` : `${path}: unknown field "${unknown}"`;
+        return unknown === undefined
+          ? `${path} ${message}`
+          : `${path}: strict decoding error: unknown field "${unknown}"`;
       }),
     );
   }

@@ -1,5 +1,5 @@
 // Upstream: gRPC, clientconn.go (createTransport); etcd, client/v3/retry_interceptor.go.
-import { type LogFields, handshakeProblem } from '@wherry/daemon';
+import { handshakeProblem, type LogFields } from '@wherry/daemon';
 import { describeError, grpcCodeNames } from '@wherry/formats';
 import { isStoreError, storeErrors } from '../schema/errors.ts';
 

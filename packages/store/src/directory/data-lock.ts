@@ -62,7 +62,8 @@ export async function waitForDirectory(dataDir: string, parts: LockParts): Promi
       return await lockDirectory(dataDir, parts);
     } catch (error) {
       if (!(error instanceof DirectoryInUse)) throw error;
-      if (attempt === 1) parts.logger.info({ reason: error.message }, 'db file is flocked by another process, or taking too long');
+      if (attempt === 1)
+        parts.logger.info({ reason: error.message }, 'db file is flocked by another process, or taking too long');
     }
     await parts.clock.sleep(WAIT_MS);
   }
@@ -71,7 +72,9 @@ export async function waitForDirectory(dataDir: string, parts: LockParts): Promi
 class DirectoryInUse extends Error {}
 
 function inUse(dataDir: string, pid: string | undefined): Error {
-  return new DirectoryInUse(`Cannot use ${dataDir}: ${pid === undefined ? 'another process' : `process ${pid}`} is using it`);
+  return new DirectoryInUse(
+    `Cannot use ${dataDir}: ${pid === undefined ? 'another process' : `process ${pid}`} is using it`,
+  );
 }
 
 async function claim(path: string, { pid, platform, logger }: LockParts): Promise<Release> {

@@ -1,4 +1,4 @@
-import { type Clock, type Logger, type Timer, handshakeProblem } from '@wherry/daemon';
+import { type Clock, handshakeProblem, type Logger, type Timer } from '@wherry/daemon';
 import { ByteReader, ByteWriter, exponentialBackoffMs, formatHostPort } from '@wherry/formats';
 import type { Message, MessageOf } from '../raft/types.ts';
 import type { Address } from '../replica/identity.ts';

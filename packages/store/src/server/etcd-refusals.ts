@@ -11,7 +11,10 @@ const advertiseFlags = ['initial-advertise-peer-urls', 'advertise-client-urls'];
 /** The `check` of the stand-in for etcd. */
 export function checkAsEtcd(given: (name: string) => string | undefined): void {
   const urlsOf = (name: string): readonly string[] =>
-    (given(name) ?? '').split(',').map((url) => url.trim()).filter(Boolean);
+    (given(name) ?? '')
+      .split(',')
+      .map((url) => url.trim())
+      .filter(Boolean);
   for (const name of [...listenFlags, ...advertiseFlags]) {
     const problem = urlsOf(name).map(urlProblem).find(Boolean);
     if (problem) throw new UsageError(`invalid value "${given(name)}" for flag -${name}: ${problem}`, USAGE_EXIT_CODE);
@@ -20,14 +23,18 @@ export function checkAsEtcd(given: (name: string) => string | undefined): void {
   if (named !== undefined) throw new Error(`expected IP in URL for binding (${named})`);
   const electionMs = Number(given('election-timeout'));
   if (electionMs > ELECTION_MS_MAX) {
-    throw new Error(`--election-timeout[${electionMs}ms] is too long, and should be set less than ${ELECTION_MS_MAX}ms`);
+    throw new Error(
+      `--election-timeout[${electionMs}ms] is too long, and should be set less than ${ELECTION_MS_MAX}ms`,
+    );
   }
   if (given('listen-client-urls') && !given('advertise-client-urls')) {
     throw new Error('--advertise-client-urls is required when --listen-client-urls is set explicitly');
   }
   const secure = urlsOf('listen-client-urls').find((url) => url.startsWith('https:'));
   if (secure !== undefined && !given('cert-file') && !given('key-file')) {
-    throw new Error(`TLS key/cert (--cert-file, --key-file) must be provided for client url ${secure} with HTTPS scheme`);
+    throw new Error(
+      `TLS key/cert (--cert-file, --key-file) must be provided for client url ${secure} with HTTPS scheme`,
+    );
   }
 }
 

@@ -1,8 +1,8 @@
 import { type FixedFlags, type LogLevel, platformName, type StandIn } from '@wherry/daemon';
 import { TXN_OPS_MAX } from '../mvcc/validate.ts';
 import { ETCD_VERSION, GRPC_CALLS_MAX, REQUEST_BYTES_MAX } from '../schema/limits.ts';
-import { certificateFlags, type StoreFlags } from './flags.ts';
 import { checkAsEtcd } from './etcd-refusals.ts';
+import { certificateFlags, type StoreFlags } from './flags.ts';
 
 export const standIn: StandIn = {
   program: 'etcd',

@@ -181,7 +181,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     opened.push(() => replica.close());
     opened.push(() => failures.beforeStop(replica));
     // In etcd only `member update` changes a peer URL.
-    opened.push(publishAttributes(replica, clock, options.startsAsEtcd ? { ...options, advertisePeerUrls: [] } : options));
+    opened.push(
+      publishAttributes(replica, clock, options.startsAsEtcd ? { ...options, advertisePeerUrls: [] } : options),
+    );
     addStoreMetrics(metrics, replica);
     health.addReady('leader', () => (replica.raft.leader === NO_MEMBER ? 'no leader' : undefined));
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));

@@ -1,6 +1,15 @@
 import type { Server, Socket } from 'node:net';
 import { createServer, type TLSSocket, type TlsOptions } from 'node:tls';
-import { clientCertificate, closerOf, type LogFields, listenOn, serverOptions, handshakeProblem, type TlsAlert, TlsAlerts } from '@wherry/daemon';
+import {
+  clientCertificate,
+  closerOf,
+  handshakeProblem,
+  type LogFields,
+  listenOn,
+  serverOptions,
+  type TlsAlert,
+  TlsAlerts,
+} from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { followKeyPair, type KeyPair } from './key-pair.ts';
 
@@ -55,8 +64,7 @@ export function mutualTlsServer(
     const certificateError = certificate.kind === 'none' ? NO_CERTIFICATE : certificate.reason;
     const prefix = certificate.kind === 'none' ? '' : 'tls: failed to verify certificate: ';
     report(socket, prefix + certificateError, { certificateError });
-    // Node.js has no public name for the connection below an accepted socket.
-    alerts.send(alertFor(certificateError), socket, Reflect.get(socket, '_parent'));
+    alerts.send(alertFor(certificateError), socket);
     socket.destroy();
   });
   server.on('keylog', (line, socket) => alerts.noteKey(line, socket));

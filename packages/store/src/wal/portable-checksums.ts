@@ -1,8 +1,9 @@
 // `checksums.ts` without Node.js. The results are the same, and take several times as long.
+
+import { sha1 as portableSha1 } from '@noble/hashes/legacy.js';
 import { sha256 as portableSha256 } from '@noble/hashes/sha2.js';
 import type { Sha256 } from './checksums.ts';
 import { crcTables } from './crc32c.ts';
-import { sha1 as portableSha1 } from '@noble/hashes/legacy.js';
 
 /** The polynomial of IEEE 802.3, reflected. */
 const table = crcTables(0xedb88320);

@@ -5,13 +5,13 @@ import { type AdmissionAttributes, type AdmissionPlugin, displayName } from '../
 
 const immortal = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Rejects creates in missing or terminating namespaces, and the deletion of the three system namespaces. */
+/** Rejects writes in a missing namespace, creates in a terminating one, and the deletion of three system namespaces. */
 export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
   return {
     name: 'NamespaceLifecycle',
     admit(attributes, object) {
       const { operation, storedKind, namespace } = attributes;
-      if (namespace === '' || !storedKind.namespaced || operation !== 'CREATE') {
+      if (namespace === '' || !storedKind.namespaced || (operation !== 'CREATE' && operation !== 'UPDATE')) {
         return object;
       }
       const cached = reader.read(resources.namespaces, '', namespace);
@@ -35,6 +35,7 @@ export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
 }
 
 function unlessTerminating(attributes: AdmissionAttributes, namespace: Namespace, object: ApiObject): ApiObject {
+  if (attributes.operation !== 'CREATE') return object;
   if (namespace.status?.phase === 'Terminating' || isBeingDeleted(namespace)) throw terminating(attributes);
   return object;
 }

@@ -29,17 +29,20 @@ export function parseServiceRanges(text: string): readonly [IpRange, ...IpRange[
   const [first, ...others] = text.split(',').map(parseIpRange);
   const families = new Set([first, ...others].map((range) => range?.family));
   if (first === undefined || families.size <= others.length) {
-    throw new Error(`Cannot use ${JSON.stringify(text)} as service range: there may be one of each IP family`);
+    throw new Error(
+      `Cannot use ${JSON.stringify(text)} as service range: --service-cluster-ip-range[0] and --service-cluster-ip-range[1] must be of different IP family, and there can be no third`,
+    );
   }
   return [first, ...others];
 }
 
-function parseIpRange(text: string): IpRange {
+function parseIpRange(text: string, index: number): IpRange {
+  const refusal = (problem: string): Error =>
+    new Error(`Cannot use ${JSON.stringify(text)} as service range: ${problem}`);
   const range = ipRange(text.trim());
-  if (range === undefined || range.size < SIZE_MIN || range.size > SIZE_MAX[range.family]) {
-    const needed = 'an IPv4 CIDR from /8 to /29 or an IPv6 CIDR from /64 to /125 is needed';
-    throw new Error(`Cannot use ${JSON.stringify(text)} as service range: ${needed}`);
-  }
+  if (range === undefined) throw refusal(`service-cluster-ip-range[${index}] is not a valid cidr`);
+  if (range.size < SIZE_MIN) throw refusal(`the service cluster IP range must be at least ${SIZE_MIN} IP addresses`);
+  if (range.size > SIZE_MAX[range.family]) throw refusal('it is larger than an IPv4 /8 or an IPv6 /64');
   return range;
 }
 

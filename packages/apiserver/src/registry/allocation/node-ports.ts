@@ -20,6 +20,8 @@ export interface PortRange {
 /** @throws Error unless the text is `from-to` */
 export function parsePortRange(text: string): PortRange {
   const [from, to] = text.split('-').map(Number);
+  if (Number(to) > 65_535) throw new Error(`the port range cannot be greater than 65535: ${text}`);
+  if (Number(to) < Number(from)) throw new Error(`end port cannot be less than start port: ${text}`);
   if (from === undefined || to === undefined || !(from >= 1 && to <= 65_535 && from <= to)) {
     throw new Error(`Cannot use ${JSON.stringify(text)} as node port range: it must look like 30000-32767`);
   }

@@ -235,3 +235,14 @@ it('with upstream failures, one object that cannot be converted stops the lists 
   expect((await other.request('GET', `${empty}?limit=1`)).status).toBe(200);
   expect((await api.request('GET', empty)).status).toBe(200);
 });
+
+it('with upstream failures, an object is unreadable if its stored version has left the definition', async () => {
+  const stored = { ...place('old', 'v0', {}), metadata: { name: 'old', namespace: 'default', uid: 'u' } };
+  await api.storage.create('/registry/net.example/places/default/old', Buffer.from(JSON.stringify(stored)));
+  await using other = await startTestServer({ storage: api.storage, mitigations: new Set() });
+  await other.server.customKinds.settled();
+  expect((await other.request('GET', `${path('v2')}/old`)).json).toMatchObject({
+    code: 500,
+    message: expect.stringContaining('request to convert CR from an invalid group/version: net.example/v0'),
+  });
+});

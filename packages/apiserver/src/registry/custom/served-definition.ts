@@ -43,8 +43,15 @@ interface VersionParts extends CodedVersion {
 const objectVerbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
 const subresourceVerbs = ['get', 'patch', 'update'];
 
-/** @param convert undefined for conversion strategy None */
-export function servedDefinition(definition: CustomResourceDefinition, convert: Convert | undefined): ServedDefinition {
+/**
+ * @param convert undefined for conversion strategy None
+ * @param needsStoredVersion as upstream, an object is unreadable if the definition has lost its version
+ */
+export function servedDefinition(
+  definition: CustomResourceDefinition,
+  convert: Convert | undefined,
+  needsStoredVersion = false,
+): ServedDefinition {
   const { spec, status } = definition;
   const { group } = spec;
   const names = status?.acceptedNames ?? spec.names;
@@ -69,7 +76,11 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     namespaced,
     encoding: storage.encoding,
     attributesOf: attributeExtractor({ fieldSelectors }),
-    decode: decodeCustom,
+    decode(stored) {
+      const object = decodeCustom(stored);
+      if (!needsStoredVersion || versionOf(object) !== undefined) return object;
+      throw new Error(`request to convert CR from an invalid group/version: ${object.apiVersion}`);
+    },
     ...(convert === undefined
       ? { normalize: (object) => normalized(storage, object) }
       : {
@@ -87,6 +98,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
       storage.version.name,
       (convert === undefined ? [storage] : all).map(({ version }) => version.schema),
       Object.keys(fieldSelectors),
+      needsStoredVersion && all.map(({ version }) => version.name),
       convert === undefined,
     ]),
     storedKind: (cache) => {

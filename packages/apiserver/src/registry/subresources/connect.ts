@@ -1,8 +1,8 @@
 // Upstream: pkg/registry/core/pod/rest/subresources.go.
 
 import { badRequest, internalError, type KubeletAddress, type Pod, resources, type Stored } from '@wherry/api';
-import type { Clock, Logger } from '@wherry/daemon';
-import { formatHostPort } from '@wherry/formats';
+import { type Clock, inGoWording, type Logger } from '@wherry/daemon';
+import { formatHostPort, messageOf } from '@wherry/formats';
 import { bytesResponse } from '../../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../../proxying/forwarding.ts';
 import { execPath, logPath, portForwardPath } from '../../proxying/kubelet-paths.ts';
@@ -18,6 +18,7 @@ import {
 import { isHollowKubelet, proxyableHost } from '../../proxying/proxyable.ts';
 import { withProxiedLinks } from '../../proxying/rewrite-links.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { notAllowed } from '../../request/router-errors.ts';
 import type { RequestContext } from '../context.ts';
 import { type ProxyTarget, proxyTarget, splitName } from './proxy-target.ts';
@@ -68,7 +69,10 @@ export class ConnectHandler {
     }
     const address = await this.#addressOf(context, pod.spec?.nodeName ?? '');
     const request = { ...address, method: 'GET', path, headers: {}, signal: context.signal };
-    const response = await sendInTime(this.#client().connections, request, this.#clock);
+    const response = await sendInTime(this.#client().connections, request, this.#clock).catch((error: Error) => {
+      const url = `https://${formatHostPort(address.host, address.port)}${path}`;
+      throw genericError(`Get "${url}": ${inGoWording(messageOf(error.cause ?? error))}`);
+    });
     if ((response.statusCode ?? 500) >= 400) {
       throw await kubeletError(response, pod);
     }

@@ -46,9 +46,11 @@ async function probeStatus(name: string, probe: ComponentProbe): Promise<Compone
     apiVersion: 'v1',
     metadata: { name },
     conditions: [
-      healthy
-        ? { type: 'Healthy', status: 'True', message }
-        : { type: 'Healthy', status: 'Unknown', message: '', error: message },
+      {
+        type: 'Healthy',
+        status: healthy ? 'True' : 'False',
+        ...(healthy || !name.startsWith('etcd') ? { message } : { error: message }),
+      },
     ],
   };
 }

@@ -143,8 +143,12 @@ class GarbageCollector {
   /** Only a GET can show that an owner is absent, because caches may lag. */
   async #fetchOwnerState(identity: ObjectIdentity, signal: AbortSignal): Promise<OwnerState> {
     const resource = resourceOfKind(this.#context.served.resources, identity.apiVersion, identity.kind);
-    // NotFound is retried without a warning: the CustomResourceDefinition may be created later.
-    if (resource === undefined) throw notFound({ group: identity.apiVersion, resource: identity.kind }, identity.name);
+    if (resource === undefined) {
+      const err = { message: `unable to get REST mapping for ${identity.apiVersion}/${identity.kind}.` };
+      this.#context.logger.warn({ err, owner: identity.name }, 'error syncing item');
+      // NotFound is retried: the CustomResourceDefinition may be created later.
+      throw notFound({ group: identity.apiVersion, resource: identity.kind }, identity.name);
+    }
     // A cluster-scoped object cannot have a namespaced owner. The reference cannot be resolved, so keep the object.
     if (resource.namespaced && identity.namespace === '') return 'solid';
     const options = { signal, ...(resource.namespaced && { namespace: identity.namespace }) };

@@ -10,13 +10,21 @@ import {
   type Stored,
   statusErrorOf,
 } from '@wherry/api';
+import { failsAsUpstream } from '@wherry/daemon';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { discover, isEvents } from '../../runtime/discovery.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import { type DeletionResult, groupResource, KUBERNETES_FINALIZER, type NamespaceStep, planNamespace } from './plan.ts';
+import {
+  type DeletionResult,
+  groupResource,
+  KUBERNETES_FINALIZER,
+  type NamespaceStep,
+  planNamespace,
+  staleDiscovery,
+} from './plan.ts';
 
 /** Requeue delay after a terminating namespace changes. */
 const CHANGED_MS = 250;
@@ -61,7 +69,10 @@ export function startNamespaces(context: ControllerContext): void {
     // The key may have been queued for an earlier namespace of the same name.
     const earlyMs = (dueMs.get(name) ?? 0) - clock.monotonicMs();
     if (earlyMs > 0) return { requeueAfterMs: earlyMs };
-    const step = planNamespace(namespace, await deleteContent(sync), rfc3339(clock.now()));
+    const result = await deleteContent(sync, failsAsUpstream(context));
+    const failures = [...result.discoveryFailures.map(staleDiscovery), ...result.deletionFailures];
+    if (failures.length > 0) controller.logger.warn({ failures }, `deletion of namespace ${name} failed`);
+    const step = planNamespace(namespace, result, rfc3339(clock.now()));
     await act(sync, namespace, step).catch(ignoreErrors(isNotFound));
     sync.logPlan([namespace], step.why);
     return step.kind === 'wait' ? { requeueAfterMs: step.afterMs } : undefined;
@@ -80,8 +91,8 @@ async function act(sync: Sync, namespace: Stored<Namespace>, { kind, conditions 
 }
 
 /** Deletes pods first: the Secrets, NetworkPolicies and ServiceAccounts that they use must outlive them. */
-async function deleteContent(sync: Sync): Promise<DeletionResult> {
-  const discovered = await discover(sync.context.client, sync.signal);
+async function deleteContent(sync: Sync, needsEveryApi: boolean): Promise<DeletionResult> {
+  const discovered = await discover(sync.context.client, sync.signal, needsEveryApi);
   const progress: Progress = {
     discoveryFailures: discovered.failed,
     deletionFailures: [],

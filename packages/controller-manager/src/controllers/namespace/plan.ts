@@ -57,7 +57,7 @@ function findings(result: DeletionResult): readonly Finding[] {
           type: 'NamespaceDeletionDiscoveryFailure',
           bad: true,
           reason: 'DiscoveryFailed',
-          message: `Discovery failed for some groups, ${discoveryFailures.length} failing: unable to retrieve the complete list of server APIs: ${discoveryFailures.join(', ')}`,
+          message: `Discovery failed for some groups, ${discoveryFailures.length} failing: unable to retrieve the complete list of server APIs: ${discoveryFailures.map(staleDiscovery).join(', ')}`,
         }
       : {
           type: 'NamespaceDeletionDiscoveryFailure',
@@ -142,3 +142,6 @@ function mergeConditions(
 export function groupResource(of: { readonly resource: string; readonly group: string }): string {
   return `${of.resource}.${of.group}`;
 }
+
+/** client-go's error for an API that is unavailable. */
+export const staleDiscovery = (api: string): string => `${api}: stale GroupVersion discovery: ${api}`;

@@ -31,6 +31,10 @@ export function startNodeIpam(context: ControllerContext): void {
       const { name, uid } = node.metadata;
       if (podCIDRs === undefined) {
         isExhausted = true;
+        controller.logger.warn(
+          { node: name },
+          'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range',
+        );
         const reason = 'CIDRNotAvailable';
         recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, `Node ${name} status is now: ${reason}`);
         return;

@@ -16,7 +16,7 @@ it.each([
 });
 
 it.each([
-  ['one size for two families', { ...none, single: 24 }, `${v4},${v6}`, 'not for dual-stack clusters'],
+  ['one size for two families', { ...none, single: 24 }, `${v4},${v6}`, 'not allowed with dual-stack clusters'],
   ['a size twice', { ...none, single: 24, IPv4: 24 }, v4, 'cannot be given beside'],
   ['a size for IPv4 where there is none', { ...none, IPv4: 24 }, v6, 'IPv6 only'],
   ['a size for IPv6 where there is none', { ...none, IPv6: 64 }, v4, 'IPv4 only'],

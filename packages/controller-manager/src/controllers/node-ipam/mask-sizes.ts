@@ -22,7 +22,8 @@ export function nodeMaskSizes(
   const isDual = clusterCidr.includes(',');
   const isIpv6 = clusterCidr.includes(':');
   if (single !== 0) {
-    if (isDual) return { sizes, problem: `${flag} is not for dual-stack clusters: ${flag4} and ${flag6} are` };
+    if (isDual)
+      return { sizes, problem: `usage of ${flag} is not allowed with dual-stack clusters: use ${flag4} and ${flag6}` };
     if (IPv4 !== 0 || IPv6 !== 0) return { sizes, problem: `${flag} cannot be given beside ${flag4} or ${flag6}` };
     return { sizes: { IPv4: single, IPv6: single } };
   }

@@ -23,19 +23,25 @@ export interface ClusterRange {
 export function parseClusterRanges(clusterCidr: string, nodeMaskSizes: NodeMaskSizes): readonly ClusterRange[] {
   const ranges = clusterCidr.split(',').map((text): ClusterRange => {
     const block = parseIpBlock(text.trim());
-    if (block === undefined) throw new Error(`Cannot read cluster CIDR ${text}`);
+    if (block === undefined) throw new Error(`Cannot read cluster CIDR: invalid CIDR address: ${text}`);
     const { family, prefixLength, size } = block;
     const nodeMaskSize = nodeMaskSizes[family];
     const rangeBits = nodeMaskSize - prefixLength;
     const isTooLarge = family === 'IPv6' && rangeBits > IPV6_RANGE_BITS_MAX;
     if (rangeBits < 0 || nodeMaskSize > bitsOf(family) || isTooLarge) {
-      throw new Error(`Cannot cut cluster CIDR ${text} into node CIDRs of /${nodeMaskSize}`);
+      const problem =
+        rangeBits < 0
+          ? 'mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size'
+          : 'the node CIDR size is too big';
+      throw new Error(`Cannot cut cluster CIDR ${text} into node CIDRs of /${nodeMaskSize}: ${problem}`);
     }
     const count = 1n << BigInt(rangeBits);
     return { block, nodeMaskSize, nodeSize: size / count, count };
   });
   if (new Set(ranges.map(({ block }) => block.family)).size < ranges.length) {
-    throw new Error(`Cannot use cluster CIDRs ${clusterCidr}: there may be one of each IP family`);
+    throw new Error(
+      `Cannot use cluster CIDRs ${clusterCidr}: they are not configured as dual stack, with one of each IP family`,
+    );
   }
   return ranges;
 }
@@ -74,6 +80,24 @@ export function planAllocations(
     }
     return { node, podCIDRs };
   });
+}
+
+/** Why upstream's allocator cannot start with this node; undefined if its CIDRs are in the cluster's. */
+export function foreignCidrProblem(
+  { metadata: { name }, spec }: Stored<Node>,
+  ranges: readonly ClusterRange[],
+): string | undefined {
+  for (const [index, cidr] of podCidrs(spec).entries()) {
+    const range = ranges[index];
+    if (range === undefined) {
+      return `node:${name} has an allocated cidr: ${cidr} at index:${index} that does not exist in cluster cidrs configuration`;
+    }
+    if (indexesIn(range, cidr).length > 0) continue;
+    const { family, first, prefixLength } = range.block;
+    const problem = `cidr ${cidr} is out the range of cluster cidr ${formatIpNumber(family, first)}/${prefixLength}`;
+    return `failed to mark cidr[${cidr}] at idx [${index}] as occupied for node: ${name}: ${problem}`;
+  }
+  return undefined;
 }
 
 /** The indexes of the node CIDRs that `cidr` overlaps; it may be larger or smaller than one of them. */
