@@ -29,10 +29,11 @@ export async function fetchFromPod(
 }
 
 export async function checkNode(cluster: GuestCluster, report: Report, nodeName: string): Promise<void> {
-  const spec = { nodeName, limits: { memory: '32Mi', cpu: '500m' } };
+  // A control plane requests 850m of the guest's one processor.
+  const spec = { nodeName, limits: { memory: '32Mi', cpu: '100m' } };
   await report.step("a container's cgroup has its limits", async () => {
     const { log } = await runPod(cluster, 'limits', 'cd /sys/fs/cgroup; cat memory.max memory.oom.group cpu.max', spec);
-    assert.equal(log, `${32 << 20}\n1\n50000 100000\n`);
+    assert.equal(log, `${32 << 20}\n1\n10000 100000\n`);
   });
   await report.step('a container that exceeds its memory limit is OOMKilled', async () => {
     // containerd watches for the kill only once the container has started.
