@@ -238,7 +238,12 @@ describe('validating webhooks', () => {
     const { headers } = await make({ metadata: { name: 'c' } });
     expect(headers['warning']).toEqual(['299 - "careful"']);
     const { annotations = {} } = audited.at(-1) ?? {};
-    expect(Object.keys(annotations)).toEqual(['hook.hook.example/mood', 'wherry.io/resource-version']);
+    expect(Object.keys(annotations).sort()).toEqual([
+      'authorization.k8s.io/decision',
+      'authorization.k8s.io/reason',
+      'hook.hook.example/mood',
+      'wherry.io/resource-version',
+    ]);
   });
 
   it('are called for each object of a deletecollection, and for CONNECT', async () => {
