@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Lease, Node } from '@wherry/api';
-import { createMetrics, seededRandom } from '@wherry/daemon';
+import { createMetrics, seededRandom, silentLogger } from '@wherry/daemon';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { runCommand } from './host/commands.ts';
@@ -240,7 +240,9 @@ describe('kubelet', () => {
   it.runIf(process.platform === 'linux')(
     'reports missing pull secrets and resolver settings beyond the limits',
     async () => {
-      const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), hasDisk: true });
+      const warnings: string[] = [];
+      const logger = { ...silentLogger, warn: (_: unknown, message: string) => warnings.push(message) };
+      const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), hasDisk: true, logger });
       const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
       const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
       putPod(api, { name: 'a', spec, container: { imagePullPolicy: 'Always' } });
@@ -252,6 +254,7 @@ describe('kubelet', () => {
       expect(words).toContainEqual(
         expect.stringMatching(/^DNSConfigForming: Nameserver limits were exceeded, .* 192.0.2.2$/),
       );
+      expect(warnings).toContain('Nameserver limits exceeded');
       await stop();
       await unmountBelow(runCommand, rootDirectory);
     },

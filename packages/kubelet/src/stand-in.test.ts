@@ -6,6 +6,7 @@ import { seededRandom, silentLogger } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { StaticPods } from './pods/static-pods.ts';
+import { FakeApi } from './testing/fake-api.ts';
 import { hollowClock, isReady, podOf, putPod, startTestKubelet, until } from './testing/test-kubelet.ts';
 
 function newRuntime() {
@@ -50,6 +51,22 @@ it('keeps a mirror pod when it lists the API before it has read the manifests', 
   await using _second = await startTestKubelet({ runtime, api, adapters: { statics } });
   await statics.synced;
   expect(podOf(api, 'a-n1')?.metadata.uid).toBe(uid);
+});
+
+it('logs why a static pod has no mirror', async () => {
+  const path = await mkdtemp(join(tmpdir(), 'wherry-manifests-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const manifest = '{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: c, image: "x:1"}]}}';
+  await writeFile(join(path, 'a.yaml'), manifest);
+  const api = new FakeApi();
+  const answer = api.request.bind(api);
+  api.request = (request) =>
+    request.method === 'POST' && request.path.includes('/pods') ? Promise.reject(new Error('denied')) : answer(request);
+  const lines = [];
+  const logger = { ...silentLogger, warn: ({ err }, message) => lines.push(`${message}: ${err}`) };
+  await using _node = await startTestKubelet({ runtime: newRuntime(), api, logger, config: { manifestPath: path } });
+  await until('it is logged', () => lines.length > 0);
+  expect(lines[0]).toMatch(/^Failed creating a mirror pod: .*denied/);
 });
 
 it('logs why a container does not start', async () => {

@@ -13,7 +13,12 @@ const cluster = new Cluster({
   name: 'net-firewalls',
   nodes: 1,
   port: 17_611,
-  expectedErrors: ['cannot program network policies', 'cannot program service rules'],
+  expectedErrors: [
+    'cannot program network policies',
+    'cannot program service rules',
+    'Failed to execute iptables-restore',
+    'nftables sync failed',
+  ],
 });
 const programs = join(cluster.home, 'programs');
 let nodeIp = '';

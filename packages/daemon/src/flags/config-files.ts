@@ -53,7 +53,10 @@ export function readConfigFiles(
 
 function decode(format: ConfigFormat, path: string) {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new Error(`open ${path}: no such file or directory`);
+  if (found === undefined)
+    throw new Error(
+      `failed to read ${format.owner} config file "${path}", error: open ${path}: no such file or directory`,
+    );
   if (!found.isFile()) throw new Error('it is not a regular file');
   if (found.size === 0) throw new Error(`${format.owner} config file "${path}" was empty`);
   if (found.size > FILE_BYTES_MAX) throw new Error(`it has more than ${FILE_BYTES_MAX} bytes`);

@@ -117,6 +117,13 @@ describe('configuration files', () => {
     expect(() => run(file(fields))).toThrow(problem);
   });
 
+  it('refuses a missing file', () => {
+    const path = join(folder, 'none');
+    expect(() => run(`--config=${path}`)).toThrow(
+      `failed to read kubelet config file "${path}", error: open ${path}: no such`,
+    );
+  });
+
   it('refuses a missing folder of drop-ins', () => {
     expect(() => run(`--config-dir=${folder}/d`)).toThrow('failed to walk through kubelet dropin directory');
   });

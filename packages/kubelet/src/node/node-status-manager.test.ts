@@ -12,6 +12,8 @@ it('NodeStatusManager reports that the engine is down, although listing images f
   const api = new FakeApi();
   const scope = new Scope('test', silentLogger);
   const problems: string[] = [];
+  const logged = new Map<string, unknown>();
+  const log = (fields: unknown, message: string) => logged.set(message, fields);
   let patches = 0;
   let images = async (): Promise<readonly []> => [];
   const node = () => api.get('nodes', '', 'n1') as Node | undefined;
@@ -27,7 +29,7 @@ it('NodeStatusManager reports that the engine is down, although listing images f
     nodes: { get: node },
     runtime: { images: () => images() } as unknown as Runtime,
     clock,
-    logger: silentLogger,
+    logger: { ...silentLogger, info: log, warn: log },
     events: { event: () => undefined },
     description: {
       name: 'n1',
@@ -56,5 +58,13 @@ it('NodeStatusManager reports that the engine is down, although listing images f
   await until('the node is not ready', () => ready()?.status === 'False');
   expect(ready()?.message).toContain('container runtime is down');
   expect(node()?.status?.addresses?.map(({ address }) => address)).toEqual(['10.0.0.1', 'fd00::1', 'n1']);
+  expect(logged.get('Attempting to register node')).toEqual({ node: 'n1' });
+  expect(logged.get('Node became not ready')).toMatchObject({ condition: { message: ready()?.message } });
+
+  expect(logged.has('Unable to update node status')).toBe(false);
+  api.away = true;
+  problems.length = 0;
+  await clock.advance(60_000);
+  expect(logged.get('Unable to update node status')).toEqual({ err: 'update node status exceeds retry count' });
   await scope.close();
 });

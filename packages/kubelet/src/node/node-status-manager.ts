@@ -4,6 +4,7 @@
 
 import {
   compareQuantities,
+  getCondition,
   isAlreadyExists,
   isNotFound,
   type Node,
@@ -78,6 +79,8 @@ export interface NodeStatusManagerOptions extends Heartbeat {
 
 const REPORT_MS_DEFAULT = 300_000;
 const REPORT_RETRY_MS = 10_000;
+/** Upstream's nodeStatusUpdateRetry: so many failures in a row are logged as a failed update. */
+const REPORT_ATTEMPTS = 5;
 const REGISTER_RETRY_MS_MIN = 100;
 const REGISTER_RETRY_MS_MAX = 7_000;
 /** Upstream's --node-status-max-images. */
@@ -140,7 +143,7 @@ export class NodeStatusManager {
     await this.#register(signal);
     this.#registration.resolve();
     signal.addEventListener('abort', () => this.#wake.resolve(), { once: true });
-    let hasFailed = false;
+    let failures = 0;
     while (!signal.aborted) {
       // Reset before the report, so that a change during the report triggers another one.
       this.#wake = Promise.withResolvers<void>();
@@ -149,11 +152,13 @@ export class NodeStatusManager {
       let waitMs = checkMs;
       try {
         await this.#report();
-        hasFailed = false;
+        failures = 0;
       } catch (error) {
         logger.warn({ err: error, node: this.#options.description.name }, 'Error updating node status, will retry');
-        if (hasFailed) this.#options.onRepeatedFailure?.();
-        hasFailed = true;
+        failures++;
+        if (failures > 1) this.#options.onRepeatedFailure?.();
+        if (failures % REPORT_ATTEMPTS === 0)
+          logger.warn({ err: 'update node status exceeds retry count' }, 'Unable to update node status');
         waitMs = Math.min(checkMs, REPORT_RETRY_MS);
       }
       report.resolve();
@@ -167,6 +172,7 @@ export class NodeStatusManager {
   async #register(signal: AbortSignal): Promise<void> {
     const { clock, retryClock = clock, logger, register } = this.#options;
     for (let waitMs = REGISTER_RETRY_MS_MIN; !signal.aborted; waitMs = Math.min(waitMs * 2, REGISTER_RETRY_MS_MAX)) {
+      logger.info({ node: this.#options.description.name }, 'Attempting to register node');
       try {
         this.#registered = await this.#limited(() => this.#tryRegister(register));
         logger.info({ node: this.#options.description.name }, 'Successfully registered node');
@@ -318,6 +324,8 @@ export class NodeStatusManager {
     for (const reason of conditionEvents(this.#conditions, conditions)) {
       this.#recordEvent(reason, `Node ${description.name} status is now: ${reason}`);
       logger.info({ reason, node: description.name }, 'node condition changed');
+      if (reason === 'NodeNotReady')
+        logger.info({ node: description.name, condition: getCondition(conditions, 'Ready') }, 'Node became not ready');
     }
     this.#conditions = conditions;
   }

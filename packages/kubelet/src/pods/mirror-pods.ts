@@ -1,7 +1,7 @@
 // Keeps a mirror pod in the API for each static pod. A deleted mirror is recreated; only removing the manifest stops a
 // static pod.
 // Upstream: pkg/kubelet/pod/mirror_client.go.
-import { type BoundPod, type Node, objectKey, resources } from '@wherry/api';
+import { type BoundPod, isAlreadyExists, isConflict, isNotFound, type Node, objectKey, resources } from '@wherry/api';
 import { type ApiClient, runWorkers, WorkQueue } from '@wherry/client';
 import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -52,14 +52,19 @@ async function reconcileMirror(
   queue: WorkQueue,
   signal: AbortSignal,
 ): Promise<void> {
-  const { client, clock, pods, statics, node } = options;
+  const { client, clock, logger, pods, statics, node } = options;
   const staticPod = statics.get(key);
   const mirror = pods.get(key);
   // An ordinary pod has the name.
   if (mirror !== undefined && !isMirrorPod(mirror)) return;
+  const logAs = (message: string) => (error: unknown) => {
+    if (!isNotFound(error) && !isConflict(error) && !isAlreadyExists(error))
+      logger.warn({ err: error, pod: key }, message);
+    throw error;
+  };
   if (mirror !== undefined) {
     if (staticPod !== undefined && isMirrorOf(mirror, staticPod)) return;
-    await remove(client, mirror);
+    await remove(client, mirror).catch(logAs('Failed deleting a mirror pod'));
     // The next reconcile of this key creates the new mirror, and waits for this one to finish.
     if (staticPod !== undefined) await pause(clock, RECREATE_DELAY_MS, signal);
     return;
@@ -67,7 +72,7 @@ async function reconcileMirror(
   if (staticPod === undefined) return;
   const present = node();
   if (present?.metadata?.uid === undefined) queue.addAfter(key, NODE_RETRY_MS);
-  else await client.create(resources.pods, mirrorOf(staticPod, present));
+  else await client.create(resources.pods, mirrorOf(staticPod, present)).catch(logAs('Failed creating a mirror pod'));
 }
 
 /** The deletion triggers another reconcile, which creates a new mirror if needed. */

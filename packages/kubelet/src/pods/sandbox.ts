@@ -154,7 +154,7 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
 }
 
 async function writeDnsFiles(pod: BoundPod, podIps: readonly string[], environment: PodEnvironment): Promise<void> {
-  const { files, dns, events } = environment;
+  const { files, dns, events, logger } = environment;
   if (files === undefined) return;
   await files.prepare(pod.metadata.uid);
   const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
@@ -163,7 +163,10 @@ async function writeDnsFiles(pod: BoundPod, podIps: readonly string[], environme
     const message = `pod: "${podDescription(pod)}". ${why} Falling back to "Default" policy.`;
     events.pod(pod, 'Warning', 'MissingClusterDNS', message);
   }
-  for (const problem of problems) events.pod(pod, 'Warning', 'DNSConfigForming', problem);
+  for (const { limit, message } of problems) {
+    events.pod(pod, 'Warning', 'DNSConfigForming', message);
+    logger.warn({ err: message, pod: identityOf(pod) }, `${limit} limits exceeded`);
+  }
   await Promise.all([
     writeHostsFile(pod, podIps, environment),
     files.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver)),

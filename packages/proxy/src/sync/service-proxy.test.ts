@@ -41,6 +41,7 @@ describe('ServiceProxy', () => {
   let drainings: number;
   let metrics: ReturnType<typeof createMetrics>;
   let plans: PlanRecord[];
+  let errors: string[];
   let during: () => void = () => undefined;
 
   beforeEach(({ task }) => {
@@ -60,6 +61,7 @@ describe('ServiceProxy', () => {
     drainings = 0;
     metrics = createMetrics();
     plans = [];
+    errors = [];
     const attempt = async (what: string) => {
       calls.push(what);
       during();
@@ -89,7 +91,11 @@ describe('ServiceProxy', () => {
       checkPeriodMs: 30_000,
       minSyncMs: task.name.includes('minimum sync period') ? 1_000 : 0,
       clock,
-      logger: { ...silentLogger, info: ({ plan }) => plan && plans.push(plan as PlanRecord) },
+      logger: {
+        ...silentLogger,
+        info: ({ plan }) => plan && plans.push(plan as PlanRecord),
+        error: (_, message) => errors.push(message),
+      },
       metrics: createSyncMetrics(metrics),
     });
     proxy.run(scope);
@@ -187,6 +193,7 @@ describe('ServiceProxy', () => {
       problems.push(proxy.problem);
     }
     expect(problems).toEqual([undefined, 'nft says no', undefined]);
+    expect(errors).toEqual(['nftables sync failed']);
   });
 
   it('resyncs on request, also during a resync', async () => {

@@ -17,6 +17,12 @@ interface ServiceChanges {
   readonly slices: readonly Stored<EndpointSlice>[];
 }
 
+/** Upstream's log messages, for the modes in which one program writes all rules. */
+const failureMessages: Partial<Record<Dataplane['mode'], string>> = {
+  iptables: 'Failed to execute iptables-restore',
+  nftables: 'nftables sync failed',
+};
+
 /** The index of EndpointSlices by the key of their Service. */
 export const BY_SERVICE = 'service';
 
@@ -143,7 +149,8 @@ export class ServiceProxy {
         if (this.#needsResync) this.#problem = messageOf(error);
         this.#needsResync = true;
         metrics.failed();
-        logger[this.#problem === undefined ? 'warn' : 'error']({ err: error, retryMs }, 'cannot program service rules');
+        const message = failureMessages[this.#options.dataplane.mode] ?? 'cannot program service rules';
+        logger[this.#problem === undefined ? 'warn' : 'error']({ err: error, retryMs }, message);
         await pause(clock, retryMs, signal);
         retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
         continue;

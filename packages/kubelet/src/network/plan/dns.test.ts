@@ -55,7 +55,7 @@ describe('truncateResolver', () => {
       searches: many(33, 'x'),
     });
     expect(resolver).toEqual(own);
-    expect(problems).toEqual([
+    expect(problems.map(({ message }) => message)).toEqual([
       'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is: 1.1.1.1 2.2.2.2 3.3.3.3',
       `Search Line limits were exceeded, some search paths have been omitted, the applied search line is: ${own.searches.join(' ')}`,
     ]);
@@ -107,7 +107,9 @@ it('podHostname is exactly hostnameOverride when that is set', () => {
 it('leaves out a search path that is longer than a domain name, with a warning', () => {
   const { resolver, problems } = truncateResolver({ nameservers: [], searches: ['a'.repeat(254), 'b'], options: [] });
   expect(resolver.searches).toEqual(['b']);
-  expect(problems).toEqual([expect.stringMatching(/^Search Line limits were exceeded.*: b$/)]);
+  expect(problems).toEqual([
+    { limit: 'Search Line', message: expect.stringMatching(/^Search Line limits were exceeded.*: b$/) },
+  ]);
 });
 
 it('takes no search path from the keyword domain', () => {

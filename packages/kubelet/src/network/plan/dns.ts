@@ -48,7 +48,7 @@ function unique(list: readonly string[]): readonly string[] {
 export interface TruncatedResolver {
   readonly resolver: ResolverConfig;
   /** Upstream's warning for each list that was truncated. */
-  readonly problems: readonly string[];
+  readonly problems: readonly { readonly limit: string; readonly message: string }[];
 }
 
 /** Truncates the configuration to the limits of resolvers. */
@@ -56,8 +56,10 @@ export function truncateResolver({ nameservers: given, searches: all, options }:
   const nameservers = given.slice(0, NAMESERVERS_MAX);
   const searches = all.slice(0, SEARCHES_MAX).filter((name) => name.length <= DOMAIN_CHARS_MAX);
   while (searches.join(' ').length > SEARCH_CHARS_MAX) searches.pop();
-  const problem = (limit: string, omitted: string, line: string, applied: readonly string[]) =>
-    `${limit} limits were exceeded, some ${omitted} have been omitted, the applied ${line} line is: ${applied.join(' ')}`;
+  const problem = (limit: string, omitted: string, line: string, applied: readonly string[]) => ({
+    limit,
+    message: `${limit} limits were exceeded, some ${omitted} have been omitted, the applied ${line} line is: ${applied.join(' ')}`,
+  });
   const problems = [
     ...(nameservers.length < given.length ? [problem('Nameserver', 'nameservers', 'nameserver', nameservers)] : []),
     ...(searches.length < all.length ? [problem('Search Line', 'search paths', 'search', searches)] : []),

@@ -24,7 +24,7 @@ const SYSTEMD = 0;
 /** @throws when the runtime does not answer */
 export async function connectCri(options: CriOptions): Promise<CriRuntime> {
   const { endpoint, owner, nodeContainer, podPidsMax, logger } = options;
-  const client = new CriClient(endpoint.replace(/^unix:\/\//, ''), options.requestMs, options.clock);
+  const client = new CriClient(endpoint.replace(/^unix:\/\//, ''), options.requestMs, options.clock, options.logger);
   try {
     const { name, version } = await client.call('Version');
     const { features } = await client.call('Status');

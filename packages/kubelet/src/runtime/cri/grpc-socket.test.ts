@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { Server, ServerCredentials } from '@grpc/grpc-js';
-import { VirtualClock } from '@wherry/daemon';
+import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { CriClient } from './cri-client.ts';
 import { GrpcSocket } from './grpc-socket.ts';
 
 const TIMEOUT_MS = 600_000;
@@ -22,10 +23,10 @@ beforeEach(() => {
   };
 });
 
-async function serve(handler) {
+async function serve(handler, method = '/a/b') {
   const server = new Server();
   onTestFinished(() => server.forceShutdown());
-  server.register('/a/b', handler, Buffer.from, Buffer.from, 'unary');
+  server.register(method, handler, Buffer.from, Buffer.from, 'unary');
   await promisify(server.bindAsync.bind(server))(`unix://${path}`, ServerCredentials.createInsecure());
   return server;
 }
@@ -45,6 +46,24 @@ it('fails while the server is away or dies, and connects again', async () => {
 it("passes on the server's status", async () => {
   await serve((_, answer) => answer({ code: 5, details: 'no "é"' }));
   expect(await call()).toEqual({ kind: 'status', code: 5, details: 'no "é"' });
+});
+
+it.each([
+  [
+    'RuntimeService',
+    'RunPodSandbox',
+    2,
+    ['RunPodSandbox from runtime service failed: rpc error: code = Unknown desc = no'],
+  ],
+  ['ImageService', 'PullImage', 5, ['PullImage from image service failed: rpc error: code = NotFound desc = no']],
+  ['RuntimeService', 'ContainerStatus', 5, []],
+])('CriClient logs %s/%s with the code %d as %j', async (service, method, code, expected) => {
+  await serve((_, answer) => answer({ code, details: 'no' }), `/runtime.v1.${service}/${method}`);
+  const lines = [];
+  const logger = { ...silentLogger, warn: ({ err }, message) => lines.push(`${message}: ${err}`) };
+  using client = new CriClient(path, TIMEOUT_MS, clock, logger);
+  await expect(client.call(method)).rejects.toThrow('desc = no');
+  expect(lines).toEqual(expected);
 });
 
 it.each(['timeout', 'abort'])('cancels a call at its %s', async (how) => {
