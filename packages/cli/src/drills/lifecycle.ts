@@ -28,7 +28,7 @@ import {
   requireDrill,
   writeDrillProgress,
 } from './progress.ts';
-import { observeSigns, runStep } from './scripts.ts';
+import { machineTimeMs, observeSigns, runStep } from './scripts.ts';
 import { readFingerprints } from './shop.ts';
 
 export interface StartFlags extends OfficialFlags {
@@ -117,8 +117,9 @@ async function breakCluster(
 ): Promise<Pick<DrillProgress, 'objects' | 'observations'>> {
   try {
     const objects = await withApi(cluster, readFingerprints);
+    const faultAtMs = await machineTimeMs(cluster);
     for (const step of fault) await runStep(cluster, step);
-    return { objects, observations: await observeSigns(cluster, signs) };
+    return { objects, observations: await observeSigns(cluster, signs, faultAtMs) };
   } catch (cause) {
     cluster.context.signal.throwIfAborted();
     throw new Failure('Cannot prepare the drill; start it again', { cause });

@@ -91,10 +91,25 @@ export interface Observation {
   readonly output: string;
 }
 
-/** Waits for one sign after the other. They share the time limit of one step. */
+/** The machines have the clock of the engine's host, which may not be this one. */
+export async function machineTimeMs(cluster: MachineCluster): Promise<number> {
+  return Number(await cluster.machine('control-plane-1').run(['date', '+%s%3N']));
+}
+
+/** Whether this is a line of a container's log file, written before that time. */
+export function isLoggedBefore(line: string, timeMs: number): boolean {
+  const timestamp = /^(\S+) std(?:out|err) [FP] /.exec(line)?.[1];
+  return timestamp !== undefined && Date.parse(timestamp) < timeMs;
+}
+
+/**
+ * Waits for one sign after the other. They share the time limit of one step.
+ * @param faultAtMs what containers have logged earlier is no sign: a cluster's boot leaves many of the same warnings
+ */
 export async function observeSigns(
   cluster: MachineCluster,
   signs: readonly DrillSign[],
+  faultAtMs: number,
 ): Promise<readonly Observation[]> {
   const { context } = cluster;
   const deadlineMs = context.clock.monotonicMs() + stepLimitMs(context);
@@ -104,7 +119,7 @@ export async function observeSigns(
     const problem = await lastingProblem(context, deadlineMs - context.clock.monotonicMs(), async () => {
       for (const machine of at) {
         const { lines } = await execute(cluster, machine, run, ATTEMPT_MS_MAX);
-        const line = lines.findLast((each) => shows.test(each));
+        const line = lines.findLast((each) => shows.test(each) && !isLoggedBefore(each, faultAtMs));
         if (line === undefined) throw new Failure(quote(lines) || '(no output)');
         seen = quote([line]);
       }
