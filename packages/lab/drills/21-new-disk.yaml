@@ -1,0 +1,46 @@
+title: A control plane does not rejoin with its new disk
+difficulty: hard
+controlPlanes: 3
+machine: control-plane
+complaint: |
+  A data disk of {{machine}} failed, and we put in an empty one. I thought that the other two control planes would fill it again,
+  but that machine does not recover.
+fault:
+  # With kubeadm's own list, which has only itself, the first member would begin a second cluster.
+  - run: mv /etc/kubernetes/manifests/etcd.yaml /root/
+  - until: '! pgrep -x etcd'
+  - run: |
+      rm -r /var/lib/etcd/*
+      sed -i -e /--initial-cluster-state/d -e 's|--initial-cluster=.*|--initial-cluster={{peers}}|' /root/etcd.yaml
+      mv /root/etcd.yaml /etc/kubernetes/manifests/
+signs:
+  - at: second
+    run: etcdctl endpoint health --cluster
+    shows: '{{machineAddress}}:2379 is unhealthy'
+    means: One member is down, and the others still count it.
+  - run: cat /var/log/pods/*/etcd/*.log
+    shows: member \w+ has already been bootstrapped
+    means: It has no data, and the cluster knows that it once had.
+hints:
+  - Which program keeps data on a control plane? Read its log in /var/log/pods on {{machine}}.
+  - A member that has forgotten its log and its votes must not return under its old ID. See "etcdctl member --help".
+  - Remove the member and add it again. Then start it on an empty directory, with the settings that "member add" prints.
+cause: |
+  /var/lib/etcd on {{machine}} was empty. Raft relies on every member to remember its votes and what it has acknowledged,
+  so one that has lost its data can return only as a new member.
+chapter: 1-store.md
+solution:
+  - run: mv /etc/kubernetes/manifests/etcd.yaml /root/
+  - until: '! pgrep -x etcd'
+  - at: second
+    until: etcdctl member remove "$(etcdctl member list | grep {{machine}} | cut -d, -f1)"
+  - at: second
+    until: etcdctl member add {{machine}} --peer-urls https://{{machineAddress}}:2380
+  - run: |
+      rm -rf /var/lib/etcd/*
+      sed -i '/--initial-cluster=/a\    - --initial-cluster-state=existing' /root/etcd.yaml
+      mv /root/etcd.yaml /etc/kubernetes/manifests/
+check:
+  - symptom: Not all three API servers are ready.
+    at: control-planes
+    run: curl -fsSk -m 10 https://127.0.0.1:6443/readyz
