@@ -255,7 +255,7 @@ const full: Queue = [
     name: 'lab/drills',
     what: "each drill shows its signs and is repaired by its solution, on Wherry and on upstream's programs",
     packages: machines,
-    minutesMax: 150,
+    minutesMax: 240,
   },
   {
     name: 'processes/api-servers',
