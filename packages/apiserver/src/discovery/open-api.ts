@@ -66,7 +66,7 @@ export class OpenApi {
     negotiate(request.header('accept'), false, ['object'], { encodings: ['json'] });
     const found = await this.#v3(path);
     // A URL with a hash identifies the content, so clients may cache it indefinitely.
-    const headers = query.has('hash') ? { 'cache-control': 'public, immutable', vary: 'Accept' } : {};
+    const headers = { vary: 'Accept', ...(query.has('hash') && { 'cache-control': 'public, immutable' }) };
     return found === undefined ? bytesResponse(404, {}) : documentResponse(request, found, headers);
   }
 
@@ -78,7 +78,7 @@ export class OpenApi {
     const found = isProtobuf
       ? getOrInsert(this.#custom, 'v2 protobuf', () => documentOf(this.#version2.protobuf(kinds)))
       : getOrInsert(this.#custom, 'v2', () => documentOf(this.#version2.json(kinds)));
-    return documentResponse(request, found, isProtobuf ? { 'content-type': PROTOBUF_TYPE } : {});
+    return documentResponse(request, found, { vary: 'Accept', ...(isProtobuf && { 'content-type': PROTOBUF_TYPE }) });
   }
 
   async #v3(path: string): Promise<Document | undefined> {

@@ -1,7 +1,7 @@
 import { pipeline, Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { constants, createGzip, gzip } from 'node:zlib';
-import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
+import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
 
 /** Upstream's threshold: smaller responses are not worth compressing. */
 const COMPRESS_BYTES_MIN = 128 * 1024;
@@ -19,7 +19,7 @@ export function compress(request: ApiRequest, response: ApiResponse): ApiRespons
     if (response.body.length < COMPRESS_BYTES_MIN || !acceptsGzip(request)) {
       return response;
     }
-    const headers = { ...response.headers, 'content-encoding': 'gzip' };
+    const headers = withEncoding(response.headers);
     return gzipAsync(response.body, { level }).then((body) => ({ ...response, headers, body }));
   }
   if (!response.compressible || !acceptsGzip(request)) {
@@ -31,9 +31,17 @@ export function compress(request: ApiRequest, response: ApiResponse): ApiRespons
     createGzip({ level }),
     () => undefined,
   );
-  return { ...response, headers: { ...response.headers, 'content-encoding': 'gzip' }, chunks: compressed };
+  return { ...response, headers: withEncoding(response.headers), chunks: compressed };
 }
 
+/** `Vary` keeps a cache from giving the compressed body to a client that did not ask for it. */
+function withEncoding(headers: Headers): Headers {
+  const vary = headers['vary'] === undefined ? 'Accept-Encoding' : `${headers['vary']}, Accept-Encoding`;
+  return { ...headers, 'content-encoding': 'gzip', vary };
+}
+
+/** As upstream, an entry with a weight does not count, so `gzip;q=0` gets none. */
 function acceptsGzip(request: ApiRequest): boolean {
-  return request.header('accept-encoding')?.includes('gzip') ?? false;
+  const encodings = request.header('accept-encoding')?.split(',') ?? [];
+  return encodings.some((encoding) => encoding.trim() === 'gzip');
 }
