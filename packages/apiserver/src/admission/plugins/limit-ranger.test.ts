@@ -73,6 +73,12 @@ describe('limits', () => {
       ['cpu max limit to request ratio per Container is 2, but provided ratio is 3.000000'],
     ],
     [
+      'exactly the ratio',
+      container({ maxLimitRequestRatio: { cpu: '3' } }),
+      pod({ requests: { cpu: '350m' }, limits: { cpu: '1050m' } }),
+      [],
+    ],
+    [
       'ratio of nothing',
       container({ maxLimitRequestRatio: { cpu: '2' } }),
       pod({}),

@@ -8,10 +8,10 @@ import {
   forbidden,
   type LimitRange,
   type LimitRangeItem,
+  milliValue,
   type PersistentVolumeClaim,
   type Pod,
   type PodSpec,
-  quantityToNumber,
   type ResourceRequirements,
   resources,
 } from '@wherry/api';
@@ -216,12 +216,13 @@ function maxRequestViolation({ name, type, bound, request }: Bound): string | un
 
 function ratioViolation({ name, type, bound, request = '0', limit = '0' }: Bound): string | undefined {
   const text = `${name} max limit to request ratio per ${type} is ${bound}`;
-  if (quantityToNumber(request) === 0) {
+  if (milliValue(request) === 0) {
     return `${text}, but no request is specified or request is 0`;
   }
-  if (quantityToNumber(limit) === 0) {
+  if (milliValue(limit) === 0) {
     return `${text}, but no limit is specified or limit is 0`;
   }
-  const ratio = quantityToNumber(limit) / quantityToNumber(request);
-  return ratio > quantityToNumber(bound) ? `${text}, but provided ratio is ${ratio.toFixed(6)}` : undefined;
+  // Whole thousandths are exact in floating point, while 2.1 / 0.7 is more than 3.
+  const ratio = milliValue(limit) / milliValue(request);
+  return ratio * 1000 > milliValue(bound) ? `${text}, but provided ratio is ${ratio.toFixed(6)}` : undefined;
 }
