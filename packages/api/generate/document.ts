@@ -1,7 +1,7 @@
 // Reads the OpenAPI documents of a Kubernetes checkout (api/openapi-spec).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withLaterTypes } from './later-kinds.ts';
+import { withFurtherVersions } from './further-versions.ts';
 
 export interface GroupVersionKind {
   readonly group: string;
@@ -67,19 +67,17 @@ export function readJson<T>(path: string): T {
   }
 }
 
-/** @param later gives the properties of a definition that the documents lack */
-export function readDefinitions(
-  folder: string,
-  later: (definition: string) => Readonly<Record<string, SchemaDocument>>,
-): Definitions {
+export type Schemas = Readonly<Record<string, SchemaDocument>>;
+
+/** @param complete adds the definitions and properties that the documents lack */
+export function readDefinitions(folder: string, complete: (schemas: Schemas) => Schemas): Definitions {
   const swagger = readJson<{ definitions: Record<string, SchemaDocument> }>(join(folder, 'swagger.json'));
-  const schemas = withLaterTypes(swagger.definitions);
+  const schemas = complete(withFurtherVersions(swagger.definitions));
   const all = new Map<string, Definition>();
   const packages = new Map<string, ApiPackage>();
   for (const fullName of Object.keys(schemas).sort()) {
-    const documented = schemas[fullName];
-    if (documented === undefined) continue;
-    const schema = { ...documented, ...propertiesOf(documented, later(fullName)) };
+    const schema = schemas[fullName];
+    if (schema === undefined) continue;
     const cut = fullName.lastIndexOf('.');
     const packageName = fullName.slice(0, cut);
     const kinds = schema['x-kubernetes-group-version-kind'] ?? [];
@@ -91,16 +89,6 @@ export function readDefinitions(
     }
   }
   return { all, packages };
-}
-
-/** Sorted by name, as in the documents. */
-function propertiesOf(
-  { properties }: SchemaDocument,
-  later: Readonly<Record<string, SchemaDocument>>,
-): Pick<SchemaDocument, 'properties'> {
-  if (properties === undefined) return {};
-  const all = Object.entries({ ...properties, ...later });
-  return { properties: Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))) };
 }
 
 function describePackage(name: string, group: string): ApiPackage {
@@ -132,7 +120,7 @@ export function readDefaults(folder: string): ReadonlyMap<string, unknown> {
   if (!existsSync(v3)) throw new Error(`Cannot find the folder ${v3}: it must hold the OpenAPI v3 documents`);
   for (const file of readdirSync(v3).sort()) {
     const document = readJson<{ components?: { schemas?: Record<string, SchemaDocument> } }>(join(v3, file));
-    for (const [name, schema] of Object.entries(withLaterTypes(document.components?.schemas ?? {}))) {
+    for (const [name, schema] of Object.entries(withFurtherVersions(document.components?.schemas ?? {}))) {
       for (const [field, property] of Object.entries(schema.properties ?? {})) {
         if (property.default !== undefined) defaults.set(`${name}.${field}`, property.default);
       }

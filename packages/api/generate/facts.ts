@@ -1,7 +1,8 @@
 // Prints the field facts of every definition as a compact text with one definition on each line, which is parsed on first use.
+
+import { disabledFields } from './disabled.ts';
 import { type Definition, type Definitions, refName, type SchemaDocument } from './document.ts';
 import type { Writing } from './go-fields.ts';
-import { HEADER } from './types.ts';
 
 /** Definitions that are values of their own rather than objects with fields, with their type letter. */
 const scalars: Readonly<Record<string, string>> = {
@@ -27,9 +28,9 @@ const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZer
  * - `=<package> <group> <version>` starts a package (`-` for the core group, `-` for no version);
  * - `<Name>[@|@*]|<field>|<field>…` is a definition; `@` marks a kind of the package's group and version,
  *   `@*` one that exists in every group;
- * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o]`,
+ * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o][ g]`,
  *   where `z` marks a field whose schema has an empty default, `w` one that Go writes even if it is empty, and `o` one
- *   that it leaves out then;
+ *   that it leaves out then; `g` marks a field whose feature gate is off;
  * - a type is a letter (see `src/schema/table.ts`), `[]T`, `{}T` or `#<line number of a definition>`.
  */
 export function factsFile(
@@ -58,7 +59,7 @@ export function factsFile(
   }
   const everywhere = [...definitions.all.values()].find((d) => d.kinds.length > 1)?.kinds ?? [];
   const groups = everywhere.map(({ group, version }) => `  '${group}/${version}',\n`).join('');
-  return `${HEADER}
+  return `
 /** The format is described in packages/api/generate/facts.ts. */
 export const factsText = \`${lines.join('\n').replace(/[\\`]|\$\{/g, '\\$&')}\`;
 
@@ -92,6 +93,7 @@ function definitionLine(
       option('d', preset !== undefined && !isZero(preset) ? String(preset) : undefined),
       isZero(preset) && (typeof preset === 'object' || required.has(field)) ? 'z' : '',
       writingMarks[writingOf(fullName, field) ?? 'ifGiven'],
+      disabledFields.has(`${fullName}.${field}`) ? 'g' : '',
     ];
     return parts.filter((part) => part !== '').join(' ');
   });

@@ -2,9 +2,10 @@ import { join } from 'node:path';
 import { readDefaults, readDefinitions } from './document.ts';
 import type { Messages } from './extract-fields.ts';
 import { factsFile } from './facts.ts';
-import { goFields, laterProperties } from './go-fields.ts';
+import { goFields } from './go-fields.ts';
 import { flatNames } from './names.ts';
 import { readResources, resourceFile, versionRanks } from './resources.ts';
+import { withRetiredProperties } from './retired-fields.ts';
 import { typeFiles } from './types.ts';
 
 /**
@@ -13,7 +14,7 @@ import { typeFiles } from './types.ts';
  */
 export function generatedFiles(checkout: string, messages: Messages): ReadonlyMap<string, string> {
   const openApi = join(checkout, 'api/openapi-spec');
-  const definitions = readDefinitions(openApi, laterProperties());
+  const definitions = readDefinitions(openApi, withRetiredProperties);
   const served = readResources(checkout);
   const flat = flatNames(definitions, versionRanks(served));
   const typeNames = new Map<string, string>();

@@ -1,33 +1,5 @@
 // When Go's JSON encoder writes a field, which the OpenAPI documents do not say.
-import { join } from 'node:path';
-import { readJson, type SchemaDocument } from './document.ts';
 import type { MessageField, Messages } from './extract-fields.ts';
-
-/** Fields that the checkout lacks and the served version has. A checkout of the final release needs none. */
-function readLaterFields(): Messages {
-  return readJson<Messages>(join(import.meta.dirname, 'later-fields.json'));
-}
-
-const schemaTypes = new Map([
-  ['bool', 'boolean'],
-  ['string', 'string'],
-]);
-
-/**
- * The OpenAPI schemas of the later fields, by definition.
- * @throws when one is neither a bool nor a string
- */
-export function laterProperties(): (definition: string) => Readonly<Record<string, SchemaDocument>> {
-  const messages = readLaterFields();
-  return (definition) =>
-    Object.fromEntries(
-      Object.entries(messages[messageOf(definition)] ?? {}).map(([name, { t }]) => {
-        const type = schemaTypes.get(t);
-        if (type === undefined) throw new Error(`Cannot describe the later field ${definition}.${name} of type ${t}`);
-        return [name, { type }];
-      }),
-    );
-}
 
 /** When a field is written. `always`: even if empty; `unlessZero`: only if not empty; `ifGiven`: whenever it is set. */
 export type Writing = 'always' | 'unlessZero' | 'ifGiven';
@@ -38,11 +10,6 @@ export function goFields(messages: Messages): (definition: string, field: string
     const found = findField(messages, messageOf(definition), field);
     return found === undefined ? undefined : writingOf(messages, found);
   };
-}
-
-export function withLaterFields(messages: Messages): Messages {
-  const later = Object.entries(readLaterFields()).map(([name, fields]) => [name, { ...messages[name], ...fields }]);
-  return { ...messages, ...Object.fromEntries(later) };
 }
 
 /** `io.k8s.api.core.v1.Pod` is the message `k8s.io.api.core.v1.Pod`. */

@@ -1,5 +1,7 @@
 // Flat type names: the preferred version of a kind has the plain name, everything that would clash gets a longer one.
+
 import { capitalize, type Definition, type Definitions } from './document.ts';
+import { furtherVersionOf } from './further-versions.ts';
 
 /** Groups whose types get the plain name when two groups have one. */
 const groupOrder = ['core', 'meta', 'apps', 'batch', 'rbac', 'autoscaling', 'networking', 'admissionregistration'];
@@ -12,6 +14,8 @@ export const inlined: Readonly<Record<string, string>> = {
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'number | string',
   'io.k8s.apimachinery.pkg.runtime.RawExtension': 'Readonly<Record<string, unknown>>',
   'io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1': 'Readonly<Record<string, unknown>>',
+  // The package exports a GroupResource of its own, with the same fields.
+  'io.k8s.apimachinery.pkg.apis.meta.v1.GroupResource': '{ readonly group: string; readonly resource: string }',
   'io.k8s.apimachinery.pkg.apis.meta.v1.Patch': 'unknown',
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON': 'unknown',
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray':
@@ -49,10 +53,11 @@ export function flatNames(
     if (apiPackage === undefined) return Number.MAX_SAFE_INTEGER;
     const family = apiPackage.file.split('-')[0] ?? '';
     const group = groupOrder.indexOf(family);
+    const { hasPlainNames } = furtherVersionOf(apiPackage.group, apiPackage.version, definition.name) ?? {};
     return (
       (definition.kinds.length > 0 ? 0 : 10_000) +
       (group === -1 ? groupOrder.length : group) * 100 +
-      versionRank(apiPackage.group, apiPackage.version)
+      (hasPlainNames ? -1 : versionRank(apiPackage.group, apiPackage.version))
     );
   }
 

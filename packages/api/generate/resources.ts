@@ -1,8 +1,8 @@
 // Prints the table of served resources from the two discovery documents.
 import { join } from 'node:path';
+import { disabledResources } from './disabled.ts';
 import { capitalize, type GroupVersionKind, readJson } from './document.ts';
-import { promotedFrom } from './later-kinds.ts';
-import { HEADER } from './types.ts';
+import { furtherVersionOf, furtherVersions } from './further-versions.ts';
 
 export interface ServedSubresource extends GroupVersionKind {
   readonly name: string;
@@ -59,9 +59,13 @@ export function readResources(checkout: string): readonly ServedResource[] {
   const core = readJson<{ resources: readonly CoreResource[] }>(join(folder, 'api__v1.json'));
   const groups = readJson<{ items: readonly AggregatedGroup[] }>(join(folder, 'aggregated_v2.json'));
   const returning = kindsReturnedByDelete(join(checkout, 'api/openapi-spec'));
-  return [...coreResources(core.resources), ...groups.items.flatMap(groupResources)].map((resource) => {
-    return { ...resource, returnsDeleted: returning.has(`${resource.group}/${resource.version}/${resource.kind}`) };
-  });
+  return [...coreResources(core.resources), ...groups.items.map(withFurtherResources).flatMap(groupResources)]
+    .filter(({ group, resource }) => !disabledResources.has(`${group}/${resource}`))
+    .map((resource) => {
+      const { group, version, kind } = resource;
+      const documented = furtherVersionOf(group, version, kind)?.from ?? version;
+      return { ...resource, returnsDeleted: returning.has(`${group}/${documented}/${kind}`) };
+    });
 }
 
 interface OperationDocument {
@@ -109,17 +113,21 @@ function coreResources(entries: readonly CoreResource[]): readonly Described[] {
     }));
 }
 
-/** The resources that a later release adds to a version. */
-function laterResources({ metadata, versions }: AggregatedGroup, version: string): readonly AggregatedResource[] {
-  return versions.flatMap(({ version: older, resources }) =>
-    resources.filter(({ responseKind }) => promotedFrom(metadata.name, version, responseKind.kind) === older),
-  );
+/** A version that the group lacks becomes its last. */
+function withFurtherResources({ metadata, versions }: AggregatedGroup): AggregatedGroup {
+  const byVersion = new Map(versions.map(({ version, resources }) => [version, resources]));
+  for (const { from, to, types } of furtherVersions.filter(({ group }) => group === metadata.name)) {
+    const copied = byVersion.get(from)?.filter(({ responseKind }) => types.test(responseKind.kind)) ?? [];
+    const resources = [...(byVersion.get(to) ?? []), ...copied].sort((a, b) => (a.resource < b.resource ? -1 : 1));
+    byVersion.set(to, resources);
+  }
+  return { metadata, versions: [...byVersion].map(([version, resources]) => ({ version, resources })) };
 }
 
 function groupResources(entry: AggregatedGroup): readonly Described[] {
   const group = entry.metadata.name;
   return entry.versions.flatMap(({ version, resources }, index) =>
-    [...laterResources(entry, version), ...resources].map((resource) => ({
+    resources.map((resource) => ({
       group,
       version,
       kind: resource.responseKind.kind,
@@ -158,23 +166,22 @@ export function resourceFile(
 ): string {
   const taken = new Map<string, ServedResource>();
   const constants: string[] = [];
-  const used = new Set<string>();
   for (const entry of resources) {
     const holder = taken.get(entry.resource);
     if (holder !== undefined && holder.group === entry.group) continue;
     const key = holder === undefined ? entry.resource : entry.resource + capitalize(entry.version);
     if (taken.has(key)) throw new Error(`Two resources have the constant resources.${key}`);
     taken.set(key, entry);
-    const type = typeName(entry.group, entry.version, entry.kind);
-    used.add(type);
-    const { group, version, resource, kind, namespaced } = entry;
+    const { group, resource, kind, namespaced } = entry;
+    const named = furtherVersions.find((each) => each.hasPlainNames && each.group === group && each.types.test(kind));
+    const version = named?.to ?? entry.version;
+    const type = typeName(group, version, kind);
     constants.push(`  ${key}: ${literal({ group, version, resource, kind, namespaced })} as Resource<T.${type}>,`);
   }
   return [
-    HEADER,
     `import type { Resource, ServedResource } from '../../meta/resource.ts';`,
     `import type * as T from '../../generated/types.ts';\n`,
-    '/** The preferred version of every served resource, by its plural name. */',
+    '/** Every served resource by its plural name, in the version whose type has the plain name. */',
     `export const resources = {\n${constants.join('\n')}\n} as const;\n`,
     '/** Every served resource: the core group first, the preferred version of each group first. */',
     `export const resourceTable: readonly ServedResource[] = [\n${resources.map((r) => `  ${literal(r)},`).join('\n')}\n];\n`,

@@ -2,8 +2,6 @@
 import { type ApiPackage, type Definition, type Definitions, refName, type SchemaDocument } from './document.ts';
 import { inlined } from './names.ts';
 
-export const HEADER = '// Generated from the official OpenAPI document by `npm run generate`. Do not edit.\n';
-
 /** int64 fields that validation or their meaning keeps below 2^53. All others may hold a bigint (`parseJson` of @wherry/formats). */
 const smallIntegers: ReadonlySet<string> = new Set([
   'generation',
@@ -22,7 +20,7 @@ const smallIntegers: ReadonlySet<string> = new Set([
 /** File path below `src/generated/` → text. */
 export function typeFiles(definitions: Definitions, flat: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
-  const names = [HEADER];
+  const names: string[] = [];
   for (const apiPackage of definitions.packages.values()) {
     const own = [...definitions.all.values()].filter((d) => d.package === apiPackage.name && flat.has(d.fullName));
     if (own.length === 0) continue;
@@ -42,7 +40,7 @@ function packageFile(definitions: Definitions, apiPackage: ApiPackage, own: read
   const imports = new Set<string>();
   const body = own.map((definition) => interfaceText(definition));
   const lines = [...imports].sort().map((file) => `import type * as ${namespaceOf(file)} from './${file}.ts';`);
-  return `${HEADER}${lines.join('\n')}${lines.length > 0 ? '\n' : ''}\n${body.join('\n')}`;
+  return `${lines.join('\n')}${lines.length > 0 ? '\n' : ''}\n${body.join('\n')}`;
 
   function interfaceText(definition: Definition): string {
     const required = new Set(definition.schema.required ?? []);

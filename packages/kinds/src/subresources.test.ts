@@ -26,6 +26,7 @@ describe('the metadata that passes through a subresource', () => {
   const exceptions = {
     'apiservices/status': ['generateName', 'deletionTimestamp'],
     'deployments/status': allBut('labels'),
+    'devicetaintrules/status': ['generateName'],
     'flowschemas/status': [],
     'podcertificaterequests/status': ['generateName'],
     'pods/ephemeralcontainers': ['generateName'],

@@ -10,11 +10,17 @@ import { startOfficialApiserver, stopOfficialApiserver } from './official-apiser
 const [port = 0, officialPort = 0] = await freePorts(2);
 /** Each checkout has a cluster of its own, so that several can run the oracle at once. */
 const checkout = hash('sha256', repository).slice(0, 6);
+/** The official server is too old for these. */
+const newerVersions = ['certificates.k8s.io/v1beta1/podcertificaterequests', 'storagemigration.k8s.io/v1beta1'];
 const cluster = new Cluster({
   name: `oracle-${checkout}`,
   nodes: 0,
   port,
-  flags: ['--kube-apiserver-arg=enable-admission-plugins=OwnerReferencesPermissionEnforcement', ...longTimers],
+  flags: [
+    '--kube-apiserver-arg=enable-admission-plugins=OwnerReferencesPermissionEnforcement',
+    `--kube-apiserver-arg=runtime-config=${newerVersions.map((version) => `${version}=false`).join(',')}`,
+    ...longTimers,
+  ],
 });
 const home = cluster.path();
 

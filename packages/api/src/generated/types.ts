@@ -1,5 +1,4 @@
-// Generated from the official OpenAPI document by `npm run generate`. Do not edit.
-
+// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
 export type {
   ApplyConfiguration,
   AuditAnnotation,
@@ -215,6 +214,10 @@ export type {
   ClusterTrustBundle,
   ClusterTrustBundleList,
   ClusterTrustBundleSpec,
+  PodCertificateRequest as PodCertificateRequestV1beta1,
+  PodCertificateRequestList as PodCertificateRequestListV1beta1,
+  PodCertificateRequestSpec as PodCertificateRequestSpecV1beta1,
+  PodCertificateRequestStatus as PodCertificateRequestStatusV1beta1,
 } from './types/certificates-v1beta1.ts';
 export type {
   Lease,
@@ -450,6 +453,7 @@ export type {
   VsphereVirtualDiskVolumeSource,
   WeightedPodAffinityTerm,
   WindowsSecurityContextOptions,
+  WorkloadReference,
 } from './types/core-v1.ts';
 export type {
   Endpoint,
@@ -615,6 +619,7 @@ export type {
   DeviceTaintRule,
   DeviceTaintRuleList,
   DeviceTaintRuleSpec,
+  DeviceTaintRuleStatus,
   DeviceTaintSelector,
 } from './types/resource-v1alpha3.ts';
 export type {
@@ -710,6 +715,16 @@ export type {
   PriorityClassList,
 } from './types/scheduling-v1.ts';
 export type {
+  BasicSchedulingPolicy,
+  GangSchedulingPolicy,
+  PodGroup,
+  PodGroupPolicy,
+  TypedLocalObjectReference as SchedulingV1alpha1TypedLocalObjectReference,
+  Workload,
+  WorkloadList,
+  WorkloadSpec,
+} from './types/scheduling-v1alpha1.ts';
+export type {
   CSIDriver,
   CSIDriverList,
   CSIDriverSpec,
@@ -748,6 +763,12 @@ export type {
   StorageVersionMigrationSpec,
   StorageVersionMigrationStatus,
 } from './types/storagemigration-v1alpha1.ts';
+export type {
+  StorageVersionMigration as StorageVersionMigrationV1beta1,
+  StorageVersionMigrationList as StorageVersionMigrationListV1beta1,
+  StorageVersionMigrationSpec as StorageVersionMigrationSpecV1beta1,
+  StorageVersionMigrationStatus as StorageVersionMigrationStatusV1beta1,
+} from './types/storagemigration-v1beta1.ts';
 export type {
   CustomResourceColumnDefinition,
   CustomResourceConversion,

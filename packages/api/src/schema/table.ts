@@ -149,6 +149,7 @@ function parseField(text: string): [string, Field] {
     always: option('z') !== undefined,
     written: option('w') !== undefined,
     omitsZero: option('o') !== undefined,
+    isDisabled: option('g') !== undefined,
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
     ...(mapType === 'atomic' || mapType === 'granular' ? { mapType } : {}),
     ...(patchMergeKey === undefined ? {} : { patchMergeKey }),

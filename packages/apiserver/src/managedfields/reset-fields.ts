@@ -38,6 +38,7 @@ const excluded: Readonly<Record<string, readonly string[]>> = {
   'internal.apiserver.k8s.io/storageversions/status': ['metadata', 'spec'],
   'networking.k8s.io/servicecidrs': [],
   'networking.k8s.io/servicecidrs/status': [],
+  'resource.k8s.io/devicetaintrules/status': ['metadata', 'spec'],
   'resource.k8s.io/resourceclaims/status': ['metadata', 'spec'],
   'storage.k8s.io/volumeattachments/status': ['metadata', 'spec'],
   'storagemigration.k8s.io/storageversionmigrations/status': ['metadata', 'spec'],

@@ -279,6 +279,8 @@ export class KindTable {
 const olderStorageVersions: Readonly<Record<string, string>> = {
   'admissionregistration.k8s.io/mutatingadmissionpolicies': 'v1beta1',
   'admissionregistration.k8s.io/mutatingadmissionpolicybindings': 'v1beta1',
+  'certificates.k8s.io/podcertificaterequests': 'v1alpha1',
+  'storagemigration.k8s.io/storageversionmigrations': 'v1alpha1',
 };
 
 function inStorageVersion(id: string, resource: ServedResource): ServedResource {

@@ -6,8 +6,8 @@ import {
   type ScalarCode,
 } from '../codecs/protobuf/messages.ts';
 
-/** Fields of `later-fields.json`, which are newer than upstream's test data. */
-const laterFields = new Set(['serviceAccountTokenInSecrets']);
+/** The fields of `retired-fields.ts` that upstream's test data lacks in a kind which it has. */
+const retiredFields = new Set(['DeviceTaintSelector.deviceClassName', 'DeviceTaintSelector.selectors']);
 
 /** Any JSON object. */
 export type Sample = Record<string, unknown>;
@@ -19,7 +19,7 @@ export type Sample = Record<string, unknown>;
 export function sampleOf(message: Message): Sample {
   const sample: Sample = {};
   for (const field of message.fields) {
-    if (laterFields.has(field.name)) continue;
+    if (retiredFields.has(`${message.name}.${field.name}`)) continue;
     if (field.inline) {
       Object.assign(sample, field.type.kind === 'message' ? sampleOf(messageAt(field.type.line)) : {});
     } else {

@@ -7,7 +7,7 @@ import { defineStrategy } from '../strategy/define.ts';
 import { validateConditions } from '../validation/conditions.ts';
 import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid, invalidWithoutValue, notSupported } from '../validation/errors.ts';
-import { validateImmutable } from '../validation/fields.ts';
+import { validateImmutable, validateUserAnnotations } from '../validation/fields.ts';
 
 const requestSchema = schemaOf(resources.podcertificaterequests);
 
@@ -15,6 +15,8 @@ const outcomes = ['Issued', 'Denied', 'Failed'];
 
 export const podCertificateRequestStrategy = defineStrategy<PodCertificateRequest>({
   allowUnconditionalUpdate: false,
+  validateCreate: (errors, { spec }) =>
+    validateUserAnnotations(errors, spec.unverifiedUserAnnotations, 'spec.unverifiedUserAnnotations'),
   validateChange: (errors, next, old) =>
     validateImmutable(errors, requestSchema.field('spec'), next.spec, old.spec, 'spec'),
   statusKeepsMetadata: true,

@@ -11,6 +11,7 @@ import {
 import { autoscalerToV1, autoscalerToV2 } from './autoscaler.ts';
 import { devicesToV1, devicesToV1beta1 } from './devices.ts';
 import { eventToCoreV1, eventToEventsV1 } from './event.ts';
+import { migrationToV1alpha1, migrationToV1beta1 } from './migration.ts';
 
 type Versioned = Pick<Resource, 'group' | 'version' | 'resource'>;
 type Convert = (object: ApiObject) => ApiObject;
@@ -32,6 +33,8 @@ const conversions: Readonly<Record<string, Convert>> = {
     autoscalerToV1(object as HorizontalPodAutoscaler),
   'v1/events>events.k8s.io/v1': (object) => eventToEventsV1(object as Event),
   'events.k8s.io/v1/events>v1': (object) => eventToCoreV1(object as EventsV1Event),
+  'storagemigration.k8s.io/v1alpha1/storageversionmigrations>storagemigration.k8s.io/v1beta1': migrationToV1beta1,
+  'storagemigration.k8s.io/v1beta1/storageversionmigrations>storagemigration.k8s.io/v1alpha1': migrationToV1alpha1,
   ...deviceConversions(['resourceclaims', 'resourceclaimtemplates', 'resourceslices']),
 };
 

@@ -1,5 +1,6 @@
 // The strategies of resource.k8s.io (dynamic resource allocation). They receive v1 objects.
 // Upstream: pkg/apis/resource/validation/validation.go.
+
 import {
   type DeviceClass,
   type DeviceTaintRule,
@@ -13,8 +14,9 @@ import { validateTemplateMetadata } from '../core/volume/claim-spec.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
+import { validateConditions } from '../validation/conditions.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { invalid } from '../validation/errors.ts';
+import { invalid, tooMany } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
 import { isExtendedResource } from '../validation/resource-names.ts';
 import { CONFIGS_MAX, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
@@ -84,6 +86,8 @@ export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
   ],
 });
 
+const RULE_CONDITIONS_MAX = 8;
+
 export const deviceTaintRuleStrategy = defineStrategy<DeviceTaintRule>({
   generation: true,
   prepareForCreate: withTaintTime,
@@ -91,6 +95,14 @@ export const deviceTaintRuleStrategy = defineStrategy<DeviceTaintRule>({
   validateObject: (errors, { spec }) => {
     validateTaintSelector(errors, spec.deviceSelector ?? {}, 'spec.deviceSelector');
     validateTaint(errors, spec.taint, 'spec.taint');
+  },
+  statusKeepsMetadata: true,
+  validateStatus: (errors, { status }) => {
+    const { conditions = [] } = status ?? {};
+    validateConditions(errors, conditions, 'status.conditions');
+    if (conditions.length > RULE_CONDITIONS_MAX) {
+      errors.push(tooMany('status.conditions', conditions.length, RULE_CONDITIONS_MAX));
+    }
   },
   columns: [
     nameColumn,

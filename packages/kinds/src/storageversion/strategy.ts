@@ -12,6 +12,7 @@ const resourceSchema = schemaOf(resources.storageversionmigrations).field('spec'
 const revisionSchema = schemaOf(resources.storageversionmigrations).field('status').field('resourceVersion');
 
 const SHOWN_MAX = 3;
+const stages = ['Running', 'Failed', 'Succeeded'];
 
 export const storageVersionStrategy = defineStrategy<StorageVersion>({
   validateName: asPrefix(pathSegment),
@@ -29,9 +30,9 @@ export const storageVersionStrategy = defineStrategy<StorageVersion>({
 });
 
 export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigration>({
+  prepareForUpdate: withAlphaFields,
   validateObject: (errors, { spec }) => {
-    validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required');
-    validateRequired(errors, spec?.resource?.version, 'spec.resource.version', 'version is required');
+    validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required to be set');
   },
   statusKeepsMetadata: true,
   validateStatus: validateMigrationStatus,
@@ -42,10 +43,21 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
     nameColumn,
     text('Resource', ({ spec }) => {
       const { group = '', resource = '', version = '' } = spec?.resource ?? {};
-      return `${resource}.${version}.${group}`;
+      return [resource, version, group].filter(Boolean).join('.');
+    }),
+    text('Status', ({ status }) => {
+      const reached = status?.conditions?.findLast((each) => each.status === 'True' && stages.includes(each.type));
+      return reached?.type ?? 'Unknown';
     }),
   ],
 });
+
+/** An update through v1beta1 keeps the fields that only v1alpha1 has. */
+function withAlphaFields(next: StorageVersionMigration, old: StorageVersionMigration): StorageVersionMigration {
+  const version = old.spec?.resource.version;
+  if (version === undefined || next.spec?.resource.version !== undefined) return next;
+  return { ...next, spec: { ...old.spec, resource: { ...next.spec?.resource, version } } };
+}
 
 /** A migration keeps the revision at which it began, and its outcome. */
 function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigration, old: StorageVersionMigration): void {

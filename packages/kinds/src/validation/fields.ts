@@ -132,6 +132,15 @@ export function validateAnnotations(errors: ErrorList, annotations: StringMap | 
   if (sizeBytes > ANNOTATIONS_SIZE_BYTES_MAX) errors.push(tooLong(path, ANNOTATIONS_SIZE_BYTES_MAX));
 }
 
+/** The annotations that a pod passes to the signer of its certificate. */
+export function validateUserAnnotations(errors: ErrorList, annotations: StringMap | undefined, path: string): void {
+  validateAnnotations(errors, annotations, path);
+  for (const key in annotations) {
+    if (key.includes('/')) continue;
+    errors.push(invalid(path, key.toLowerCase(), 'must be a domain-prefixed key (such as "acme.io/foo")'));
+  }
+}
+
 export function validateLabelSelector(errors: ErrorList, selector: LabelSelector | undefined, path: string): void {
   if (selector !== undefined) errors.push(...labelSelectorErrors(selector, path));
 }

@@ -782,3 +782,31 @@
         - at: body.details.causes[]
           official: 'FieldValueNotSupported spec.spec.devices.requests[0].firstAvailable[0].allocationMode: Unsupported value: "x": supported values: "All", "ExactCount"'
           wherry: <absent>
+
+- reason: Since v1.35, a DeviceTaintRule has a status.
+  entries:
+    - suite: lifecycle
+      cases:
+        - DeviceTaintRule oracle-full
+      differences:
+        - at: body[][][]
+          official: <absent>
+          wherry: [3, '']
+        - at: body[][][][][]
+          official: <absent>
+          wherry: [3, '']
+    - suite: lifecycle
+      cases:
+        - DeviceTaintRule oracle-full
+      steps: [26]
+      differences:
+        - at: status
+          official: 404
+          wherry: 200
+    - suite: requests
+      cases:
+        - GET /apis/resource.k8s.io/v1alpha3
+      differences:
+        - at: body.resources[]
+          official: <absent>
+          wherry: {name: devicetaintrules/status, singularName: '', namespaced: false, kind: DeviceTaintRule, verbs: [get, patch, update]}

@@ -52,7 +52,8 @@ const subjects = readdirSync(folder).flatMap((file) => loadAll(readFileSync(join
 export function* targetsOf({ ownResources, resources }: Material, variant: string): Iterable<Target> {
   for (const [key, resource] of ownResources) {
     const writable = resource.subresources.filter(isWritable);
-    if (writable.length === 0) continue;
+    // The status of a DeviceTaintRule is new in v1.35.
+    if (writable.length === 0 || resource.kind === 'DeviceTaintRule') continue;
     const { apiVersion, kind, verbs } = resource;
     const found = subjects.find(
       (subject) => subject.kind === kind && (subject.apiVersion ?? apiVersion) === apiVersion,

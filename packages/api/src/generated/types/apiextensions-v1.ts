@@ -1,4 +1,4 @@
-// Generated from the official OpenAPI document by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface CustomResourceColumnDefinition {
@@ -26,6 +26,7 @@ export interface CustomResourceDefinition {
 export interface CustomResourceDefinitionCondition {
   readonly lastTransitionTime?: string;
   readonly message?: string;
+  readonly observedGeneration?: number;
   readonly reason?: string;
   readonly status: string;
   readonly type: string;
@@ -59,6 +60,7 @@ export interface CustomResourceDefinitionSpec {
 export interface CustomResourceDefinitionStatus {
   readonly acceptedNames?: CustomResourceDefinitionNames;
   readonly conditions?: readonly CustomResourceDefinitionCondition[];
+  readonly observedGeneration?: number;
   readonly storedVersions?: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// Generated from the official OpenAPI document by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface AWSElasticBlockStoreVolumeSource {
@@ -791,6 +791,7 @@ export interface NodeStatus {
   readonly conditions?: readonly NodeCondition[];
   readonly config?: NodeConfigStatus;
   readonly daemonEndpoints?: NodeDaemonEndpoints;
+  readonly declaredFeatures?: readonly string[];
   readonly features?: NodeFeatures;
   readonly images?: readonly ContainerImage[];
   readonly nodeInfo?: NodeSystemInfo;
@@ -985,6 +986,7 @@ export interface PodCertificateProjection {
   readonly keyType: string;
   readonly maxExpirationSeconds?: number;
   readonly signerName: string;
+  readonly userAnnotations?: Readonly<Record<string, string>>;
 }
 
 export interface PodCondition {
@@ -1105,9 +1107,11 @@ export interface PodSpec {
   readonly tolerations?: readonly Toleration[];
   readonly topologySpreadConstraints?: readonly TopologySpreadConstraint[];
   readonly volumes?: readonly Volume[];
+  readonly workloadRef?: WorkloadReference;
 }
 
 export interface PodStatus {
+  readonly allocatedResources?: Readonly<Record<string, string>>;
   readonly conditions?: readonly PodCondition[];
   readonly containerStatuses?: readonly ContainerStatus[];
   readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
@@ -1125,6 +1129,7 @@ export interface PodStatus {
   readonly reason?: string;
   readonly resize?: string;
   readonly resourceClaimStatuses?: readonly PodResourceClaimStatus[];
+  readonly resources?: ResourceRequirements;
   readonly startTime?: string;
 }
 
@@ -1661,4 +1666,10 @@ export interface WindowsSecurityContextOptions {
   readonly gmsaCredentialSpecName?: string;
   readonly hostProcess?: boolean;
   readonly runAsUserName?: string;
+}
+
+export interface WorkloadReference {
+  readonly name: string;
+  readonly podGroup: string;
+  readonly podGroupReplicaKey?: string;
 }

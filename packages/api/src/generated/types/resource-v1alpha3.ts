@@ -1,4 +1,4 @@
-// Generated from the official OpenAPI document by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface CELDeviceSelector {
@@ -21,6 +21,7 @@ export interface DeviceTaintRule {
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
   readonly spec: DeviceTaintRuleSpec;
+  readonly status?: DeviceTaintRuleStatus;
 }
 
 export interface DeviceTaintRuleList {
@@ -33,6 +34,10 @@ export interface DeviceTaintRuleList {
 export interface DeviceTaintRuleSpec {
   readonly deviceSelector?: DeviceTaintSelector;
   readonly taint: DeviceTaint;
+}
+
+export interface DeviceTaintRuleStatus {
+  readonly conditions?: readonly metaV1.Condition[];
 }
 
 export interface DeviceTaintSelector {

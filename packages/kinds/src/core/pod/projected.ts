@@ -7,7 +7,12 @@ import type {
   VolumeProjection,
 } from '@wherry/api';
 import { type ErrorList, forbidden, invalid, required } from '../../validation/errors.ts';
-import { validateLabelSelector, validateRequired, validateSupported } from '../../validation/fields.ts';
+import {
+  validateLabelSelector,
+  validateRequired,
+  validateSupported,
+  validateUserAnnotations,
+} from '../../validation/fields.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
 import { trustBundleName, validateSignerName } from '../../validation/signer-names.ts';
 import { validateDownwardFile, validateKeysToPaths, validateMode } from './files.ts';
@@ -116,6 +121,7 @@ function validatePodCertificate(
   path: string,
 ): void {
   validateSignerName(errors, certificate.signerName ?? '', `${path}.signerName`);
+  validateUserAnnotations(errors, certificate.userAnnotations, `${path}.userAnnotations`);
   validateSupported(errors, certificate.keyType ?? '', keyTypes, `${path}.keyType`);
   const seconds = certificate.maxExpirationSeconds;
   if (seconds !== undefined && seconds < CERTIFICATE_SECONDS_MIN) {
