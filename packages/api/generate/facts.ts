@@ -21,16 +21,16 @@ const scalars: Readonly<Record<string, string>> = {
 
 type WritingOf = (definition: string, field: string) => Writing | undefined;
 
-const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZero: 'o', ifGiven: '' };
+const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZero: 'o', ifGiven: '', orNull: 'n' };
 
 /**
  * Format, one line each:
  * - `=<package> <group> <version>` starts a package (`-` for the core group, `-` for no version);
  * - `<Name>[@|@*]|<field>|<field>…` is a definition; `@` marks a kind of the package's group and version,
  *   `@*` one that exists in every group;
- * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o][ g]`,
+ * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o|n][ g]`,
  *   where `z` marks a field whose schema has an empty default, `w` one that Go writes even if it is empty, and `o` one
- *   that it leaves out then; `g` marks a field whose feature gate is off;
+ *   that it leaves out then; `n` marks a pointer that it writes as null, and `g` a field whose feature gate is off;
  * - a type is a letter (see `src/schema/table.ts`), `[]T`, `{}T` or `#<line number of a definition>`.
  */
 export function factsFile(

@@ -1,8 +1,11 @@
 // When Go's JSON encoder writes a field, which the OpenAPI documents do not say.
 import type { MessageField, Messages } from './extract-fields.ts';
 
-/** When a field is written. `always`: even if empty; `unlessZero`: only if not empty; `ifGiven`: whenever it is set. */
-export type Writing = 'always' | 'unlessZero' | 'ifGiven';
+/**
+ * When a field is written. `always`: even if empty; `unlessZero`: only if not empty; `ifGiven`: whenever it is set;
+ * `orNull`: a pointer that is null unless it is set.
+ */
+export type Writing = 'always' | 'unlessZero' | 'ifGiven' | 'orNull';
 
 /** Looks up when a field of an OpenAPI definition is written. */
 export function goFields(messages: Messages): (definition: string, field: string) => Writing | undefined {
@@ -31,7 +34,7 @@ function findField(messages: Messages, message: string, name: string): MessageFi
 const scalars = new Set(['string', 'bool', 'int32', 'int64', 'double', 'bytes']);
 
 function writingOf(messages: Messages, { t, omitempty, omitzero, pointer, repeated }: MessageField): Writing {
-  if (pointer === 1) return 'ifGiven';
+  if (pointer === 1) return omitempty === 1 ? 'ifGiven' : 'orNull';
   // A struct is never empty to Go's encoder, so `omitempty` says nothing about it.
   if (t in messages && repeated !== 1) return omitzero === 1 ? 'ifGiven' : 'always';
   if (omitempty !== 1) return 'always';

@@ -38,6 +38,7 @@ export { resources, resourceTable } from './resources/generated/table.ts';
 export * from './schema/decode.ts';
 export { emptyValue, jsonKind } from './schema/go-values.ts';
 export type * from './schema/nodes.ts';
+export { holdsSentEmpty, sentEmptyFields, wasSent } from './schema/sent-empty.ts';
 export { strictJsonProblems } from './schema/strict-json.ts';
 export { facts } from './schema/table.ts';
 export { canonicalTime, TimeFormatError } from './schema/time.ts';

@@ -4,6 +4,7 @@ import { testComparisons } from './comparison-tests.ts';
 testComparisons([
   ['requests', {}],
   ['stories', {}],
+  ['empty-values', { share: 5 }],
   ['permissions', {}],
   ['subresources', {}],
   ['subresource-writes', {}],

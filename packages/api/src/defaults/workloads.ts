@@ -1,5 +1,6 @@
 // Defaults of workloads and autoscalers.
 // Upstream: pkg/apis/apps/v1/defaults.go, pkg/apis/batch/v1/defaults.go, pkg/apis/autoscaling/v2/defaults.go.
+
 import type {
   CronJob,
   DaemonSet,
@@ -12,6 +13,7 @@ import type {
   ReplicaSet,
   StatefulSet,
 } from '../generated/types.ts';
+import { wasSent } from '../schema/sent-empty.ts';
 import type { Draft } from './draft.ts';
 import { defaultTemplate } from './pod.ts';
 import { defaultClaimSpec } from './volumes.ts';
@@ -146,7 +148,7 @@ function scalingRules(
 ): Draft<HPAScalingRules> {
   const rules = existing ?? {};
   rules.selectPolicy ??= 'Max';
-  rules.policies ??= policies;
+  if (!wasSent(rules, 'policies')) rules.policies = policies;
   return rules;
 }
 

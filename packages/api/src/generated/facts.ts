@@ -14,7 +14,7 @@ MutatingAdmissionPolicyBindingList@|apiVersion s|items! []#8 w|kind s|metadata #
 MutatingAdmissionPolicyBindingSpec|matchResources #6|paramRef #19|policyName s o
 MutatingAdmissionPolicyList@|apiVersion s|items! []#7 w|kind s|metadata #775 z w
 MutatingAdmissionPolicySpec|failurePolicy s|matchConditions []#5 lmap kname mname smerge|matchConstraints #6|mutations []#16 latomic|paramKind #18|reinvocationPolicy s o|variables []#34 latomic
-MutatingWebhook|admissionReviewVersions! []s latomic w|clientConfig! #35 z w|failurePolicy s|matchConditions []#5 lmap kname mname smerge|matchPolicy s|name! s z w|namespaceSelector #773|objectSelector #773|reinvocationPolicy s|rules []#20 latomic|sideEffects! s|timeoutSeconds i
+MutatingWebhook|admissionReviewVersions! []s latomic w|clientConfig! #35 z w|failurePolicy s|matchConditions []#5 lmap kname mname smerge|matchPolicy s|name! s z w|namespaceSelector #773|objectSelector #773|reinvocationPolicy s|rules []#20 latomic|sideEffects! s n|timeoutSeconds i
 MutatingWebhookConfiguration@|apiVersion s|kind s|metadata #778 z w|webhooks []#13 lmap kname mname smerge
 MutatingWebhookConfigurationList@|apiVersion s|items! []#14 w|kind s|metadata #775 z w
 Mutation|applyConfiguration #1|jsonPatch #4|patchType! s z w
@@ -31,7 +31,7 @@ ValidatingAdmissionPolicyBindingSpec|matchResources #6|paramRef #19|policyName s
 ValidatingAdmissionPolicyList@|apiVersion s|items! []#23 w|kind s|metadata #775 z w
 ValidatingAdmissionPolicySpec|auditAnnotations []#2 latomic|failurePolicy s|matchConditions []#5 lmap kname mname smerge|matchConstraints #6|paramKind #18|validations []#33 latomic|variables []#34 lmap kname mname smerge
 ValidatingAdmissionPolicyStatus|conditions []#767 lmap ktype|observedGeneration l o|typeChecking #22
-ValidatingWebhook|admissionReviewVersions! []s latomic w|clientConfig! #35 z w|failurePolicy s|matchConditions []#5 lmap kname mname smerge|matchPolicy s|name! s z w|namespaceSelector #773|objectSelector #773|rules []#20 latomic|sideEffects! s|timeoutSeconds i
+ValidatingWebhook|admissionReviewVersions! []s latomic w|clientConfig! #35 z w|failurePolicy s|matchConditions []#5 lmap kname mname smerge|matchPolicy s|name! s z w|namespaceSelector #773|objectSelector #773|rules []#20 latomic|sideEffects! s n|timeoutSeconds i
 ValidatingWebhookConfiguration@|apiVersion s|kind s|metadata #778 z w|webhooks []#30 lmap kname mname smerge
 ValidatingWebhookConfigurationList@|apiVersion s|items! []#31 w|kind s|metadata #775 z w
 Validation|expression! s z w|message s o|messageExpression s o|reason s
@@ -82,19 +82,19 @@ ControllerRevisionList@|apiVersion s|items! []#76 w|kind s|metadata #775 z w
 DaemonSet@|apiVersion s|kind s|metadata #778 z w|spec #81 z w|status #82 z w
 DaemonSetCondition|lastTransitionTime t w|message s o|reason s o|status! s z w|type! s z w
 DaemonSetList@|apiVersion s|items! []#78 w|kind s|metadata #775 z w
-DaemonSetSpec|minReadySeconds i o|revisionHistoryLimit i|selector! #773|template! #370 z w|updateStrategy #83 z w
+DaemonSetSpec|minReadySeconds i o|revisionHistoryLimit i|selector! #773 n|template! #370 z w|updateStrategy #83 z w
 DaemonSetStatus|collisionCount i|conditions []#79 lmap ktype mtype smerge|currentNumberScheduled! i z w|desiredNumberScheduled! i z w|numberAvailable i o|numberMisscheduled! i z w|numberReady! i z w|numberUnavailable i o|observedGeneration l o|updatedNumberScheduled i o
 DaemonSetUpdateStrategy|rollingUpdate #95|type s o
 Deployment@|apiVersion s|kind s|metadata #778 z w|spec #87 z w|status #88 z w
 DeploymentCondition|lastTransitionTime t w|lastUpdateTime t w|message s o|reason s o|status! s z w|type! s z w
 DeploymentList@|apiVersion s|items! []#84 w|kind s|metadata #775 z w
-DeploymentSpec|minReadySeconds i o|paused b o|progressDeadlineSeconds i|replicas i|revisionHistoryLimit i|selector! #773|strategy #89 sretainKeys z w|template! #370 z w
+DeploymentSpec|minReadySeconds i o|paused b o|progressDeadlineSeconds i|replicas i|revisionHistoryLimit i|selector! #773 n|strategy #89 sretainKeys z w|template! #370 z w
 DeploymentStatus|availableReplicas i o|collisionCount i|conditions []#85 lmap ktype mtype smerge|observedGeneration l o|readyReplicas i o|replicas i o|terminatingReplicas i|unavailableReplicas i o|updatedReplicas i o
 DeploymentStrategy|rollingUpdate #96|type s o
 ReplicaSet@|apiVersion s|kind s|metadata #778 z w|spec #93 z w|status #94 z w
 ReplicaSetCondition|lastTransitionTime t w|message s o|reason s o|status! s z w|type! s z w
 ReplicaSetList@|apiVersion s|items! []#90 w|kind s|metadata #775 z w
-ReplicaSetSpec|minReadySeconds i o|replicas i|selector! #773|template #370 z w
+ReplicaSetSpec|minReadySeconds i o|replicas i|selector! #773 n|template #370 z w
 ReplicaSetStatus|availableReplicas i o|conditions []#91 lmap ktype mtype smerge|fullyLabeledReplicas i o|observedGeneration l o|readyReplicas i o|replicas! i z w|terminatingReplicas i
 RollingUpdateDaemonSet|maxSurge x|maxUnavailable x
 RollingUpdateDeployment|maxSurge x|maxUnavailable x
@@ -104,7 +104,7 @@ StatefulSetCondition|lastTransitionTime t w|message s o|reason s o|status! s z w
 StatefulSetList@|apiVersion s|items! []#98 w|kind s|metadata #775 z w
 StatefulSetOrdinals|start i w
 StatefulSetPersistentVolumeClaimRetentionPolicy|whenDeleted s o|whenScaled s o
-StatefulSetSpec|minReadySeconds i o|ordinals #101|persistentVolumeClaimRetentionPolicy #102|podManagementPolicy s o|replicas i|revisionHistoryLimit i|selector! #773|serviceName s w|template! #370 z w|updateStrategy #105 z w|volumeClaimTemplates []#338 latomic
+StatefulSetSpec|minReadySeconds i o|ordinals #101|persistentVolumeClaimRetentionPolicy #102|podManagementPolicy s o|replicas i|revisionHistoryLimit i|selector! #773 n|serviceName s w|template! #370 z w|updateStrategy #105 z w|volumeClaimTemplates []#338 latomic
 StatefulSetStatus|availableReplicas i w|collisionCount i|conditions []#99 lmap ktype mtype smerge|currentReplicas i o|currentRevision s o|observedGeneration l o|readyReplicas i o|replicas! i z w|updateRevision s o|updatedReplicas i o
 StatefulSetUpdateStrategy|rollingUpdate #97|type s o
 =io.k8s.api.authentication.v1 authentication.k8s.io v1
@@ -112,7 +112,7 @@ BoundObjectReference|apiVersion s o|kind s o|name s o|uid s o
 SelfSubjectReview@|apiVersion s|kind s|metadata #778 z w|status #109 z w
 SelfSubjectReviewStatus|userInfo #116 z w
 TokenRequest@|apiVersion s|kind s|metadata #778 z w|spec! #111 z w|status #112 z w
-TokenRequestSpec|audiences! []s latomic w|boundObjectRef #107|expirationSeconds l
+TokenRequestSpec|audiences! []s latomic w|boundObjectRef #107 n|expirationSeconds l n
 TokenRequestStatus|expirationTimestamp! t w|token! s z w
 TokenReview@|apiVersion s|kind s|metadata #778 z w|spec! #114 z w|status #115 z w
 TokenReviewSpec|audiences []s latomic|token s o
@@ -226,7 +226,7 @@ Affinity|nodeAffinity #319|podAffinity #350|podAntiAffinity #352
 AppArmorProfile|localhostProfile s|type! s z w
 AttachedVolume|devicePath! s z w|name! s z w
 AzureDiskVolumeSource|cachingMode s dReadWrite|diskName! s z w|diskURI! s z w|fsType s dext4|kind s dShared|readOnly b
-AzureFilePersistentVolumeSource|readOnly b o|secretName! s z w|secretNamespace s|shareName! s z w
+AzureFilePersistentVolumeSource|readOnly b o|secretName! s z w|secretNamespace s n|shareName! s z w
 AzureFileVolumeSource|readOnly b o|secretName! s z w|shareName! s z w
 Binding@|apiVersion s|kind s|metadata #778 z w|target! #336 z w
 CSIPersistentVolumeSource|controllerExpandSecretRef #404|controllerPublishSecretRef #404|driver! s z w|fsType s o|nodeExpandSecretRef #404|nodePublishSecretRef #404|nodeStageSecretRef #404|readOnly b o|volumeAttributes {}s|volumeHandle! s z w
@@ -287,7 +287,7 @@ FlexPersistentVolumeSource|driver! s z w|fsType s o|options {}s|readOnly b o|sec
 FlexVolumeSource|driver! s z w|fsType s o|options {}s|readOnly b o|secretRef #308
 FlockerVolumeSource|datasetName s o|datasetUUID s o
 GCEPersistentDiskVolumeSource|fsType s o|partition i o|pdName! s z w|readOnly b o
-GRPCAction|port! i z w|service s
+GRPCAction|port! i z w|service s n
 GitRepoVolumeSource|directory s o|repository! s z w|revision s o
 GlusterfsPersistentVolumeSource|endpoints! s z w|endpointsNamespace s|path! s z w|readOnly b o
 GlusterfsVolumeSource|endpoints! s z w|path! s z w|readOnly b o
@@ -395,8 +395,8 @@ ResourceQuotaStatus|hard {}q|used {}q
 ResourceRequirements|claims []#384 lmap kname|limits {}q|requests {}q
 ResourceStatus|name! s z w|resources []#386 lmap kresourceID
 SELinuxOptions|level s o|role s o|type s o|user s o
-ScaleIOPersistentVolumeSource|fsType s dxfs o|gateway! s z w|protectionDomain s o|readOnly b o|secretRef! #404|sslEnabled b o|storageMode s dThinProvisioned o|storagePool s o|system! s z w|volumeName s o
-ScaleIOVolumeSource|fsType s dxfs o|gateway! s z w|protectionDomain s o|readOnly b o|secretRef! #308|sslEnabled b o|storageMode s dThinProvisioned o|storagePool s o|system! s z w|volumeName s o
+ScaleIOPersistentVolumeSource|fsType s dxfs o|gateway! s z w|protectionDomain s o|readOnly b o|secretRef! #404 n|sslEnabled b o|storageMode s dThinProvisioned o|storagePool s o|system! s z w|volumeName s o
+ScaleIOVolumeSource|fsType s dxfs o|gateway! s z w|protectionDomain s o|readOnly b o|secretRef! #308 n|sslEnabled b o|storageMode s dThinProvisioned o|storagePool s o|system! s z w|volumeName s o
 ScopeSelector aatomic|matchExpressions []#397 latomic
 ScopedResourceSelectorRequirement|operator! s z w|scopeName! s z w|values []s latomic
 SeccompProfile|localhostProfile s|type! s z w
@@ -427,8 +427,8 @@ Toleration|effect s o|key s o|operator s o|tolerationSeconds l|value s o
 TopologySelectorLabelRequirement|key! s z w|values! []s latomic w
 TopologySelectorTerm aatomic|matchLabelExpressions []#423 latomic
 TopologySpreadConstraint|labelSelector #773|matchLabelKeys []s latomic|maxSkew! i z w|minDomains i|nodeAffinityPolicy s|nodeTaintsPolicy s|topologyKey! s z w|whenUnsatisfiable! s z w
-TypedLocalObjectReference aatomic|apiGroup s|kind! s z w|name! s z w
-TypedObjectReference|apiGroup s|kind! s z w|name! s z w|namespace s
+TypedLocalObjectReference aatomic|apiGroup s n|kind! s z w|name! s z w
+TypedObjectReference|apiGroup s n|kind! s z w|name! s z w|namespace s
 Volume|awsElasticBlockStore #220|azureDisk #224|azureFile #226|cephfs #232|cinder #234|configMap #246|csi #229|downwardAPI #263|emptyDir #264|ephemeral #274|fc #280|flexVolume #283|flocker #284|gcePersistentDisk #285|gitRepo #287|glusterfs #289|hostPath #294|image #297|iscsi #296|name! s z w|nfs #311|persistentVolumeClaim #344|photonPersistentDisk #348|portworxVolume #372|projected #375|quobyte #376|rbd #378|scaleIO #395|secret #405|storageos #418|vsphereVolume #435
 VolumeDevice|devicePath! s z w|name! s z w
 VolumeMount|mountPath! s z w|mountPropagation s|name! s z w|readOnly b o|recursiveReadOnly s|subPath s o|subPathExpr s o
@@ -463,7 +463,7 @@ FlowSchemaSpec|distinguisherMethod #454|matchingPrecedence i w|priorityLevelConf
 FlowSchemaStatus|conditions []#456 lmap ktype mtype smerge
 GroupSubject|name! s z w
 LimitResponse|queuing #471|type! s z w
-LimitedPriorityLevelConfiguration|borrowingLimitPercent i|lendablePercent i|limitResponse #461 z w|nominalConcurrencyShares i
+LimitedPriorityLevelConfiguration|borrowingLimitPercent i|lendablePercent i|limitResponse #461 z w|nominalConcurrencyShares i n
 NonResourcePolicyRule|nonResourceURLs! []s lset w|verbs! []s lset w
 PolicyRulesWithSubjects|nonResourceRules []#463 latomic|resourceRules []#472 latomic|subjects! []#474 latomic w
 PriorityLevelConfiguration@|apiVersion s|kind s|metadata #778 z w|spec #469 z w|status #470 z w
@@ -478,7 +478,7 @@ ServiceAccountSubject|name! s z w|namespace! s z w
 Subject|group #460|kind! s z w|serviceAccount #473|user #475
 UserSubject|name! s z w
 =io.k8s.api.networking.v1 networking.k8s.io v1
-HTTPIngressPath|backend! #484 z w|path s o|pathType! s
+HTTPIngressPath|backend! #484 z w|path s o|pathType! s n
 HTTPIngressRuleValue|paths! []#477 latomic w
 IPAddress@|apiVersion s|kind s|metadata #778 z w|spec #481 z w
 IPAddressList@|apiVersion s|items! []#479 w|kind s|metadata #775 z w
@@ -488,7 +488,7 @@ Ingress@|apiVersion s|kind s|metadata #778 z w|spec #495 z w|status #496 z w
 IngressBackend|resource #426|service #494
 IngressClass@|apiVersion s|kind s|metadata #778 z w|spec #488 z w
 IngressClassList@|apiVersion s|items! []#485 w|kind s|metadata #775 z w
-IngressClassParametersReference|apiGroup s|kind! s z w|name! s z w|namespace s|scope s
+IngressClassParametersReference|apiGroup s|kind! s z w|name! s z w|namespace s|scope s n
 IngressClassSpec|controller s o|parameters #487
 IngressList@|apiVersion s|items! []#483 w|kind s|metadata #775 z w
 IngressLoadBalancerIngress|hostname s o|ip s o|ports []#492 latomic
@@ -549,7 +549,7 @@ Subject aatomic|apiGroup s o|kind! s z w|name! s z w|namespace s o
 AllocatedDeviceStatus|conditions []#767 lmap ktype w|data o|device! s z w|driver! s z w|networkData #573|pool! s z w|shareID s
 AllocationResult|allocationTimestamp t|devices #555 z w|nodeSelector #328
 CELDeviceSelector|expression! s z w
-CapacityRequestPolicy|default q|validRange #549|validValues []q latomic
+CapacityRequestPolicy|default q n|validRange #549|validValues []q latomic
 CapacityRequestPolicyRange|max q|min! q|step q
 CapacityRequirements|requests {}q
 Counter|value! q w
@@ -602,7 +602,7 @@ AllocatedDeviceStatus|conditions []#767 lmap ktype w|data o|device! s z w|driver
 AllocationResult|allocationTimestamp t|devices #608 z w|nodeSelector #328
 BasicDevice|allNodes b|allowMultipleAllocations b|attributes {}#609|bindingConditions []s latomic|bindingFailureConditions []s latomic|bindsToNode b|capacity {}#610|consumesCounters []#618 latomic|nodeName s|nodeSelector #328|taints []#623 latomic
 CELDeviceSelector|expression! s z w
-CapacityRequestPolicy|default q|validRange #602|validValues []q latomic
+CapacityRequestPolicy|default q n|validRange #602|validValues []q latomic
 CapacityRequestPolicyRange|max q|min! q|step q
 CapacityRequirements|requests {}q
 Counter|value! q w
@@ -644,7 +644,7 @@ ResourceSliceSpec|allNodes b o|devices []#606 latomic|driver! s z w|nodeName s o
 AllocatedDeviceStatus|conditions []#767 lmap ktype w|data o|device! s z w|driver! s z w|networkData #668|pool! s z w|shareID s
 AllocationResult|allocationTimestamp t|devices #650 z w|nodeSelector #328
 CELDeviceSelector|expression! s z w
-CapacityRequestPolicy|default q|validRange #644|validValues []q latomic
+CapacityRequestPolicy|default q n|validRange #644|validValues []q latomic
 CapacityRequestPolicyRange|max q|min! q|step q
 CapacityRequirements|requests {}q
 Counter|value! q w

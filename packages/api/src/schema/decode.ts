@@ -5,6 +5,7 @@ import { canonicalQuantity, QuantityFormatError } from '../quantity/quantity.ts'
 import { conversionErrorText } from './conversion-error.ts';
 import { emptyValue, goType, jsonKind } from './go-values.ts';
 import type { Field, ObjectNode, SchemaNode } from './nodes.ts';
+import { noteSentEmpty } from './sent-empty.ts';
 import { canonicalTime, TimeFormatError } from './time.ts';
 
 /** Whether unknown fields are ignored, warned about or an error. They are always dropped. */
@@ -29,13 +30,14 @@ const STRICT_PROBLEMS_MAX = 100;
  * Checks the type of every value; drops unknown fields, nulls and empty `omitempty` fields; canonicalizes quantities
  * and times; and adds zero values for fields that upstream always writes. `value` is mutated, so it must be fresh from
  * `parseJson` or a copy.
+ * @param options with `notesEmpty`, `wasSent` tells the empty lists and maps of the input from absent ones
  */
 export function decodeObject(
   node: ObjectNode,
   value: unknown,
-  options: { readonly fieldValidation: FieldValidation },
+  options: { readonly fieldValidation: FieldValidation; readonly notesEmpty?: boolean },
 ): Decoded {
-  const decoder = new Decoder(options.fieldValidation !== 'Ignore');
+  const decoder = new Decoder(options.fieldValidation !== 'Ignore', options.notesEmpty);
   const object = decoder.decode(node, value) as Readonly<Record<string, unknown>>;
   const { strictProblems, error, conversionError } = decoder;
   return error === undefined ? { object, strictProblems } : { object, strictProblems, error, conversionError };
@@ -79,12 +81,14 @@ class Decoder {
   error: string | undefined;
   conversionError: string | undefined;
   readonly #reportUnknown: boolean;
+  readonly #notesEmpty: boolean;
   /** The path from the root to the current value. */
   readonly #path: Step[] = [];
   #struct = '';
 
-  constructor(reportUnknown: boolean) {
+  constructor(reportUnknown: boolean, notesEmpty = false) {
     this.#reportUnknown = reportUnknown;
+    this.#notesEmpty = notesEmpty;
   }
 
   decode(node: SchemaNode, value: unknown): unknown {
@@ -120,6 +124,7 @@ class Decoder {
     const outer = this.#struct;
     this.#struct = node.definition;
     let dropped: Set<string> | undefined;
+    let empty: readonly string[] | undefined;
     for (const key in value) {
       const field = fields.get(key);
       const input = value[key];
@@ -135,6 +140,7 @@ class Decoder {
         const decoded = this.decode(field.node, input);
         if (decoded !== input) value[key] = decoded;
         this.#path.pop();
+        if (isEmptyCollection(field, decoded)) empty = [...(empty ?? []), key];
         if (isOmitted(field, decoded)) dropped = (dropped ?? new Set()).add(key);
       }
     }
@@ -143,6 +149,7 @@ class Decoder {
     for (const field of node.alwaysWritten) {
       if (kept[field.name] === undefined) kept[field.name] = emptyValue(field.node);
     }
+    if (this.#notesEmpty) noteSentEmpty(kept, empty);
     return kept;
   }
 

@@ -22,6 +22,8 @@ export interface Field {
   readonly written: boolean;
   /** Whether upstream omits `""`, 0 and false (`omitempty` on a field that is not a pointer). */
   readonly omitsZero: boolean;
+  /** Whether upstream writes null when the field is not set. Here such a list is empty, and anything else absent. */
+  readonly writesNull?: boolean;
   /** Whether the field's feature gate is off, so that decoding drops it without a warning. */
   readonly isDisabled?: boolean;
 }

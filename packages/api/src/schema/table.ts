@@ -129,6 +129,8 @@ function isAlwaysWritten({ always, written, required, node }: Field): boolean {
   return always || (written && !isNullWhenEmpty) || (required && node.type === 'array');
 }
 
+const nullWhenUnset: ReadonlySet<SchemaNode['type']> = new Set(['time', 'microTime', 'array']);
+
 function parseField(text: string): [string, Field] {
   const [label = '', type = '', ...options] = text.split(' ');
   const required = label.endsWith('!');
@@ -149,6 +151,7 @@ function parseField(text: string): [string, Field] {
     always: option('z') !== undefined,
     written: option('w') !== undefined,
     omitsZero: option('o') !== undefined,
+    writesNull: option('n') !== undefined || (option('w') !== undefined && nullWhenUnset.has(node.type)),
     isDisabled: option('g') !== undefined,
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
     ...(mapType === 'atomic' || mapType === 'granular' ? { mapType } : {}),

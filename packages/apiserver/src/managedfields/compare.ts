@@ -127,7 +127,12 @@ function compareFields(
     if (old === next) continue;
     const field = fieldOf(shape, name);
     if (field === undefined || field.untracked || skipped.has(name)) continue;
-    if (next === undefined) {
+    if (field.writesNull) {
+      const change = compareNullable(field.shape, old, next);
+      if (change === undefined) continue;
+      changes ??= new Changes();
+      changes.below(field.element, change);
+    } else if (next === undefined) {
       changes ??= new Changes();
       changes.removed(field.element, subtreeOf(field.shape, old));
     } else if (old === undefined) {
@@ -145,9 +150,16 @@ function compareFields(
     const field = fieldOf(shape, name);
     if (field === undefined || field.untracked || skipped.has(name)) continue;
     changes ??= new Changes();
-    changes.removed(field.element, subtreeOf(field.shape, before[name]));
+    if (field.writesNull) changes.below(field.element, compareNullable(field.shape, before[name], null));
+    else changes.removed(field.element, subtreeOf(field.shape, before[name]));
   }
   return changes?.all;
+}
+
+/** Such a field is never added or removed. What is absent or `[]` in a stored object is null upstream. */
+function compareNullable(shape: Shape, before: unknown = null, after: unknown = null): Change | undefined {
+  if (after === null && Array.isArray(before) && before.length === 0) return undefined;
+  return compareValues(shape, before, after);
 }
 
 function compareEntries(values: Shape, before: Fields, after: Fields): Change | undefined {

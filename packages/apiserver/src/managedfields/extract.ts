@@ -4,7 +4,16 @@
 import { type FieldSet, isEmpty, leaf, nodeOf, withSelf } from './field-set.ts';
 import { itemsByElement } from './list-items.ts';
 import { compareText, fieldElement, SELF } from './path-element.ts';
-import { any, fieldsIn, type ListShape, type MapShape, type SetShape, type Shape, type StructShape } from './shape.ts';
+import {
+  any,
+  fieldsIn,
+  type ListShape,
+  type MapShape,
+  type SetShape,
+  type Shape,
+  type StructShape,
+  withNulls,
+} from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 /** The fields that an applied configuration specifies: its scalars, list items and map entries. */
@@ -66,7 +75,7 @@ function specifiedItems(shape: ListShape | SetShape, value: unknown): FieldSet |
 export function subtreeOf(shape: Shape, value: unknown): FieldSet {
   switch (shape.kind) {
     case 'struct':
-      return hasNoFields(value) ? leaf : subtreeOfStruct(shape, value as Fields);
+      return subtreeOfStruct(shape, withNulls(shape, value));
     case 'map':
       return hasNoFields(value) ? leaf : subtreeOfMap(shape, value as Fields);
     case 'any':
@@ -81,7 +90,8 @@ export function subtreeOf(shape: Shape, value: unknown): FieldSet {
   }
 }
 
-function subtreeOfStruct(shape: StructShape, value: Fields): FieldSet {
+function subtreeOfStruct(shape: StructShape, value: unknown): FieldSet {
+  if (!isFields(value) || hasNoFields(value)) return leaf;
   const node: Record<string, FieldSet> = { [SELF]: leaf };
   for (const { name, element, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];

@@ -2,7 +2,7 @@ import { ownValue } from '@wherry/formats';
 import type { EncodedElement } from './element-cache.ts';
 import { compareElements, keyElement, valueElement } from './path-element.ts';
 import type { ListKey, ListShape, SetShape } from './shape.ts';
-import { isFields } from './values.ts';
+import { type Fields, isFields } from './values.ts';
 
 /** The path element of a list item, or upstream's message if it has none. */
 export type ItemElement = EncodedElement | { readonly problem: string };
@@ -16,8 +16,8 @@ function keyedElement({ keys, elements }: ListShape, item: unknown): ItemElement
   if (!isFields(item)) return { problem: 'associative list with keys may not have non-map elements' };
   const values: unknown[] = [];
   let hasKey = false;
-  for (const { name, defaultValue } of keys) {
-    const value = ownValue(item, name) ?? defaultValue;
+  for (const key of keys) {
+    const value = keyValue(item, key);
     hasKey ||= value !== undefined;
     values.push(value);
   }
@@ -26,6 +26,12 @@ function keyedElement({ keys, elements }: ListShape, item: unknown): ItemElement
   return {
     problem: `associative list with keys has an element that omits all key fields [${names}] (and doesn't have default values for any key fields)`,
   };
+}
+
+/** A null is a key of its own, so a port with `protocol: null` is not the stored one with TCP. */
+function keyValue(item: Fields, { name, defaultValue }: ListKey): unknown {
+  const value = ownValue(item, name);
+  return value === undefined ? defaultValue : value;
 }
 
 function pairsOf(keys: readonly ListKey[], values: readonly unknown[]): (readonly [string, unknown])[] {
@@ -43,8 +49,7 @@ function memberElement({ elements }: SetShape, item: unknown): ItemElement {
 export function sameKeys(shape: ListShape | SetShape, left: unknown, right: unknown): boolean {
   if (shape.kind === 'set') return left === right;
   if (!isFields(left) || !isFields(right)) return false;
-  for (const { name, defaultValue } of shape.keys)
-    if ((ownValue(left, name) ?? defaultValue) !== (ownValue(right, name) ?? defaultValue)) return false;
+  for (const key of shape.keys) if (keyValue(left, key) !== keyValue(right, key)) return false;
   return true;
 }
 

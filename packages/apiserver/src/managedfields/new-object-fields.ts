@@ -5,7 +5,16 @@ import { noneSkipped } from './compare.ts';
 import type { EncodedElement } from './element-cache.ts';
 import { sortedItems } from './list-items.ts';
 import { compareText, fieldElement } from './path-element.ts';
-import { any, fieldsIn, type ListShape, mapKeyElements, type SetShape, type Shape, type StructShape } from './shape.ts';
+import {
+  any,
+  fieldsIn,
+  type ListShape,
+  mapKeyElements,
+  type SetShape,
+  type Shape,
+  type StructShape,
+  withNulls,
+} from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 const SELF_TEXT = '".":{}';
@@ -63,7 +72,7 @@ function withChildren({ leafText, openText }: EncodedElement, children: string):
 function subtree(shape: Shape, value: unknown): string {
   switch (shape.kind) {
     case 'struct':
-      return hasNoFields(value) ? '' : subtreeOfStruct(shape, value as Fields);
+      return subtreeOfStruct(shape, withNulls(shape, value));
     case 'map':
       return hasNoFields(value) ? '' : `${SELF_TEXT},${entries(shape.values, value as Fields)}`;
     case 'any':
@@ -83,7 +92,8 @@ function withSelf(children: string): string {
   return children === '' ? SELF_TEXT : `${SELF_TEXT},${children}`;
 }
 
-function subtreeOfStruct(shape: StructShape, value: Fields): string {
+function subtreeOfStruct(shape: StructShape, value: unknown): string {
+  if (!isFields(value) || hasNoFields(value)) return '';
   let text = SELF_TEXT;
   for (const { name, encoded, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];

@@ -4,7 +4,7 @@ import type { Field, ObjectNode, SchemaNode } from '@wherry/api';
 import { getOrInsert } from '@wherry/formats';
 import { ElementCache, type EncodedElement, encodeElement } from './element-cache.ts';
 import { compareText, fieldElement } from './path-element.ts';
-import type { Fields } from './values.ts';
+import { type Fields, isFields } from './values.ts';
 
 export type Shape = ScalarShape | AtomicShape | StructShape | MapShape | SetShape | ListShape | ArrayShape | AnyShape;
 
@@ -23,6 +23,8 @@ export interface AtomicShape {
 export interface StructShape {
   readonly kind: 'struct';
   readonly fields: ReadonlyMap<string, StructField>;
+  /** The names of the fields with `writesNull`. */
+  readonly nullFields: readonly string[];
   /** Unknown fields are preserved. */
   readonly isOpen: boolean;
 }
@@ -52,9 +54,17 @@ export function fieldsIn(shape: StructShape, value: Fields): readonly StructFiel
   return found.length > INSERTED_MAX ? found.sort(byName) : found;
 }
 
+/** A struct as upstream's field manager sees it, with a null for each unset field that Go writes so. */
+export function withNulls({ nullFields }: StructShape, value: unknown): unknown {
+  if (!isFields(value)) return value;
+  let complete = value;
+  for (const name of nullFields) if (value[name] === undefined) complete = { ...complete, [name]: null };
+  return complete;
+}
+
 function openField(name: string): StructField {
   const encoded = mapKeyElements.get([name], () => fieldElement(name));
-  return { name, element: encoded.element, encoded, shape: any, untracked: false };
+  return { name, element: encoded.element, encoded, shape: any, untracked: false, writesNull: false };
 }
 
 export interface StructField {
@@ -64,6 +74,8 @@ export interface StructField {
   readonly shape: Shape;
   /** Never owned: the object's identity, and server-set metadata. */
   readonly untracked: boolean;
+  /** Upstream has a null where the field is not set, so the field always exists and can be owned. */
+  readonly writesNull: boolean;
 }
 
 export interface MapShape {
@@ -159,6 +171,7 @@ class LazyStruct implements StructShape {
   readonly #node: ObjectNode;
   readonly #overrideOf: (field: Field) => FieldOverride;
   #fields: ReadonlyMap<string, StructField> | undefined;
+  #nullFields: readonly string[] | undefined;
 
   constructor(node: ObjectNode, overrideOf: (field: Field) => FieldOverride) {
     this.isOpen = node.isOpen === true;
@@ -170,12 +183,17 @@ class LazyStruct implements StructShape {
     this.#fields ??= new Map(
       [...this.#node.fields.values()].map((field) => {
         const { untracked = false, shape = shapeOfField(field) } = this.#overrideOf(field);
-        const { name } = field;
+        const { name, writesNull = false } = field;
         const encoded = encodeElement(fieldElement(name));
-        return [name, { name, element: encoded.element, encoded, shape, untracked }];
+        return [name, { name, element: encoded.element, encoded, shape, untracked, writesNull }];
       }),
     );
     return this.#fields;
+  }
+
+  get nullFields(): readonly string[] {
+    this.#nullFields ??= [...this.fields.values()].filter(({ writesNull }) => writesNull).map(({ name }) => name);
+    return this.#nullFields;
   }
 }
 

@@ -18,7 +18,7 @@ import {
 import { newObjectFields } from './new-object-fields.ts';
 import { afterChange, ObjectChange } from './ownership.ts';
 import { resetsManagerList, type WriteFilter } from './reset-fields.ts';
-import type { TrackedKind } from './tracked-kind.ts';
+import { blankFor, type TrackedKind } from './tracked-kind.ts';
 import type { Fields } from './values.ts';
 
 export type Entries = readonly ManagedFieldsEntry[] | undefined;
@@ -36,10 +36,11 @@ export interface Writer {
 /** The managedFields of a new object. */
 export function trackCreate(kind: TrackedKind, object: Fields, sent: Entries, writer: Writer): Entries {
   const managers = resetsManagerList(sent) ? [] : (readable(sent ?? []) ?? []);
+  const blank = blankFor(kind.blank, object);
   if (managers.length > 0 || !writer.filter.skipsOnly) {
-    return entriesAfterChange(kind, new ObjectChange(kind, kind.blank, object, writer.filter), managers, writer);
+    return entriesAfterChange(kind, new ObjectChange(kind, blank, object, writer.filter), managers, writer);
   }
-  const text = newObjectFields(kind.shape, kind.blank, object, writer.filter.skipped);
+  const text = newObjectFields(kind.shape, blank, object, writer.filter.skipped);
   return text === '{}' ? undefined : [newEntry(identityOf(kind, writer, 'Update'), new FieldsV1(text), writer.now)];
 }
 

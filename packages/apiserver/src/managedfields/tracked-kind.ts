@@ -1,5 +1,6 @@
+import { sentEmptyFields } from '@wherry/api';
 import type { StructShape } from './shape.ts';
-import type { Fields } from './values.ts';
+import { type Fields, isFields } from './values.ts';
 
 /** A kind in one of its versions, as field tracking sees it. */
 export interface TrackedKind {
@@ -23,4 +24,20 @@ export interface OtherVersion {
 export function withBlanks({ blank }: TrackedKind, object: Fields): Fields {
   for (const name in blank) if (object[name] === undefined) return { ...blank, ...object };
   return object;
+}
+
+/** The lists of Go's zero value are null, so whoever creates an object with an empty one comes to own it. */
+export function blankFor(blank: Fields, object: Fields): Fields {
+  let result = blank;
+  for (const name in blank) {
+    const zero = blank[name];
+    const sent = object[name];
+    if (isFields(zero) && isFields(sent)) {
+      const inner = blankFor(zero, sent);
+      if (inner !== zero) result = { ...result, [name]: inner };
+    } else if (Array.isArray(zero) && sentEmptyFields(object).includes(name)) {
+      result = { ...result, [name]: null };
+    }
+  }
+  return result;
 }

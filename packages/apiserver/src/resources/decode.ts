@@ -36,6 +36,8 @@ export interface ExpectedKind {
   readonly formerVersion?: string;
   /** Set for custom resources. */
   readonly decoder?: CustomResourceDecoder | undefined;
+  /** What `decoder` does with a null that the schema does not allow. */
+  readonly nulls?: 'prune' | 'keep';
 }
 
 export function expectedOf({ resource: { group, version, kind }, node, custom }: ServedKind): ExpectedKind {
@@ -116,7 +118,9 @@ export function decodeValue(
   }
   checkObjectNesting(value);
   const resetsManagers = resetsManagedFields(value);
-  const decoded = decoder?.decode(value, fieldValidation) ?? decodeObject(expected.node, value, { fieldValidation });
+  const decoded =
+    decoder?.decode(value, fieldValidation, expected.nulls) ??
+    decodeObject(expected.node, value, { fieldValidation, notesEmpty: true });
   if (decoded.error !== undefined) {
     throw toError(decoded.error, decoded.conversionError);
   }

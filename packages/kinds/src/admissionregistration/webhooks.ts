@@ -45,7 +45,12 @@ const noSideEffects = ['None', 'NoneOnDryRun'];
 const sideEffects = ['None', 'NoneOnDryRun', 'Some', 'Unknown'];
 const allRules: RatchetedRules = { noSideEffects: true, knownReviews: true, uniqueNames: true };
 
-const common = { allowUnqualifiedFinalizers: true, generation: true, allowUnconditionalUpdate: false };
+const common = {
+  allowUnqualifiedFinalizers: true,
+  generation: true,
+  countsEmptyIn: 'webhooks',
+  allowUnconditionalUpdate: false,
+};
 
 export const mutatingWebhookStrategy = webhookStrategy<MutatingWebhookConfiguration>();
 export const validatingWebhookStrategy = webhookStrategy<ValidatingWebhookConfiguration>();

@@ -1,5 +1,5 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidateConfigMap, ValidateSecret.
-import { type ConfigMap, resources, type Secret } from '@wherry/api';
+import { type ConfigMap, resources, type Secret, sentEmptyFields } from '@wherry/api';
 import { jsonSyntaxProblem, messageOf, parseKeyPair, utf8Length } from '@wherry/formats';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
@@ -148,7 +148,10 @@ function validateImmutableData(
   if (old.immutable !== true) return;
   if (next.immutable !== true) errors.push(forbidden('immutable', IMMUTABLE_MESSAGE));
   for (const field of fields) {
-    if (!dataSchema.equal(next[field], old[field])) errors.push(forbidden(field, IMMUTABLE_MESSAGE));
+    // Upstream tells an empty map from none here, but a ConfigMap's `data` is an empty map by default.
+    const hasDefault = field === 'data' && fields.includes('binaryData');
+    const isSentEmpty = !hasDefault && next[field] === undefined && sentEmptyFields(next).includes(field);
+    if (isSentEmpty || !dataSchema.equal(next[field], old[field])) errors.push(forbidden(field, IMMUTABLE_MESSAGE));
   }
 }
 

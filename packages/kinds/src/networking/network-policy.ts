@@ -14,6 +14,7 @@ const policyTypes = ['Ingress', 'Egress'];
 
 export const networkPolicyStrategy = defineStrategy<NetworkPolicy>({
   generation: true,
+  countsEmptyIn: 'spec',
   validateObject: (errors, policy) => validateSpec(errors, policy.spec ?? {}),
   warnings: ({ spec }) => [
     ...(spec?.ingress ?? []).flatMap(({ from }, index) => blockWarnings(from, `spec.ingress[${index}].from`)),

@@ -3,6 +3,7 @@
 import {
   resources,
   type StorageClass,
+  sentEmptyFields,
   type TopologySelectorTerm,
   type VolumeAttachment,
   type VolumeAttachmentSource,
@@ -55,7 +56,8 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
   },
   validateChange: (errors, next, old) => {
     for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
-      if (!classSchema.field(field).equal(next[field], old[field])) {
+      // Upstream tells empty parameters from the stored class's absent ones.
+      if (sentEmptyFields(next).includes(field) || !classSchema.field(field).equal(next[field], old[field])) {
         errors.push(forbidden(field, `updates to ${field} are forbidden.`));
       }
     }

@@ -46,6 +46,11 @@ export interface Strategy<T extends ApiObject = ApiObject> {
    */
   readonly generation?: boolean | 'changes only';
   /**
+   * The field that upstream compares with `reflect.DeepEqual` to count generations. An empty list or map in it is
+   * stored as none, so it is a change each time that it is sent.
+   */
+  readonly countsEmptyIn?: string;
+  /**
    * When a write to the main resource may set `status` although there is a status subresource.
    * @default 'never'
    */

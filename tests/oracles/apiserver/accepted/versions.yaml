@@ -810,3 +810,14 @@
         - at: body.resources[]
           official: <absent>
           wherry: {name: devicetaintrules/status, singularName: '', namespaced: false, kind: DeviceTaintRule, verbs: [get, patch, update]}
+
+- reason: Since v1.35, a ResourceSlice omits an empty list of devices.
+  entries:
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.devices = []'
+        - 'ResourceSlice oracle-full: spec.devices.0 = absent'
+      differences:
+        - at: body.metadata.managedFields[].fieldsV1.f:spec.f:devices
+          official: {}
+          wherry: <absent>

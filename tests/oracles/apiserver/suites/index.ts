@@ -2,6 +2,7 @@ import type { Suite } from '../cases.ts';
 import { addresses } from './addresses.ts';
 import { admission } from './admission.ts';
 import { collections } from './collections.ts';
+import { emptyValues } from './empty-values.ts';
 import { extremes } from './extremes.ts';
 import { serviceFamilies } from './families.ts';
 import { invalidObjects } from './invalid-objects.ts';
@@ -19,6 +20,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   requests,
   stories,
   extremes,
+  'empty-values': emptyValues,
   collections,
   admission,
   permissions,

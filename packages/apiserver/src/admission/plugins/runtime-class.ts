@@ -1,5 +1,13 @@
 // Upstream: plugin/pkg/admission/runtimeclass/admission.go.
-import { forbidden, type Pod, type RuntimeClass, resources, type StatusError, type Toleration } from '@wherry/api';
+import {
+  forbidden,
+  type Pod,
+  type RuntimeClass,
+  resources,
+  type StatusError,
+  type Toleration,
+  wasSent,
+} from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { sameQuantity, schemaOf } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
@@ -24,7 +32,7 @@ export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
     },
     validate(attributes) {
       const { spec } = (attributes.object ?? {}) as Pod;
-      const hasNeither = spec?.overhead === undefined && spec?.runtimeClassName === undefined;
+      const hasNeither = !wasSent(spec, 'overhead') && spec?.runtimeClassName === undefined;
       if (!isCreate(attributes) || hasNeither) return undefined;
       return checkOverhead(attributes, spec, reader);
     },
@@ -55,7 +63,7 @@ async function readClass(attributes: AdmissionAttributes, name: string, reader: 
 async function checkOverhead(attributes: AdmissionAttributes, spec: Pod['spec'], reader: ObjectReader): Promise<void> {
   const name = spec?.runtimeClassName;
   const { overhead } = name === undefined ? {} : await readClass(attributes, name, reader);
-  if (overhead === undefined && spec?.overhead !== undefined) {
+  if (overhead === undefined && wasSent(spec, 'overhead')) {
     throw deny(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
   }
   if (!sameAmounts(spec?.overhead ?? {}, overhead?.podFixed ?? {})) throw deny(attributes, OVERHEAD_MISMATCH);

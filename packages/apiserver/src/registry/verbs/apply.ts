@@ -89,5 +89,6 @@ export function decodedObject({ object }: Applied, expected: ExpectedKind): ApiO
   const { metadata, ...rest } = object as ApiObject & Fields;
   const { managedFields: _managed, ...meta } = metadata ?? {};
   const copy = privateCopy({ ...rest, metadata: meta } as unknown as Json);
-  return decodeValue(copy, expected, 'Ignore', (reason) => badRequest(reason)).object;
+  // Upstream does not prune the result of an apply, so validation refuses a null in a custom resource.
+  return decodeValue(copy, { ...expected, nulls: 'keep' }, 'Ignore', (reason) => badRequest(reason)).object;
 }

@@ -1,9 +1,19 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/update.go and k8s.io/apiserver/pkg/registry/rest/update.go,
 // BeforeUpdate.
-import { type ApiObject, applyDefaults, conflict, type FieldError, invalid, type ObjectMeta } from '@wherry/api';
+import {
+  type ApiObject,
+  applyDefaults,
+  conflict,
+  type FieldError,
+  holdsSentEmpty,
+  invalid,
+  type ObjectMeta,
+  sentEmptyFields,
+} from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { withErrorLimit } from '@wherry/kinds';
 import type { Entry } from '../../cache/entry.ts';
+import type { Fields } from '../../managedfields/values.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
 import { awaitConversion, strategyObject, strategyTypeMeta } from '../../resources/custom-conversion.ts';
 import { expectedOf, readObject } from '../../resources/decode.ts';
@@ -228,12 +238,20 @@ function keepUnwritable(next: ApiObject, old: ApiObject, context: StoredContext)
 }
 
 function withGeneration(next: ApiObject, old: ApiObject, context: StoredContext): ApiObject {
-  const { generation = false } = context.kind.strategy;
+  const { generation = false, countsEmptyIn } = context.kind.strategy;
   const isCounted = generation !== false && context.info.subresource !== 'status';
-  if (!isCounted || sameSpecification(next, old, context.kind.hasStatus)) {
+  if (!isCounted || (sameSpecification(next, old, context.kind.hasStatus) && !sendsEmpty(next, old, countsEmptyIn))) {
     return next;
   }
   return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
+}
+
+function sendsEmpty(next: ApiObject, old: ApiObject, field: string | undefined): boolean {
+  if (field === undefined) return false;
+  const value = (next as Fields)[field];
+  // A patch of the metadata shares the rest with the stored object, whose notes are those of an earlier request.
+  const isShared = value === (old as Fields)[field];
+  return sentEmptyFields(next).includes(field) || (!isShared && holdsSentEmpty(value));
 }
 
 /** Without a status subresource, the status counts like any other field. */

@@ -1,6 +1,13 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateContainers, validateInitContainers,
 // validateEphemeralContainers.
-import type { Container, ContainerPort, EphemeralContainer, PodSpec } from '@wherry/api';
+import {
+  type Container,
+  type ContainerPort,
+  type EphemeralContainer,
+  holdsSentEmpty,
+  type PodSpec,
+  wasSent,
+} from '@wherry/api';
 import { duplicate, type ErrorList, forbidden, invalid, notFound, required } from '../../validation/errors.ts';
 import { validateDnsLabel, validateOneOf, validatePortNumber, validateWith } from '../../validation/fields.ts';
 import { portName } from '../../validation/names.ts';
@@ -100,10 +107,11 @@ const forbiddenEphemeralFields = [
 function validateEphemeralFields(errors: ErrorList, container: EphemeralContainer, path: string): void {
   const detail = 'cannot be set for an Ephemeral Container';
   for (const field of forbiddenEphemeralFields) {
-    const value = container[field];
-    const isSet = value !== undefined && !(Array.isArray(value) && value.length === 0);
-    const isEmptyResources = field === 'resources' && Object.keys(value ?? {}).length === 0;
-    if (isSet && !isEmptyResources) errors.push(forbidden(`${path}.${field}`, detail));
+    const isSet =
+      field === 'resources'
+        ? Object.keys(container.resources ?? {}).length > 0 || holdsSentEmpty(container.resources)
+        : wasSent(container, field);
+    if (isSet) errors.push(forbidden(`${path}.${field}`, detail));
   }
   for (const [index, mount] of (container.volumeMounts ?? []).entries()) {
     if (mount.subPath) errors.push(forbidden(`${path}.volumeMounts[${index}].subPath`, detail));

@@ -2,7 +2,7 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateOS, validateWindowsHostProcessPod,
 // validateWindowsSecurityContextOptions.
 
-import type { PodSpec, SecurityContext } from '@wherry/api';
+import { type PodSpec, type SecurityContext, wasSent } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, notSupported } from '../../validation/errors.ts';
 import { validateDnsSubdomain, validateRequired } from '../../validation/fields.ts';
@@ -142,7 +142,7 @@ function validateWindows(errors: ErrorList, spec: PodSpec, path: string): void {
     ['shareProcessNamespace', spec.shareProcessNamespace],
     ['securityContext.runAsUser', context.runAsUser],
     ['securityContext.runAsGroup', context.runAsGroup],
-    ['securityContext.supplementalGroups', context.supplementalGroups],
+    ['securityContext.supplementalGroups', wasSent(context, 'supplementalGroups') || undefined],
     ['securityContext.supplementalGroupsPolicy', context.supplementalGroupsPolicy],
     ['securityContext.seLinuxChangePolicy', context.seLinuxChangePolicy],
   ];

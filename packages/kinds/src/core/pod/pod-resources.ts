@@ -1,6 +1,6 @@
 // Pod-level requests and limits (KEP-2837).
 // Upstream: pkg/apis/core/validation/validation.go, validatePodResources.
-import { containerTotals, type PodSpec } from '@wherry/api';
+import { containerTotals, type PodSpec, wasSent } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, notSupported } from '../../validation/errors.ts';
 import { compareQuantities } from '../../validation/quantities.ts';
@@ -21,7 +21,7 @@ export function validatePodLevelResources(
     errors.push(forbidden(path, 'may not be set for a windows pod'));
     return;
   }
-  if (resources.claims !== undefined) {
+  if (wasSent(resources, 'claims')) {
     errors.push(forbidden(`${path}.claims`, 'claims may not be set for Resources at pod-level'));
   }
   validateResources(errors, resources, claimNames, path, validatePodResourceName);

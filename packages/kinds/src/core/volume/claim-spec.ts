@@ -1,10 +1,11 @@
 // The spec of a PersistentVolumeClaim: in a claim, a StatefulSet's claim template or an ephemeral volume.
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimSpec.
-import type {
-  ObjectMeta,
-  PersistentVolumeClaimSpec,
-  PersistentVolumeClaimTemplate,
-  TypedObjectReference,
+import {
+  type ObjectMeta,
+  type PersistentVolumeClaimSpec,
+  type PersistentVolumeClaimTemplate,
+  sentEmptyFields,
+  type TypedObjectReference,
 } from '@wherry/api';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import {
@@ -79,7 +80,7 @@ export function validateTemplateMetadata(errors: ErrorList, metadata: ObjectMeta
   validateAnnotations(errors, metadata.annotations, `${path}.annotations`);
   validateLabels(errors, metadata.labels, `${path}.labels`);
   for (const field of templateFields) {
-    if (!metadata[field]) continue;
+    if (!metadata[field] && !sentEmptyFields(metadata).includes(field)) continue;
     errors.push(forbidden(`${path}.${field === 'uid' ? 'uID' : field}`, 'cannot be set'));
   }
 }

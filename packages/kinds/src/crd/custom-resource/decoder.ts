@@ -7,14 +7,14 @@ import type { StructuralSchema } from '../schema/structural.ts';
 
 export interface CustomResourceDecoder {
   /** The counterpart of `decodeObject` for built-in kinds, with defaulting. May modify `value`. */
-  decode(value: JsonObject, fieldValidation: FieldValidation): Decoded;
+  decode(value: JsonObject, fieldValidation: FieldValidation, nulls?: 'prune' | 'keep'): Decoded;
 }
 
 export function customResourceDecoder(structure: StructuralSchema): CustomResourceDecoder {
   return {
-    decode: ({ metadata: rawMetadata, ...rest }, fieldValidation) => {
+    decode: ({ metadata: rawMetadata, ...rest }, fieldValidation, nulls) => {
       const metadata = rawMetadata === undefined || rawMetadata === null ? undefined : decodeMetadata(rawMetadata);
-      const coercer = new SchemaCoercer();
+      const coercer = new SchemaCoercer('prune and default', nulls);
       const object = coercer.root(structure, rest);
       const error = metadata?.error ?? coercer.error;
       return {

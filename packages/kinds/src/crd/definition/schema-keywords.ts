@@ -1,7 +1,7 @@
 // JSON Schema keywords that CRDs do not support, and keywords that are only valid in certain combinations.
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go,
 // ValidateCustomResourceDefinitionOpenAPISchema.
-import type { JSONSchemaProps } from '@wherry/api';
+import { type JSONSchemaProps, wasSent } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { validateRuleFields } from './cel-rules.ts';
@@ -66,7 +66,8 @@ function validateNodeKeywords(errors: ErrorList, schema: Schema, path: string, l
     errors.push(forbidden(`${path}.default`, `must not be set ${level.noDefaults}`));
   }
   for (const keyword of unsupported) {
-    if (schema[keyword] !== undefined) errors.push(forbidden(`${path}.${keyword}`, `${keyword} is not supported`));
+    const isSet = keyword === 'dependencies' ? wasSent(schema, keyword) : schema[keyword] !== undefined;
+    if (isSet) errors.push(forbidden(`${path}.${keyword}`, `${keyword} is not supported`));
   }
   if (type === 'null') {
     errors.push(forbidden(`${path}.type`, 'type cannot be set to null, use nullable as an alternative'));

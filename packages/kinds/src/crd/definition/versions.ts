@@ -6,9 +6,11 @@ import {
   type CustomResourceColumnDefinition,
   type CustomResourceDefinitionVersion,
   type CustomResourceSubresourceScale,
+  holdsSentEmpty,
   type JSONSchemaProps,
   resources,
   type SelectableField,
+  sentEmptyFields,
 } from '@wherry/api';
 import { ownValue, utf8Length } from '@wherry/formats';
 import { schemaOf } from '../../validation/equality.ts';
@@ -49,7 +51,7 @@ export function validateVersions(errors: ErrorList, versions: readonly Version[]
     const isUnchanged = old.some(
       ({ name, schema }) => name === version.name && versionSchema.field('schema').equal(schema, value),
     );
-    if (!isUnchanged) validateSchema(errors, value.openAPIV3Schema, at);
+    if (!isUnchanged || holdsSentEmpty(value)) validateSchema(errors, value.openAPIV3Schema, at);
   }
   for (const { value, path } of versionFields(versions, 'subresources')) {
     if (value?.scale !== undefined) validateScale(errors, value.scale, `${path}.scale`);
@@ -97,7 +99,8 @@ const rootKeywords = {
 function validateRootWithStatus(errors: ErrorList, schema: JSONSchemaProps, path: string): void {
   const present = Object.entries(schema).filter(([, value]) => value !== undefined && value !== false && value !== '');
   const condition = 'at the root of the schema if the status subresource is enabled';
-  if (present.some(([keyword]) => !(keyword in rootKeywords))) {
+  const keywords = [...present.map(([keyword]) => keyword), ...sentEmptyFields(schema)];
+  if (keywords.some((keyword) => !(keyword in rootKeywords))) {
     const detail = `only [${Object.values(rootKeywords).join(' ')}] fields are allowed ${condition}`;
     errors.push(invalid(path, schema, detail));
   }

@@ -42,10 +42,13 @@ export class SchemaCoercer {
   /** Whether anything was pruned or defaulted. */
   changed = false;
   readonly #path: Step[] = [];
+  readonly #keepsNulls: boolean;
   #appliesDefaults: boolean;
   #defaultsBytes = 0;
 
-  constructor(mode: CoercionMode = 'prune and default') {
+  /** @param nulls 'keep' leaves those that validation refuses: of a field with a type and without a default */
+  constructor(mode: CoercionMode = 'prune and default', nulls: 'prune' | 'keep' = 'prune') {
+    this.#keepsNulls = nulls === 'keep';
     this.#appliesDefaults = mode === 'prune and default';
   }
 
@@ -107,7 +110,9 @@ export class SchemaCoercer {
   /** The replacement for a null: null if nullable, else the default. Undefined if there is none. */
   #replaceNull(structure: StructuralSchema): Json | undefined {
     if (structure.isNullable) return null;
-    if (structure.defaultValue === undefined || !this.#appliesDefaults) return undefined;
+    if (structure.defaultValue === undefined || !this.#appliesDefaults) {
+      return this.#keepsNulls && structure.types.length > 0 ? null : undefined;
+    }
     this.changed = true;
     return this.#defaulted(structure, structure.defaultValue, '');
   }
