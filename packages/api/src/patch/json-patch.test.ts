@@ -96,3 +96,10 @@ describe('applyMergePatch', () => {
     expect(Object.hasOwn(patched as object, '__proto__')).toBe(true);
   });
 });
+
+it('a test for null passes for a missing member, but not for a missing parent or item', () => {
+  const testing = (path: string) => () => applyJsonPatch({ spec: {}, list: [] }, [{ op: 'test', path, value: null }]);
+  expect(testing('/spec/owner')).not.toThrow();
+  expect(testing('/labels/owner')).toThrow('test operation does not apply');
+  expect(testing('/list/0')).toThrow('test operation does not apply');
+});

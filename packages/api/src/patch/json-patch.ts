@@ -128,7 +128,7 @@ class Draft {
       this.#put('add', path, this.#copyOf(find(this.root, from, op, text)), text);
     } else if (op !== 'test') {
       throw new PatchError('unprocessable', `Unexpected kind: ${op}`);
-    } else if (!jsonEqual(lookup(this.root, path) ?? null, value)) {
+    } else if (!jsonEqual(find(this.root, path, op, text), value)) {
       throw new FailedTest(text);
     }
   }
@@ -222,10 +222,10 @@ function lookup(document: Json, path: readonly string[]): Json | undefined {
   return path.reduce<Json | undefined>(childOf, document);
 }
 
-/** As upstream, `copy` treats a missing member of an existing object as null. */
+/** As upstream, `copy` and `test` treat a missing member of an existing object as null. */
 function find(document: Json, path: readonly string[], operation: string, text: string): Json {
   const value = lookup(document, path);
-  if (value === undefined && operation === 'copy' && isObject(lookup(document, path.slice(0, -1)))) {
+  if (value === undefined && operation !== 'move' && isObject(lookup(document, path.slice(0, -1)))) {
     return null;
   }
   if (value === undefined) {

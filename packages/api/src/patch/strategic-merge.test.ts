@@ -118,7 +118,7 @@ describe('applyStrategicMerge', () => {
     [
       'stores new parts without directives and nulls',
       {},
-      { spec: { $patch: 'merge', a: null, b: 1 } },
+      { spec: { $retainKeys: ['b'], a: null, b: 1 } },
       { spec: { b: 1 } },
     ],
   ])('%s', (_name, original, patch, expected) => {
@@ -144,4 +144,17 @@ describe('applyStrategicMerge', () => {
   ])('refuses %s', (_name, patch) => {
     expect(() => merge(containers({ name: 'a' }), patch)).toThrow(expect.objectContaining({ kind: 'malformed' }));
   });
+});
+
+it.each([
+  [{}, { probe: { $patch: 'delete' } }, {}],
+  [{}, { probe: { $patch: 'replace', port: 1 } }, {}],
+  [{}, { pod: { name: 'a', probe: { $patch: 'delete' } } }, { pod: { name: 'a' } }],
+  [{ atomic: [{ key: 'a' }] }, { atomic: [{ key: 'b', $patch: 'delete' }] }, { atomic: [{ key: 'b' }] }],
+])('where %j has nothing to merge with, the directive in %j gives %j', (original, patch, expected) => {
+  expect(applyStrategicMerge(original, patch, undefined)).toEqual(expected);
+});
+
+it('refuses the directive merge', () => {
+  expect(() => applyStrategicMerge({}, { $patch: 'merge' }, undefined)).toThrow('unknown patch type');
 });

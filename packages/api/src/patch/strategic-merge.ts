@@ -52,7 +52,7 @@ function mergeMap(original: JsonObject, patch: JsonObject, meta: PatchMeta | und
   if (directive === 'delete') {
     return {};
   }
-  if (directive !== undefined && directive !== 'merge') {
+  if (directive !== undefined) {
     throw new PatchError('malformed', `unknown patch type found: ${String(directive)}`);
   }
   const result: Record<string, Json> = { ...retained(original, patch) };
@@ -70,7 +70,7 @@ function applyListDirectives(
   patch: JsonObject,
   meta: PatchMeta | undefined,
 ): Set<string> {
-  const handled = new Set<string>([PATCH, RETAIN]);
+  const handled = new Set<string>([RETAIN]);
   for (const key of Object.keys(patch)) {
     if (key.startsWith(DELETE_PRIMITIVES)) {
       deletePrimitives(result, key.slice(DELETE_PRIMITIVES.length), patch[key]);
@@ -145,7 +145,7 @@ function mergeOrdered(
     merged = mergeList(original, items, field);
     if (mergeKey !== undefined) server = serverOrderAfter(original, items, mergeKey);
   } else if (isList(items)) {
-    merged = dropDirectives(items) as readonly Json[];
+    merged = asNewValue(items) as readonly Json[];
   }
   setOwn(result, name, orderList(merged, order, server, mergeKey));
 }
@@ -173,15 +173,15 @@ function mergeField(result: Record<string, Json>, key: string, value: Json, fiel
     return;
   }
   const current = Object.hasOwn(result, key) ? result[key] : undefined;
-  if (isObject(value)) {
+  if (isObject(value) && isObject(current)) {
     const replaces = field?.replace === true && !field.merge;
-    const merged =
-      isObject(current) && !replaces ? mergeMap(current, value, field?.meta) : (dropDirectives(value) as JsonObject);
-    setOwn(result, key, merged);
-  } else if (isList(value) && isList(current) && field?.merge) {
+    setOwn(result, key, replaces ? dropDirectives(value) : mergeMap(current, value, field?.meta));
+  } else if (isList(value) && isList(current)) {
     setOwn(result, key, mergeList(current, value, field));
+  } else if (hasPatchDirective(value)) {
+    delete result[key];
   } else {
-    setOwn(result, key, dropDirectives(value) ?? null);
+    setOwn(result, key, asNewValue(value));
   }
 }
 
@@ -231,26 +231,27 @@ function mergeList(original: readonly Json[], patch: readonly Json[], field: Mer
   return orderList(merged, special.patch, original, mergeKey);
 }
 
-/** Strips directives and nulls from a value that has no counterpart to merge with. */
-function dropDirectives(value: Json): Json | undefined {
-  if (isList(value)) {
-    return value
-      .filter((item) => !(isObject(item) && item[PATCH] !== undefined && item[PATCH] !== 'merge'))
-      .map((item) => dropDirectives(item) ?? null);
-  }
-  if (!isObject(value)) {
-    return value;
-  }
+function hasPatchDirective(value: Json): boolean {
+  return isObject(value) && value[PATCH] !== undefined;
+}
+
+/** The value of a field that the original lacks. Upstream drops each object with `$patch` from it, even for `replace`. */
+function asNewValue(value: Json): Json {
+  return dropDirectives(value, (part) => !hasPatchDirective(part));
+}
+
+/** A copy without directives and nulls, of a value that is taken whole. */
+function dropDirectives(value: Json, keeps: (part: Json) => boolean = () => true): Json {
+  if (isList(value)) return value.filter(keeps).map((item) => dropDirectives(item, keeps));
+  if (!isObject(value)) return value;
   const result: Record<string, Json> = {};
   for (const key of Object.keys(value)) {
-    const item = value[key];
-    if (item !== null && item !== undefined && key !== PATCH && key !== RETAIN && !isDirective(key)) {
-      setOwn(result, key, dropDirectives(item) ?? null);
-    }
+    const item = value[key] ?? null;
+    if (item !== null && !isDirective(key) && keeps(item)) setOwn(result, key, dropDirectives(item, keeps));
   }
   return result;
 }
 
 function isDirective(key: string): boolean {
-  return key.startsWith(ORDER) || key.startsWith(DELETE_PRIMITIVES);
+  return key === PATCH || key === RETAIN || key.startsWith(ORDER) || key.startsWith(DELETE_PRIMITIVES);
 }

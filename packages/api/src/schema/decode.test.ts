@@ -207,3 +207,10 @@ describe('strictJsonProblems', () => {
     expect(strictJsonProblems(JSON.stringify({ a: [1, 2, { b: 'a' }], b: { a: 1 } }))).toEqual([]);
   });
 });
+
+it('a quantity may have blanks around it, but no line break', () => {
+  const node = facts.ofKind('', 'v1', 'ResourceQuota');
+  const quota = (cpu: string) => node && decodeObject(node, { spec: { hard: { cpu } } }, { fieldValidation: 'Strict' });
+  expect(quota(' 250m ')?.object['spec']).toEqual({ hard: { cpu: '250m' } });
+  expect(quota('250m\n')?.error).toContain('quantities must match');
+});

@@ -192,7 +192,7 @@ class Decoder {
       case 'bytes':
         return typeof value === 'string' ? this.#bytes(value) : this.#mismatch({ type }, value);
       case 'quantity':
-        return this.#parsed(() => canonicalQuantity(isScalar(value) ? value : JSON.stringify(value)));
+        return this.#parsed(() => canonicalQuantity(quantityText(value)));
       case 'time':
       case 'microTime':
         if (typeof value !== 'string') return this.#mismatch({ type: 'string' }, value);
@@ -248,8 +248,10 @@ function needsNoDecoding(type: SchemaNode['type'], value: unknown): boolean {
   return (type === 'string' && typeof value === 'string') || (type === 'boolean' && typeof value === 'boolean');
 }
 
-function isScalar(value: unknown): value is string | number {
-  return typeof value === 'string' || typeof value === 'number';
+/** Upstream trims the JSON text, in which any white space but a blank is an escape sequence. */
+function quantityText(value: unknown): string {
+  if (typeof value !== 'string') return JSON.stringify(value);
+  return /[\t-\r]/.test(value) ? value : value.trim();
 }
 
 function isInteger(value: unknown, format: 'int32' | 'int64'): boolean {

@@ -18,7 +18,7 @@ export function parseFieldSelector(text: string): readonly FieldRequirement[] {
     .sort()
     .filter((term) => term !== '')
     .map((term) => {
-      const found = /^((?:[^\\=!]|\\.|!(?!=))*)(!=|==|=)(.*)$/s.exec(term);
+      const found = /^(.*?)(!=|==|=)(.*)$/s.exec(term);
       const [, field = '', operator = '', value = ''] = found ?? [];
       if (found === null) throw new SelectorError(`invalid selector: '${text}'; can't understand '${term}'`);
       return { field, operator: operator === '!=' ? '!=' : '=', value: unescapeValue(value) } as const;

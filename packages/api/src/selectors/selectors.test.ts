@@ -117,3 +117,7 @@ describe('parseFieldSelector', () => {
     expect(() => parseFieldSelector('a=b,c')).toThrow("invalid selector: 'a=b,c'; can't understand 'c'");
   });
 });
+
+it('a backslash does not escape the operator of a field selector', () => {
+  expect(parseFieldSelector('zone\\!=a')).toEqual([{ field: 'zone\\', operator: '!=', value: 'a' }]);
+});

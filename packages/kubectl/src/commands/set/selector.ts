@@ -23,10 +23,9 @@ export function setSelector(context: Context, args: readonly string[], flags: Se
     if (distinctKind(target.resource) !== 'Service')
       throw new CommandError('setting a selector is only supported for Services');
     const { resourceVersion } = flags;
-    const body = recorded(
-      { metadata: withoutUndefined({ resourceVersion }), spec: { selector: { ...selector, $patch: 'replace' } } },
-      flags,
-    );
+    // A server drops a map with a directive if the object has none to replace.
+    const replacement = object.spec?.selector === undefined ? selector : { ...selector, $patch: 'replace' };
+    const body = recorded({ metadata: withoutUndefined({ resourceVersion }), spec: { selector: replacement } }, flags);
     await patchAndReport(session, target, flags, {
       object,
       patch: { type: 'strategic', body },
