@@ -30,7 +30,10 @@ it.each([
     kill(name);
     start(name);
   }
-  await cluster.run(cluster.untilReady());
+  const ready = cluster.run(cluster.untilReady());
+  // kube-apiserver has an informer of Secrets, so it serves without becoming ready.
+  if (failures === 'upstream') await expect(ready).rejects.toThrow('1 informers not started yet: [*v1.Secret]');
+  else await ready;
   await client.delete(resources.deployments, 'before', inDefault);
   // The new manager waits for the Lease, and its garbage collector 30 s for the two resources.
   await until(() => pods('before').length === 0, 90);
@@ -42,6 +45,7 @@ it.each([
   await expect(client.list(resources.configmaps)).rejects.toThrow(keys[0]);
 
   for (const key of keys) await cluster.run(store.deleteRange({ key }));
+  await cluster.run(cluster.untilReady());
   expect((await client.list(resources.configmaps)).items).not.toEqual([]);
   // The manager's informer has backed off.
   await until(() => used().configmaps === '1', 70);
