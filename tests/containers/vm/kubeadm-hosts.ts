@@ -53,11 +53,12 @@ export async function kubeadmOnHosts(
   });
 }
 
-/** kubeadm, the kubelet and the pod network all choose the device of the default route. */
+/** kubeadm and the pod network choose the device of the default route, and the kubelet what the host's name resolves to. */
 async function routeOverLink(host: Machine): Promise<void> {
   const folder = '/etc/systemd/network';
   await host.ok(`sed -i /^Gateway=/d ${folder}/10-user.network`);
   await host.ok(`echo Gateway=192.0.2.1 | tee -a ${folder}/20-link-*.network && networkctl reload`);
+  await host.ok(`echo KUBELET_EXTRA_ARGS=--node-ip=${host.address} >/etc/default/kubelet`);
 }
 
 async function install(host: Machine): Promise<void> {
