@@ -26,7 +26,7 @@ export function withBlanks({ blank }: TrackedKind, object: Fields): Fields {
   return object;
 }
 
-/** The lists of Go's zero value are null, so whoever creates an object with an empty one comes to own it. */
+/** The lists of Go's zero value are null, so the field manager that creates an object with an empty one owns it. */
 export function blankFor(blank: Fields, object: Fields): Fields {
   let result = blank;
   for (const name in blank) {
