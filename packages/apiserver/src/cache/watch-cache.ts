@@ -247,11 +247,13 @@ export class WatchCache {
         // Inside the try, because the store may be unreachable for the list too.
         if (step !== 'resume') await this.#load(signal, 0);
         if (step === 'reinitialize') this.#reinitializingSinceMs = undefined;
+
         step = 'resume';
         await this.#watchStore(signal);
       } catch (error) {
         rethrowBrokenInvariant(error);
         if (signal.aborted) return;
+
         this.#live = false;
         if (step === 'resume') step = rules.recovery.after(error, clock.monotonicMs());
         if (step === 'reinitialize') this.#reinitializingSinceMs ??= clock.monotonicMs();

@@ -69,12 +69,14 @@ export class Dispatcher {
       const release = removedRelease(warning);
       if (release !== '') context.audit?.annotate('k8s.io/removed-release', release);
     }
+
     if (connectSubresources.has(info.subresource)) {
       this.#checkSubresource(context);
       // Below /watch and /proxy they would be authorized for those verbs.
       if (info.verb === 'watch' || info.verb === 'proxy') throw pageNotFound();
       return info.subresource === 'log' ? this.#options.nodes.connect(context) : this.#connect(context);
     }
+
     if (!this.#supports(context)) {
       return Promise.reject(kind.custom === undefined ? notAllowed() : methodNotSupported(kind.resource, info.verb));
     }

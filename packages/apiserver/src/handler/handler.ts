@@ -61,6 +61,7 @@ export function createHandler(server: HandlerOptions): Handle {
     const filter = filters[position];
     return filter === undefined ? route(server, call) : filter(server, call, () => serve(call, position + 1));
   };
+
   return async (request, signal) => {
     const auditId = request.header('audit-id') ?? server.random.uuid();
     const query = new URLSearchParams(request.query);
@@ -73,6 +74,7 @@ export function createHandler(server: HandlerOptions): Handle {
       response.headers['audit-id'] = auditId;
       return response;
     }
+
     const call: Call = {
       request,
       info,

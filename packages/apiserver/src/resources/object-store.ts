@@ -91,6 +91,7 @@ export class ObjectStore {
     const { cache } = storedKind;
     const key = cache.key(namespace, name);
     const bytes = cache.encode(object);
+
     if (dryRun) {
       const existing = await this.current(storedKind, namespace, name);
       if (existing !== undefined) {
@@ -98,6 +99,7 @@ export class ObjectStore {
       }
       return cache.commitWrite({ key, stored: bytes, object, entry: undefined }, UNSTORED);
     }
+
     const pending = cache.beginWrite(key, bytes, object);
     const outcome = await this.#write(storedKind, pending, undefined, signal);
     if (!outcome.done) {

@@ -55,6 +55,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     isLost = state === 'watch lost';
     logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, state);
   };
+
   while (!signal.aborted) {
     const attempt: Attempt = { during: 'list', hasListed: false, hadEvents: false, startedMs: clock.monotonicMs() };
     try {
@@ -71,10 +72,12 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       attempt.error = error;
     }
     if (signal.aborted) return;
+
     const { error, startedMs } = attempt;
     const endedMs = clock.monotonicMs();
     const { lists, waitMs } = reconnect.after({ ...attempt, endedMs });
     needsList = lists;
+
     if (error === undefined) {
       if (!isLost && endedMs - startedMs < WATCH_SECONDS_MIN * 1000) logState('watch lost');
     } else if (isExpired(error)) {
@@ -92,6 +95,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         'Failed to watch',
       );
     }
+
     if (waitMs > 0) await pause(clock, waitMs, signal);
   }
 }
@@ -133,6 +137,7 @@ async function list<T extends ApiObject>(
     items.push(projected);
     if (options.incremental && !cache.hasSynced) cache.upsertProjected(projected);
   };
+
   do {
     const page = {
       ...selection(options),
@@ -149,6 +154,7 @@ async function list<T extends ApiObject>(
     resourceVersion ??= metadata?.resourceVersion;
     token = metadata?.continue;
   } while (token !== undefined && token !== '');
+
   cache.replaceProjected(items, resourceVersion ?? '');
 }
 
@@ -161,6 +167,7 @@ async function watch<T extends ApiObject>(
   const { client, resource, cache, clock, random, skipsManagedFields = false } = options;
   attempt.during = 'open';
   attempt.startedMs = clock.monotonicMs();
+
   const request = {
     ...selection(options),
     signal,
@@ -172,6 +179,7 @@ async function watch<T extends ApiObject>(
   const batches = client.watchBatches(resource, request, () => {
     attempt.during = 'stream';
   });
+
   for await (const batch of batches) {
     for (const { type, object } of batch) {
       attempt.hadEvents = true;

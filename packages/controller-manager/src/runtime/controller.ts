@@ -131,6 +131,7 @@ export class Controller {
     const { scope, queues, clock } = this.#context;
     scope.run(`start ${this.#name}`, async (signal) => {
       await Promise.all(informers.map((informer) => informer.synced(signal)));
+
       runWorkers({
         name: this.#name,
         queue: this.queue,
@@ -141,6 +142,7 @@ export class Controller {
         reconcile: async (key, workerSignal) => {
           // OwnWrites queues the key again when the caches have caught up.
           if (!this.ownWrites.settled(key)) return undefined;
+
           this.#activeCauses.set(key, this.#queuedCauses.get(key) ?? []);
           this.#queuedCauses.delete(key);
           try {

@@ -118,6 +118,7 @@ function validateStrategy(errors: ErrorList, strategy: DeploymentStrategy): void
     errors.push(required(path, 'this should be defaulted and never be nil'));
     return;
   }
+
   const { maxSurge, maxUnavailable } = rollingUpdate;
   validateCountOrPercent(errors, maxUnavailable, `${path}.maxUnavailable`);
   validateCountOrPercent(errors, maxSurge, `${path}.maxSurge`);

@@ -168,15 +168,18 @@ export class PodWorkers {
       await pods.synced(signal);
       runtime.follow(pods);
     }
+
     const found = await this.#firstList(signal);
     if (found === undefined) return;
     network?.recover(found);
     if (network !== undefined) scope.run('remove orphaned pod networks', () => network.removeOrphans(found));
+
     const follow = ({ kind, object }: { readonly kind: string; readonly object: BoundPod }) =>
       kind === 'deleted' ? this.#removed(object) : this.#updated(object);
     // Static pods run without the API server too.
     statics?.onChange(follow);
     this.#queue.start();
+
     await pods.synced(signal);
     await apiReady?.(signal);
     await statics?.synced;
@@ -186,10 +189,12 @@ export class PodWorkers {
       // The next change of a node or a host port writes all rules again.
       this.#environment.logger.warn({ err: error }, 'cannot renew the rules of the pod network');
     }
+
     // Where not all pods fit, the older ones are admitted.
     for (const pod of pods.list().toSorted(byCreation)) this.#updated(pod);
     pods.onChange(follow);
     this.#hasPodList = true;
+
     for (const pod of found) this.wake(pod.uid);
     const isKnown = (uid: string) => this.#states.has(uid) || this.#environment.cache.get(uid) !== undefined;
     scope.run('remove orphaned volumes', (stop) => removeOrphanedVolumes(isKnown, this.#environment, stop));
@@ -286,10 +291,12 @@ export class PodWorkers {
     const { pod } = state;
     if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
     if (this.#hasPredecessor(state)) return PREDECESSOR_CHECK_MS;
+
     const admitted = await this.#allocations.admit(state, pod);
     if (admitted === 'stopping') return undefined;
     if (admitted === 'rejected') return 'rejected';
     if (admitted === 'preempting') return PREEMPTION_CHECK_MS;
+
     assert(state.phase === 'running', () => `Pod ${pod.metadata.uid} is synced, but is ${state.phase}`);
     assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);
     stop.throwIfAborted();

@@ -62,6 +62,7 @@ export async function syncPod(
   // Step 1: Read the pod's state from the runtime, and start or stop the probes of its containers.
   const runtime = await readRuntimeState(state, environment);
   environment.probes.sync(pod, runtime, podIpsOf(pod, runtime, environment)[0] ?? '');
+
   // Step 2: Report the status, and stop if the pod is terminal or past its activeDeadlineSeconds.
   const phase = reportStatus(state, pod, runtime, environment);
   if (phase === 'Succeeded' || phase === 'Failed') return { kind: 'terminated' };
@@ -74,6 +75,7 @@ export async function syncPod(
     environment.events.pod(pod, 'Normal', 'DeadlineExceeded', state.termination.message);
     return { kind: 'terminated' };
   }
+
   // Step 3: Compute the sandbox and container changes.
   const reported = withReported(pod, environment.status.get(state.identity.uid));
   const actions = computePodActions(reported, runtime, environment.probes);
@@ -197,11 +199,13 @@ async function executeActions(
     if (!actions.createSandbox) return hasChanged ? 0 : environment.resyncMs;
   }
   const now = await killContainers(state, pod, runtime, actions, environment, signal);
+
   // Step 5: Set up or refresh the volumes. A container that starts later than the pod gets current ConfigMaps and Secrets.
   const isLater = runtime.containers.length > 0 || state.startFailures.size > 0;
   if (isLater && containersToStart(actions).length > 0) state.changedAtMs = environment.clock.monotonicMs();
   const volumes = await setUpVolumes(state, pod, environment);
   if (volumes === undefined) return volumeRetryMs(state);
+
   // Step 6: Resize the pod and its running containers.
   const isResizing = state.resizeInProgress !== undefined || actions.update.length > 0;
   const resizeWaitMs = await resize(state, pod, actions, environment);
@@ -210,6 +214,7 @@ async function executeActions(
     await pruneContainers(runtime, environment);
     return resizeWaitMs;
   }
+
   // Step 7: Prepare the pod's ResourceClaims and create a sandbox, if it needs one. The sandbox starts in the
   // background while the containers are created.
   const needsClaims = actions.createSandbox && pod.spec?.resourceClaims !== undefined;
@@ -225,11 +230,13 @@ async function executeActions(
     ? await beginSandbox(pod, attempt, environment, onSandboxRunning, signal)
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   if (sandbox === undefined) return SANDBOX_RETRY_MS;
+
   try {
     // Step 8: Start the ephemeral, init and regular containers, in this order.
     const inputs = { runtime: now, planned: runtime, volumes, sandbox };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
     if (!(await sandbox.runs)) return SANDBOX_RETRY_MS;
+
     // Step 9: Once the PLEG has seen the new state, report it and remove old containers.
     await environment.cache.noticed(signal);
     const after = await readRuntimeState(state, environment);
@@ -261,12 +268,14 @@ async function startContainers(
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
     if (container === undefined) continue;
+
     // An ephemeral container may use a volume that no other has needed.
     const isEphemeral = actions.startEphemeral.includes(name);
     if (isEphemeral && state.volumeFailures > 0 && lacksVolume(pod, container, inputs.volumes)) {
       waits.push(volumeRetryMs(state));
       continue;
     }
+
     const inSandbox = { sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs };
     const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
     if (!(await sandbox.runs)) break;
@@ -321,6 +330,7 @@ async function resize(
   const { events, resyncMs } = environment;
   // A resize that was allocated since this sync began is left to the next.
   const isCurrent = () => state.allocation === undefined || allocatedPod(pod, state.allocation) === pod;
+
   try {
     await resizeInOrder(actions, environment.runtime);
   } catch (error) {
@@ -333,6 +343,7 @@ async function resize(
     }
     return RESIZE_RETRY_MS;
   }
+
   if (state.resizeInProgress !== undefined && isCurrent()) {
     const { generation } = state.resizeInProgress;
     events.pod(pod, 'Normal', 'ResizeCompleted', resizeMessage('completed', pod, { generation }));
@@ -354,6 +365,7 @@ async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<voi
     ...update.map(({ id, name, cgroup }) => change(`container "${name}"`, cgroup, runtime.usage(id)?.memory)),
   ]);
   if (rejection !== undefined) throw new RuntimeError('refused', rejection);
+
   if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.before);
   for (const { id, name, cgroup } of update) {
     try {
@@ -376,6 +388,7 @@ async function setUpVolumes(
   const isFirst = state.volumePaths === undefined && state.volumeFailures === 0;
   const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - SHARE_MS);
   const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
+
   for (const error of failures) {
     if (error.cause instanceof VolumeInProgress) continue;
     const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
@@ -383,6 +396,7 @@ async function setUpVolumes(
     logger[isEventDue ? 'warn' : 'info']({ err: error, pod: state.identity }, message);
     if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
   }
+
   state.volumesPending = failures.every((error) => error instanceof VolumePending);
   state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;
   if (failures.length === 0) state.volumePaths = ready;

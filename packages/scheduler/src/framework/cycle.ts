@@ -276,6 +276,7 @@ export function refused({ prepared, refusals, explain }: Omit<Search, 'rows'>, {
       plugins: new Set([refusal.plugin]),
     };
   }
+
   const defaultRefusal: Refusal | undefined =
     nodeNames === undefined
       ? undefined

@@ -87,6 +87,7 @@ export class Scheduler {
     const { signal } = scope;
     const { clock } = this.#options;
     signal.addEventListener('abort', () => this.wake(), { once: true });
+
     while (!signal.aborted) {
       const sliceEndMs = clock.monotonicMs() + SLICE_MS_MAX;
       let state: CycleState | undefined;
@@ -100,6 +101,7 @@ export class Scheduler {
         if (extenders.length === 0) this.#schedule(state, scope);
         else await this.#scheduleWithExtenders(state, extenders, scope);
       }
+
       if (state !== undefined && this.#bindings < BINDINGS_MAX) await pause(clock, 0, signal);
       else if (!signal.aborted) await this.#idle();
     }
@@ -145,6 +147,7 @@ export class Scheduler {
     const { info } = queued;
     const { signal } = scope;
     const { eventCount } = queue;
+
     try {
       const attempt = await attemptWithExtenders(
         { extenders, cycle, view: cluster, logger },
@@ -157,6 +160,7 @@ export class Scheduler {
         this.#place(state, attempt, scope);
         return;
       }
+
       const preemption = await preemptor.preemptWithExtenders(info, attempt, cycle.profile, extenders, signal);
       this.#refuse(state, attempt, () => preemption);
       // Events that arrived while the pod was in flight could not requeue it.
@@ -184,12 +188,14 @@ export class Scheduler {
     const { queued, startMs } = state;
     this.#record(state, attempt, {});
     metrics.evaluated(clock.monotonicMs() - startMs);
+
     const { profile } = state.cycle;
     const reservations = [
       this.#options.reserve(queued.info, attempt.nodeName, profile),
       profile.devices && claims?.reserve(queued.info, cluster.table.nodes[attempt.row], profile.devices),
     ].filter((reservation) => reservation !== undefined);
     cluster.assume(queued.info, attempt.nodeName);
+
     // Provisioning can take minutes, so pods that wait for volumes do not use a binding slot.
     const slots = reservations.every(({ isQuick }) => isQuick) ? 1 : 0;
     this.#bindings += slots;
@@ -207,6 +213,7 @@ export class Scheduler {
     const { queued } = state;
     const { info } = queued;
     metrics.evaluated(clock.monotonicMs() - state.startMs);
+
     const error = [...attempt.refusals.values()].find(({ isError }) => isError);
     if (error !== undefined) {
       const message = `running "${error.plugin}" filter plugin: ${error.reasons.join(', ')}`;
@@ -214,6 +221,7 @@ export class Scheduler {
       this.#fail(state, message);
       return;
     }
+
     metrics.attempted(info.schedulerName, 'unschedulable', clock.monotonicMs() - state.startMs);
     queue.refused(queued, attempt.plugins, clock.monotonicMs());
     const preemption = preempt();
@@ -224,6 +232,7 @@ export class Scheduler {
       attempt,
       ofPreemption?.replace(DYNAMIC_RESOURCES_MESSAGE, ofClaims ?? DYNAMIC_RESOURCES_MESSAGE),
     );
+
     this.#record(state, attempt, {
       message,
       ...(preemption?.kind === 'evict' && {

@@ -210,6 +210,7 @@ export class Mvcc {
   defragment(versionsMax: number): boolean {
     const { keys, versions } = this;
     if (!keys.isFragmented && !versions.values.hasSparse) return true;
+
     let seen = 0;
     let movedBytes = 0;
     let next: ByteString = '';
@@ -225,6 +226,7 @@ export class Mvcc {
       }
       return true;
     });
+
     this.#cursor = next;
     return next === '';
   }

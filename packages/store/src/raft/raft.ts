@@ -118,6 +118,7 @@ export class Raft {
       durableCommit: hardState.commit,
       outbox: emptyOutbox(),
     };
+
     resetTimers(this.#state);
     this.#elections.started(this.#state);
   }
@@ -198,6 +199,7 @@ export class Raft {
     const state = this.#state;
     if (leaveIsDue(state)) proposeLeave(state);
     if (state.broadcastDue) broadcast(state);
+
     const { outbox, log } = state;
     state.outbox = emptyOutbox();
     const entries = log.takeUnstable();
@@ -206,11 +208,13 @@ export class Raft {
     const storesHardState = this.#mustStoreHardState || (isWriting && log.committed !== this.#lastHardState.commit);
     const hardState = storesHardState ? log.hardState(state.term, state.vote) : undefined;
     if (hardState !== undefined) this.#lastHardState = hardState;
+
     const sequence = ++this.#sequence;
     if (hardState !== undefined || entries.length > 0) {
       const { lastIndex, lastTerm } = log;
       this.#unpersisted.push({ sequence, term: state.term, lastIndex, lastTerm, commit: this.#lastHardState.commit });
     }
+
     const apply = this.#mayApply ? log.takeApplicable(state.config.applyBytesMax, state.durableCommit) : [];
     const last = apply.at(-1);
     if (last?.kind === 'configuration') state.configuring = last.index;
@@ -295,6 +299,7 @@ export class Raft {
     const state = this.#state;
     if (message.to !== state.config.id || message.from === state.config.id) return;
     state.coldStart = false;
+
     if (message.term > state.term) {
       const isVoteRequest = message.kind === 'preVote' || message.kind === 'requestVote';
       // Leader stickiness (thesis §4.2.3): while the leader is alive, neither adopt the term nor answer, unless the
@@ -313,6 +318,7 @@ export class Raft {
       else if (message.kind === 'preVote') this.#elections.onVoteRequest(state, message);
       return;
     }
+
     this.#dispatch(message);
   }
 

@@ -78,6 +78,7 @@ export function sendAppendEntries(state: RaftState, to: NodeId, progress: Progre
       sendSnapshot(state, to, progress);
       return;
     }
+
     const entries = log.slice(progress.next, log.lastIndex, config.appendBytesMax);
     if (entries.length === 0 && !(first && evenEmpty)) return;
     const commit = Math.min(log.advertisedCommit(state.durableCommit), prevIndex + entries.length) as LogIndex;
@@ -99,11 +100,13 @@ export function onAppendEntries(state: RaftState, message: MessageOf<'appendEntr
   const { log } = state;
   const head = envelope(state, message.from);
   const reply = (match: LogIndex) => state.outbox.sendAfterPersist.push({ ...head, kind: 'appendEntriesReply', match });
+
   // A delayed message. Committed entries always match the leader's, so report the commit index.
   if (message.prevIndex < log.committed) {
     reply(log.committed);
     return;
   }
+
   // The consistency check failed (Raft §5.3): hint at the last index where the logs can match.
   if (!log.matches(message.prevIndex, message.prevTerm)) {
     const hint = log.findConflictByTerm(Math.min(message.prevIndex, log.lastIndex), message.prevTerm);
@@ -117,6 +120,7 @@ export function onAppendEntries(state: RaftState, message: MessageOf<'appendEntr
     });
     return;
   }
+
   log.merge(message.entries);
   const lastNew = (message.prevIndex + message.entries.length) as LogIndex;
   // Entries after `lastNew` are unverified and may still be overwritten.

@@ -121,6 +121,7 @@ async function createNamed(registry: Registry, creation: Creation, admitted: Api
   const candidate = await prepareAndValidate(registry, creation, admitted, name);
   const allocated = await allocatorOf(registry, storedKind)?.allocate(candidate, undefined, dryRun);
   const object = allocated?.object ?? candidate;
+
   try {
     await registry.admission.validate({ ...admissionAttributes(creation), name, object });
     const complete = withoutResourceVersion(object, dryRun);
@@ -207,6 +208,7 @@ async function prepareAndValidate(
   };
   const strategyInput = strategyContext(registry, user);
   const candidate = strategy.prepareForCreate({ ...admitted, metadata }, strategyInput);
+
   const errors = [
     ...metadataErrors({ ...storedKind, strategy }, candidate.metadata ?? {}),
     ...withErrorLimit(() => strategy.validate(candidate, strategyInput)),
@@ -217,6 +219,7 @@ async function prepareAndValidate(
   if (strategy.warnings !== undefined) {
     for (const warning of strategy.warnings(candidate, undefined)) warnings.push(warning);
   }
+
   if (kind.custom?.isTerminating === true) {
     throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');
   }

@@ -84,6 +84,7 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   const selectsAll =
     Object.keys(selector?.matchLabels ?? {}).length === 0 && (selector?.matchExpressions ?? []).length === 0;
   if (selectsAll) return rejectEmptySelector(input.deployment);
+
   const deployment = withPauseCondition(input.deployment, input.now);
   const draft = new Draft(deployment, input.replicaSets);
   const newest = findNewest(deployment, input.replicaSets);
@@ -91,6 +92,7 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   if (deployment.metadata?.deletionTimestamp !== undefined) {
     return finish(input, draft, computeStatus(deployment, draft.all, newest, input.now), undefined);
   }
+
   const old = input.replicaSets.filter((replicaSet) => replicaSet !== newest);
   const paused = deployment.spec?.paused === true;
   // A change of `replicas` comes before the rollout's next step, and is shared among the ReplicaSets that have pods.
@@ -102,6 +104,7 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
     const basis = known?.deployment ?? deployment;
     return finish(input, draft, computeStatus(basis, draft.all, current, input.now), known?.revision);
   }
+
   return isRolling(deployment) ? rollOut(input, draft, newest, old) : recreate(input, draft, newest, old);
 }
 
@@ -148,6 +151,7 @@ function recreate(
     const basis = known?.deployment ?? draft.deployment;
     return finish(input, draft, rolloutStatus(basis, draft.all, current, input), known?.revision);
   }
+
   const { deployment, newest, revision } = known ?? ensureNewest(input, draft, found, old);
   const desired = desiredReplicas(deployment);
   if (specReplicas(newest) !== desired) draft.scale(newest, desired, 'all old pods have terminated');

@@ -121,6 +121,7 @@ async function reconcile<T extends Replicated>(workload: Workload<T>, kind: Repl
   };
   const related = kind.related(set).flatMap((uid) => caches.pods.byIndex(BY_CONTROLLER, uid));
   const plan = planReplicas(target, workload.candidates(resources.pods), related, clock.now());
+
   try {
     const failed = await act(workload, target, plan);
     const status = replicaStatus(target, plan.counts, replicaFailure(failed), rfc3339(clock.now()));

@@ -83,10 +83,12 @@ export function planReplicas(
   const active = claimed.owned.filter(isPodActive);
   const adopt = claimed.adopt.filter((pod) => isPodActive(pod));
   const release = claimed.release.filter((pod) => isPodActive(pod));
+
   const difference = target.replicas - active.length - adopt.length;
   const manages = !target.owner.deleting;
   const create = manages && difference > 0 ? Math.min(difference, BURST_REPLICAS_MAX) : 0;
   const surplus = manages && difference < 0 ? Math.min(-difference, BURST_REPLICAS_MAX) : 0;
+
   const counts = countReplicas(target, active, claimed.owned, nowMs);
   return {
     adopt,

@@ -50,6 +50,7 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
   checkPrune(flags);
   const selected = await selectManifests(context, flags);
   if (selected.length === 0) throw new CommandError('no objects passed to apply');
+
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     const results: PrintedObject[] = [];
@@ -57,6 +58,7 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
     const pruned = flags.prune === true ? await prunedResources(session, flags.pruneAllowlist) : [];
     const printsAsList =
       !['table', 'name'].includes(parseOutput(flags.output, context.machine).kind) && selected.length > 1;
+
     for (const mapped of await mapManifests(session, selected)) {
       let stage = 'applying';
       const applied = await errors.attempt(
@@ -71,12 +73,14 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
       if (printsAsList) results.push({ resource: mapped.resource, object: applied.object });
       else await report(context, flags, mapped.resource, applied.object, applied.done);
     }
+
     const format = parseOutput(flags.output, context.machine);
     if (results.length > 0 && format.kind !== 'table') {
       await context.terminal.write(
         printObjects(format, results, false, { managedFields: flags.showManagedFields === true }),
       );
     }
+
     // After a failure the kept objects are incomplete, and pruning would delete too much.
     if (kept.length < selected.length) return;
     for await (const { resource, namespace, object } of prunable(session, pruned, kept, flags.selector)) {
@@ -133,6 +137,7 @@ async function applyOne(
     setStage('applying');
     return { object: await applyServerSide(session, mapped, flags), done: 'serverside-applied' };
   }
+
   const object = withLastApplied(recorded(mapped.object, flags));
   const options = writeOptions(flags, namespace, FIELD_MANAGER);
   const live = await unlessNotFound(session.client.get(resource, name, scopeOf(namespace)));
@@ -142,12 +147,14 @@ async function applyOne(
     setStage('creating');
     return { object: await create(), done: 'created' };
   }
+
   const last = lastAppliedOf(live);
   if (last === undefined && flags.dryRun !== 'client') {
     session.terminal.err(
       `Warning: resource ${resource.resource}/${name} is missing the kubectl.kubernetes.io/last-applied-configuration annotation which is required by wherry apply. wherry apply should only be used on resources created declaratively by either wherry create --save-config or wherry apply. The missing annotation will be patched automatically.`,
     );
   }
+
   setStage('patching');
   const patch = patchBetween(live, object, last ?? {});
   if (patch === undefined) return { object: live, done: 'unchanged' };
@@ -162,6 +169,7 @@ async function applyOne(
     const isRefused = isConflict(error) || statusErrorOf(error)?.reason === 'Invalid';
     if (flags.force !== true || !isRefused) throw error;
   }
+
   const deleted = await deleteTarget(session, { resource, namespace, name }, deleteOptions(flags));
   await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
   try {

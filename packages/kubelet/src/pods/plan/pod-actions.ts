@@ -97,9 +97,11 @@ function planNewSandbox(pod: Pod, runtime: RuntimePod, sandbox: SandboxDecision)
     start: [],
     startEphemeral: [],
   };
+
   if (!mayRunAgain(pod, runtime) && sandbox.attempt !== 0 && runtime.containers.length > 0) {
     return { ...base, createSandbox: false, why: `${sandbox.why}; restartPolicy Never forbids another run` };
   }
+
   const start = containersForNewSandbox(pod, runtime);
   if (start.length === 0) return { ...base, createSandbox: false, why: 'all containers have completed' };
   const firstInit = pod.spec?.initContainers?.[0];
@@ -125,6 +127,7 @@ function decideContainer(
     if (latest?.phase !== 'unknown') return { kind: 'start' };
     return { kind: 'start', kill: containerKill('Container', latest, 'unknown-state') };
   }
+
   const name = container.name;
   const restart = restartsAfterExit(pod, container, KILLED_EXIT_CODE);
   const kill = (reason: KillReason) => containerKill('Container', latest, reason);
@@ -133,6 +136,7 @@ function decideContainer(
   }
   if (probes.liveness(latest.id) === 'failure') return { kind: 'kill', kill: kill('liveness-probe'), restart };
   if (probes.startup(latest.id) === 'failure') return { kind: 'kill', kill: kill('startup-probe'), restart };
+
   const resize = containerResize(pod, container, latest);
   if (resize === undefined) return { kind: 'keep' };
   if (resize.needsRestart) return { kind: 'start', kill: kill('resize') };
@@ -143,6 +147,7 @@ function decideContainer(
 export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeStatuses): PodActions {
   const sandbox = decideSandbox(pod, runtime);
   if (sandbox.create) return planNewSandbox(pod, runtime, sandbox);
+
   const group = runtime.sandboxes[0]?.cgroup;
   const resize = group && podResize(podCgroup(pod).limits, group);
   const base = {
@@ -155,12 +160,14 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
       .filter((name) => latestContainer(runtime, name) === undefined),
   };
   const terminating = { ...base, killPod: true, update: [], startInit: [], start: [], startEphemeral: [] };
+
   const init = computeInitActions(pod, runtime, probes);
   if (init.podFailed) return { ...terminating, why: init.why, kill: [] };
   if (!init.initialized) {
     const { why, kill, update } = init;
     return { ...base, why, killPod: false, kill, update, startInit: init.start, start: [] };
   }
+
   const kill: ContainerKill[] = [...init.kill];
   const update: ContainerUpdate[] = [...init.update];
   const start: string[] = [];
@@ -184,10 +191,12 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
       reasons.push(message);
     }
   }
+
   if (kept === 0 && start.length === 0) {
     // Sidecars must not keep a pod alive whose containers are all done.
     return { ...terminating, why: 'all containers have completed', kill };
   }
+
   if (base.startEphemeral.length > 0) reasons.push(`debugging with ${base.startEphemeral.join(', ')}`);
   if (update.length > 0) reasons.push(`resizing ${update.map(({ name }) => name).join(', ')}`);
   if (resize !== undefined) reasons.push('resizing the pod');
