@@ -22,8 +22,8 @@ export function startupClock(transport: Transport, { hasStaticPods, clock, scope
     while (!ready.signal.aborted && clock.monotonicMs() < endMs && (await pause(clock, POLL_MS, signal))) {
       if (!hasStaticPods()) continue;
       // The other requests log why the server cannot be reached.
-      const [asked] = await Promise.allSettled([isReady(transport, signal)]);
-      if (asked.status === 'fulfilled' && asked.value) ready.abort();
+      const isServerReady = await isReady(transport, signal).catch(() => false);
+      if (isServerReady) ready.abort();
     }
     isStarting = false;
   });

@@ -27,8 +27,8 @@ export function withoutForeignAddresses(given: readonly string[], logger: Logger
 export async function nodeAddress(given: string, nodeName: string): Promise<string> {
   if (given !== unspecified[familyOf(given)]) return given;
   // The name of a node need not resolve.
-  const [resolved] = await Promise.allSettled([lookup(nodeName, { all: true })]);
-  const ofName = resolved.status === 'fulfilled' ? resolved.value.map(({ address }) => address) : [];
+  const resolved = await lookup(nodeName, { all: true }).catch(() => []);
+  const ofName = resolved.map(({ address }) => address);
   const ofInterfaces = new Map(
     Object.entries(networkInterfaces()).map(([name, all = []]) => [name, all.map(({ address }) => address)]),
   );

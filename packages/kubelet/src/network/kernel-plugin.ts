@@ -155,12 +155,21 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const far = wanted.filter((route) => route.far === true);
     const setRoutes = (json: string) => this.#batch('ip', routeChanges(parseRoutes(json), wanted));
     if (far.length === 0 && this.#farNodes.get(family)?.length === 0) return setRoutes(routesJson);
+
     // A tunnel that cannot be made must not block the routes to nodes on this link.
-    const [tunnel] = await Promise.allSettled([this.#setOverlay(far, own, pods)]);
-    // Routes go with a device that is deleted, so they are read again.
-    const [routed] = await Promise.allSettled([this.#routes(family).then(setRoutes)]);
-    if (tunnel.status === 'rejected') throw tunnel.reason;
-    if (routed.status === 'rejected') throw routed.reason;
+    const errors: unknown[] = [];
+    try {
+      await this.#setOverlay(far, own, pods);
+    } catch (error) {
+      errors.push(error);
+    }
+    try {
+      // Routes go with a device that is deleted, so they are read again.
+      await setRoutes(await this.#routes(family));
+    } catch (error) {
+      errors.push(error);
+    }
+    if (errors.length > 0) throw errors[0];
   }
 
   /** The tunnel exists only while a node needs it, because it lowers the pods' MTU. */

@@ -308,10 +308,13 @@ export class PodNetwork {
     for (const { id } of sandboxes) this.#found.delete(id);
   }
 
-  /** An invalid configuration changes nothing here. The events of new pods report it. */
   async #findAddOn(): Promise<void> {
-    const [read] = await Promise.allSettled([this.cniNetwork()]);
-    if (read.status === 'fulfilled') this.#hasAddOn = read.value !== undefined && routesBetweenNodes(read.value);
+    try {
+      const network = await this.cniNetwork();
+      this.#hasAddOn = network !== undefined && routesBetweenNodes(network);
+    } catch {
+      // An invalid configuration changes nothing here. The events of new pods report it.
+    }
   }
 
   async #applyNow(): Promise<readonly unknown[]> {

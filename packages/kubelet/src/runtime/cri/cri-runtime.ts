@@ -149,9 +149,12 @@ export class CriRuntime extends CriImages implements Runtime {
   async maintain(signal: AbortSignal): Promise<void> {
     const { clock, logger, logLimits, logCheckMs } = this.#options;
     while (await pause(clock, logCheckMs, signal)) {
-      // The PLEG reports a runtime that does not answer.
-      const [asked] = await Promise.allSettled([this.checkNetwork()]);
-      if (asked.status === 'rejected') continue;
+      try {
+        await this.checkNetwork();
+      } catch {
+        // The PLEG reports a runtime that does not answer.
+        continue;
+      }
       for (const [id, entry] of this.#statuses.known) {
         if (!('container' in entry) || entry.container.phase !== 'running') continue;
         await rotateLog(entry.logPath, logLimits, clock.now(), () =>
