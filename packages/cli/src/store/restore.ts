@@ -20,6 +20,9 @@ import { ENCRYPTED_VALUE, keysOfBackup, restoreBackupKeys } from './backup-keys.
 import { operate } from './operate.ts';
 import { type Restored, type RestoreTarget, restoreWithEtcd } from './restore-etcd.ts';
 
+/** Marks a data directory that has been restored, but is not in use yet. */
+const STAGED_SUFFIX = '.restored';
+
 /** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
   if (flags.dataDir !== undefined)
@@ -56,7 +59,8 @@ async function restoreCluster(
   const { terminal, clock } = context;
   await finishDataSwitch(layout);
   const { etcd, storeMembers: _, ...config } = requireConfig(layout);
-  // The kind of daemon that must not run during the restore.
+
+  // Step 1: Refuse while the daemons that write the data run, unless they may be restarted.
   const writer = etcd === undefined ? 'store' : 'apiserver';
   const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.kind === writer && state !== 'gone');
   if (isRunning && flags.restart !== true) {
@@ -64,33 +68,34 @@ async function restoreCluster(
       `Cannot restore the store of cluster "${layout.name}" while it runs: add --restart, or stop it first with "wherry down --name ${layout.name}"`,
     );
   }
-  const brought = keysOfBackup(file, flags.keysFile);
+
+  // Step 2: Write the new data beside the present data, and add the keys that decrypt it.
+  const backupKeys = keysOfBackup(file, flags.keysFile);
   const target = clusterTarget(config, layout);
-  const drafts = target.members.map(({ name, dataDir }) => ({ name, dataDir: `${dataDir}.restored` }));
-  const removeDrafts = () => Promise.all(drafts.map(({ dataDir }) => rm(dataDir, { recursive: true, force: true })));
-  await removeDrafts();
-  const restored = await restoreInto(context, file, flags, { ...target, members: drafts }, config).catch(
-    async (error) => {
-      await removeDrafts();
-      throw error;
-    },
-  );
-  await restoreBackupKeys(context, layout, restored.matches, brought);
+  const restored = await stageData(context, file, flags, target, config);
+  await restoreBackupKeys(context, layout, restored.matches, backupKeys);
+
+  // Step 3: Stop the cluster.
   const progress = new Progress(terminal, clock);
   if (isRunning) await down(context, layout, false, progress);
   else await killOrphans(context, layout);
+
+  // Step 4: Rename the present data, and move the new data into its place.
   const names = target.members.map(({ dataDir }) => basename(dataDir));
   const suffix = `.before-restore-${clock.now()}`;
-  const asides = names
+  const newData = names.map((to) => ({ from: to + STAGED_SUFFIX, to }));
+  const previousData = names
     .filter((name) => existsSync(join(layout.data, name)))
     .map((from) => ({ from, to: from + suffix }));
   await switchData(layout, {
-    renames: [...asides, ...names.map((to) => ({ from: `${to}.restored`, to }))],
+    renames: [...previousData, ...newData],
     config: { ...config, ...(existsSync(layout.encryptionConfig) && { secretsEncryption: true }) },
   });
-  reportRestore(context.terminal, file, restored);
-  if (asides.length > 0)
-    terminal.out(`The store's previous data is in ${asides.map(({ to }) => join(layout.data, to)).join(', ')}`);
+
+  // Step 5: Report, and start the cluster again if it was running.
+  reportRestore(terminal, file, restored);
+  if (previousData.length > 0)
+    terminal.out(`The store's previous data is in ${previousData.map(({ to }) => join(layout.data, to)).join(', ')}`);
   if (etcd !== undefined) {
     terminal.out(
       `Cluster "${layout.name}" has a store of its own now; what is in ${etcd.servers.join(', ')} stays there`,
@@ -99,6 +104,26 @@ async function restoreCluster(
   if (!isRunning) return terminal.out(`"${commandFor(layout, 'up')}" starts the cluster`);
   await up(context, layout, {}, progress);
   terminal.out(`Cluster "${layout.name}" is up`);
+}
+
+/** Restores into a new directory beside each member's own. A failure leaves none of them behind. */
+async function stageData(
+  context: Context,
+  file: string,
+  flags: RestoreFlags,
+  target: RestoreTarget,
+  config: ClusterConfig,
+): Promise<Restored> {
+  const members = target.members.map(({ name, dataDir }) => ({ name, dataDir: dataDir + STAGED_SUFFIX }));
+  const removeStaged = () => Promise.all(members.map(({ dataDir }) => rm(dataDir, { recursive: true, force: true })));
+
+  await removeStaged();
+  try {
+    return await restoreInto(context, file, flags, { ...target, members }, config);
+  } catch (error) {
+    await removeStaged();
+    throw error;
+  }
 }
 
 function clusterTarget(config: ClusterConfig, layout: ClusterLayout): RestoreTarget {
