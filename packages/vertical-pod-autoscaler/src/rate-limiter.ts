@@ -1,4 +1,4 @@
-import type { Clock } from '@wherry/daemon';
+import { type Clock, TokenBucket } from '@wherry/daemon';
 
 export interface Rate {
   /** 0 or less disables the limit. */
@@ -7,24 +7,18 @@ export interface Rate {
   readonly burst: number;
 }
 
-/** A token bucket rate limiter. */
+/** Makes its callers wait for a token. */
 export class RateLimiter {
-  readonly #rate: Rate;
+  readonly #bucket: TokenBucket | undefined;
   readonly #clock: Clock;
-  /** When the last admitted call would have been due without a burst. */
-  #dueMs = -Infinity;
 
-  constructor(rate: Rate, clock: Clock) {
-    this.#rate = rate;
+  constructor({ perSecond, burst }: Rate, clock: Clock) {
+    this.#bucket = perSecond > 0 ? new TokenBucket({ burst, refillMs: 1000 / perSecond }) : undefined;
     this.#clock = clock;
   }
 
   async next(signal: AbortSignal): Promise<void> {
-    const { perSecond, burst } = this.#rate;
-    if (perSecond <= 0) return;
-    const nowMs = this.#clock.monotonicMs();
-    const stepMs = 1000 / perSecond;
-    this.#dueMs = Math.max(this.#dueMs, nowMs - burst * stepMs) + stepMs;
-    if (this.#dueMs > nowMs) await this.#clock.sleep(this.#dueMs - nowMs, signal);
+    const waitMs = this.#bucket?.reserve(this.#clock.monotonicMs()) ?? 0;
+    if (waitMs > 0) await this.#clock.sleep(waitMs, signal);
   }
 }
