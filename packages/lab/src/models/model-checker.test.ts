@@ -217,8 +217,8 @@ const onlyProblem = (text) => (text === undefined ? [] : [expect.stringContainin
 const ready = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
 const podOf = (owner, name, status = ready, spec = {}) => ({ ...pod(name, spec, ownedBy(owner)), status });
 
-/** The objections to one request of a controller that has had the time to see these objects. */
-async function objectionsTo(author, existing, ...request) {
+/** The violations in one request of a controller that has had the time to see these objects. */
+async function violationsBy(author, existing, ...request) {
   const played = cluster('controller-manager', author);
   for (const each of existing) played.write(each);
   await played.clock.advance(5_000);
@@ -232,7 +232,7 @@ test.each([
 ])('a ReplicaSet deletes a ready pod, and keeps one that is $phase', async (status, wanted) => {
   const set = object(resources.replicasets, 'web', { spec: { replicas: 1, selector: {} } });
   const existing = [set, podOf(set, 'a'), podOf(set, 'b', status)];
-  expect(await objectionsTo('replicaset-controller', existing, 'DELETE', 'pods/a', existing[1], true)).toEqual(
+  expect(await violationsBy('replicaset-controller', existing, 'DELETE', 'pods/a', existing[1], true)).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -245,7 +245,7 @@ test.each([
   const lastTransitionTime = new Date(new VirtualClock().now()).toISOString();
   const existing = [set, podOf(set, 'a', { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime }] })];
   const counted = { ...set, status: { availableReplicas: 1 } };
-  expect(await objectionsTo('replicaset-controller', existing, 'PUT', 'replicasets/web/status', counted)).toEqual(
+  expect(await violationsBy('replicaset-controller', existing, 'PUT', 'replicasets/web/status', counted)).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -257,7 +257,7 @@ test.each([
   const deployment = object(resources.deployments, 'web', { spec: { strategy: { type: 'Recreate' } } });
   const set = (name, replicas) => object(resources.replicasets, name, { spec: { replicas } }, ownedBy(deployment));
   const existing = [deployment, set('old', 0), podOf(set('old', 0), 'a', { phase })];
-  expect(await objectionsTo('deployment-controller', existing, 'POST', 'replicasets', set('new', 1))).toEqual(
+  expect(await violationsBy('deployment-controller', existing, 'POST', 'replicasets', set('new', 1))).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -271,7 +271,7 @@ test.each([
 ])('a StatefulSet with %j deletes the first of two outdated pods', async (spec, wanted) => {
   const set = object(resources.statefulsets, 'db', { spec: { ...spec, template: { spec: large } } });
   const existing = [set, podOf(set, 'db-0'), podOf(set, 'db-1')];
-  expect(await objectionsTo('statefulset-controller', existing, 'DELETE', 'pods/db-0', existing[1], true)).toEqual(
+  expect(await violationsBy('statefulset-controller', existing, 'DELETE', 'pods/db-0', existing[1], true)).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -283,7 +283,7 @@ test.each([
   const spec = { updateStrategy: { rollingUpdate: { maxUnavailable } }, template: { spec: large } };
   const set = object(resources.daemonsets, 'agent', { spec });
   const existing = [set, podOf(set, 'a', ready, { nodeName: 'node-1' }), node(), object(resources.nodes, 'node-2')];
-  expect(await objectionsTo('daemon-set-controller', existing, 'DELETE', 'pods/a', existing[1], true)).toEqual(
+  expect(await violationsBy('daemon-set-controller', existing, 'DELETE', 'pods/a', existing[1], true)).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -299,7 +299,7 @@ test.each([
 ])('a Job gets the status %j after one success and one failure', async (status, wanted) => {
   const job = object(resources.jobs, 'job', { spec: jobSpec });
   const existing = [job, podOf(job, 'a', { phase: 'Succeeded' }), podOf(job, 'b', { phase: 'Failed' })];
-  expect(await objectionsTo('job-controller', existing, 'PUT', 'jobs/job/status', { ...job, status })).toEqual(
+  expect(await violationsBy('job-controller', existing, 'PUT', 'jobs/job/status', { ...job, status })).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -311,7 +311,7 @@ test.each([
   const job = object(resources.jobs, 'job', { spec: jobSpec, status: { uncountedTerminatedPods: { succeeded } } });
   const released = podOf(job, 'a', { phase: 'Succeeded' });
   const tracked = { ...released, metadata: { ...released.metadata, finalizers: ['batch.kubernetes.io/job-tracking'] } };
-  expect(await objectionsTo('job-controller', [job, tracked], 'PATCH', 'pods/a', released)).toEqual(
+  expect(await violationsBy('job-controller', [job, tracked], 'PATCH', 'pods/a', released)).toEqual(
     onlyProblem(wanted),
   );
 });
@@ -367,6 +367,6 @@ test.each([
   const spec = { completions: 1, parallelism: 1, backoffLimit: 6, selector: {}, template: { spec: {} } };
   const job = object(resources.jobs, 'job', { spec });
   const ended = { ...pod('a', {}, { ...ownedBy(job), finalizers }), status: { phase: 'Succeeded' } };
-  const problems = await objectionsTo('job-controller', [job, ended], 'POST', 'pods', pod('b', {}, ownedBy(job)));
+  const problems = await violationsBy('job-controller', [job, ended], 'POST', 'pods', pod('b', {}, ownedBy(job)));
   expect(problems).toEqual(onlyProblem(problem));
 });

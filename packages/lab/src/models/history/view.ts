@@ -55,6 +55,14 @@ export class View {
 
   /** Whether there is a revision at which the objects of a kind pass a test. */
   some<T extends ApiObject>(resource: Resource<T>, test: (snapshot: Snapshot<T>) => boolean): boolean {
+    for (const snapshot of this.snapshots(resource)) {
+      if (test(snapshot)) return true;
+    }
+    return false;
+  }
+
+  /** The objects of a kind at each revision that the daemon could have seen, oldest first. */
+  *snapshots<T extends ApiObject>(resource: Resource<T>): Iterable<Snapshot<T>> {
     const kind = kindOf(resource);
     const first = this.firstRevision(kind);
     const objects = new Map<string, T>();
@@ -62,13 +70,13 @@ export class View {
       const object = this.history.writeAt<T>(kind, key, first)?.after;
       if (object !== undefined) objects.set(key, object);
     }
-    if (test({ revision: first, objects: [...objects.values()] })) return true;
+    yield { revision: first, objects: [...objects.values()] };
+
     for (const { revision, key, after } of this.history.between<T>(kind, first, this.lastRevision)) {
       if (after === undefined) objects.delete(key);
       else objects.set(key, after);
-      if (test({ revision, objects: [...objects.values()] })) return true;
+      yield { revision, objects: [...objects.values()] };
     }
-    return false;
   }
 
   /** The objects of any kind that pass a test in every version that the daemon could have seen. */

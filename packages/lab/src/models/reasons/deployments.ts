@@ -34,7 +34,7 @@ export const replicaSetRules: readonly Rule[] = [
     author: 'replicaset-controller',
     resource: resources.pods,
     applies: creates,
-    objection(decision) {
+    violation(decision) {
       const lacksPods = (set: ReplicaSet) =>
         decision.view.some(resources.pods, (snapshot) => {
           const active = activePods(set, snapshot, decision);
@@ -50,7 +50,7 @@ export const replicaSetRules: readonly Rule[] = [
     author: 'replicaset-controller',
     resource: resources.pods,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const hasSurplus = (set: ReplicaSet) =>
         decision.view.some(resources.pods, (snapshot) => {
           const count = activePods(set, snapshot, decision).length + orphans(set, snapshot.objects).length;
@@ -64,7 +64,7 @@ export const replicaSetRules: readonly Rule[] = [
     author: 'replicaset-controller',
     resource: resources.pods,
     applies: (decision) => deletes(decision) && decision.view.existing(resources.pods, decision.key).every(isPodReady),
-    objection(decision) {
+    violation(decision) {
       const hasReadySurplus = (set: ReplicaSet) =>
         decision.view.some(resources.pods, ({ objects }) => readyPods(set, objects).length > replicasOf(set));
       const sets = ownersSeen(decision, resources.replicasets);
@@ -76,7 +76,7 @@ export const replicaSetRules: readonly Rule[] = [
     author: 'replicaset-controller',
     resource: resources.replicasets,
     applies: ({ before, after }) => availableOf(after) > availableOf(before),
-    objection({ object: set, after, key, view, sentMs, process }) {
+    violation({ object: set, after, key, view, sentMs, process }) {
       const waits = view.existing(resources.replicasets, key).map(({ spec }) => spec?.minReadySeconds ?? 0);
       const waitMs = process.hadClockFault ? 0 : 1000 * Math.min(...waits);
       const hasWaited = ({ status }: Pod) =>
@@ -104,7 +104,7 @@ export const deploymentRules: readonly Rule[] = [
     author: 'deployment-controller',
     resource: resources.replicasets,
     applies: ({ before, after }) => replicasOf(after) > replicasOf(before),
-    objection(decision) {
+    violation(decision) {
       const hasRoom = (deployment: Deployment) =>
         decision.view.some(resources.replicasets, ({ objects }) => {
           const sets = ownedBy(deployment, objects);
@@ -120,7 +120,7 @@ export const deploymentRules: readonly Rule[] = [
     author: 'deployment-controller',
     resource: resources.replicasets,
     applies: ({ before, after }) => replicasOf(before) === 0 && replicasOf(after) > 0,
-    objection(decision) {
+    violation(decision) {
       const { view, object } = decision;
       const haveEnded = (sets: readonly ReplicaSet[]) =>
         view.some(resources.pods, ({ objects }) => sets.flatMap((set) => ownedBy(set, objects)).every(isPodTerminal));
@@ -139,7 +139,7 @@ export const deploymentRules: readonly Rule[] = [
     author: 'deployment-controller',
     resource: resources.replicasets,
     applies: ({ before, after }) => after !== undefined && replicasOf(after) < replicasOf(before),
-    objection(decision) {
+    violation(decision) {
       const kept = replicasOf(decision.after);
       const lost = Math.min(replicasOf(decision.object), availableOf(decision.object)) - kept;
       const keepsEnough = (deployment: Deployment) =>
@@ -163,7 +163,7 @@ export const deploymentRules: readonly Rule[] = [
     author: 'deployment-controller',
     resource: resources.replicasets,
     applies: deletes,
-    objection: ({ view, key }) =>
+    violation: ({ view, key }) =>
       unless(
         view.existing(resources.replicasets, key).some((set) => replicasOf(set) === 0),
         'it asked for pods',

@@ -15,7 +15,6 @@ import { hasFinished, keyBeside, ownedBy } from '../history/objects.ts';
 import type { View } from '../history/view.ts';
 import {
   activePods,
-  type Case,
   creates,
   deletes,
   ownersSeen,
@@ -23,6 +22,7 @@ import {
   removesFinalizer,
   rule,
   unless,
+  type WriteContext,
 } from './rule.ts';
 
 const TRACKING = 'batch.kubernetes.io/job-tracking';
@@ -76,7 +76,7 @@ export const jobRules: readonly Rule[] = [
     author: 'job-controller',
     resource: resources.pods,
     applies: creates,
-    objection(decision) {
+    violation(decision) {
       const lacksPods = (job: Job) =>
         decision.view.some(resources.pods, (snapshot) => {
           const active = activePods(job, snapshot, decision);
@@ -98,7 +98,7 @@ export const jobRules: readonly Rule[] = [
     author: 'job-controller',
     resource: resources.pods,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const hasSurplus = (job: Job) =>
         !isPlainJob(job) ||
         decision.view.some(resources.pods, ({ objects }) => {
@@ -113,7 +113,7 @@ export const jobRules: readonly Rule[] = [
     author: 'cronjob-controller',
     resource: resources.jobs,
     applies: creates,
-    objection(decision) {
+    violation(decision) {
       const { view, object, atMs, process } = decision;
       const scheduledMs = Date.parse(
         object.metadata?.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp'] ?? '',
@@ -126,7 +126,7 @@ export const jobRules: readonly Rule[] = [
       const cronJobs = ownersSeen(decision, resources.cronjobs).filter(({ spec }) => spec?.suspend !== true);
       if (!cronJobs.some(mayStart)) return 'its CronJob was suspended, or forbids a second Job';
       const hasRun = ({ status }: CronJob) => Date.parse(status?.lastScheduleTime ?? '') >= scheduledMs;
-      return unless(!cronJobs.every(hasRun), 'its CronJob had already run for that time');
+      return cronJobs.every(hasRun) ? 'its CronJob had already run for that time' : undefined;
     },
   }),
   rule({
@@ -134,7 +134,7 @@ export const jobRules: readonly Rule[] = [
     author: 'cronjob-controller',
     resource: resources.jobs,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const isReplaced = ownersSeen(decision, resources.cronjobs).some(
         ({ spec }) => spec?.concurrencyPolicy === 'Replace',
       );
@@ -146,7 +146,7 @@ export const jobRules: readonly Rule[] = [
     author: 'ttl-after-finished-controller',
     resource: resources.jobs,
     applies: deletes,
-    objection({ object: job, atMs, process }) {
+    violation({ object: job, atMs, process }) {
       const end = job.status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed');
       const expiresMs = Date.parse(end?.lastTransitionTime ?? '') + 1000 * Number(job.spec?.ttlSecondsAfterFinished);
       return unless(process.hadClockFault ? hasFinished(job) : expiresMs <= atMs, 'its TTL had not passed');
@@ -155,7 +155,7 @@ export const jobRules: readonly Rule[] = [
 ];
 
 /** How many pods of a Job have ever passed a test. Infinite if the Job is older than the history. */
-function podsEver({ object: job, view, kind, key }: Case<Job>, test: (pod: Pod) => boolean): number {
+function podsEver({ object: job, view, kind, key }: WriteContext<Job>, test: (pod: Pod) => boolean): number {
   const { history } = view;
   if (history.writeAt(kind, key, history.firstRevision) !== undefined) return Number.POSITIVE_INFINITY;
   const versions = history.between<Pod>('Pod', 0, view.lastRevision).flatMap(({ after }) => after ?? []);
@@ -174,7 +174,7 @@ export const jobStatusRules: readonly Rule[] = [
     author: 'job-controller',
     resource: resources.jobs,
     applies: ({ before, after }) => countedPods(after) > countedPods(before),
-    objection(decision) {
+    violation(decision) {
       const { succeeded = 0, failed = 0 } = decision.after?.status ?? {};
       if (succeeded > podsEver(decision, hasSucceeded)) return `fewer than ${succeeded} of its pods had succeeded`;
       return unless(failed <= podsEver(decision, mayHaveFailed), `fewer than ${failed} of its pods had failed`);
@@ -185,7 +185,7 @@ export const jobStatusRules: readonly Rule[] = [
     author: 'job-controller',
     resource: resources.pods,
     applies: removesFinalizer(TRACKING),
-    objection({ object: pod, view }) {
+    violation({ object: pod, view }) {
       const owner = controllerOf(pod.metadata);
       // An Indexed Job records the index, and not the pod.
       if (owner === undefined || !hasSucceeded(pod) || isBeingDeleted(pod) || indexOf(pod) !== undefined)
@@ -208,7 +208,7 @@ export const jobStatusRules: readonly Rule[] = [
     author: 'job-controller',
     resource: resources.jobs,
     applies: ({ before, after }) => hasFinished(after ?? {}) && !hasFinished(before ?? {}),
-    objection(decision) {
+    violation(decision) {
       const { spec, status } = decision.after ?? {};
       const { completions = 1, backoffLimit = 0, successPolicy, template } = spec ?? {};
       if (isConditionTrue(status?.conditions, 'Complete')) {

@@ -39,13 +39,13 @@ export function judgeDecisions(processes: readonly (readonly Decision[])[], circ
         judgements++;
         if (judgements > JUDGEMENTS_MAX) continue;
         judged[rule.what] = (judged[rule.what] ?? 0) + 1;
-        const objection = rule.objection({
+        const violation = rule.violation({
           ...decision,
           ...circumstances,
           object,
           earlier: earlierThan(decision, decisions),
         });
-        if (objection !== undefined) problems.push(`${describe(decision)}, although ${objection}`);
+        if (violation !== undefined) problems.push(`${describe(decision)}, although ${violation}`);
       }
     }
   }

@@ -12,7 +12,7 @@ import {
 } from '@wherry/api';
 import { claimsOf, isServing, keyBeside, refersTo } from '../history/objects.ts';
 import { kindOf } from '../history/store-history.ts';
-import { type Case, deletes, type Rule, removesFinalizer, rule, unless } from './rule.ts';
+import { deletes, type Rule, removesFinalizer, rule, unless, type WriteContext } from './rule.ts';
 
 const COLLECTOR = 'generic-garbage-collector';
 
@@ -22,7 +22,7 @@ const named = (object: ApiObject): string => `${object.kind} ${objectKey(object)
  * Whether an owner was gone, or waited for its dependents. A cache that lacks the owner proves nothing, because it may
  * not have heard of it yet. So this asks the store, in which an owner that is gone stays gone.
  */
-function hasLetGo(reference: OwnerReference, { object, view }: Case<ApiObject>): boolean {
+function hasLetGo(reference: OwnerReference, { object, view }: WriteContext<ApiObject>): boolean {
   const kind = kindOf(reference);
   const writes = [keyBeside(object, reference.name), reference.name].flatMap((key) => {
     const last = view.history.writeAt(kind, key, view.lastRevision);
@@ -36,7 +36,7 @@ const collectorRules = [
     what: 'objects that the garbage collector deleted',
     author: COLLECTOR,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const isGarbage = ({ metadata }: ApiObject) => {
         const owners = metadata?.ownerReferences ?? [];
         return owners.length > 0 && owners.every((owner) => hasLetGo(owner, decision));
@@ -53,7 +53,7 @@ const collectorRules = [
     applies: ({ before, after }) =>
       after !== undefined &&
       (after.metadata?.ownerReferences ?? []).length < (before?.metadata?.ownerReferences ?? []).length,
-    objection(decision) {
+    violation(decision) {
       const { object, after, view } = decision;
       const kept = after?.metadata?.ownerReferences?.map(({ uid }) => uid) ?? [];
       const orphans = (owner: OwnerReference) =>
@@ -70,7 +70,7 @@ const collectorRules = [
     what: 'owners whose dependents were orphaned',
     author: COLLECTOR,
     applies: removesFinalizer('orphan'),
-    objection({ object, view }) {
+    violation({ object, view }) {
       const [dependent] = view.always((other) => refersTo(other, object) !== undefined).filter(isBuiltIn);
       return dependent && `${named(dependent)} still named it as an owner`;
     },
@@ -79,7 +79,7 @@ const collectorRules = [
     what: 'owners that were deleted in the foreground',
     author: COLLECTOR,
     applies: removesFinalizer('foregroundDeletion'),
-    objection({ object, view }) {
+    violation({ object, view }) {
       const [dependent] = view
         .always((other) => refersTo(other, object)?.blockOwnerDeletion === true)
         .filter(isBuiltIn);
@@ -97,7 +97,7 @@ const namespaceRules = [
     author: 'namespace-controller',
     resource: resources.namespaces,
     applies: ({ after }) => after === undefined,
-    objection({ key, object, view }) {
+    violation({ key, object, view }) {
       const { history } = view;
       const marking = history
         .writesOf('Namespace', key)
@@ -124,7 +124,7 @@ const claimRules = [
     author: 'pvc-protection-controller',
     resource: resources.persistentvolumeclaims,
     applies: removesFinalizer('kubernetes.io/pvc-protection'),
-    objection({ key, view }) {
+    violation({ key, view }) {
       const uses = (pod: Pod) =>
         Boolean(pod.spec?.nodeName) && !isPodTerminal(pod) && !isBeingDeleted(pod) && claimsOf(pod).includes(key);
       return unless(
@@ -138,7 +138,7 @@ const claimRules = [
     author: 'local-path',
     resource: resources.persistentvolumes,
     applies: deletes,
-    objection({ object: { spec }, view }) {
+    violation({ object: { spec }, view }) {
       const { namespace, name, uid } = spec?.claimRef ?? {};
       const claims = view.versions(resources.persistentvolumeclaims, `${namespace}/${name}`);
       return unless(claims.at(-1)?.metadata?.uid !== uid, 'its claim existed');
@@ -152,7 +152,7 @@ const budgetRules = [
     author: 'disruption-controller',
     resource: resources.poddisruptionbudgets,
     applies: ({ after }) => (after?.status?.disruptionsAllowed ?? 0) > 0,
-    objection({ after: budget, view }) {
+    violation({ after: budget, view }) {
       const { selector, minAvailable } = budget?.spec ?? {};
       const { disruptionsAllowed = 0, desiredHealthy = 0, disruptedPods = {} } = budget?.status ?? {};
       const needed = disruptionsAllowed + (typeof minAvailable === 'number' ? minAvailable : desiredHealthy);

@@ -12,23 +12,30 @@ import { unfitReason } from '../../checks/placement.ts';
 import { claimsOf, isNodeReady, noExecuteTaints, priorityOf, toleratedMs } from '../history/objects.ts';
 import { isBinding } from '../history/process-follower.ts';
 import type { Snapshot, View } from '../history/view.ts';
-import { type Case, deletes, type Rule, rule, unless } from './rule.ts';
+import { deletes, type Rule, rule, unless, type WriteContext } from './rule.ts';
 
 /** The pods that take room on a node, with the scheduler's own bindings that the snapshot does not have yet. */
-function podsOn(nodeName: string, { revision, objects }: Snapshot<Pod>, { earlier, key }: Case<Pod>): readonly Pod[] {
+function podsOn(
+  nodeName: string,
+  { revision, objects }: Snapshot<Pod>,
+  { earlier, key }: WriteContext<Pod>,
+): readonly Pod[] {
   const assumed = earlier.filter((each) => each.revision > revision && each.key !== key && isBinding(each));
   const pods: readonly Pod[] = [...objects, ...assumed.flatMap(({ after }) => after ?? [])];
   return pods.filter((pod) => pod.spec?.nodeName === nodeName && !isPodTerminal(pod));
 }
 
 /** A pod with volumes or devices waits for them between the choice of its node and its binding. */
-function viewOfChoice({ view, object: pod, kind, key }: Case<Pod>): View {
+function viewOfChoice({ view, object: pod, kind, key }: WriteContext<Pod>): View {
   if (claimsOf(pod).length === 0 && pod.spec?.resourceClaims === undefined) return view;
   const creation = view.history.writesOf(kind, key).find(({ after }) => after?.metadata?.uid === pod.metadata?.uid);
   return view.since(creation?.revision ?? 0);
 }
 
-function volumeObjection({ object: pod, view, revision }: Case<Pod>, nodes: readonly Node[]): string | undefined {
+function volumeViolation(
+  { object: pod, view, revision }: WriteContext<Pod>,
+  nodes: readonly Node[],
+): string | undefined {
   const state = view.history.stateAt(revision);
   for (const key of claimsOf(pod)) {
     const names = view.existing(resources.persistentvolumeclaims, key).flatMap(({ spec }) => spec?.volumeName || []);
@@ -48,18 +55,20 @@ const schedulerRules = [
     author: 'scheduler',
     resource: resources.pods,
     applies: isBinding,
-    objection(decision) {
+    violation(decision) {
       const view = viewOfChoice(decision);
       const nodeName = decision.after?.spec?.nodeName ?? '';
       const nodes = view.existing(resources.nodes, nodeName);
-      let reason: string | undefined = 'did not exist';
-      const fits = (snapshot: Snapshot<Pod>, node: Node) => {
-        reason = unfitReason(decision.object, node, podsOn(nodeName, snapshot, decision));
-        return reason === undefined;
-      };
-      if (view.some(resources.pods, (snapshot) => nodes.some((node) => fits(snapshot, node))))
-        return volumeObjection(decision, nodes);
-      return `${nodeName} ${reason}`;
+      if (nodes.length === 0) return `${nodeName} did not exist`;
+
+      let reasons: readonly (string | undefined)[] = [];
+      for (const snapshot of view.snapshots(resources.pods)) {
+        const others = podsOn(nodeName, snapshot, decision);
+        reasons = nodes.map((node) => unfitReason(decision.object, node, others));
+        const fits = reasons.includes(undefined);
+        if (fits) return volumeViolation(decision, nodes);
+      }
+      return `${nodeName} ${reasons.at(-1)}`;
     },
   }),
   rule({
@@ -67,7 +76,7 @@ const schedulerRules = [
     author: 'scheduler',
     resource: resources.pods,
     applies: deletes,
-    objection({ object: victim, view }) {
+    violation({ object: victim, view }) {
       const waiting = view
         .all(resources.pods)
         .filter(({ spec }) => !spec?.nodeName && spec?.preemptionPolicy !== 'Never');
@@ -92,7 +101,7 @@ const hasConditionTaint = (node: Node | undefined): boolean =>
   noExecuteTaints(node).some(({ key }) => /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key));
 
 /** The earliest time at which a controller can have begun to count a toleration on a node. */
-function firstTaintedMs({ view, process }: Case<Pod>, nodeName: string): number {
+function firstTaintedMs({ view, process }: WriteContext<Pod>, nodeName: string): number {
   const writes = view.history.writesOf<Node>('Node', nodeName).filter(({ revision }) => revision <= view.lastRevision);
   const first = writes.find(({ after }) => noExecuteTaints(after).length > 0);
   const wasTaintedAtStart = first !== undefined && first.revision <= view.history.firstRevision;
@@ -105,7 +114,7 @@ const nodeRules = [
     author: 'node-controller',
     resource: resources.nodes,
     applies: ({ before, after }) => isUnknown(after) && !isUnknown(before),
-    objection({ key, view, sentMs, nodeGraceMs, process }) {
+    violation({ key, view, sentMs, nodeGraceMs, process }) {
       const { history } = view;
       const kind = 'Lease.coordination.k8s.io';
       const heartbeat = history.writeAt(kind, `kube-node-lease/${key}`, view.firstRevision(kind));
@@ -120,14 +129,14 @@ const nodeRules = [
     author: 'node-controller',
     resource: resources.nodes,
     applies: ({ before, after }) => hasConditionTaint(after) && !hasConditionTaint(before),
-    objection: ({ key, view }) => unless(!view.existing(resources.nodes, key).every(isNodeReady), 'it was Ready'),
+    violation: ({ key, view }) => (view.existing(resources.nodes, key).every(isNodeReady) ? 'it was Ready' : undefined),
   }),
   rule({
     what: 'pods that a taint evicted',
     author: 'node-controller',
     resource: resources.pods,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const { object: pod, view, sentMs } = decision;
       const nodeName = pod.spec?.nodeName ?? '';
       const allowedMs = Math.min(...view.existing(resources.nodes, nodeName).map((node) => toleratedMs(pod, node)));
@@ -144,7 +153,7 @@ const nodeRules = [
     author: 'pod-garbage-collector',
     resource: resources.pods,
     applies: deletes,
-    objection({ key, view, earlier }) {
+    violation({ key, view, earlier }) {
       // It marks a pod as Failed before it removes it, which is no reason.
       const hasEndedIt = earlier.some(
         (each) => each.key === key && each.before !== undefined && !isPodTerminal(each.before),
@@ -168,7 +177,7 @@ const nodeRules = [
     author: 'kubelet',
     resource: resources.pods,
     applies: deletes,
-    objection({ object, containerRuns, sentMs }) {
+    violation({ object, containerRuns, sentMs }) {
       if (!isBeingDeleted(object)) return 'nobody had deleted it';
       const own = containerRuns.filter(
         ({ podUid, startedMs }) => podUid === object.metadata?.uid && startedMs < sentMs,
@@ -194,11 +203,11 @@ const gracefulRules = [
     author,
     resource: resources.pods,
     applies: deletes,
-    objection({ object: pod, after }) {
+    violation({ object: pod, after }) {
       const needsTime =
         Boolean(pod.spec?.nodeName) && !isPodTerminal(pod) && Number(pod.spec?.terminationGracePeriodSeconds) > 0;
       const isForced = !isBeingDeleted(pod) && Number(after?.metadata?.deletionGracePeriodSeconds ?? 0) === 0;
-      return unless(!needsTime || !isForced, 'it was due a grace period, and got none');
+      return needsTime && isForced ? 'it was due a grace period, and got none' : undefined;
     },
   }),
 );

@@ -11,7 +11,7 @@ export interface Circumstances {
   readonly containerRuns: readonly ContainerRun[];
 }
 
-export interface Case<T extends ApiObject> extends Decision<T>, Circumstances {
+export interface WriteContext<T extends ApiObject> extends Decision<T>, Circumstances {
   /** The object before the write, or the new one. */
   readonly object: T;
   /** The acknowledged writes that the same author has sent shortly before, which it must take into account. */
@@ -27,7 +27,7 @@ export interface Rule<T extends ApiObject = ApiObject> {
   readonly resource?: Resource<T>;
   applies(decision: Decision<NoInfer<T>>): boolean;
   /** @returns the end of a sentence that begins with "although"; undefined if there was a reason */
-  objection(decision: Case<NoInfer<T>>): string | undefined;
+  violation(decision: WriteContext<NoInfer<T>>): string | undefined;
 }
 
 /** Lets a rule's functions take the type of its resource. */
@@ -43,7 +43,7 @@ export function removesFinalizer(finalizer: string): (decision: Decision) => boo
 
 /** The versions of an object's controller that the daemon could have seen. */
 export function ownersSeen<T extends ApiObject>(
-  { view, object }: Case<ApiObject>,
+  { view, object }: WriteContext<ApiObject>,
   resource: Resource<T>,
 ): readonly T[] {
   const owners = [object, ...view.existing(kindOf(object), keyBeside(object, object.metadata?.name))];
@@ -59,7 +59,7 @@ export function ownersSeen<T extends ApiObject>(
 export function activePods(
   owner: ApiObject,
   { revision, objects }: Snapshot<Pod>,
-  { earlier }: Case<Pod>,
+  { earlier }: WriteContext<Pod>,
 ): readonly Pod[] {
   const unseen = earlier.filter((each) => each.kind === 'Pod' && each.revision > revision);
   const created = unseen.filter(creates).flatMap(({ after }) => after ?? []);
@@ -68,5 +68,5 @@ export function activePods(
   return pods.filter((pod) => isPodActive(pod) && !deleted.includes(pod.metadata?.uid));
 }
 
-export const unless = (hasReason: boolean, objection: string): string | undefined =>
-  hasReason ? undefined : objection;
+export const unless = (hasReason: boolean, violation: string): string | undefined =>
+  hasReason ? undefined : violation;

@@ -20,11 +20,11 @@ import {
   ownedBy,
   wantsNode,
 } from '../history/objects.ts';
-import { activePods, type Case, creates, deletes, ownersSeen, type Rule, rule, unless } from './rule.ts';
+import { activePods, creates, deletes, ownersSeen, type Rule, rule, unless, type WriteContext } from './rule.ts';
 
 /** Whether a pod of a StatefulSet or a DaemonSet may have been made from another template than this one. */
 function mayBeOutdated(
-  { view }: Case<Pod>,
+  { view }: WriteContext<Pod>,
   pod: Pod,
   owner: ApiObject,
   template: PodTemplateSpec | undefined,
@@ -48,7 +48,7 @@ function isMember({ spec }: StatefulSet, ordinal: number): boolean {
 }
 
 /** An ordered StatefulSet removes its surplus pods one at a time, from the highest ordinal down. */
-function mayRemoveSurplus({ view, object }: Case<Pod>, set: StatefulSet): boolean {
+function mayRemoveSurplus({ view, object }: WriteContext<Pod>, set: StatefulSet): boolean {
   if (set.spec?.podManagementPolicy === 'Parallel') return true;
   const goesFirst = (pod: Pod) => ordinalOf(pod) > ordinalOf(object) && !isMember(set, ordinalOf(pod));
   return view.some(resources.pods, ({ objects }) => !ownedBy(set, objects).some(goesFirst));
@@ -65,7 +65,7 @@ export const statefulSetRules: readonly Rule[] = [
     author: 'statefulset-controller',
     resource: resources.pods,
     applies: creates,
-    objection(decision) {
+    violation(decision) {
       const ordinal = ordinalOf(decision.object);
       const sets = ownersSeen(decision, resources.statefulsets).filter((set) => isMember(set, ordinal));
       if (sets.length === 0) return 'its StatefulSet had fewer replicas';
@@ -81,7 +81,7 @@ export const statefulSetRules: readonly Rule[] = [
     author: 'statefulset-controller',
     resource: resources.pods,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const { view, key, object } = decision;
       const pods = view.existing(resources.pods, key);
       const sets = ownersSeen(decision, resources.statefulsets);
@@ -103,7 +103,7 @@ export const statefulSetRules: readonly Rule[] = [
 ];
 
 /** Whether a rolling update may leave one more node without a ready pod. */
-function maySparePod(decision: Case<Pod>, set: DaemonSet): boolean {
+function maySparePod(decision: WriteContext<Pod>, set: DaemonSet): boolean {
   const { maxUnavailable = 1, maxSurge } = set.spec?.updateStrategy?.rollingUpdate ?? {};
   if (typeof maxUnavailable !== 'number' || maxSurge || set.spec?.minReadySeconds) return true;
   const { view } = decision;
@@ -122,7 +122,7 @@ export const daemonSetRules: readonly Rule[] = [
     author: 'daemon-set-controller',
     resource: resources.pods,
     applies: creates,
-    objection(decision) {
+    violation(decision) {
       const node = daemonNodeOf(decision.object);
       const lacksPod = (set: DaemonSet) => {
         const most = set.spec?.updateStrategy?.rollingUpdate?.maxSurge ? 2 : 1;
@@ -139,7 +139,7 @@ export const daemonSetRules: readonly Rule[] = [
     author: 'daemon-set-controller',
     resource: resources.pods,
     applies: deletes,
-    objection(decision) {
+    violation(decision) {
       const { view, key, object } = decision;
       const nodeName = daemonNodeOf(object) ?? '';
       const pods = view.existing(resources.pods, key);
