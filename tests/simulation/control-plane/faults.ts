@@ -2,13 +2,13 @@ import { type ApiObject, type Pod, type Resource, resources } from '@wherry/api'
 import type { SimulatedCluster, SimulatedProcess } from '@wherry/simulation';
 import type { User } from './load/user.ts';
 import type { Requests } from './requests.ts';
-import type { Truth } from './truth.ts';
+import type { StoredObjects } from './stored-objects.ts';
 
 export type FaultKind = keyof Faults['kinds'];
 
 export interface FaultParts {
   readonly cluster: SimulatedCluster;
-  readonly truth: Truth;
+  readonly stored: StoredObjects;
   readonly requests: Requests;
   readonly user: User;
   readonly weights: Readonly<Partial<Record<FaultKind, number>>>;
@@ -176,10 +176,10 @@ export class Faults {
   }
 
   #touch(): void {
-    const { truth, user } = this.#parts;
+    const { stored, user } = this.#parts;
     const { random } = user;
     for (const [kind, resource] of Object.entries(TOUCHED)) {
-      const objects = truth.list<ApiObject>(kind);
+      const objects = stored.list<ApiObject>(kind);
       const { name = '', namespace = '' } = objects[random.integer(objects.length)]?.metadata ?? {};
       if (name === '') continue;
       const patch = { metadata: { annotations: { touched: String(this.count) } } };
@@ -188,8 +188,8 @@ export class Faults {
   }
 
   #crash(): void {
-    const { truth, user } = this.#parts;
-    void truth.pods().then((pods) => {
+    const { stored, user } = this.#parts;
+    void stored.pods().then((pods) => {
       const pod = pods[user.random.integer(pods.length)];
       const victim = pod?.containers.find(({ phase }) => phase === 'running');
       if (victim !== undefined) pod?.runtime.exit(victim.id, 1);
@@ -197,9 +197,9 @@ export class Faults {
   }
 
   #deletePod(): void {
-    const { truth, user } = this.#parts;
+    const { stored, user } = this.#parts;
     const { random } = user;
-    const pods = truth.list<Pod>('Pod');
+    const pods = stored.list<Pod>('Pod');
     const { name = '', namespace = '' } = pods[random.integer(pods.length)]?.metadata ?? {};
     if (name !== '')
       void user.tryTo(`delete pod ${name}`, (client) => client.delete(resources.pods, name, { namespace }));

@@ -14,7 +14,7 @@ import { User } from './load/user.ts';
 import { type Workload, workloads } from './load/workloads.ts';
 import { drawProfile, type Profile, settingsOf } from './profile.ts';
 import { Requests } from './requests.ts';
-import { Truth } from './truth.ts';
+import { StoredObjects } from './stored-objects.ts';
 
 /** The cluster must converge within this time after the last fault. */
 const SETTLE_MS_MAX = 400_000;
@@ -33,7 +33,7 @@ export class ControlPlaneSimulation {
   readonly cluster: SimulatedCluster;
   readonly requests: Requests;
   readonly faults: Faults;
-  readonly #truth: Truth;
+  readonly #stored: StoredObjects;
   readonly #user: User;
   #isLoaded = true;
 
@@ -41,11 +41,11 @@ export class ControlPlaneSimulation {
     this.profile = { ...drawProfile(seededRandom(seed)), ...profile };
     this.cluster = new SimulatedCluster({ ...settingsOf(this.profile), seed, nextTurn: setImmediate, print });
     this.requests = new Requests(this.cluster.world);
-    this.#truth = new Truth(this.cluster);
+    this.#stored = new StoredObjects(this.cluster);
     const { cluster, requests } = this;
     const { timeline, random, trace } = cluster.world;
     this.#user = new User({ client: new ApiClient(cluster.transport()), random, timeline, trace });
-    const parts = { cluster, requests, truth: this.#truth };
+    const parts = { cluster, requests, stored: this.#stored };
     this.faults = new Faults({ ...parts, user: this.#user, weights: this.profile.faults });
     watchInvariants({ ...parts, deletesPods: this.profile.faults.deletePod !== undefined });
   }
@@ -72,7 +72,7 @@ export class ControlPlaneSimulation {
     requests.conditions = undefined;
     trace.line('no more faults');
     if (profile.settles) await this.#settle(load);
-    checkPlans(cluster, this.#truth);
+    checkPlans(cluster, this.#stored);
   }
 
   /** Runs the simulated users, each with its own workload. */
@@ -99,16 +99,16 @@ export class ControlPlaneSimulation {
   }
 
   async #settle(load: Promise<void>): Promise<void> {
-    const truth = this.#truth;
+    const stored = this.#stored;
     let isLoadOver = false;
     void load.then(() => {
       isLoadOver = true;
     });
     await this.#until(async () =>
-      isLoadOver ? [...unmetSpecs(truth, this.#user.wanted), ...(await orphans(truth))] : ['users are not done'],
+      isLoadOver ? [...unmetSpecs(stored, this.#user.wanted), ...(await orphans(stored))] : ['users are not done'],
     );
-    await checkIdle(truth, this.cluster.world.timeline);
-    await this.#until(async () => leaks(this.cluster, truth));
+    await checkIdle(stored, this.cluster.world.timeline);
+    await this.#until(async () => leaks(this.cluster, stored));
   }
 
   async #until(problems: () => Promise<readonly string[]>): Promise<void> {

@@ -310,15 +310,15 @@ export class Clients {
 }
 
 /** Describes how a key in a response differs from the history. */
-function differs(truth: Change | undefined, seen: KeyValue | undefined): string | undefined {
+function differs(expected: Change | undefined, seen: KeyValue | undefined): string | undefined {
   const value = seen?.value.toString('latin1');
-  if (truth?.value === value && (truth?.revision ?? 0) === (seen?.modRevision ?? 0)) return undefined;
-  return `it saw ${value}@${seen?.modRevision}, the key was ${textOf(truth === undefined ? [] : [truth])}`;
+  if (expected?.value === value && (expected?.revision ?? 0) === (seen?.modRevision ?? 0)) return undefined;
+  return `it saw ${value}@${seen?.modRevision}, the key was ${textOf(expected === undefined ? [] : [expected])}`;
 }
 
-function differ(truth: readonly Change[], seen: readonly KeyValue[]): string | undefined {
-  if (truth.length !== seen.length) return `it saw ${seen.length} keys, there were ${textOf(truth)}`;
-  for (const [i, change] of truth.entries()) {
+function differ(expected: readonly Change[], seen: readonly KeyValue[]): string | undefined {
+  if (expected.length !== seen.length) return `it saw ${seen.length} keys, there were ${textOf(expected)}`;
+  for (const [i, change] of expected.entries()) {
     const problem = differs(change, seen[i]);
     if (problem !== undefined) return problem;
   }

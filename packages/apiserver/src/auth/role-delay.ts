@@ -6,7 +6,7 @@ const NO_OPINION: Decision = { kind: 'noOpinion', reason: '' };
 const NO_RULES: EffectiveRules = { rules: [], incomplete: false, error: '' };
 
 /** Takes time only in a simulation whose server has a limit. */
-type Payment = (signal: AbortSignal) => Promise<void>;
+type SpendCpu = (signal: AbortSignal) => Promise<void>;
 
 /**
  * The time in which a starting server listens, but has not read the roles. Upstream's authorizers have informers of
@@ -15,14 +15,14 @@ type Payment = (signal: AbortSignal) => Promise<void>;
 export class RoleDelay {
   readonly #clock: Clock;
   readonly #delayMs: number;
-  readonly #payForRequest: Payment;
+  readonly #spendRequestCpu: SpendCpu;
   #isWaiting = false;
 
-  /** @param payForRequest upstream lists the roles from itself, behind the requests of the clients that came first */
-  constructor(clock: Clock, delayMs: number, payForRequest: Payment) {
+  /** @param spendRequestCpu upstream lists the roles from itself, behind the requests of the clients that came first */
+  constructor(clock: Clock, delayMs: number, spendRequestCpu: SpendCpu) {
     this.#clock = clock;
     this.#delayMs = delayMs;
-    this.#payForRequest = payForRequest;
+    this.#spendRequestCpu = spendRequestCpu;
   }
 
   get isWaiting(): boolean {
@@ -34,7 +34,7 @@ export class RoleDelay {
     if (this.#delayMs === 0) return;
     this.#isWaiting = true;
     await this.#clock.sleep(this.#delayMs, signal);
-    await this.#payForRequest(signal);
+    await this.#spendRequestCpu(signal);
     this.#isWaiting = false;
   }
 

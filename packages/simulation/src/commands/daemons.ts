@@ -24,7 +24,7 @@ import { Command, Option } from 'commander';
 import { unreadiness } from '../cluster/readiness.ts';
 import { type ClusterSettings, changeArgs } from '../daemons/settings.ts';
 import type { SimulatedProcess } from '../process/process.ts';
-import type { CommandSite } from './site.ts';
+import type { ClusterAccess } from './cluster-access.ts';
 
 interface LogFlags {
   readonly follow?: true;
@@ -35,7 +35,7 @@ interface LogFlags {
 /** How often `daemon logs --follow` looks for new lines. */
 const FOLLOW_MS = 200;
 
-export function statusCommand(parent: Command, { terminal, clock }: Context, { cluster }: CommandSite): void {
+export function statusCommand(parent: Command, { terminal, clock }: Context, { cluster }: ClusterAccess): void {
   parent
     .command('status')
     .description('Show every daemon and whether it is healthy; the exit code is 2 if one is not')
@@ -61,7 +61,7 @@ export function statusCommand(parent: Command, { terminal, clock }: Context, { c
     });
 }
 
-export function daemonCommand(parent: Command, { terminal, clock, signal }: Context, { cluster }: CommandSite): void {
+export function daemonCommand(parent: Command, { terminal, clock, signal }: Context, { cluster }: ClusterAccess): void {
   const group = parent.command('daemon').description('List, kill, pause and start daemons, and show their logs');
   const running = (name: string): SimulatedProcess => {
     const found = cluster.process(name);
@@ -164,7 +164,7 @@ export function parseUpArgs(args: readonly string[]): UpSettings {
   return changeSettings({ args: {}, bugs: [] }, parsed.opts());
 }
 
-export function upCommand(parent: Command, { terminal }: Context, { cluster }: CommandSite): void {
+export function upCommand(parent: Command, { terminal }: Context, { cluster }: ClusterAccess): void {
   upOptions(parent.command('up'))
     .description('Start the daemons that do not run, and restart those whose flags change')
     .action((flags: UpFlags) => {
@@ -173,7 +173,7 @@ export function upCommand(parent: Command, { terminal }: Context, { cluster }: C
     });
 }
 
-export function downCommand(parent: Command, _context: Context, { cluster }: CommandSite): void {
+export function downCommand(parent: Command, _context: Context, { cluster }: ClusterAccess): void {
   parent
     .command('down')
     .description('Stop all daemons, and keep their data')

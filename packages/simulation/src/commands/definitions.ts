@@ -1,8 +1,8 @@
 import * as kubectl from '@wherry/kubectl/portable';
+import type { Definition } from './cluster-access.ts';
 import { daemonCommand, downCommand, statusCommand, upCommand } from './daemons.ts';
 import { faultCommand } from './fault.ts';
 import type { CommandName } from './names.ts';
-import type { Definition } from './site.ts';
 import { storeCommand } from './store.ts';
 import { versionCommand } from './version.ts';
 import { whyCommand } from './why.ts';

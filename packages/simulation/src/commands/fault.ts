@@ -14,8 +14,8 @@ import {
 import { faultOptions, MITIGATED_NOTE, secondsLeft } from '@wherry/presets';
 import type { Command } from 'commander';
 import { whyNotSimulatedFault } from '../cluster/faults.ts';
+import type { ClusterAccess } from './cluster-access.ts';
 import { NeedsRealCluster } from './needs-real.ts';
-import type { CommandSite } from './site.ts';
 
 const REQUEST_MS_MAX = 10_000;
 
@@ -38,8 +38,8 @@ Examples:
   fault add limit-cpu apiserver --percent 20 --for 5m
   fault add lag-watch user/system:kube-controller-manager --resource pods --delay 20s`;
 
-export function faultCommand(parent: Command, { terminal, clock }: Context, site: CommandSite): void {
-  const { cluster } = site;
+export function faultCommand(parent: Command, { terminal, clock }: Context, access: ClusterAccess): void {
+  const { cluster } = access;
   const { faults } = cluster;
   const group = parent.command('fault').description('Inject faults into the cluster, and clear them');
   const add = group
@@ -51,7 +51,7 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, site
     const request = parseFaultFlags(kind, targets, flags);
     const reason = whyNotSimulatedFault(request);
     if (reason !== undefined) throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
-    await checkResourceInCluster(request, () => listDefinitions(site), terminal.err);
+    await checkResourceInCluster(request, () => listDefinitions(access), terminal.err);
     const { id } = await faults.begin(request);
     terminal.out(`${id}: ${describeFault(request)}; ends in ${formatDuration(request.forMs)} of virtual time`);
     if (cluster.settings.failures !== 'upstream') terminal.err(MITIGATED_NOTE);
@@ -96,7 +96,7 @@ export function faultCommand(parent: Command, { terminal, clock }: Context, site
 function listDefinitions({
   cluster,
   connect,
-}: CommandSite): Promise<{ readonly items: readonly CustomResourceDefinition[] }> {
+}: ClusterAccess): Promise<{ readonly items: readonly CustomResourceDefinition[] }> {
   const timeout = new AbortController();
   const timer = cluster.world.clock.setTimer(REQUEST_MS_MAX, () => timeout.abort(new Error('the API does not answer')));
   return new ApiClient(connect())

@@ -3,10 +3,10 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '@wherry/kubectl/portable';
 import { suggest } from '@wherry/lab';
 import { Command } from 'commander';
+import type { ClusterAccess, Definitions } from './cluster-access.ts';
 import { kubectlCommands, ownCommands } from './definitions.ts';
 import { commandGroups, realCommands } from './names.ts';
 import { NeedsRealCluster } from './needs-real.ts';
-import type { CommandSite, Definitions } from './site.ts';
 
 export type Write = (text: string, stream: 'stdout' | 'stderr') => void;
 
@@ -30,7 +30,7 @@ export interface ProgramOptions {
 export function createProgram(
   first: string | undefined,
   context: Context,
-  site: CommandSite,
+  access: ClusterAccess,
   options: ProgramOptions,
 ): Command {
   const { more = {} } = options;
@@ -38,12 +38,12 @@ export function createProgram(
   const definitions: Definitions = { ...kubectlCommands, ...ownCommands, ...more };
   const named = ownValue(definitions, first ?? '');
   if (named !== undefined) {
-    named(program, context, site);
+    named(program, context, access);
     return program;
   }
   for (const [heading, names] of Object.entries({ ...commandGroups, Other: Object.keys(more) })) {
     program.commandsGroup(`${heading}:`);
-    for (const name of names) definitions[name]?.(program, context, site);
+    for (const name of names) definitions[name]?.(program, context, access);
   }
   // Without their arguments, the commands fit a narrow terminal.
   program.configureHelp({ subcommandTerm: (command) => command.name(), minWidthToWrap: 20 });

@@ -1,5 +1,5 @@
 import { ApiClient, readBody } from '@wherry/client';
-import type { Definition } from './site.ts';
+import type { Definition } from './cluster-access.ts';
 
 export const versionCommand: Definition = (parent, { terminal }, { connect }) => {
   parent

@@ -1,9 +1,9 @@
 import * as kubectl from '@wherry/kubectl/portable';
 import { eventsOfLogs, historyText, objectHistory } from '@wherry/lab';
 import type { Command } from 'commander';
-import type { CommandSite } from './site.ts';
+import type { ClusterAccess } from './cluster-access.ts';
 
-export function whyCommand(parent: Command, context: kubectl.Context, { cluster, connect }: CommandSite): void {
+export function whyCommand(parent: Command, context: kubectl.Context, { cluster, connect }: ClusterAccess): void {
   kubectl.whyCommand(parent, context, async () => {
     const processes = [...cluster.processes.values()];
     return {

@@ -1,13 +1,13 @@
 import type { Context } from '@wherry/kubectl/portable';
 import type { Command } from 'commander';
+import type { ClusterAccess } from '../commands/cluster-access.ts';
 import { createProgram } from '../commands/program.ts';
-import type { CommandSite } from '../commands/site.ts';
 
 let tree: Command | undefined;
 
 /** All commands, to look at. They cannot run, since they have no context and no cluster. */
 export function commandTree(): Command {
-  tree ??= createProgram(undefined, {} as Context, { cluster: {} } as CommandSite, { write() {} });
+  tree ??= createProgram(undefined, {} as Context, { cluster: {} } as ClusterAccess, { write() {} });
   return tree;
 }
 

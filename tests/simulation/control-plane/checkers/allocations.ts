@@ -1,7 +1,7 @@
 import { type ApiObject, isPodActive, type Node, objectKey, type Pod, type Service } from '@wherry/api';
 import type { SimulatedCluster } from '@wherry/simulation';
-import type { Truth } from '../truth.ts';
-import type { Check, Scene } from './invariants.ts';
+import type { StoredObjects } from '../stored-objects.ts';
+import type { Check, CheckContext } from './invariants.ts';
 
 const clusterIpsOf = ({ spec }: Service) => (spec?.clusterIPs ?? []).filter((ip) => ip !== 'None');
 const nodePortsOf = ({ spec }: Service) =>
@@ -16,11 +16,11 @@ const holdings: Readonly<Record<string, (object: never) => readonly string[]>> =
 };
 
 /** No cluster IP, node port or pod CIDR has two holders. */
-export function checkAllocations({ truth }: Scene): Check {
+export function checkAllocations({ stored }: CheckContext): Check {
   return ({ kind, key, now }) => {
     const heldBy = holdings[kind] as ((object: ApiObject) => readonly string[]) | undefined;
     if (heldBy === undefined || now === undefined) return;
-    for (const other of truth.list(kind)) {
+    for (const other of stored.list(kind)) {
       const shared = other === now ? undefined : heldBy(other).find((held) => heldBy(now).includes(held));
       if (shared !== undefined) throw new Error(`${kind} ${key} has ${shared}, and so has ${objectKey(other)}`);
     }
@@ -28,11 +28,11 @@ export function checkAllocations({ truth }: Scene): Check {
 }
 
 /** Lists the addresses and ports that are allocated to nothing, or in use without being allocated. */
-export function leaks({ nodes }: SimulatedCluster, truth: Truth): readonly string[] {
-  const services = truth.list<Service>('Service');
+export function leaks({ nodes }: SimulatedCluster, stored: StoredObjects): readonly string[] {
+  const services = stored.list<Service>('Service');
   const used = new Set([...services.flatMap(clusterIpsOf), ...services.flatMap(nodePortsOf)]);
-  const allocated = new Set([...truth.list('IPAddress').map(objectKey), ...allocatedPorts(truth)]);
-  const pods = truth.list<Pod>('Pod').filter((pod) => isPodActive(pod) && pod.status?.podIP !== undefined);
+  const allocated = new Set([...stored.list('IPAddress').map(objectKey), ...allocatedPorts(stored)]);
+  const pods = stored.list<Pod>('Pod').filter((pod) => isPodActive(pod) && pod.status?.podIP !== undefined);
   const wanted = new Set(
     pods.flatMap(({ spec, status }) =>
       (spec?.containers[0]?.ports ?? []).map(({ hostPort }) => `${spec?.nodeName}:${hostPort} to ${status?.podIP}`),
@@ -54,8 +54,8 @@ export function leaks({ nodes }: SimulatedCluster, truth: Truth): readonly strin
   ];
 }
 
-function allocatedPorts(truth: Truth): readonly string[] {
-  const [{ range = '0-0', data = '' } = {}] = truth.list<ApiObject & { range: string; data: string }>(
+function allocatedPorts(stored: StoredObjects): readonly string[] {
+  const [{ range = '0-0', data = '' } = {}] = stored.list<ApiObject & { range: string; data: string }>(
     'RangeAllocation',
   );
   const from = Number.parseInt(range, 10);

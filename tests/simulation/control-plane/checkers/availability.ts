@@ -1,24 +1,24 @@
 import { controllerOf, type Deployment, getCondition, isPodReady, objectKey, type Pod, scaledValue } from '@wherry/api';
 import { GUARDED } from '../load/workloads.ts';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 
 /**
  * A rollout keeps as many pods available as its strategy requires. Checked from the time all replicas are available
  * until the Deployment is scaled or loses a pod for another reason.
  */
-export function checkAvailability({ truth, deletesPods }: Scene): Check {
+export function checkAvailability({ stored, deletesPods }: CheckContext): Check {
   /** The Deployments to which the check currently applies. */
   const held = new Set<string>();
 
   const sawPod = (now: Pod | undefined, before: Pod | undefined): void => {
-    const deployment = deploymentOf(truth, now ?? before);
+    const deployment = deploymentOf(stored, now ?? before);
     const { uid = '', name } = deployment?.metadata ?? {};
     if (deployment === undefined || name === GUARDED) return;
     if (isComplete(deployment)) held.add(uid);
     if (isTaken(now, before)) held.delete(uid);
     if (!held.has(uid)) return;
     const { app } = deployment.spec?.selector.matchLabels ?? {};
-    const available = truth
+    const available = stored
       .list<Pod>('Pod')
       .filter(
         ({ metadata }) => metadata?.namespace === deployment.metadata?.namespace && metadata?.labels?.['app'] === app,
@@ -38,12 +38,12 @@ export function checkAvailability({ truth, deletesPods }: Scene): Check {
   };
 }
 
-function deploymentOf(truth: Scene['truth'], pod: Pod | undefined): Deployment | undefined {
+function deploymentOf(stored: CheckContext['stored'], pod: Pod | undefined): Deployment | undefined {
   const { namespace } = pod?.metadata ?? {};
   const set = controllerOf(pod?.metadata);
-  const owner = controllerOf(truth.get('ReplicaSet', `${namespace}/${set?.name}`)?.metadata);
-  const deployment = truth.get<Deployment>('Deployment', `${namespace}/${owner?.name}`);
-  const place = truth.get('Namespace', namespace ?? '');
+  const owner = controllerOf(stored.get('ReplicaSet', `${namespace}/${set?.name}`)?.metadata);
+  const deployment = stored.get<Deployment>('Deployment', `${namespace}/${owner?.name}`);
+  const place = stored.get('Namespace', namespace ?? '');
   const isLive =
     deployment?.metadata?.uid === owner?.uid &&
     deployment?.metadata?.deletionTimestamp === undefined &&

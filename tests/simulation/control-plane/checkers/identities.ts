@@ -1,12 +1,12 @@
 import { controllerOf, objectKey } from '@wherry/api';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 
 /** Two pods with the same StatefulSet identity never run at once, regardless of their state in the API. */
-export function checkIdentities({ truth, onLook }: Scene): Check {
+export function checkIdentities({ stored, onLook }: CheckContext): Check {
   const identities = new Map<string, string>();
   onLook(async () => {
     const running = new Map<string, string>();
-    for (const { uid, containers } of await truth.pods()) {
+    for (const { uid, containers } of await stored.pods()) {
       const identity = identities.get(uid);
       if (identity === undefined || !containers.some(({ phase }) => phase === 'running')) continue;
       const other = running.get(identity);

@@ -1,12 +1,12 @@
 import type { Timeline } from '@wherry/simulation';
-import type { Truth, Written } from '../truth.ts';
+import type { StoredObjects, Written } from '../stored-objects.ts';
 
 const QUIET_MS = 60_000;
 
 /** An idle cluster writes nothing but heartbeats. */
-export async function checkIdle(truth: Truth, timeline: Timeline): Promise<void> {
+export async function checkIdle(stored: StoredObjects, timeline: Timeline): Promise<void> {
   const writes: string[] = [];
-  const stop = truth.onWrite((written) => {
+  const stop = stored.onWrite((written) => {
     if (!isSignOfLife(written)) writes.push(`${written.kind} ${written.key}`);
   });
   await timeline.advance(QUIET_MS);

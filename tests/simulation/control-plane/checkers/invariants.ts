@@ -1,6 +1,6 @@
 import type { SimulatedCluster } from '@wherry/simulation';
 import type { OpenWrite, Requests } from '../requests.ts';
-import type { Truth, Written } from '../truth.ts';
+import type { StoredObjects, Written } from '../stored-objects.ts';
 import { checkAllocations } from './allocations.ts';
 import { checkAvailability } from './availability.ts';
 import { checkBudgets } from './budgets.ts';
@@ -14,12 +14,12 @@ import { checkReplicas } from './replicas.ts';
 
 const LOOK_MS = 250;
 
-/** Called for each write, after `Truth` has applied it. Throws if an invariant is violated. */
+/** Called for each write, after `StoredObjects` has applied it. Throws if an invariant is violated. */
 export type Check = (written: Written) => void;
 
-export interface Scene {
+export interface CheckContext {
   readonly cluster: SimulatedCluster;
-  readonly truth: Truth;
+  readonly stored: StoredObjects;
   readonly requests: Requests;
   /** Users delete pods by hand. */
   readonly deletesPods: boolean;
@@ -32,8 +32,8 @@ export interface Scene {
 }
 
 /** Checks the invariants at every write, and that no daemon crashes. The first violation ends the run. */
-export function watchInvariants(parts: Pick<Scene, 'cluster' | 'truth' | 'requests' | 'deletesPods'>): void {
-  const { cluster, truth, requests } = parts;
+export function watchInvariants(parts: Pick<CheckContext, 'cluster' | 'stored' | 'requests' | 'deletesPods'>): void {
+  const { cluster, stored, requests } = parts;
   const { timeline } = cluster.world;
   const fail = (error: unknown) => timeline.fail(error);
   const looks: (() => unknown)[] = [];
@@ -46,7 +46,7 @@ export function watchInvariants(parts: Pick<Scene, 'cluster' | 'truth' | 'reques
     requests.open.delete(write);
     return false;
   };
-  const scene: Scene = {
+  const context: CheckContext = {
     ...parts,
     steadyMs: () => steadyMs,
     doubtful: (method, pathEnd) =>
@@ -65,7 +65,7 @@ export function watchInvariants(parts: Pick<Scene, 'cluster' | 'truth' | 'reques
     checkNodes,
     checkPlacement,
     checkReplicas,
-  ].map((make) => make(scene));
+  ].map((make) => make(context));
   const again = (): void => {
     if (isSteady(cluster)) steadyMs += LOOK_MS;
     for (const write of requests.open) isDoubtful(write);
@@ -75,7 +75,7 @@ export function watchInvariants(parts: Pick<Scene, 'cluster' | 'truth' | 'reques
   again();
   cluster.world.onCrash = (daemon, cause) =>
     fail(new Error(`${daemon} has crashed: ${cause instanceof Error ? cause.stack : cause}`, { cause }));
-  truth.onWrite((written) => {
+  stored.onWrite((written) => {
     try {
       for (const check of checks) check(written);
     } catch (error) {

@@ -1,11 +1,11 @@
 import { controllerOf, isPodActive, type Job, type Pod } from '@wherry/api';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 
 const INDEX = 'batch.kubernetes.io/job-completion-index';
 
 /** Each pod is counted once, each index has one active pod, and no count is lost. */
-export function checkJobs(scene: Scene): Check {
-  const { truth } = scene;
+export function checkJobs(context: CheckContext): Check {
+  const { stored } = context;
   const ended = { Succeeded: new Map<string, Set<string>>(), Failed: new Map<string, Set<string>>() };
   const remember = (phase: keyof typeof ended, job: string, pod: string) =>
     void ended[phase].set(job, (ended[phase].get(job) ?? new Set()).add(pod));
@@ -19,11 +19,11 @@ export function checkJobs(scene: Scene): Check {
     else if (phase === 'Failed' || deletionTimestamp !== undefined || isGone) remember('Failed', owner.uid, uid);
     const index = pod.metadata?.annotations?.[INDEX];
     if (!isNew || index === undefined) return;
-    const rivals = truth
+    const rivals = stored
       .list<Pod>('Pod')
       .filter((other) => controllerOf(other.metadata)?.uid === owner.uid && isPodActive(other))
       .filter(({ metadata }) => metadata?.annotations?.[INDEX] === index);
-    const most = 1 + scene.doubtful('POST', `/namespaces/${namespace}/pods`);
+    const most = 1 + context.doubtful('POST', `/namespaces/${namespace}/pods`);
     if (rivals.length > most) throw new Error(`Job ${owner.name} has ${rivals.length} pods for index ${index}`);
   };
 

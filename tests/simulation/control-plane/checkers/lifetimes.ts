@@ -1,18 +1,18 @@
 import { type Namespace, objectKey, type PersistentVolume, type PersistentVolumeClaim } from '@wherry/api';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 
 /** No object outlives its namespace, and a volume stays bound to the same claim. */
-export function checkLifetimes({ truth }: Scene): Check {
+export function checkLifetimes({ stored }: CheckContext): Check {
   return ({ kind, now, before }) => {
     if (kind === 'Namespace' && now === undefined) {
       const name = (before as Namespace).metadata?.name;
-      const left = [...truth.all()].filter(({ metadata }) => metadata?.namespace === name);
+      const left = [...stored.all()].filter(({ metadata }) => metadata?.namespace === name);
       if (left.length > 0)
         throw new Error(`Namespace ${name} is gone, ${left[0]?.kind} ${objectKey(left[0] ?? {})} is not`);
     }
     if (kind !== 'Namespace' && before === undefined && now?.metadata?.namespace !== undefined) {
       const { namespace } = now.metadata;
-      if (truth.get('Namespace', namespace) === undefined)
+      if (stored.get('Namespace', namespace) === undefined)
         throw new Error(`${kind} ${objectKey(now)} has no namespace`);
     }
     if (now === undefined || before === undefined || now.metadata?.uid !== before.metadata?.uid) return;
@@ -23,7 +23,7 @@ export function checkLifetimes({ truth }: Scene): Check {
     }
     if (kind === 'PersistentVolume') {
       const [is, was] = [now, before].map((volume) => (volume as PersistentVolume).spec?.claimRef);
-      const holder = truth.get('PersistentVolumeClaim', `${was?.namespace}/${was?.name}`);
+      const holder = stored.get('PersistentVolumeClaim', `${was?.namespace}/${was?.name}`);
       const isHeld = was?.uid !== undefined && holder?.metadata?.uid === was.uid;
       if (isHeld && is?.uid !== was.uid) throw new Error(`Volume ${objectKey(now)} was taken from its claim`);
     }

@@ -1,5 +1,5 @@
 import { getCondition, type Node, type Pod } from '@wherry/api';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 import { MEMORY_MS } from './recent.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -15,7 +15,7 @@ const isEvicted = (pod: Pod | undefined) =>
  * A live node is never marked, tainted or emptied, whatever happens to the control plane. A pod is not evicted before its
  * toleration ends. When all nodes fall silent, the last one gets no NoExecute taint.
  */
-export function checkNodes({ cluster, truth, requests, steadyMs, onLook }: Scene): Check {
+export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: CheckContext): Check {
   const { network, timeline } = cluster.world;
   /** Until when each node may count as dead: its controller may not have seen its first heartbeat after a failure. */
   const suspectMs = new Map<string, number>();
@@ -29,7 +29,7 @@ export function checkNodes({ cluster, truth, requests, steadyMs, onLook }: Scene
     );
   };
   onLook(() => {
-    for (const { metadata: { name = '' } = {} } of truth.list('Node'))
+    for (const { metadata: { name = '' } = {} } of stored.list('Node'))
       if (!isAlive(name)) suspectMs.set(name, Number.POSITIVE_INFINITY);
   });
 
@@ -43,11 +43,11 @@ export function checkNodes({ cluster, truth, requests, steadyMs, onLook }: Scene
       tainted.set(name, { sinceMs, untilMs: Number.POSITIVE_INFINITY });
     }
     if (taint !== undefined && evicts(before) && !evicts(now)) taint.untilMs = steadyMs() + MEMORY_MS;
-    checkFullDisruption(truth.list<Node>('Node'));
+    checkFullDisruption(stored.list<Node>('Node'));
   };
   const sawEviction = ({ metadata, spec }: Pod): void => {
     const { nodeName = '', tolerations = [] } = spec ?? {};
-    const others = truth.get<Node>('Node', nodeName)?.spec?.taints?.filter(({ key }) => key !== UNREACHABLE) ?? [];
+    const others = stored.get<Node>('Node', nodeName)?.spec?.taints?.filter(({ key }) => key !== UNREACHABLE) ?? [];
     if (others.some(({ effect }) => effect === 'NoExecute')) return;
     const { sinceMs = 0, untilMs = 0 } = tainted.get(nodeName) ?? {};
     if (steadyMs() >= untilMs)

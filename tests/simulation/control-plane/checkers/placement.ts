@@ -7,10 +7,10 @@ import {
   type Pod,
   podRequests,
 } from '@wherry/api';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 
 /** A pod is bound once, to a node where it fits, and no claim is used by more pods than its access mode allows. */
-export function checkPlacement({ truth }: Scene): Check {
+export function checkPlacement({ stored }: CheckContext): Check {
   return ({ kind, now, before }) => {
     if (kind !== 'Pod' || now === undefined || before === undefined) return;
     const pod = now as Pod;
@@ -19,16 +19,16 @@ export function checkPlacement({ truth }: Scene): Check {
     if (had !== undefined && had !== nodeName)
       throw new Error(`Pod ${objectKey(pod)} moved from ${had} to ${nodeName}`);
     if (nodeName === undefined || had === nodeName) return;
-    const placed = truth
+    const placed = stored
       .list<Pod>('Pod')
       .filter((other) => other.spec?.nodeName !== undefined && !isPodTerminal(other));
     checkRoom(
-      truth.get<Node>('Node', nodeName),
+      stored.get<Node>('Node', nodeName),
       placed.filter(({ spec }) => spec?.nodeName === nodeName),
       pod,
     );
     for (const claim of claimsOf(pod)) {
-      const { spec } = truth.get<PersistentVolumeClaim>('PersistentVolumeClaim', claim) ?? {};
+      const { spec } = stored.get<PersistentVolumeClaim>('PersistentVolumeClaim', claim) ?? {};
       if (spec?.volumeName === undefined) throw new Error(`Pod ${objectKey(pod)} was bound before its claim ${claim}`);
       const users = placed.filter((other) => claimsOf(other).includes(claim));
       const isAlone = spec.accessModes?.includes('ReadWriteOncePod') === true;

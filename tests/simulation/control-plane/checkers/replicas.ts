@@ -9,14 +9,15 @@ import {
   type StatefulSet,
   scaledValue,
 } from '@wherry/api';
-import type { Check, Scene } from './invariants.ts';
+import type { Check, CheckContext } from './invariants.ts';
 import { Recent } from './recent.ts';
 
 /** No workload ever has more pods than its spec allows, whatever events the controllers missed. */
-export function checkReplicas(scene: Scene): Check {
-  const { truth } = scene;
-  const wanted = new Recent(scene.steadyMs);
-  const ownedBy = (uid: string) => truth.list<Pod>('Pod').filter(({ metadata }) => controllerOf(metadata)?.uid === uid);
+export function checkReplicas(context: CheckContext): Check {
+  const { stored } = context;
+  const wanted = new Recent(context.steadyMs);
+  const ownedBy = (uid: string) =>
+    stored.list<Pod>('Pod').filter(({ metadata }) => controllerOf(metadata)?.uid === uid);
 
   const created = (pod: Pod): void => {
     const owner = controllerOf(pod.metadata);
@@ -24,7 +25,7 @@ export function checkReplicas(scene: Scene): Check {
     if (owner === undefined) return;
     const active = ownedBy(owner.uid).filter(isPodActive);
     // After a lost response the controller retries before it can observe the pod that it created.
-    const allowed = wanted.most(owner.uid) + scene.doubtful('POST', `/namespaces/${namespace}/pods`);
+    const allowed = wanted.most(owner.uid) + context.doubtful('POST', `/namespaces/${namespace}/pods`);
     if (owner.kind === 'ReplicaSet' && active.length > allowed) {
       throw new Error(`ReplicaSet ${namespace}/${owner.name} has ${active.length} pods, ${allowed} allowed`);
     }
@@ -33,7 +34,7 @@ export function checkReplicas(scene: Scene): Check {
       const most = wanted.most(owner.uid);
       if (ordinal >= most) throw new Error(`StatefulSet ${owner.name} of ${most} got pod ${ordinal}`);
     }
-    if (owner.kind === 'DaemonSet') checkNodes(scene, owner.name, namespace, ownedBy(owner.uid));
+    if (owner.kind === 'DaemonSet') checkNodes(context, owner.name, namespace, ownedBy(owner.uid));
   };
 
   return ({ kind, now, before }) => {
@@ -47,7 +48,7 @@ export function checkReplicas(scene: Scene): Check {
     const replicas = set.spec?.replicas ?? 1;
     wanted.set(uid, replicas);
     const grew = replicas > ((before as ReplicaSet | undefined)?.spec?.replicas ?? 0);
-    if (grew) checkSurge(scene, set, wanted);
+    if (grew) checkSurge(context, set, wanted);
   };
 }
 
@@ -57,18 +58,20 @@ function mostPods({ spec }: Deployment): number {
 }
 
 /** All ReplicaSets of a Deployment together ask for no more than replicas + maxSurge. */
-function checkSurge({ truth, doubtful }: Scene, grown: ReplicaSet, wanted: Recent): void {
+function checkSurge({ stored, doubtful }: CheckContext, grown: ReplicaSet, wanted: Recent): void {
   const owner = controllerOf(grown.metadata);
   // A controller that has not yet observed a ReplicaSet that it created cannot count it when the template changes
   // again.
   if (owner === undefined || doubtful('POST', `/namespaces/${grown.metadata?.namespace}/replicasets`) > 0) return;
-  const sets = truth.list<ReplicaSet>('ReplicaSet').filter(({ metadata }) => controllerOf(metadata)?.uid === owner.uid);
+  const sets = stored
+    .list<ReplicaSet>('ReplicaSet')
+    .filter(({ metadata }) => controllerOf(metadata)?.uid === owner.uid);
   const sum = sets.reduce((total, { spec }) => total + (spec?.replicas ?? 1), 0);
   const most = wanted.most(owner.uid);
   if (sum > most) throw new Error(`Deployment ${owner.name} asks for ${sum} pods, ${most} allowed`);
 }
 
-function checkNodes(scene: Scene, name: string, namespace: string, pods: readonly Pod[]): void {
+function checkNodes(context: CheckContext, name: string, namespace: string, pods: readonly Pod[]): void {
   const counts = new Map<string, number>();
   for (const pod of pods) {
     if (isPodTerminal(pod) || pod.metadata?.deletionTimestamp !== undefined) continue;
@@ -76,9 +79,9 @@ function checkNodes(scene: Scene, name: string, namespace: string, pods: readonl
     counts.set(node, (counts.get(node) ?? 0) + 1);
   }
   const { maxSurge = 0 } =
-    scene.truth.get<DaemonSet>('DaemonSet', `${namespace}/${name}`)?.spec?.updateStrategy?.rollingUpdate ?? {};
+    context.stored.get<DaemonSet>('DaemonSet', `${namespace}/${name}`)?.spec?.updateStrategy?.rollingUpdate ?? {};
   // With maxSurge, a node may have an old pod and its replacement.
-  const most = (maxSurge === 0 ? 1 : 2) + scene.doubtful('POST', `/namespaces/${namespace}/pods`);
+  const most = (maxSurge === 0 ? 1 : 2) + context.doubtful('POST', `/namespaces/${namespace}/pods`);
   for (const count of counts.values()) {
     if (count > most) throw new Error(`DaemonSet ${name} has ${count} pods for one node`);
   }

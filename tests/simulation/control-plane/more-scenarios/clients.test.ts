@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { deployment, template } from '../load/objects.ts';
 import { scenario } from '../scenarios/scenario.ts';
 
-const holder = (truth, kind) => truth.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
+const holder = (stored, kind) => stored.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
 const logOf = (cluster, name) => cluster.process(name).log.lines().join('\n');
 
 function addFlags({ cluster, kill, start }, name, ...flags) {
@@ -35,17 +35,17 @@ describe.each([false, true])('mitigated: %s', (isMitigated) => {
   });
 
   it('release-lease: only the scheduler releases its Lease when it stops', async () => {
-    const { cluster, truth } = await withOr('release-lease');
+    const { cluster, stored } = await withOr('release-lease');
     await cluster.run(Promise.all(['scheduler-1', 'controller-manager-1'].map((name) => cluster.process(name).stop())));
-    expect(holder(truth, 'scheduler')).toBeUndefined();
-    expect(holder(truth, 'controller-manager')).toBe(isMitigated ? undefined : 'controller-manager-1');
+    expect(holder(stored, 'scheduler')).toBeUndefined();
+    expect(holder(stored, 'controller-manager')).toBe(isMitigated ? undefined : 'controller-manager-1');
   });
 
   it('step-down-at-once: a leader that was paused leads on for its renew deadline', async () => {
-    const { cluster, truth, until, pause, resume } = await withOr('step-down-at-once', { schedulers: 2 });
-    const first = holder(truth, 'scheduler');
+    const { cluster, stored, until, pause, resume } = await withOr('step-down-at-once', { schedulers: 2 });
+    const first = holder(stored, 'scheduler');
     pause(first);
-    await until(() => holder(truth, 'scheduler') !== first);
+    await until(() => holder(stored, 'scheduler') !== first);
     resume(first);
     const seconds = await until(() => logOf(cluster, first).includes('leaderelection lost'));
     expect(Math.round(seconds)).toBe(isMitigated ? 0 : 10);
@@ -77,7 +77,7 @@ it('--kube-api-qps limits each controller with every mitigation on, and the wait
 });
 
 it('a policy that exempts the ServiceAccounts of kube-system stops no controller', async () => {
-  const { client, truth, until, advance, deploy } = await scenario({ hollowNodes: 1 });
+  const { client, stored, until, advance, deploy } = await scenario({ hollowNodes: 1 });
   const metadata = { name: 'only-controllers' };
   const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }];
   const expression = "request.userInfo.username == 'system:serviceaccount:kube-system:replicaset-controller'";
@@ -86,12 +86,12 @@ it('a policy that exempts the ServiceAccounts of kube-system stops no controller
   const binding = { policyName: metadata.name, validationActions: ['Deny'] };
   await client.create(resources.validatingadmissionpolicybindings, { metadata, spec: binding });
   await advance(2);
-  expect(truth.get('ServiceAccount', 'kube-system/generic-garbage-collector')).toBeDefined();
+  expect(stored.get('ServiceAccount', 'kube-system/generic-garbage-collector')).toBeDefined();
   const pod = { metadata: { name: 'own', namespace: 'default' }, spec: template('own', 1).spec };
   await expect(client.create(resources.pods, pod)).rejects.toThrow('only-controllers');
   await deploy('web', 1);
 
   await client.delete(resources.serviceaccounts, 'replicaset-controller', { namespace: 'kube-system' });
   await deploy('second', 1);
-  await until(() => truth.get('ServiceAccount', 'kube-system/replicaset-controller'));
+  await until(() => stored.get('ServiceAccount', 'kube-system/replicaset-controller'));
 });

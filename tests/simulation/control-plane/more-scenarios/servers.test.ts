@@ -53,9 +53,9 @@ it.each([
 });
 
 it('a dead API server leaves the endpoints when its lease of 15 s ends, which is checked every 10 s', async () => {
-  const { client, truth, until, kill, start } = await scenario({ apiservers: 2 });
+  const { client, stored, until, kill, start } = await scenario({ apiservers: 2 });
   const endpoints = () =>
-    truth.get('EndpointSlice', 'default/kubernetes').endpoints.flatMap(({ addresses }) => addresses);
+    stored.get('EndpointSlice', 'default/kubernetes').endpoints.flatMap(({ addresses }) => addresses);
   await until(() => endpoints().length === 2);
   kill('apiserver-1');
   await client.create(resources.configmaps, configMap('through-the-other'));

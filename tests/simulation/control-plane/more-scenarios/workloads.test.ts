@@ -9,7 +9,7 @@ const distinct = (values) => new Set(values).size;
 const namesOf = (objects) => objects.map(({ metadata }) => metadata.name);
 
 it('on twenty nodes a Deployment spreads, a DaemonSet has a pod on each, and every Lease is renewed', async () => {
-  const { client, truth, until, advance, deploy, ready } = await scenario({ hollowNodes: 20 });
+  const { client, stored, until, advance, deploy, ready } = await scenario({ hollowNodes: 20 });
   await deploy('web', 40);
   expect(distinct(ready('web').map(nodeOf))).toBe(20);
   expect(distinct(ready('web').map(({ status }) => status.podIP))).toBe(40);
@@ -17,32 +17,32 @@ it('on twenty nodes a Deployment spreads, a DaemonSet has a pod on each, and eve
   await until(() => distinct(ready('each').map(nodeOf)) === 20);
   // The first renewals are spread over one period.
   await advance(10);
-  const before = truth.list('Lease').filter(({ metadata }) => metadata.namespace === 'kube-node-lease');
+  const before = stored.list('Lease').filter(({ metadata }) => metadata.namespace === 'kube-node-lease');
   await advance(10.1);
   expect(before).toHaveLength(20);
-  expect(before.filter((lease) => truth.list('Lease').includes(lease))).toEqual([]);
+  expect(before.filter((lease) => stored.list('Lease').includes(lease))).toEqual([]);
 });
 
 it('a deleted pod is replaced; a deleted Deployment takes its ReplicaSet and pods along, unless it orphans them', async () => {
-  const { client, truth, until, advance, deploy, pods, ready } = await scenario({ hollowNodes: 1 });
+  const { client, stored, until, advance, deploy, pods, ready } = await scenario({ hollowNodes: 1 });
   await deploy('web', 2);
   const [victim] = namesOf(pods('web'));
   await client.delete(resources.pods, victim, inDefault);
   await until(() => ready('web').length === 2 && !namesOf(pods('web')).includes(victim));
 
   await client.delete(resources.deployments, 'web', inDefault);
-  await until(() => truth.list('ReplicaSet').length + pods('web').length === 0);
+  await until(() => stored.list('ReplicaSet').length + pods('web').length === 0);
 
   await deploy('web', 2);
   await client.delete(resources.deployments, 'web', { ...inDefault, propagationPolicy: 'Orphan' });
   await advance(10);
-  expect([truth.list('Deployment').length, truth.list('ReplicaSet').length, ready('web').length]).toEqual([0, 1, 2]);
+  expect([stored.list('Deployment').length, stored.list('ReplicaSet').length, ready('web').length]).toEqual([0, 1, 2]);
 });
 
 it('a pod of high priority preempts a lower one for an extended resource', async () => {
-  const { client, truth, until } = await scenario({ nodes: 1 });
+  const { client, stored, until } = await scenario({ nodes: 1 });
   const seat = { 'example.com/seat': '1' };
-  const pod = (name) => truth.get('Pod', `default/${name}`);
+  const pod = (name) => stored.get('Pod', `default/${name}`);
   const condition = (name, type) => getCondition(pod(name).status.conditions, type);
   const sit = async (name, value) => {
     await client.create(resources.priorityclasses, { metadata: { name }, value });
@@ -50,7 +50,7 @@ it('a pod of high priority preempts a lower one for an extended resource', async
     const metadata = { name, ...inDefault, finalizers: ['example.com/look-at-it'] };
     await client.create(resources.pods, { metadata, spec: { priorityClassName: name, containers } });
   };
-  await until(() => truth.get('ServiceAccount', 'default/default'));
+  await until(() => stored.get('ServiceAccount', 'default/default'));
   await sit('guest', 1);
   await until(() => condition('guest', 'PodScheduled')?.message?.includes('1 Insufficient example.com/seat'));
   // The kubelet makes the capacity allocatable.
@@ -61,28 +61,28 @@ it('a pod of high priority preempts a lower one for an extended resource', async
   await until(() => isPodReady(pod('host')));
   expect(condition('guest', 'DisruptionTarget').reason).toBe('PreemptionByScheduler');
   expect(pod('guest').status.phase).toBe('Succeeded');
-  expect(truth.list('Event').find(({ reason }) => reason === 'Preempted').involvedObject.name).toBe('guest');
+  expect(stored.list('Event').find(({ reason }) => reason === 'Preempted').involvedObject.name).toBe('guest');
 });
 
 it('a Job counts each index once, though a container, a pod and the controller are killed', async () => {
-  const { client, truth, until, kill, start, ready } = await scenario({ nodes: 2 });
+  const { client, stored, until, kill, start, ready } = await scenario({ nodes: 2 });
   const spec = { completionMode: 'Indexed', completions: 8, parallelism: 4, backoffLimit: 20 };
   await client.create(resources.jobs, job('default', 'count', template('count', 1, { runTime: '3s' }), spec));
   await until(() => ready('count').length === 4);
   const [killed, deleted] = ready('count');
-  const { runtime, containers } = (await truth.pods()).find(({ uid }) => uid === killed.metadata.uid);
+  const { runtime, containers } = (await stored.pods()).find(({ uid }) => uid === killed.metadata.uid);
   runtime.exit(containers[0].id, 137);
   kill('controller-manager-1');
   await client.delete(resources.pods, deleted.metadata.name, inDefault);
   start('controller-manager-1');
-  const status = () => truth.get('Job', 'default/count').status;
+  const status = () => stored.get('Job', 'default/count').status;
   await until(() => isConditionTrue(status().conditions, 'Complete'), 90);
   // The deleted pod exits with 0 before the next leader sees it, and so has succeeded.
   expect(status()).toMatchObject({ succeeded: 8, completedIndexes: '0-7', failed: 1, uncountedTerminatedPods: {} });
 });
 
 it('a crashing container is restarted at once, then after 10, 20, 40 s and so on, up to five minutes', async () => {
-  const { client, truth, until, pods } = await scenario({ hollowNodes: 1 });
+  const { client, stored, until, pods } = await scenario({ hollowNodes: 1 });
   const crashing = template('crash', 1, { runTime: '1s', exitCode: '3' });
   await client.create(resources.deployments, deployment('default', 'crash', 1, crashing, {}));
   const main = () => pods('crash')[0]?.status.containerStatuses?.[0];
@@ -104,12 +104,12 @@ it('a crashing container is restarted at once, then after 10, 20, 40 s and so on
     expect(await until(() => main().restartCount > restartCount, Number(seconds) + 1)).toBeGreaterThan(seconds - 1);
   }
   expect(pods('crash')[0].status.phase).toBe('Running');
-  const event = truth.list('Event').find(({ reason }) => reason === 'BackOff');
+  const event = stored.list('Event').find(({ reason }) => reason === 'BackOff');
   expect(event.message).toContain('Back-off restarting failed container c in pod crash-');
 });
 
 it('pods share out the devices of a node, and one that waits gets the next free one', async () => {
-  const { client, truth, until, pods, ready } = await scenario({ hollowNodes: 1 });
+  const { client, stored, until, pods, ready } = await scenario({ hollowNodes: 1 });
   await client.patch(resources.nodes, 'hollow-node-1', {
     metadata: { annotations: { 'hollow.wherry.io/devices': '2' } },
   });
@@ -121,7 +121,7 @@ it('pods share out the devices of a node, and one that waits gets the next free 
   const waiting = () =>
     pods('trainer').find(({ status }) => status.conditions?.[0].message?.includes('cannot allocate all claims'));
   await until(() => ready('trainer').length === 2 && waiting());
-  const allocated = truth.list('ResourceClaim').flatMap(({ status }) => status.allocation?.devices.results ?? []);
+  const allocated = stored.list('ResourceClaim').flatMap(({ status }) => status.allocation?.devices.results ?? []);
   expect(allocated.map(({ device }) => device).sort()).toEqual(['gpu-0', 'gpu-1']);
 
   const [gone, next] = namesOf([ready('trainer')[0], waiting()]);
@@ -129,5 +129,5 @@ it('pods share out the devices of a node, and one that waits gets the next free 
   await until(() => ready('trainer').length === 2 && waiting());
   expect([next, ...namesOf(ready('trainer'))]).not.toContain(gone);
   await client.delete(resources.deployments, 'trainer', { ...inDefault, propagationPolicy: 'Foreground' });
-  await until(() => truth.list('ResourceClaim').length === 0);
+  await until(() => stored.list('ResourceClaim').length === 0);
 });

@@ -7,8 +7,8 @@ const taintsOf = (node) => (node.spec.taints ?? []).map(({ key }) => key);
 const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';
 
 it('the local provider initializes nodes, taints a stopped one, and deletes one without a machine', async () => {
-  const { cluster, client, truth, until, deploy } = await scenario({ nodes: 2, args: { kubelet: [external] } });
-  const node = (name) => truth.get('Node', name);
+  const { cluster, client, stored, until, deploy } = await scenario({ nodes: 2, args: { kubelet: [external] } });
+  const node = (name) => stored.get('Node', name);
   await deploy('web', 1);
   expect(node('node-2').spec).toMatchObject({ providerID: 'wherry://default/node-2' });
 
@@ -27,8 +27,8 @@ it('the local provider initializes nodes, taints a stopped one, and deletes one 
 
 it('with the local provider turned off, a node waits for another, and keeps the addresses that this gives it', async () => {
   const args = { kubelet: [external], 'controller-manager': [external] };
-  const { client, truth, until, advance, kill, start } = await scenario({ nodes: 1, args });
-  const node = () => truth.get('Node', 'node-1');
+  const { client, stored, until, advance, kill, start } = await scenario({ nodes: 1, args });
+  const node = () => stored.get('Node', 'node-1');
   const own = [
     { type: 'InternalIP', address: node().metadata.annotations[PROVIDED_NODE_IP] },
     { type: 'Hostname', address: 'node-1' },
@@ -53,7 +53,7 @@ it('with the local provider turned off, a node waits for another, and keeps the 
 });
 
 it('a kubelet registers with its --provider-id, and the local provider leaves that node alone', async () => {
-  const { truth, advance } = await scenario({ nodes: 1, args: { kubelet: [external, '--provider-id=acme://m-1'] } });
+  const { stored, advance } = await scenario({ nodes: 1, args: { kubelet: [external, '--provider-id=acme://m-1'] } });
   await advance(5);
-  expect(truth.get('Node', 'node-1').spec).toMatchObject({ providerID: 'acme://m-1', taints: [uninitializedTaint] });
+  expect(stored.get('Node', 'node-1').spec).toMatchObject({ providerID: 'acme://m-1', taints: [uninitializedTaint] });
 });

@@ -2,28 +2,28 @@ import { resources } from '@wherry/api';
 import { expect, it } from 'vitest';
 import { identityOf, inDefault, scenario } from './scenario.ts';
 
-const holder = (truth, kind) => truth.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
+const holder = (stored, kind) => stored.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
 
 it.each([
   ['controller-manager', 'kill', 'start'],
   ['scheduler', 'pause', 'resume'],
 ])('a standby %s takes over when the Lease has expired after a %s', async (kind, begin, end) => {
   const settings = { hollowNodes: 1, schedulers: 2, controllerManagers: 2 };
-  const { cluster, client, truth, until, advance, deploy, ready, ...daemons } = await scenario(settings);
+  const { cluster, client, stored, until, advance, deploy, ready, ...daemons } = await scenario(settings);
   await deploy('web', 1);
-  const first = holder(truth, kind);
+  const first = holder(stored, kind);
   daemons[begin](first);
   await client.patch(resources.deployments, 'web', { spec: { replicas: 2 } }, inDefault);
   // The lease of 15 s was renewed up to 2 s ago. A standby looks every 2 to 4.4 s: for that renewal, and for the expiry.
   expect(await until(() => ready('web').length === 2, 24)).toBeGreaterThanOrEqual(13);
 
-  const second = holder(truth, kind);
+  const second = holder(stored, kind);
   expect(second).not.toBe(first);
   const { log } = cluster.process(first);
   const { count } = log;
   daemons[end](first);
   await advance(5);
-  expect(holder(truth, kind)).toBe(second);
+  expect(holder(stored, kind)).toBe(second);
   expect(log.lines(count).join()).toContain('standing by');
 });
 

@@ -20,7 +20,7 @@ it.each([
   'mitigated',
   'upstream',
 ])('with %s failures, an unreadable ConfigMap and Secret stop no other controller', async (failures) => {
-  const { cluster, client, truth, until, deploy, kill, start, pods } = await scenario({ hollowNodes: 1, failures });
+  const { cluster, client, stored, until, deploy, kill, start, pods } = await scenario({ hollowNodes: 1, failures });
   const store = storeOf(cluster);
   const keys = ['/registry/configmaps/kube-public/broken', '/registry/secrets/kube-public/broken'];
   for (const key of keys) await cluster.run(store.put({ key, value: Buffer.from('garbage') }));
@@ -40,7 +40,7 @@ it.each([
   await deploy('after', 1);
   const spec = { hard: { pods: '5', configmaps: '5' } };
   await client.create(resources.resourcequotas, { metadata: { name: 'all', ...inDefault }, spec });
-  const used = () => truth.get('ResourceQuota', 'default/all').status?.used ?? {};
+  const used = () => stored.get('ResourceQuota', 'default/all').status?.used ?? {};
   await until(() => used().pods === '1');
   await expect(client.list(resources.configmaps)).rejects.toThrow(keys[0]);
 

@@ -10,10 +10,10 @@ const UNREACHABLE = 'node.kubernetes.io/unreachable';
 const ZONE = 'topology.kubernetes.io/zone';
 
 it('the pods of a dead node leave their Service after 50 s, and are replaced 300 s later', async () => {
-  const { cluster, client, truth, until, deploy, pods, ready } = await scenario({ nodes: 2 });
-  const node = () => truth.get('Node', 'node-2');
+  const { cluster, client, stored, until, deploy, pods, ready } = await scenario({ nodes: 2 });
+  const node = () => stored.get('Node', 'node-2');
   const serving = () =>
-    truth
+    stored
       .list('EndpointSlice')
       .flatMap(({ endpoints }) => endpoints ?? [])
       .flatMap(({ targetRef, nodeName, conditions }) =>
@@ -41,8 +41,8 @@ it.each([
   ['killed', 'kill', 'start'],
   ['paused', 'pause', 'resume'],
 ])('when all nodes are %s at once, none gets a NoExecute taint, and no pod restarts', async (_, begin, end) => {
-  const { truth, until, advance, deploy, ready, ...daemons } = await scenario({ hollowNodes: 3 });
-  const all = (status) => truth.list('Node').every((node) => readiness(node) === status);
+  const { stored, until, advance, deploy, ready, ...daemons } = await scenario({ hollowNodes: 3 });
+  const all = (status) => stored.list('Node').every((node) => readiness(node) === status);
   await deploy('web', 3, {
     tolerations: [{ key: UNREACHABLE, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 30 }],
   });
@@ -50,7 +50,7 @@ it.each([
   daemons[begin]('hollow-nodes');
   await until(() => all('Unknown'), 60);
   await advance(35);
-  expect(truth.list('Node').flatMap(taintsOf)).toEqual(Array(3).fill(`${UNREACHABLE}:NoSchedule`));
+  expect(stored.list('Node').flatMap(taintsOf)).toEqual(Array(3).fill(`${UNREACHABLE}:NoSchedule`));
   daemons[end]('hollow-nodes');
   await until(() => all('True') && ready('web').length === 3);
   expect(ready('web').map(identityOf)).toEqual(before);
@@ -61,14 +61,14 @@ it.each([
   ['store-1', 'pause', 'resume'],
 ])('no node is marked when the controller-manager outlasts %s, in a %s of 70 s', async (name, begin, end) => {
   const args = { 'controller-manager': ['--leader-elect=false'] };
-  const { truth, advance, deploy, ready, ...daemons } = await scenario({ nodes: 2, args });
+  const { stored, advance, deploy, ready, ...daemons } = await scenario({ nodes: 2, args });
   await deploy('web', 2);
   const before = ready('web');
   daemons[begin](name);
   await advance(70);
   daemons[end](name);
   await advance(30);
-  expect(truth.list('Event').filter(({ message }) => message === 'Node is not ready')).toEqual([]);
+  expect(stored.list('Event').filter(({ message }) => message === 'Node is not ready')).toEqual([]);
   expect(ready('web')).toEqual(before);
 });
 

@@ -5,7 +5,7 @@ import { testSeed } from '../../../harness/seed.ts';
 import { watchInvariants } from '../checkers/invariants.ts';
 import { deployment, template } from '../load/objects.ts';
 import { Requests } from '../requests.ts';
-import { Truth } from '../truth.ts';
+import { StoredObjects } from '../stored-objects.ts';
 
 const POLL_MS = 100;
 
@@ -17,8 +17,8 @@ const POLL_MS = 100;
 export async function scenario(settings = {}) {
   const cluster = new SimulatedCluster({ seed: testSeed(), nextTurn: setImmediate, ...settings });
   const { clock } = cluster.world;
-  const truth = new Truth(cluster);
-  watchInvariants({ cluster, truth, requests: new Requests(cluster.world), deletesPods: true });
+  const stored = new StoredObjects(cluster);
+  watchInvariants({ cluster, stored, requests: new Requests(cluster.world), deletesPods: true });
   await cluster.run(cluster.up());
   const transport = cluster.transport();
   const client = new ApiClient({ request: (request) => cluster.run(transport.request(request)) });
@@ -37,13 +37,13 @@ export async function scenario(settings = {}) {
     };
     return cluster.run(poll());
   }
-  const pods = (app) => truth.list('Pod').filter(({ metadata }) => metadata.labels?.app === app);
+  const pods = (app) => stored.list('Pod').filter(({ metadata }) => metadata.labels?.app === app);
   const ready = (app) => pods(app).filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp);
 
   return {
     cluster,
     client,
-    truth,
+    stored,
     until,
     advance: (seconds) => cluster.advance(seconds * 1000),
     kill: (name) => cluster.process(name).kill(),

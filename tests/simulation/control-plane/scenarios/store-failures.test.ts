@@ -105,15 +105,15 @@ it('a member without a leader holds a write until there is one', async () => {
 });
 
 it('without a store a write waits for 34 s, and is never sent later', async () => {
-  const { cluster, create, kill, start, advance, truth } = await storeScenario(1);
+  const { cluster, create, kill, start, advance, stored } = await storeScenario(1);
   kill('store-1');
   await advance(0.1);
   expect(await cluster.run(create('given-up'))).toMatchObject({ code: 504, seconds: 34 });
   const write = create('late');
   start('store-1');
   expect((await cluster.run(write)).code).toBe(200);
-  expect(truth.get('ConfigMap', 'default/late')).toBeDefined();
-  expect(truth.get('ConfigMap', 'default/given-up')).toBeUndefined();
+  expect(stored.get('ConfigMap', 'default/late')).toBeDefined();
+  expect(stored.get('ConfigMap', 'default/given-up')).toBeUndefined();
 });
 
 it('without a store a read waits for 60 s', async () => {

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 
 /** What a command has besides kubectl's context. */
-export interface CommandSite {
+export interface ClusterAccess {
   readonly cluster: SimulatedCluster;
   /**
    * Time passes while a command waits for this transport.
@@ -13,7 +13,7 @@ export interface CommandSite {
   readonly connect: (address?: string) => Transport;
 }
 
-/** Adds one command to its parent. Only its action may use the context and the site. */
-export type Definition = (parent: Command, context: Context, site: CommandSite) => void;
+/** Adds one command to its parent. Only its action may use `context` and `access`. */
+export type Definition = (parent: Command, context: Context, access: ClusterAccess) => void;
 
 export type Definitions = Readonly<Record<string, Definition>>;

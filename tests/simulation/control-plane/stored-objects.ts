@@ -13,9 +13,9 @@ export interface Written {
 }
 
 /**
- * The ground truth: every object as the store has it. Unlike a cache, it reports each write immediately and in order.
+ * Every object as the store has it. Unlike a cache, it reports each write immediately and in order.
  */
-export class Truth {
+export class StoredObjects {
   readonly #kinds = new Map<string, Map<string, ApiObject>>();
   readonly #byStoreKey = new Map<string, ApiObject>();
   readonly #byRevision = new Map<number, ApiObject>();
