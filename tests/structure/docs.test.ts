@@ -34,6 +34,32 @@ it('has no link to a missing file or heading', () => {
   expect(dead).toEqual([]);
 });
 
+/** Two Deployments, as kubectl names them, and a page in kubeadm's repository. */
+const foreignPaths = ['deploy/echo', 'deploy/web', 'docs/ha-considerations.md'];
+
+it('names no missing path, in its prose or in its commands', () => {
+  const files = globSync('{packages,tests,scripts,deploy,examples}/**/*.{ts,tsx,mjs}', {
+    cwd: root,
+    exclude: ['**/node_modules'],
+  });
+  // A page may shorten the path of a source file, by leaving out its beginning and `src`.
+  const shortened = (path) => `/${path}`.replace('/src/', '/');
+  const sourcePaths = files.map(shortened);
+  const isSourceFile = (path) => sourcePaths.some((each) => each.endsWith(shortened(path)));
+
+  const missing = pages.flatMap((page) => {
+    const text = read(page);
+    const fromRoot = text.match(/(?<![\w./-])(packages|tests|scripts|deploy|examples|docs)\/[\w./-]*\w/g) ?? [];
+    const sourceFiles = text.match(/(?<=`)\w[\w./-]*\.(tsx?|mjs)(?=`)/g) ?? [];
+    const paths = [
+      ...fromRoot.filter((path) => !existsSync(join(root, path))),
+      ...sourceFiles.filter((path) => !isSourceFile(path)),
+    ];
+    return paths.filter((path) => !foreignPaths.includes(path)).map((path) => `${page}: ${path}`);
+  });
+  expect(missing).toEqual([]);
+});
+
 it(`keeps each DESIGN.md within ${DESIGN_WORDS_MAX} words`, () => {
   const designs = pages.filter((page) => page.endsWith('DESIGN.md'));
   expect(designs.filter((page) => countWords(proseOf(page)) > DESIGN_WORDS_MAX)).toEqual([]);
