@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { commands } from './commands/registry.ts';
+import { commands, commandsByUse } from './commands/registry.ts';
 import { commandPath, namedCluster, runInsideIfNeeded } from './container/forward-hook.ts';
 import { hasOtherTarget } from './container/forwarded-commands.ts';
 import type { Context } from './context/context.ts';
@@ -20,7 +20,9 @@ export function createProgram(context: Context, words: readonly string[] = []): 
     .helpOption('-h, --help', 'show help')
     .showHelpAfterError('(add --help for help)')
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, 'wherry: ')) });
-  for (const define of commands) {
+  const [first = 'help'] = words;
+  const mayListCommands = first === 'help' || first.startsWith('-');
+  for (const define of mayListCommands ? commands : commandsByUse) {
     define(program, context);
     // Defining all takes 15 ms, and only "completion" reads the other commands.
     if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;

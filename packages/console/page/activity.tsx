@@ -98,17 +98,15 @@ function Story({ story: { title, fromMs, lines }, isNewest }: { story: StoryView
       <summary>
         <b>{title}</b> <span class="soft figures">{clockTime(fromMs)}</span>
       </summary>
-      {[...Map.groupBy(lines, ({ phase }) => phase)].map(([phase, own]) => (
-        <section key={phase} class={`told-${phase}`}>
-          <h4>{phase}</h4>
-          {own.map(({ atMs, lane, text }) => (
-            <p key={`${atMs} ${text}`}>
-              <span class="soft figures">
-                +{duration(Math.max(0, atMs - fromMs))} {!hasSubject(phase, text) && <b>{lane}</b>}
-              </span>{' '}
-              {text}
-            </p>
-          ))}
+      {lines.map(({ phase, atMs, lane, text }, index) => (
+        <section key={`${atMs} ${text}`} class={`told-${phase}`}>
+          {phase !== lines[index - 1]?.phase && <h4>{phase}</h4>}
+          <p>
+            <span class="soft figures">
+              +{duration(Math.max(0, atMs - fromMs))} {!hasSubject(phase, text) && <b>{lane}</b>}
+            </span>{' '}
+            {text}
+          </p>
         </section>
       ))}
     </details>

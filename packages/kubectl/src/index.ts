@@ -46,3 +46,4 @@ export {
 export * from './portable/index.ts';
 export { Progress } from './terminal/progress.ts';
 export { processTerminal } from './terminal/terminal.ts';
+export { wrapAfter } from './terminal/wrap.ts';

@@ -1,4 +1,7 @@
 title: The store's leader dies
+summary: >-
+  The leader of the store (etcd's role) was killed. The other two members elected a new one, but writes that were on
+  their way to the dead leader had to time out first. No acknowledged write was lost.
 description: |
   All writes to a three-member store go through its leader. When the leader dies, the other two members still have a
   quorum and elect a new one. No acknowledged write is lost, because a write is acknowledged only once a quorum has it

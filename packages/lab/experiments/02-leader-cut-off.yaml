@@ -1,4 +1,7 @@
 title: The store's leader is cut off with a minority
+summary: >-
+  The store's leader was cut off from its two followers. Alone it could commit nothing, so requests that reached it
+  hung, while the other two elected a new leader.
 description: |
   The leader keeps running but is partitioned from its followers. It cannot commit without a quorum, and steps down when
   it notices. The other two members elect a new leader and continue. When the partition heals, the old leader's

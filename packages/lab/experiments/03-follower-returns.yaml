@@ -1,4 +1,7 @@
 title: A follower is cut off, and comes back
+summary: >-
+  One follower of the store was cut off, and requests that the API server sent to it hung. Its return caused no
+  election, because pre-vote had kept it from raising its term.
 description: |
   A partitioned follower times out and tries to start an election. If it incremented its term each time, it would rejoin
   with the highest term and depose a healthy leader. With pre-vote it first asks whether it could win, gets no replies,
@@ -23,7 +26,8 @@ steps:
     name: later
   - assert: { event: '^store.*: (candidate|leader) in term', logged: false }
     for: 3s
-    note: no member started a new term
+    phase: recovery
+    note: No member has started a new term.
 expect:
   - name: writes that fail
     measure: errorRate

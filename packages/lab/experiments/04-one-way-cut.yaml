@@ -1,4 +1,7 @@
 title: One-way cuts, with and without pre-vote
+summary: >-
+  Links between the store's members failed in one direction. A leader that could not send, or not receive, was replaced.
+  A returning follower deposed a healthy leader only when pre-vote was off.
 description: |
   Networks can fail in one direction only. A leader that cannot send is soon replaced. A leader that can send but not
   receive is worse: its heartbeats prevent an election, yet it cannot commit. Check-quorum makes it step down; the
@@ -47,7 +50,8 @@ steps:
   - wait: 2s
   - run: store status
     matches: (er +\d+ +{{term}} [^]*){3}
-    note: no member's term has changed
+    phase: impact
+    note: With pre-vote, no member's term has changed.
 
   - run: up --etcd-arg pre-vote=false
   - until: { writes: acknowledged }
@@ -68,9 +72,11 @@ steps:
   - until: *one-term
   - run: store status
     matches: leader +\d+ +(?!{{term}} )\d
-    note: the leader was deposed anyway, which forced an election
+    phase: impact
+    note: Without pre-vote, the follower's return has deposed the leader.
   - until: { writes: acknowledged }
   - run: up --etcd-arg pre-vote-
+    phase: cleanup
   - until: { writes: acknowledged }
 expect:
   - name: longest time without an acknowledged write when the leader cannot send

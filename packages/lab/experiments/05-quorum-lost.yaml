@@ -1,4 +1,7 @@
 title: The store loses its quorum
+summary: >-
+  Two of the store's three members were killed, so no write could reach a majority. The API stopped and the controllers
+  exited, but the application went on answering, because running pods need no control plane.
 description: |
   One member of three has no quorum. It cannot become leader, so writes and linearizable reads wait until they time out.
   Running pods keep running, because kubelets and proxies keep their last known state. Nothing is rescheduled, because
@@ -16,6 +19,8 @@ steps:
   - traffic: default/lab-alive
     name: users
   - until: { traffic: users, is: succeeding }
+    phase: setup
+    note: An application runs, and users send requests to its Service.
   - wait: [1s, 2s]
   - fault: kill
     target: store-followers
@@ -32,10 +37,12 @@ steps:
   - until: { fact: controller-manager exited }
   - until: { fact: a watch ended }
     name: emptied
-    note: the API server has given up its watch cache
+    phase: impact
+    note: The API server has given up its watch cache.
   - until: { fact: a read got 429 }
     within: 150s
-    note: now it cannot answer any list
+    phase: impact
+    note: The API server answers even cached lists with 429.
   - assert: { traffic: users, is: succeeding }
     for: 2s
     note: the application's users notice nothing
@@ -50,6 +57,7 @@ steps:
   - until: { fact: kubelet listed again, since: back }
     within: 150s
   - stop: users
+    phase: cleanup
   - run: delete deployment,service lab-alive
 expect:
   - name: until the API server ends its watches

@@ -1,4 +1,7 @@
 title: The store's disks become slow
+summary: >-
+  The store's disks became slower in three steps. Every write waits for them, so at three seconds the members lost their
+  leader, and the scheduler could not renew its Lease and exited.
 description: |
   Every write waits for an fsync on a quorum of disks, so it takes at least as long as they do: here 10 ms, 100 ms, then
   three seconds. Heartbeats wait for the same disks, so at last the members lose their leader, and elect again and again.

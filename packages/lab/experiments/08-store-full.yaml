@@ -1,4 +1,7 @@
 title: The store's disk is full
+summary: >-
+  The store's disk filled up. Its member exited, because it must not acknowledge a write that it cannot store. With
+  space again, it started with every acknowledged write.
 description: |
   A member writes into space that it has preallocated, so a full disk goes unnoticed for a while. When that space is used
   up, a write fails, and the member exits rather than acknowledge what it cannot store. No alarm is raised: NOSPACE guards
@@ -25,6 +28,8 @@ steps:
     name: filled
   - until: { fact: store exited }
     within: 10s
+    phase: detection
+    note: The preallocated space is used up, and the store has exited.
   - stop: full
     name: freed
   - until: { writes: acknowledged }

@@ -1,4 +1,7 @@
 title: One of two API servers dies
+summary: >-
+  One of two API servers was killed. Clients went on through the other, because API servers keep no state. The dead one
+  stayed in the Service "kubernetes" until its lease expired.
 description: |
   API servers are stateless, so any number can run side by side. When one dies, its clients connect to another and
   resume their watches from their last resourceVersion. The dead server stays in the endpoints of the Service
@@ -15,9 +18,13 @@ steps:
     name: written
   - until: { endpoints: default/kubernetes, count: 1 }
     name: left
+    phase: reaction
+    note: The dead server's address has left the Service "kubernetes".
   - stop: killed
   - until: { endpoints: default/kubernetes, count: 2 }
     within: 120s
+    phase: recovery
+    note: The Service has both addresses again.
 expect:
   - name: longest time without an acknowledged write
     measure: writeGap

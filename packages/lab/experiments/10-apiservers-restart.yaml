@@ -1,4 +1,7 @@
 title: All API servers restart, one after the other
+summary: >-
+  Both API servers were restarted, one after the other. A new server has no history of events, so watches could not
+  resume, and their clients had to list again.
 description: |
   An upgrade restarts API servers one at a time. A watching client sees its connection close, connects to the other
   server, and asks to resume from its last resourceVersion. But a server that has just started has no events from before

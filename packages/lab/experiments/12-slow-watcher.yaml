@@ -1,4 +1,6 @@
 title: One watcher does not keep up
+summary: >-
+  A client read its watch too slowly. The API server closed that watch, because it cannot buffer events without limit.
 description: |
   An API server sends each change to thousands of watchers. A slow watcher must not delay the others, and the server
   cannot buffer without limit for it. Once its connection is full, a few dozen events may wait for it. Then it has at most
@@ -18,17 +20,21 @@ steps:
     request: /api/v1/namespaces/default/configmaps?watch=true
     slowRead: true
     name: slow
+    phase: fault
+    note: A client watches ConfigMaps, and reads slowly.
   - wait: 2s
     name: begun
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-large-$n, labels: { lab: large } }, data: { text: $padding } }
     times: 80
     padding: 250
-    note: more than the connection and the watcher's channels hold
+    phase: fault
+    note: More is written than its connection and the server's buffers hold.
   - wait: 3s
     name: written
   - stop: slow
   - run: delete configmaps -l lab=large
+    phase: cleanup
   - delete: clusterrolebindings/lab-crowd
 expect:
   - name: watchers of ConfigMaps that the API server has closed

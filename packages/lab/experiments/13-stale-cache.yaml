@@ -1,4 +1,7 @@
 title: A controller restarts and reads an API server that lags behind
+summary: >-
+  The controller-manager restarted and read outdated pods from a lagging API server. The StatefulSet's pod still never
+  ran twice, because its name is fixed and can exist only once.
 description: |
   API servers answer watches from the watch cache, which may be stale. A controller that has just started has no
   other information, and might start a second copy of a pod that still runs. For a StatefulSet this cannot happen: each
@@ -35,6 +38,7 @@ steps:
     within: 90s
     name: whole
   - delete: statefulsets/lab-one
+    phase: cleanup
 expect:
   - name: from when the server has caught up until the one pod is ready
     from: fresh

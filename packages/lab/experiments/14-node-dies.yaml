@@ -1,4 +1,7 @@
 title: A worker node loses power
+summary: >-
+  A node lost power. Requests to its pods failed until its missing heartbeat was noticed. The pods were replaced only
+  much later, because by default they tolerate an unreachable node for five minutes.
 description: |
   The control plane gets no notice; the kubelet just stops renewing its Lease. After 50 seconds the node is marked
   NotReady and tainted, and its pods are removed from the endpoints of their Services. Pods tolerate the taint for 300
@@ -27,6 +30,8 @@ steps:
   - traffic: default/lab-web
     name: users
   - until: { traffic: users, is: succeeding }
+    phase: setup
+    note: Four pods run on two nodes, and users send requests to their Service.
   - wait: [1s, 2s]
   - fault: kill-node
     target: node-2
@@ -38,10 +43,13 @@ steps:
     note: until now, every request routed to the dead node has failed
   - until: { traffic: users, is: succeeding }
     name: rerouted
-    note: the pods on the dead node have left the Service
+    phase: recovery
+    note: The pods on the dead node have left the Service.
   - until: { pods: app=lab-web, ready: 4, notOnNode: node-2 }
     within: { upstream: 360s, fast: 60s }
     name: replaced
+    phase: recovery
+    note: Four pods are ready again, all on node-1.
   - run: get pods -l app=lab-web
     matches: Terminating
     note: only their kubelet can confirm that the old pods have stopped
@@ -50,6 +58,7 @@ steps:
   - until: { node: node-2, ready: true }
     within: 120s
   - stop: users
+    phase: cleanup
   - run: delete deployment,service lab-web
   - until: { pods: app=lab-web, ready: 0 }
 expect:

@@ -1,4 +1,7 @@
 title: A worker node is partitioned but keeps running
+summary: >-
+  A node lost its network but kept running. Its StatefulSet pod was evicted and not replaced, because nobody could
+  confirm that it had stopped. It took the node's return, or an operator's out-of-service taint.
 description: |
   The control plane cannot tell a partitioned node from a dead one. Its pods are replaced elsewhere while the old ones
   keep running, unreachable. That is harmless for a web server but not for a database, so a StatefulSet's pod is not
@@ -31,6 +34,8 @@ steps:
               containers: [{ name: db, image: "wherry/echo:1" }]
   - until: { pods: app=lab-db, ready: 2 }
     within: 90s
+    phase: setup
+    note: A StatefulSet has one pod on each of two nodes.
   - fault: disconnect-node
     target: node-2
     for: 15m
@@ -42,12 +47,15 @@ steps:
     within: 60s
   - assert: { pods: app=lab-db, ready: 1 }
     for: 25s # longer than the 20 s between two checks of the pod garbage collector
-    note: its pod is evicted, and not replaced
+    phase: impact
+    note: The pod on node-2 is evicted, and not replaced.
   - stop: unplugged
     name: back
   - until: { pods: app=lab-db, ready: 2 }
     within: 180s
     name: whole
+    phase: recovery
+    note: The kubelet has confirmed the pod's end, and two pods are ready again.
   - until: { run: 'get node node-2 -o jsonpath=[{.spec.taints}]', matches: '\[\]' }
   - run: delete pod lab-db-1
     note: one pod on each node again
@@ -62,13 +70,18 @@ steps:
     within: { upstream: 80s, fast: 20s }
   - run: taint node node-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     name: declared
+    phase: reaction
+    note: An operator gives the node the out-of-service taint.
   - until: { pods: app=lab-db, ready: 2, notOnNode: node-2 }
     within: 90s
     name: moved
+    phase: recovery
+    note: Both pods are ready on node-1.
   - stop: switched-off
   - until: { node: node-2, ready: true }
     within: 120s
   - run: taint node node-2 node.kubernetes.io/out-of-service-
+    phase: cleanup
   - delete: statefulsets/lab-db
   - until: { pods: app=lab-db, ready: 0 }
 expect:

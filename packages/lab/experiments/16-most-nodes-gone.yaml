@@ -1,4 +1,7 @@
 title: Three of four nodes become unreachable at once
+summary: >-
+  Three of four nodes became unreachable. Kubernetes stopped evicting their pods, because so wide a failure is more
+  likely the network's, and one node could not take them all.
 description: |
   One unreachable node is probably broken. When most nodes are unreachable, the fault is more likely in the network or
   the control plane, and moving every pod to the remaining nodes would overload them. In a small cluster evictions stop
@@ -37,13 +40,15 @@ steps:
     name: noticed
   - assert: { run: get pods -l app=lab-spread, matches: '(Running[^]*){2}' }
     for: 45s
-    note: at the normal eviction rate, all three nodes would have lost their pods by now
+    phase: reaction
+    note: Evictions have stopped. At the normal rate, all three nodes would have lost their pods by now.
   - stop: silent
     name: back
   - until: { pods: app=lab-spread, ready: 4 }
     within: 180s
     name: whole
   - delete: deployments/lab-spread
+    phase: cleanup
 expect:
   - name: from the nodes' return until all pods are ready
     from: back

@@ -1,4 +1,7 @@
 title: The leading controller-manager dies
+summary: >-
+  The leading controller-manager was killed. The API went on working, but nothing was reconciled until the Lease had
+  expired and the standby took over.
 description: |
   Of two controller-managers, one leads and the other is a standby. The leader renews a Lease every two seconds. When it
   dies, the standby takes over once the Lease expires. Until then nothing is reconciled: a Deployment created now gets
@@ -18,13 +21,18 @@ steps:
     note: a controller creates its service account, so there is none yet
   - assert: { object: serviceaccounts/made-meanwhile/default, exists: false }
     for: { upstream: 8s, fast: 1s }
+    phase: impact
+    note: A namespace that was created meanwhile still has no service account.
   - until: { leader: controller-manager, changed: true }
     name: led
   - until: { object: serviceaccounts/made-meanwhile/default, exists: true }
     name: reconciled
+    phase: recovery
+    note: The namespace has its service account.
   - until: { fact: controller-manager listed again, since: killed }
     note: a standby has no caches, so the new leader begins with a list of everything
   - delete: namespaces/made-meanwhile
+    phase: cleanup
   - until: { object: namespaces/made-meanwhile, exists: false }
 expect:
   - name: until the standby leads

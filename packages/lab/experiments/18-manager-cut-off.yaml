@@ -1,4 +1,7 @@
 title: The leading controller-manager cannot reach the API
+summary: >-
+  The leading controller-manager lost its connection to the API. It could not renew its Lease, so it exited before the
+  standby took over.
 description: |
   The leader is healthy but cannot renew its Lease. It must stop before the Lease expires, so it exits at its renew
   deadline, with "leaderelection lost". The standby takes over only after that, so there are never two leaders. The
@@ -17,7 +20,8 @@ steps:
     name: led
   - stop: cut
   - until: { fact: controller-manager was restarted }
-    note: its count of restarts is the trace that a slow API server or store leaves
+    phase: recovery
+    note: The old leader has been restarted, and stands by.
   - until: { fact: controller-manager listed again, since: cut }
     note: the new leader fills its caches
 expect:

@@ -1,4 +1,7 @@
 title: A frozen scheduler loses its Lease, and then two lead at once
+summary: >-
+  The leading scheduler froze until the standby had its Lease. When it resumed, both scheduled the same pods, because a
+  Lease stops nobody. The API server refused the second Binding of a pod.
 description: |
   A frozen leader cannot renew its Lease, so a standby takes over. When the old leader resumes, it reads that another
   one holds the Lease. Still it tries to renew for the whole renew deadline, and schedules pods meanwhile. Two leaders
@@ -47,6 +50,7 @@ steps:
   - until: { fact: scheduler listed again, since: awake }
     note: it has exited, and is restarted as a standby
   - run: delete pods -l lab=two-leaders
+    phase: cleanup
   - delete: nodes/lab-node
 expect:
   - name: until the standby leads

@@ -1,4 +1,7 @@
 title: A standby's clock is an hour ahead, and then runs too fast
+summary: >-
+  A standby scheduler's clock was an hour ahead, which did no harm. Then it ran ten times too fast, so the Lease seemed
+  expired, and two schedulers led at once.
 description: |
   A Lease states its duration, and a standby measures it on its own clock from when it last saw a renewal. Clock skew
   therefore does not matter, but clock rate does: at ten times the speed, a 15-second Lease seems to expire after 1.5
@@ -13,7 +16,8 @@ steps:
     name: skewed
   - assert: { leader: scheduler, changed: false }
     for: 8s
-    note: nothing happens
+    phase: impact
+    note: The same scheduler still leads.
   - stop: skewed
   - fault: clock
     target: scheduler-followers

@@ -1,4 +1,7 @@
 title: A namespace with fifty Services is deleted
+summary: >-
+  A deleted namespace stayed Terminating, because a pod and a ConfigMap had finalizers that nobody removed. Pods go
+  first, so its Services stayed as long as the pod did.
 description: |
   Deleting a namespace deletes everything in it: pods first, then the rest. Its finalizer keeps the namespace
   Terminating until it is empty. A deletion cannot be undone except from a backup (see the experiment backup-restored).
@@ -23,6 +26,8 @@ steps:
         metadata: { name: kept, namespace: lab-doomed, finalizers: [example.com/by-hand] }
     note: a finalizer that is never removed blocks its object, and so the namespace
   - wait: 1s
+    phase: setup
+    note: A namespace has fifty Services, and a pod and a ConfigMap with a finalizer.
   - delete: namespaces/lab-doomed
     phase: fault
     note: The namespace is deleted. Its pod and its ConfigMap have a finalizer that no controller removes.

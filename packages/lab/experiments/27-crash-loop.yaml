@@ -1,4 +1,7 @@
 title: A container crashes, fails its probes, or runs out of memory
+summary: >-
+  Containers that exited, failed a liveness probe or ran out of memory were restarted, with growing pauses. One that
+  failed only its readiness probe was left running, without traffic.
 description: |
   When a container exits, the kubelet restarts it with exponential back-off: 10, 20, 40 seconds, up to five minutes.
   That protects the node and gives the container's dependencies time to recover. The back-off resets after ten minutes
@@ -32,19 +35,28 @@ steps:
               image: wherry/echo:1
               command: [/bin/node, -e, "for (const all = []; all.length < 500; ) all.push(Buffer.alloc(1e6, 1))"]
               resources: { limits: { memory: 64Mi } }
+    phase: fault
+    note: Four pods start. One crashes, two fail a probe, and one takes too much memory.
   - run: wait pod/lab-crash --for=jsonpath={.status.containerStatuses[0].restartCount}=1 --timeout=60s
     name: first
+    phase: reaction
+    note: The container that crashes has been restarted.
   - run: wait pod/lab-crash --for=jsonpath={.status.containerStatuses[0].restartCount}=2 --timeout=60s
     name: second
   - run: wait pod/lab-crash --for=jsonpath={.status.containerStatuses[0].restartCount}=3 --timeout=90s
     name: third
+    phase: reaction
+    note: It has been restarted twice more, each time after a longer pause.
   - run: get pod lab-unready
     matches: 0/1 +Running +0
     note: never restarted
   - until: { endpoints: default/lab-unready, count: 0 }
+    phase: impact
+    note: The pod that is not ready was never restarted, and is no endpoint of its Service.
   - until: { run: 'get pod lab-unhealthy -o jsonpath={..restartCount}', matches: '^[1-9]' }
   - until: { run: 'get pod lab-greedy -o jsonpath={..terminated.reason}', matches: OOMKilled }
   - run: delete pod/lab-crash pod/lab-unready service/lab-unready pod/lab-unhealthy pod/lab-greedy
+    phase: cleanup
 expect:
   - name: from the first restart to the second
     from: first

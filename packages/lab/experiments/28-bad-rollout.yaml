@@ -1,4 +1,7 @@
 title: A rollout to an image that does not exist, and a node lost meanwhile
+summary: >-
+  A rollout to a missing image stalled, because its new pods never became ready. Old pods went on serving, and were even
+  recreated when their node died. Nothing rolled back by itself.
 description: |
   A Deployment replaces a few pods at a time and continues only when the new ones are ready. These never are, so the
   rollout stalls and most old pods keep serving. There is no automatic rollback. After its progress deadline (600 s by
@@ -28,32 +31,48 @@ steps:
   - until: { traffic: users, is: succeeding }
   - run: >-
       patch deployment lab-roll -p '{"spec":{"progressDeadlineSeconds":20}}'
+    phase: setup
+    note: Four pods serve users' requests.
   - run: set image deployment/lab-roll echo=wherry/echo:none
     name: broken
+    phase: fault
+    note: The Deployment gets an image that does not exist.
   - assert: { traffic: users, is: succeeding }
     for: 8s
   - assert: { pods: app=lab-roll, ready: 3 }
     for: 5s
-    note: a quarter may be missing at most (maxUnavailable)
+    phase: impact
+    note: Three old pods still serve, since at most a quarter may be missing (maxUnavailable).
   - run: rollout status deployment/lab-roll --timeout=60s
     fails: true
     matches: exceeded its progress deadline
     name: stuck
+    phase: detection
+    note: The Deployment reports ProgressDeadlineExceeded.
   - fault: kill-node
     target: node-2
     for: 15m
     name: died
+    phase: fault
+    note: node-2 loses power.
   - until: { pods: app=lab-roll, ready: 3, notOnNode: node-2 }
     within: { upstream: 150s, fast: 60s }
+    phase: reaction
+    note: Three pods of the old template are ready on the other node.
   - until: { traffic: users, is: succeeding }
   - stop: died
   - until: { node: node-2, ready: true }
     within: 120s
   - run: rollout undo deployment/lab-roll
     name: undone
+    phase: recovery
+    note: An operator undoes the rollout.
   - until: { pods: app=lab-roll, ready: 4 }
     name: whole
+    phase: recovery
+    note: Four pods are ready.
   - stop: users
+    phase: cleanup
   - run: delete deployment,service lab-roll
 expect:
   - name: until ProgressDeadlineExceeded, with a deadline of 20 s

@@ -1,4 +1,7 @@
 title: A high-priority pod preempts others
+summary: >-
+  A pod of high priority fitted nowhere, so the scheduler deleted a pod of lower priority. That one's replacement
+  displaced a third, which stayed Pending.
 description: |
   When a pod fits on no node, the scheduler looks for a node where it would fit without some lower-priority pods, and
   deletes those. They terminate gracefully, are recreated, and preempt pods below them in turn, so one new pod can
@@ -38,6 +41,8 @@ steps:
               containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
   - until: { pods: app=lab-middle, ready: 1, onNode: node-1 }
   - wait: 3s
+    phase: setup
+    note: Each node has room for one pod, and has one of low or middle priority.
   - apply:
       - apiVersion: apps/v1
         kind: Deployment
@@ -51,15 +56,21 @@ steps:
               nodeSelector: { kubernetes.io/hostname: node-1 }
               containers: [{ name: web, image: "wherry/echo:1", ports: [{ containerPort: 8080, hostPort: 18080 }] }]
     name: wanted
+    phase: fault
+    note: A pod of high priority is created.
   - until: { pods: app=lab-high, ready: 1 }
     within: 90s
     name: placed
   - until: { pods: app=lab-middle, ready: 1, onNode: node-2 }
     within: 90s
-    note: the preempted pod has preempted another
+    phase: reaction
+    note: The preempted pod has preempted another.
   - assert: { pods: app=lab-low, ready: 0 }
     for: 3s
+    phase: impact
+    note: The pod of the lowest priority has no node.
   - run: delete deployment lab-low lab-middle lab-high
+    phase: cleanup
   - run: delete priorityclass lab-middle lab-high
 expect:
   - name: until the high-priority pod is ready

@@ -1,4 +1,7 @@
 title: DNS fails, and then the proxy
+summary: >-
+  Without DNS, a Service failed by name and worked by address. Without the proxy it worked until its pod was replaced,
+  because the kernel's rules still led to the old one.
 description: |
   A request to a Service depends on two things: DNS resolves the name to a cluster IP, and rules in the node's kernel
   translate that to a pod's IP. Without DNS, new connections by name fail while IP addresses work. Without the proxy,
@@ -24,10 +27,13 @@ steps:
     name: nameless
   - until: { run: *call, matches: no answer }
     name: unnamed
+    phase: impact
+    note: A request to the Service's name fails.
   - run: &address >-
       exec lab-caller -- /bin/node -e "fetch('http://{{address}}', {signal: AbortSignal.timeout(2000)}).then(async (a) => console.log(await a.text()), () => console.log('no answer'))"
     matches: Hello
-    note: its address works as before
+    phase: impact
+    note: Its address works as before.
   - stop: nameless
     name: named
   - until: *byname
@@ -38,18 +44,21 @@ steps:
     name: unproxied
   - run: *address
     matches: Hello
-    note: the rules in the kernel need no proxy
+    phase: impact
+    note: Requests work, since the rules in the kernel need no proxy.
   - run: delete pod -l app=lab-named
   - until: { pods: app=lab-named, ready: 1 }
     within: 90s
   - run: *address
     matches: no answer
-    note: but now they lead to a pod that is gone
+    phase: impact
+    note: The pod has been replaced, and the rules lead to the one that is gone.
   - stop: unproxied
     name: proxied
   - until: { run: *address, matches: Hello }
     name: right
   - run: delete deployment/lab-named service/lab-named pod/lab-caller
+    phase: cleanup
 expect:
   - name: from the return of DNS until names work
     from: named

@@ -1,4 +1,7 @@
 title: Certificates expire, and their CA is rotated
+summary: >-
+  Certificates expired one by one. The scheduler exited, a node became NotReady, and clients rejected the API server. A
+  running pod was untouched by all that, and by the CA's rotation.
 description: |
   Every daemon authenticates with a certificate, and these usually all expire on one day, a year after the cluster was
   installed. Here they expire one by one. The scheduler gets 401, loses its Lease and exits; a kubelet's node becomes NotReady;
@@ -22,11 +25,15 @@ steps:
     saveAs: container
 
   - run: pki renew clients/scheduler --validity 40s
+    phase: fault
+    note: The scheduler gets a certificate that expires in 40 s.
   - run: daemon kill scheduler-1
   - run: daemon start scheduler-1
   - until: { run: pki expiration, matches: clients/scheduler .*expired }
   - until: { run: daemon logs scheduler-1 --tail 50, matches: Unauthorized }
   - until: { fact: scheduler exited }
+    phase: impact
+    note: The API server has refused the scheduler, which has exited.
   - run: up
     note: this issues a new certificate and restarts its daemon
     name: cured
@@ -34,6 +41,8 @@ steps:
     name: back
 
   - run: pki renew nodes/node-1/kubelet-client --validity 10s
+    phase: fault
+    note: The kubelet gets a certificate that expires soon.
   - run: daemon kill kubelet-node-1
   - run: daemon start kubelet-node-1
   - until: { run: pki expiration, matches: node-1/kubelet-client .*expired }
@@ -41,20 +50,29 @@ steps:
   - until: { node: node-1, ready: false }
     within: 90s
     name: noticed
+    phase: impact
+    note: Its node is NotReady.
   - run: up
 
   - run: pki renew apiserver --validity 40s
+    phase: fault
+    note: The API server gets a certificate that expires in 40 s.
   - run: daemon kill apiserver-1
   - run: daemon start apiserver-1
   - until: { run: get nodes, matches: certificate has expired }
-    note: established connections are not affected
+    phase: impact
+    note: New connections to the API fail. Established ones are not affected.
   - run: up
+    phase: recovery
+    note: An operator renews the certificate.
 
   - run: config view
     matches: 'server: (\S+)'
     saveAs: server
   - run: pki rotate-ca --until trust
     name: trusted
+    phase: recovery
+    note: The rotation of the CA begins.
   - until:
       run: exec lab-steady -- node -p "fs.readFileSync('/var/run/secrets/kubernetes.io/serviceaccount/ca.crt', 'utf8')"
       matches: (BEGIN CERTIFICATE[^]*){2}
@@ -71,11 +89,15 @@ steps:
   - run: get nodes --kubeconfig {{folder}}/lab-old.kubeconfig
     fails: true
     matches: Unauthorized
+    phase: impact
+    note: A certificate of the old CA is refused now.
   - until: { pods: app=lab-steady, ready: 1 }
   - run: get pod lab-steady -o jsonpath={.status.containerStatuses[0].containerID}
     matches: ^{{container}}$
-    note: the same container ran through all of it
+    phase: impact
+    note: The same container ran through all of it.
   - run: delete pod lab-steady
+    phase: cleanup
 expect:
   - name: from the renewal until the scheduler leads again
     from: cured

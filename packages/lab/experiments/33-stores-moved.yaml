@@ -1,4 +1,7 @@
 title: Two of three store members come back at new addresses
+summary: >-
+  Two of the store's three members went away, and the API with them. They returned at new addresses, and formed a quorum
+  because both still knew the third member.
 description: |
   Machines restart and their addresses change. The members' addresses are part of the store's own data, and with two of
   three moved there is no quorum to change them. But both still know the third member and connect to it, which is

@@ -1,4 +1,7 @@
 title: A store member is replaced
+summary: >-
+  A member of the store was lost. The other two kept the quorum, and a new member joined without a vote until it had
+  caught up.
 description: |
   One of three members is lost with its disk. The other two have a quorum but cannot tolerate another failure. The new
   member joins as a learner: it receives the data without a vote, so it does not count towards the quorum while it is
@@ -19,11 +22,15 @@ steps:
   - run: daemon kill store-3
   - stop: lost
   - until: { run: store member remove store-3, matches: voter }
+    phase: reaction
+    note: An operator has removed the lost member.
   - until: { run: 'store member add {{url}} --learner', matches: daemon start }
   - run: daemon start store-3
     name: started
   - until: { run: store member promote store-3, matches: 'store-3 +started +voter' }
     name: promoted
+    phase: recovery
+    note: Its successor has caught up as a learner, and is promoted.
   - fault: kill
     target: store-2
     for: 3m

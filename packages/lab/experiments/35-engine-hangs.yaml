@@ -1,4 +1,7 @@
 title: A node's container engine hangs
+summary: >-
+  A node's container engine hung. The containers kept running, and the node was reported NotReady only late, because the
+  kubelet's status update waits for the engine too.
 description: |
   Containers keep running when their engine hangs, but they cannot be started, stopped or inspected. The kubelet knows
   after 30 seconds, yet the node stays Ready for two minutes and gets new pods. Each status update asks the runtime for its
@@ -18,11 +21,14 @@ steps:
   - until: { node: node-1, ready: false }
     within: 300s
     name: noticed
+    phase: detection
+    note: The node is NotReady.
   - run: &condition get node node-1 -o jsonpath={.status.conditions[*].message}
     matches: container runtime is down
   - assert: { pods: app=lab-engine, ready: 2 }
     for: 15s
-    note: the pods still count as ready, since their kubelet is there to report on them
+    phase: impact
+    note: The pods still count as ready, since their kubelet is there to report on them.
   - until: { run: *condition, matches: PLEG is not healthy }
     within: 200s
     name: stale
@@ -33,8 +39,10 @@ steps:
     name: ready
   - until: { pods: app=lab-engine, ready: 2 }
   - run: wait pod -l app=lab-engine --for=jsonpath={.status.containerStatuses[0].restartCount}=0 --timeout=5s
-    note: no container was restarted
+    phase: recovery
+    note: No container was restarted.
   - run: delete deployment lab-engine
+    phase: cleanup
 expect:
   - name: until the node counts as NotReady
     from: hung

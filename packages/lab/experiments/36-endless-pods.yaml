@@ -1,4 +1,7 @@
 title: A corrupt label in the store creates pods without limit
+summary: >-
+  A label in a ReplicaSet's template was corrupted. The controller did not recognize the pods that it created, and so
+  kept creating more.
 description: |
   The API server rejects a ReplicaSet whose template does not match its selector. But a bug or a memory error can
   corrupt the label after validation. The controller then creates a pod, does not count it as its own, and creates more,
@@ -24,12 +27,18 @@ steps:
     name: wrong
   - run: scale replicaset lab-endless --replicas 2
     name: asked
-    note: scale up by one pod
+    phase: reaction
+    note: The ReplicaSet is scaled up by one pod.
   - until: { run: get pods -l app=lab-endlesz -o name, matches: '(pod/\S+\s+){30}' }
     name: drowned
+    phase: impact
+    note: Pods with the wrong label pile up.
   - stop: wrong
   - run: delete replicaset lab-endless
+    phase: recovery
+    note: An operator deletes the ReplicaSet.
   - run: delete pods -l app=lab-endlesz --wait=false
+    phase: cleanup
 expect:
   - name: from one pod more to thirty
     from: asked

@@ -1,4 +1,7 @@
 title: The same flood, with and without priority and fairness
+summary: >-
+  The same flood hit the API server twice. With Priority and Fairness only the flood got 429. Without it the scheduler's
+  requests did too, because all clients share one limit.
 description: |
   Without API Priority and Fairness the API server only limits the number of concurrent reads and writes, and answers
   429 above that, regardless of the client. One busy client can then use up the capacity that the scheduler needs to
@@ -17,11 +20,17 @@ steps:
     times: 100
     padding: 1
   - run: up --kube-apiserver-arg max-requests-inflight=5 --kube-apiserver-arg max-mutating-requests-inflight=20
+    phase: setup
+    note: The API server admits few requests at a time.
   - clients: 500
     request: /api/v1/configmaps
     name: flood
+    phase: fault
+    note: 500 clients list ConfigMaps without a pause.
   - until: { clients: flood, status: 429 }
     within: 120s
+    phase: reaction
+    note: The flood gets 429.
   - clients: 1
     request: &lease /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler
     user: system:kube-scheduler
@@ -34,9 +43,13 @@ steps:
   - stop: flood
 
   - run: up --kube-apiserver-arg enable-priority-and-fairness=false
+    phase: fault
+    note: The API server is restarted without Priority and Fairness.
   - clients: 500
     request: /api/v1/configmaps
     name: unfair
+    phase: fault
+    note: The flood begins again.
   - until: { clients: unfair, status: 429 }
     within: 120s
     name: full
@@ -46,7 +59,8 @@ steps:
     name: exposed
   - until: { clients: exposed, status: 429 }
     name: refused
-    note: now the scheduler is rejected like any other client
+    phase: impact
+    note: Now the scheduler is rejected like any other client.
   - wait: 5s
     name: later
   - stop: exposed
@@ -55,6 +69,7 @@ steps:
   - run: >-
       up --kube-apiserver-arg enable-priority-and-fairness-
       --kube-apiserver-arg max-requests-inflight- --kube-apiserver-arg max-mutating-requests-inflight-
+    phase: cleanup
   - run: delete configmaps -l lab=much
   - delete: clusterrolebindings/lab-crowd
 expect:

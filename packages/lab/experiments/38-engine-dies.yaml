@@ -1,4 +1,7 @@
 title: A node's container engine dies, and is started again
+summary: >-
+  A node's container engine was killed. Running containers went on, because they are not its children, but no new one
+  could start until it was back.
 description: |
   Containers are not children of the engine: each has its own shim process and keeps running when the engine crashes.
   But no new container can start, and after half a minute the kubelet reports the node as not ready. The restarted
@@ -23,9 +26,12 @@ steps:
   - until: { node: node-1, ready: false }
     within: 120s
     name: noticed
+    phase: detection
+    note: The node is NotReady.
   - assert: { pods: app=lab-late, ready: 0 }
     for: 1s
-    note: a new pod has to wait
+    phase: impact
+    note: A new pod has to wait.
   - stop: killed
     name: back
   - until: { node: node-1, ready: true }
@@ -36,8 +42,10 @@ steps:
   - until: { pods: app=lab-engine, ready: 2 }
   - run: get pods -l app=lab-engine -o jsonpath={.items[*].status.containerStatuses[*].containerID}
     matches: ^{{containers}}$
-    note: the same containers as before, and no others
+    phase: recovery
+    note: The pods have the same containers as before, and no others.
   - run: delete deployment lab-engine lab-late
+    phase: cleanup
 expect:
   - name: until the node counts as NotReady
     from: killed

@@ -1,4 +1,7 @@
 title: The control plane loses power while the store's disk is slow
+summary: >-
+  The store and the API server lost power during slow writes. No acknowledged write was lost, because the store answers
+  only after fsync.
 description: |
   The store acknowledges a write only after fsync has returned. On a slow disk clients therefore wait, and when the
   power fails, the writes that had not reached the disk are exactly those without an answer.

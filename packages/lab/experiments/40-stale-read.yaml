@@ -1,4 +1,7 @@
 title: An API server is cut off together with the store's leader
+summary: >-
+  An API server could reach only a store leader that had been cut off. It served no outdated value, because a leader
+  must ask a quorum before it answers a read.
 description: |
   A leader cannot know from its own state that it still leads. Before it answers a read, it asks a quorum (ReadIndex).
   Cut off, it gets no confirmation, so the API server beside it answers no read while the majority accepts new writes.
@@ -16,6 +19,8 @@ steps:
   - until: { writes: acknowledged }
   - stop: killed
   - wait: [2s, 3s]
+    phase: setup
+    note: The writers use apiserver-1.
   - fault: partition
     target: [apiserver-2, store-followers]
     for: 3m

@@ -1,4 +1,7 @@
 title: A store member restarts right after it has voted
+summary: >-
+  A member of the store restarted just after it had voted. Its vote was on disk, so it did not vote again in that term,
+  and no term had two leaders.
 description: |
   A member votes once in a term, and writes its vote to disk before it answers. Here a member votes, and dies before it
   hears from the winner. After its restart another member, which missed the election, asks for its vote in the same term.

@@ -1,4 +1,7 @@
 title: A controller's cache lags behind its own writes
+summary: >-
+  The ReplicaSet controller's cache did not yet show the pods that it had created. It created no more, because it waits
+  until it has seen its own writes.
 description: |
   The ReplicaSet controller counts pods in its cache, which shows the pods that it has just created only later. So it does
   not plan again until the cache has caught up with its writes; upstream calls this expectations.
@@ -34,8 +37,10 @@ steps:
   - stop: stale
   - assert: { event: 'lab-ten: (1[1-9]|[2-9]\d|\d{3,}) of 10 replicas exist', logged: false }
     for: 3s
-    note: the controller never finds more than ten pods
+    phase: impact
+    note: The controller never finds more than ten pods.
   - delete: replicasets/lab-ten
+    phase: cleanup
 expect:
   - name: until the pods are created
     from: applied

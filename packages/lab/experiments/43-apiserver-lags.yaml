@@ -1,4 +1,7 @@
 title: Clients move to an API server whose cache is behind
+summary: >-
+  Clients were moved to an API server whose cache was behind. They saw no older state and no event twice, because that
+  server compares its cache with their resourceVersion and the store's.
 description: |
   Each API server has its own watch cache. Here one cache falls behind, the other API server dies, and the balancer sends
   its clients to the one that is left. They have seen a newer resourceVersion than it has. A consistent list waits 3 s for
@@ -17,6 +20,8 @@ steps:
   - until: { writes: acknowledged }
   - stop: killed
   - until: { run: status, matches: 'apiserver-2 .* healthy' }
+    phase: setup
+    note: The clients use apiserver-1.
   - fault: stale-cache
     target: apiserver-2
     delay: 3m
@@ -40,6 +45,7 @@ steps:
     name: written
   - stop: moved
   - delete: pods/lab-new
+    phase: cleanup
 expect:
   - name: from the end of the lag until the next write
     from: fresh

@@ -1,4 +1,7 @@
 title: A node's kubelet and proxy freeze while its containers keep running
+summary: >-
+  A node's kubelet froze while its containers ran on. Its pods were evicted but stayed Terminating, because only the
+  kubelet can confirm their end. So the StatefulSet's pod never ran twice.
 description: |
   The node stops renewing its Lease and its pods are evicted, but their containers still run and still get requests.
   An evicted pod stays Terminating until its kubelet confirms that it has stopped, so the StatefulSet does not start a
@@ -55,5 +58,8 @@ steps:
     note: the kubelet stops the evicted pods
   - until: { pods: app=lab-db, ready: 1 }
     within: 180s
+    phase: recovery
+    note: The StatefulSet's pod has been replaced.
   - delete: statefulsets/lab-db
+    phase: cleanup
   - delete: services/lab-web

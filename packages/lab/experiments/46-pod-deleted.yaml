@@ -1,4 +1,7 @@
 title: A pod is deleted
+summary: >-
+  Two pods were deleted. The Deployment's was replaced at once under a new name, because its ReplicaSet counted one too
+  few. The other had no controller, and stayed gone.
 description: |
   Nothing brings a deleted pod back. A ReplicaSet counts the pods that match its selector, and creates another when one
   is missing. That pod has a new name and a new address. A pod that has no controller is not replaced.
@@ -14,6 +17,8 @@ steps:
     matches: pod/(\S+)
     saveAs: pod
   - wait: 3s
+    phase: setup
+    note: The Deployment lab-web has two pods, and lab-single was created by hand.
   - run: delete pod {{pod}} lab-single --wait=false
     name: deleted
     phase: fault

@@ -1,4 +1,7 @@
 title: A container crashes at every start
+summary: >-
+  A container exited at every start. The kubelet restarted it in the same pod, with a pause that doubled each time. That
+  pause is CrashLoopBackOff.
 description: |
   The kubelet starts a container that has exited again, in the same pod and on the same node. The first restart is
   immediate, and then it waits 10 s, 20 s, 40 s and so on, up to five minutes. The pod still exists, so its ReplicaSet

@@ -1,4 +1,7 @@
 title: A rollout gets stuck
+summary: >-
+  A rollout stalled, because its new pods never passed their readiness probe. Three old pods went on serving. The
+  Deployment reported the failure, and did not roll back.
 description: |
   A Deployment of four pods may have one pod too many and one too few during a rollout. It removes further old pods only
   when new ones are ready. If those never are, three old pods go on serving. After its progress deadline (600 s by
@@ -25,6 +28,8 @@ steps:
   - traffic: default/lab-web
     name: users
   - until: { traffic: users, is: succeeding }
+    phase: setup
+    note: Four pods serve users' requests.
   - run: set env deployment/lab-web PORT=9090
     name: changed
     phase: fault

@@ -1,4 +1,7 @@
 title: A fail-closed webhook hangs, and blocks its own replacement
+summary: >-
+  A webhook that fails closed hung, and blocked the writes that it matched. Those included its own new pod and the API
+  server's start, so only deleting its configuration helped.
 description: |
   During an upgrade of a GKE control plane, an Open Policy Agent webhook did not answer. It also covered kube-system, so
   a starting API server could not update a ConfigMap there and never became healthy. Kubelets could not report, and
@@ -58,6 +61,8 @@ steps:
   - until: &enforced { run: "run lab-denied --image wherry/echo:1 --labels policy=deny --dry-run=server", matches: policy=deny is not allowed }
   - until: { writes: acknowledged }
     name: healthy
+    phase: setup
+    note: A policy webhook with failurePolicy Fail checks writes, its own pods included.
 
   - run: exec -n lab-policy deployment/policy -- node -e "process.kill(1, 'SIGUSR2')"
     name: hung
@@ -124,6 +129,7 @@ steps:
     phase: recovery
     note: Its pod was deleted once more, and this time it is replaced.
   - delete: validatingwebhookconfigurations/lab-policy
+    phase: cleanup
   - delete: namespaces/lab-policy
 expect:
   - name: writes that fail while the webhook is gone

@@ -1,4 +1,7 @@
 title: A telemetry agent on every node takes down the API, and then DNS
+summary: >-
+  Hundreds of agents overloaded the API server with lists. The application did not notice until DNS had to read from
+  that server, and then it could not find its backend.
 description: |
   A new telemetry service made every node send API requests whose cost grew with the size of the cluster. The staging cluster
   was too small to show it. In clusters with thousands of nodes the API servers were overwhelmed. Running pods do not
@@ -73,6 +76,8 @@ steps:
     percent: 20
     for: 30m
     name: limit
+    phase: setup
+    note: An application finds its backend through DNS. The API server has a fifth of a core.
   - clients: 400
     request: /api/v1/configmaps
     user: system:serviceaccount:kube-system:telemetry
@@ -116,6 +121,7 @@ steps:
     phase: recovery
     note: DNS has read the Services again, and names resolve.
   - stop: users
+    phase: cleanup
   - run: delete pod,service,configmap,clusterrolebinding,flowschema -l lab=storm --wait=false
 expect:
   - name: users' requests that fail while DNS has its cache

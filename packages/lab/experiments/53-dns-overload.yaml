@@ -1,4 +1,7 @@
 title: Retries multiply DNS queries until DNS runs out of memory
+summary: >-
+  One client's retries flooded DNS, which ran out of memory again after each restart. An unrelated application failed
+  with it, until the limit was raised.
 description: |
   Calls to one unimportant service timed out, clients retried, and a Node.js application got a spike of requests. It
   cached no names and kept opening connections, and with ndots:5 each lookup was ten DNS queries. CoreDNS exceeded its
@@ -132,6 +135,7 @@ steps:
     phase: recovery
     note: The new DNS pod has carried the same load for 8 s without a restart.
   - stop: users
+    phase: cleanup
   - run: delete deployment,pod,service -l lab=dns --wait=false
 expect:
   - name: the shop's requests that fail while DNS restarts

@@ -1,4 +1,7 @@
 title: The API server's certificate expires, and its clients fail one by one
+summary: >-
+  The API server's certificate expired. TLS checks it only when a connection is made, so clients failed one by one as
+  they reconnected.
 description: |
   An operator knew that kubeadm's certificates last a year, and renewed them in March. In August the cluster was down
   anyway: kubectl and the control plane's kubelet reported an expired certificate, while kubeadm listed the API
@@ -33,6 +36,8 @@ steps:
         kind: Pod
         metadata: { name: lab-new, labels: { app: lab-new } }
         spec: { nodeName: hollow-node-1, tolerations: [{ operator: Exists }], containers: [{ name: web, image: "wherry/echo:1" }] }
+    phase: setup
+    note: The API server's certificate is about to expire, and the kubelets are down for maintenance.
   - until: { run: get nodes, matches: certificate has expired }
     within: 90s
     name: expired
@@ -68,6 +73,7 @@ steps:
     phase: recovery
     note: The pod runs, and kubectl works again.
   - delete: pods/lab-new
+    phase: cleanup
 expect:
   - name: writes on open connections that fail after the expiry
     measure: errorRate

@@ -1,4 +1,7 @@
 title: The store reaches its quota, and the cluster becomes read-only
+summary: >-
+  The store reached its quota and refused all writes, so even Leases expired. Deleting objects was not enough: the file
+  had to be defragmented, and the alarm disarmed.
 description: |
   On a public holiday an alert said "etcdserver: mvcc: database space exceeded". The cluster looked normal, but etcd had
   reached its quota and gone into maintenance mode. The team stopped placing new customer workspaces on the cluster,
@@ -20,6 +23,8 @@ steps:
   - until: { pods: app=lab-workspace, ready: 3 }
   - until: { writes: acknowledged }
     name: healthy
+    phase: setup
+    note: The store has a quota of 16 MiB.
 
   - apply:
       - { apiVersion: v1, kind: ConfigMap, metadata: { name: lab-data-$n, labels: { lab: quota } }, data: { text: $padding } }
@@ -78,6 +83,7 @@ steps:
     phase: recovery
     note: The new workspace runs.
   - run: delete deployment lab-workspace lab-new
+    phase: cleanup
   - run: up --etcd-arg quota-backend-bytes-
 expect:
   - name: bytes in the database when the alarm is raised

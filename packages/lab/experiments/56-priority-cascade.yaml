@@ -1,4 +1,7 @@
 title: A new default priority makes production pods preempt each other
+summary: >-
+  A new default PriorityClass ranked every new pod above those that already ran. One production pod was preempted, and
+  each replacement preempted the next.
 description: |
   To make room for the large ingesters of a hosted Prometheus service, a team introduced PriorityClasses, with a medium
   one as the default. The running ingesters had no priority yet. Pods of a new installation got the default and
@@ -75,6 +78,7 @@ steps:
     phase: recovery
     note: All four ingesters are ready, and it is the new pod that waits for room.
   - run: delete deployment lab-ingester lab-new
+    phase: cleanup
   - run: delete priorityclass lab-high lab-medium
 expect:
   - name: from one new pod until no ingester is ready

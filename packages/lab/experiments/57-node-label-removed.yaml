@@ -1,4 +1,7 @@
 title: An upgrade removes the node label that the network depends on
+summary: >-
+  A node lost the label by which a DaemonSet selected it. The controller removed the pod that all traffic passed, and
+  reported no error, because a selector may match nothing.
 description: |
   During an upgrade from Kubernetes 1.23 to 1.24, the site stopped working. The cluster's Calico route reflectors
   were selected by the label node-role.kubernetes.io/master, which 1.24 removes from running clusters. Their
@@ -69,6 +72,7 @@ steps:
     phase: recovery
     note: The router runs again, and the last twenty requests have succeeded.
   - stop: users
+    phase: cleanup
   - run: delete deployment/lab-site service/lab-site daemonset/lab-router service/lab-router
   - run: label node node-1 node-role.kubernetes.io/control-plane-
 expect:

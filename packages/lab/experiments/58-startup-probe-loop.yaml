@@ -1,4 +1,7 @@
 title: A startup probe kills Prometheus before it has replayed its log
+summary: >-
+  A pod needed longer to start than its startup probe allowed, so the kubelet killed it at each attempt. Reverting the
+  change did not help; a longer probe did.
 description: |
   After a planned change, Prometheus did not come back. Its write-ahead log had grown, and replaying it took longer than
   the 15 minutes that the startup probe allowed. The kubelet killed it each time, and each time the replay began again.
@@ -65,6 +68,7 @@ steps:
   - run: get pods -l app=lab-prometheus -o jsonpath={..restartCount}
     matches: ^0$
   - run: delete deployment lab-prometheus
+    phase: cleanup
 expect:
   - name: from the change until the kubelet kills the container
     from: changed

@@ -1,4 +1,7 @@
 title: One follower of three freezes
+summary: >-
+  One follower of the store froze. The quorum held, and yet the API hung, because the API server kept sending a third of
+  its requests to that member.
 description: |
   Raft needs only two of three members, so the leader stays and goes on committing. But the API server sends its requests to
   all members in turn, and the frozen one's connection stays open. A third of all requests hang, and soon every client

@@ -1,4 +1,7 @@
 title: The only store member is down for a quarter of a minute
+summary: >-
+  The only member of the store was killed. Requests hung instead of failing, and the scheduler and the
+  controller-manager exited, because they could not renew their Leases.
 description: |
   Without its store the API server refuses nothing. Requests wait, and keep their seats, until the store is back or their
   own time is over: 34 s for a write. So the symptom is a hang, and no error names the store.

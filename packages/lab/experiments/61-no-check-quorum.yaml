@@ -1,4 +1,7 @@
 title: Without check-quorum, a leader that cannot receive stops all writes
+summary: >-
+  The store's leader could send but not receive, and check-quorum was off. It committed nothing, and its heartbeats
+  prevented an election, so all writes stopped.
 description: |
   The leader's heartbeats still arrive, so no follower starts an election. Their answers do not, so it commits nothing.
   With check-quorum it would step down after an election timeout or two. etcd has no flag to turn that off, and this is why.
@@ -7,7 +10,8 @@ steps:
   - run: up --etcd-arg check-quorum=false
   - until: { writes: acknowledged }
   - until: { run: store status, matches: 'er +\d+ +(\d+) .*(\n.*er +\d+ +\1 .*){2}' }
-    note: all three are in one term
+    phase: setup
+    note: The store runs without check-quorum.
   - fault: partition
     target: [store-followers, store-leader]
     oneWay: true
@@ -16,11 +20,13 @@ steps:
   - until: { writes: stopped }
   - assert: { writes: stopped }
     for: 10s
-    note: although two of three members are healthy and connected
+    phase: impact
+    note: Writes are still stopped, although two of three members are healthy and connected.
   - stop: deaf
   - until: { writes: acknowledged }
     name: heard
   - run: up --etcd-arg check-quorum-
+    phase: cleanup
 expect:
   - name: longest time without an acknowledged write
     measure: writeGap

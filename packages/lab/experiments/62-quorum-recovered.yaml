@@ -1,4 +1,7 @@
 title: Two of three store members are lost with their disks
+summary: >-
+  Two of the store's three members were lost with their disks, so the quorum could never return. An operator made a new
+  cluster of the survivor.
 description: |
   The survivor has no quorum, and none will come back. Only an operator can decide that no newer data exists:
   "wherry store recover" turns the survivor into a new cluster, as etcd's --force-new-cluster does, and the others join
@@ -27,6 +30,8 @@ steps:
   - until: { run: 'store member add {{third}} --learner', matches: daemon start }
   - run: daemon start store-3
   - until: { run: store member promote store-3, matches: 'store-3 +started +voter' }
+    phase: recovery
+    note: Two new members have joined.
   - until: { writes: acknowledged }
 allowDataLoss: { from: doomed, to: recovered }
 expect:

@@ -1,4 +1,7 @@
 title: The only API server is restarted in order
+summary: >-
+  The only API server was restarted in order. Open watches kept the old process alive for so long that the scheduler and
+  the controller-manager lost their Leases and exited.
 description: |
   After SIGTERM an API server stops listening and waits for its requests. Nothing ends the watches among them, so the
   process stays for a minute, or until its supervisor kills it: a kubelet after 30 s, "wherry up" after 12 s. Only then can

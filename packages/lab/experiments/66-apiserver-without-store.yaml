@@ -1,4 +1,7 @@
 title: An API server starts while the store is down
+summary: >-
+  An API server started while the store was down. It answered nothing and exited, so the symptom was a crash loop of a
+  server that had no fault.
 description: |
   An API server that cannot connect to the store serves nothing, and exits after 20 s with "Error creating leases".
   It is started again after a back-off that doubles each time. Clients see only failed connections and a crash loop of
@@ -27,6 +30,8 @@ steps:
   - until: { fact: apiserver exited }
     within: 90s
     name: exited
+    phase: reaction
+    note: The API server has given up, and exited.
   - stop: down
     name: repaired
   - until: { writes: acknowledged }

@@ -1,4 +1,7 @@
 title: An API server starts, and forbids everything
+summary: >-
+  An API server started while the store had no quorum. It could not read the roles, so it answered clients with 403
+  Forbidden until it gave up.
 description: |
   An API server answers as soon as it listens, and authorizes from a cache that it fills afterwards. Until then it knows
   no role, and answers everybody but the administrators with 403. Usually that lasts a moment, and fills the logs of a
@@ -26,6 +29,8 @@ steps:
   - until: { fact: apiserver exited }
     within: 120s
     name: exited
+    phase: reaction
+    note: The API server has given up, and exited.
   - stop: down
   - until: { writes: acknowledged }
     within: 120s

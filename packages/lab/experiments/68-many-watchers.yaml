@@ -1,4 +1,7 @@
 title: Watchers that receive nothing slow down a controller
+summary: >-
+  500 idle watchers slowed down the creation of pods, because Priority and Fairness charges each write for all watchers
+  of its resource.
 description: |
   Sending an event to many watchers is work, and API Priority and Fairness charges it to the write: one seat for 5 ms for
   each ten watchers of the resource. It cannot know which of them will match, so it counts them all. Here 500 clients watch
@@ -38,11 +41,15 @@ steps:
     request: &none /api/v1/pods?watch=true&labelSelector=lab=none
     user: lab-agents
     name: agents
+    phase: fault
+    note: 250 clients watch pods with a label that none has.
   - wait: 3s
   - clients: 250
     request: *none
     user: lab-dashboards
     name: dashboards
+    phase: fault
+    note: 250 more do the same.
   - wait: 5s
   - apply:
       - apiVersion: apps/v1
@@ -55,10 +62,15 @@ steps:
             metadata: { labels: { app: lab-many } }
             spec: { schedulerName: nobody, containers: [{ name: web, image: "wherry/echo:1" }] }
     name: applied
+    phase: reaction
+    note: A ReplicaSet is created.
   - until: { object: replicasets/default/lab-many, contains: { status: { replicas: 90 } } }
     within: 120s
     name: created
+    phase: impact
+    note: Only now does it have all its pods.
   - stop: agents
+    phase: cleanup
   - stop: dashboards
   - delete: replicasets/lab-many
   - run: delete flowschema/lab-pods prioritylevelconfiguration/lab-pods clusterrolebinding/lab-crowd

@@ -1,4 +1,7 @@
 title: A dead webhook keeps the API server from starting
+summary: >-
+  A restarted API server had to create a default role, and a dead webhook refused that write. So the server never became
+  ready, and exited.
 description: |
   A starting API server creates the default roles that are missing, as after an upgrade that brings a new one. It does so
   as a client of itself, so webhooks see these writes. If one that fails closed is down, the post-start hook fails after
@@ -20,7 +23,8 @@ steps:
             sideEffects: None
             admissionReviewVersions: [v1]
   - run: delete clusterrole system:heapster
-    note: it stands for a role that is new in the next release
+    phase: setup
+    note: A webhook that fails closed is down, and a default role is missing.
   - fault: kill
     target: apiserver
     for: 1s
@@ -32,6 +36,8 @@ steps:
   - until: { fact: apiserver exited }
     within: 90s
     name: exited
+    phase: impact
+    note: The API server has exited.
   - until: *unready
     within: 90s
   - delete: validatingwebhookconfigurations/lab-guard

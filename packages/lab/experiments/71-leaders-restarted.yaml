@@ -1,4 +1,7 @@
 title: The scheduler and the controller-manager are restarted in order
+summary: >-
+  The scheduler and the controller-manager were restarted in order. Only the scheduler releases its Lease, so all
+  controllers stood still until the other Lease had expired.
 description: |
   An upgrade or a changed flag stops a daemon with SIGTERM. The scheduler then releases its Lease, and its successor
   leads at once. The controller-manager does not: its Lease has to expire, so an orderly restart stops all controllers
@@ -25,6 +28,7 @@ steps:
     note: The new controller-manager leads, and creates a service account.
   - until: { fact: controller-manager listed again, since: before }
   - delete: namespaces/made-meanwhile
+    phase: cleanup
   - run: up --kube-scheduler-arg kube-api-burst- --kube-controller-manager-arg concurrent-gc-syncs-
 expect:
   - name: until the new scheduler leads

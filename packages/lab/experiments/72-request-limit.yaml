@@ -1,4 +1,7 @@
 title: A controller's own request limit sets the pace
+summary: >-
+  A large ReplicaSet got its pods slowly although the API server was idle, because each controller limits itself to 20
+  requests a second.
 description: |
   Each controller sends at most 20 requests a second, after a burst of 30. That limit, and not the API server, decides
   how fast a ReplicaSet gets its pods, and how fast the garbage collector removes them. The controller-manager logs
@@ -39,6 +42,7 @@ steps:
     name: collected
   - assert: { event: '^controller-manager.*: Waited before sending request', logged: true }
   - delete: namespaces/lab-meanwhile
+    phase: cleanup
 expect:
   - name: until 250 pods exist
     from: asked

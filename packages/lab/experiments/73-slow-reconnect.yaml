@@ -1,4 +1,7 @@
 title: The API is back, but the controllers are not
+summary: >-
+  The API server was away for about a minute. The controllers returned much later, because their informers had backed
+  off, and from a stale cache they marked a healthy node NotReady.
 description: |
   While the API server is away, informers back off until they wait 30 to 60 seconds between attempts. When it is back,
   their next watch gets 410, and they wait as long again before they list. Until then controllers work from stale caches.
@@ -14,6 +17,8 @@ steps:
   - until: { object: serviceaccounts/lab-before/default, exists: true }
     note: the controllers are at work
   - wait: 10s
+    phase: setup
+    note: The controller-manager runs without leader election.
   - fault: kill
     target: apiserver
     for: 180s
@@ -39,6 +44,7 @@ steps:
   - until: { fact: scheduler listed again, since: away }
     within: 120s
   - run: up --kube-controller-manager-arg leader-elect-
+    phase: cleanup
   - until: { node: hollow-node-1, ready: true }
     within: 120s
   - delete: namespaces/lab-before

@@ -1,4 +1,7 @@
 title: The leaders' API server freezes, while another one is healthy
+summary: >-
+  One of two API servers froze. The scheduler and the controller-manager lost their Leases although the other was
+  healthy, because each kept using its one open connection.
 description: |
   A client sends all its requests over one HTTP/2 connection, and the balancer has given that to one API server. When
   this server freezes, renewals of the Lease time out, but the connection stays open and the next attempt uses it again.
@@ -18,6 +21,8 @@ steps:
   - until: { leader: scheduler }
   - until: { leader: controller-manager }
   - wait: 10s
+    phase: setup
+    note: All clients are connected to apiserver-1.
   - fault: pause
     target: apiserver-1
     for: 120s

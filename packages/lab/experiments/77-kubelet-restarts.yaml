@@ -1,4 +1,7 @@
 title: A kubelet's restart kills a pod, and brings back a deleted Node
+summary: >-
+  A node lost a label, and nothing happened until its kubelet restarted and killed the pod that selected it. A kubelet
+  admits its pods again, and registers its Node, only at its start.
 description: |
   A nodeSelector is checked when a pod is scheduled, and again when a kubelet admits the pod. Removing the label does
   nothing to a pod that runs. But a kubelet that starts admits all its pods again, so the pod is killed at the next
@@ -28,6 +31,8 @@ steps:
     target: kubelet
     for: 1m
     name: killed
+    phase: fault
+    note: The kubelet is restarted.
   - stop: killed
     name: restarted
   - until: { run: get events --field-selector reason=NodeAffinity, matches: lab-picky }
@@ -51,6 +56,8 @@ steps:
     target: kubelet
     for: 1m
     name: stopped
+    phase: recovery
+    note: The kubelet is restarted again.
   - stop: stopped
     name: started
   - until: { node: node-1, ready: true }

@@ -1,4 +1,7 @@
 title: One large image keeps a node's other pods waiting
+summary: >-
+  A pod with a small image stayed in ContainerCreating, because the kubelet pulls one image at a time and a large one
+  came first.
 description: |
   A kubelet pulls one image at a time. While a large image arrives, every pod on the node that needs another pull stays
   in ContainerCreating, however small its own image is. Only the event "Pulled" shows it afterwards, with the time
@@ -24,6 +27,7 @@ steps:
     note: The pod with the small image has started.
   - until: { pods: lab=pull, ready: 4 }
   - run: delete pods -l lab=pull
+    phase: cleanup
 expect:
   - name: until a pod runs whose image is on the node
     from: wanted

@@ -1,4 +1,7 @@
 title: A rollout loses requests unless its pods have a preStop hook
+summary: >-
+  A rollout lost requests, because its old pods exited before the proxies had stopped sending to them. With a preStop
+  hook that only sleeps, the next rollout lost none.
 description: |
   A deleted pod gets SIGTERM at once, while the news that it is leaving still travels to each node's proxy. In a rollout
   the proxy has just written the rules for the new pod, and pauses for a second before it writes any more. A program that
@@ -52,6 +55,7 @@ steps:
   - wait: 7s
     name: done
   - stop: users
+    phase: cleanup
   - run: delete deployment,service lab-front lab-backend
 expect:
   - name: users' requests that fail without the hook

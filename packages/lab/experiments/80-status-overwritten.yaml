@@ -1,4 +1,7 @@
 title: A healthy pod stays out of its Service until the kubelet's next sync
+summary: >-
+  A healthy pod was marked not ready from outside. It stayed so for seconds, because the kubelet compares statuses only
+  every ten seconds.
 description: |
   When a node is NotReady, the node controller sets the Ready condition of its pods to false. Here a patch does the same.
   The kubelet knows better, but nothing has changed on its side, so it writes nothing. Only its sync of all statuses,
@@ -26,6 +29,7 @@ steps:
     note: The kubelet has restored the condition.
   - until: { endpoints: default/lab-web, count: 1 }
   - run: delete pod,service lab-web
+    phase: cleanup
 expect:
   - name: until the pod is ready again
     from: overwritten

@@ -1,4 +1,7 @@
 title: One of two DNS servers hangs
+summary: >-
+  One of two DNS servers hung. Requests kept failing until it had left its Service, because each query goes to one
+  server at random.
 description: |
   A second DNS server does not hide the failure of the first. Each query goes to one of the Service's endpoints at random,
   and a client waits five seconds before it asks again. So about half of all new connections time out, for as long as
@@ -34,6 +37,7 @@ steps:
   - until: { endpoints: kube-system/kube-dns, count: 2 }
     within: 120s
   - stop: users
+    phase: cleanup
   - run: delete deployment/lab-backend service/lab-backend pod/lab-front service/lab-front
 expect:
   - name: until the server leaves the Service

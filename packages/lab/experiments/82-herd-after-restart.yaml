@@ -1,4 +1,7 @@
 title: After a restart, every client lists at once
+summary: >-
+  The API server was restarted, and so had no history to resume watches from. All 200 clients listed their objects at
+  once. They waited for their answers, so the herd passed by itself.
 description: |
   Two hundred informers that only watch cost an API server next to nothing, so a small server is enough for them. A
   server that has just started has no history, though. Every watch gets 410, and every informer lists all its objects again.
@@ -32,13 +35,14 @@ steps:
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
-    note: a fifth of a core is plenty while they only watch
+    phase: setup
+    note: 200 clients watch 6 MB of ConfigMaps. The API server has a fifth of a core, which is plenty for that.
   - fault: kill
     target: apiserver
     for: 5s
     name: killed
     phase: fault
-    note: The API server is killed, and started again five seconds later.
+    note: The API server is killed. Five seconds later it begins to start, which is slow on a fifth of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
@@ -50,6 +54,7 @@ steps:
     phase: recovery
     note: Every informer has its list, and watches again. Nobody had to step in.
   - stop: agents
+    phase: cleanup
   - stop: limit
   - until: { fact: scheduler listed again, since: killed }
     within: 300s

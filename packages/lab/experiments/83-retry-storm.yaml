@@ -1,4 +1,7 @@
 title: An outage goes on long after its cause has ended
+summary: >-
+  A restart of the API server made 150 clients list at once. On a fifth of a core the lists outlasted their timeout, so
+  the clients gave up and tried again. Those retries kept the outage going long after the restart.
 description: |
   These informers give up a list after 6 s and try again a second later, and the API server has no Priority and Fairness.
   All is well for as long as they watch. After a restart they all list at once and share the processor, so none is done
@@ -36,13 +39,14 @@ steps:
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
-    note: a fifth of a core is plenty while they only watch
+    phase: setup
+    note: 150 clients watch 6 MB of ConfigMaps. The API server has a fifth of a core, which is plenty for that.
   - fault: kill
     target: apiserver
     for: 1s
     name: killed
     phase: fault
-    note: The API server is killed, and started again a second later.
+    note: The API server is killed. A second later it begins to start, which is slow on a fifth of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
@@ -61,6 +65,7 @@ steps:
     phase: recovery
     note: An operator stops the clients.
   - stop: limit
+    phase: cleanup
   - until: { fact: scheduler listed again, since: killed }
     within: 300s
   - until: { fact: controller-manager listed again, since: killed }

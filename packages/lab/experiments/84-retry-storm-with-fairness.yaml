@@ -1,4 +1,7 @@
 title: Priority and Fairness ends a retry storm
+summary: >-
+  A restart of the API server made 150 impatient clients list at once. Priority and Fairness let only a few lists run at
+  a time and rejected the rest, so those few finished, and every client had its turn.
 description: |
   This is retry-storm with API Priority and Fairness, and with as few seats as fit a fifth of a core. Only a few lists
   run at a time, so they are done before their clients give up. A request waits in the queue for at most a quarter of its
@@ -34,13 +37,14 @@ steps:
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
-    note: a fifth of a core is plenty while they only watch
+    phase: setup
+    note: 150 clients watch 6 MB of ConfigMaps. The API server has a fifth of a core, and five seats.
   - fault: kill
     target: apiserver
     for: 1s
     name: killed
     phase: fault
-    note: The API server is killed, and started again a second later.
+    note: The API server is killed. A second later it begins to start, which is slow on a fifth of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
@@ -55,6 +59,7 @@ steps:
     phase: recovery
     note: Every informer has had its turn.
   - stop: agents
+    phase: cleanup
   - stop: limit
   - until: { fact: scheduler listed again, since: killed }
     within: 300s

@@ -1,4 +1,7 @@
 title: Back-off ends a retry storm
+summary: >-
+  A restart of the API server made 150 impatient clients list at once. They waited longer after each failure, so their
+  lists drifted apart until each could finish.
 description: |
   This is retry-storm with the back-off of client-go in the place of a fixed pause. After each failure an informer waits
   twice as long, up to 30 s, and adds a random part of up to as much again. The lists become rarer and drift apart, until
@@ -31,13 +34,14 @@ steps:
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
-    note: a fifth of a core is plenty while they only watch
+    phase: setup
+    note: 150 clients watch 6 MB of ConfigMaps. The API server has a fifth of a core, which is plenty for that.
   - fault: kill
     target: apiserver
     for: 1s
     name: killed
     phase: fault
-    note: The API server is killed, and started again a second later.
+    note: The API server is killed. A second later it begins to start, which is slow on a fifth of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
@@ -49,6 +53,7 @@ steps:
     phase: recovery
     note: The retries have spread out, and every informer has its list.
   - stop: agents
+    phase: cleanup
   - stop: limit
   - until: { fact: scheduler listed again, since: killed }
     within: 300s

@@ -1,4 +1,7 @@
 title: With few clients, a restart starts no retry storm
+summary: >-
+  A restart of the API server made five impatient clients list at once. Together their lists took less than their
+  timeout, so no storm began.
 description: |
   This is retry-storm with five informers in the place of 150. They are as badly written, but their lists together take
   less than the timeout. That is why a staging cluster does not show the storm, and why nothing warns of it in a growing
@@ -32,13 +35,14 @@ steps:
     name: limit
   - assert: { clients: agents, are: succeeding }
     for: 5s
-    note: a fifth of a core is plenty while they only watch
+    phase: setup
+    note: Five clients watch 6 MB of ConfigMaps. The API server has a fifth of a core.
   - fault: kill
     target: apiserver
     for: 1s
     name: killed
     phase: fault
-    note: The API server is killed, and started again a second later.
+    note: The API server is killed. A second later it begins to start, which is slow on a fifth of a core.
   - until: { fact: a client listed again }
     within: 120s
     name: relisted
@@ -50,6 +54,7 @@ steps:
     phase: recovery
     note: All five have their list.
   - stop: agents
+    phase: cleanup
   - stop: limit
   - until: { fact: scheduler listed again, since: killed }
     within: 300s

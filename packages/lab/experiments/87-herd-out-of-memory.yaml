@@ -1,4 +1,7 @@
 title: A restart makes all clients list, the lists exhaust the memory, and the server is restarted
+summary: >-
+  A restart of the API server made 400 clients list at once, which took more memory than it had. It was killed, and its
+  next start met the same lists.
 description: |
   Each list in progress holds memory. A server can have plenty for its clients while they watch, and far too little for
   all of them listing at once. After a restart they do just that, so the server is killed for its memory, and its next
@@ -41,7 +44,8 @@ steps:
     name: limit
   - assert: { fact: apiserver ran out of memory, seen: false }
     for: 5s
-    note: the memory is enough while the clients only watch
+    phase: setup
+    note: 400 clients watch ConfigMaps. The API server has 80 MiB to spare.
   - fault: kill
     target: apiserver
     for: 1s
@@ -67,6 +71,7 @@ steps:
   - until: { writes: acknowledged }
     within: 120s
   - stop: limit
+    phase: cleanup
   - until: { fact: scheduler listed again, since: stopped }
     within: 300s
   - until: { fact: controller-manager listed again, since: stopped }

@@ -1,4 +1,7 @@
 title: The rollout of a DaemonSet takes the control plane over its limits
+summary: >-
+  400 new agents listed at once, and the API server ran out of memory. The nodes' heartbeats failed with it, although
+  they had nothing to do with the rollout.
 description: |
   A DaemonSet puts one client of the API on every node, so its cost grows with the cluster, and a new one starts on all
   nodes at once. If each of its pods lists something large, the API server gets as many lists as there are nodes within
@@ -35,6 +38,8 @@ steps:
     memory: +200Mi
     for: 30m
     name: limit
+    phase: setup
+    note: Three nodes send heartbeats. The API server has 200 MiB to spare.
   - clients: 400
     pattern: informer
     request: /api/v1/namespaces/default/configmaps
@@ -55,6 +60,7 @@ steps:
     within: 120s
     name: recovered
   - stop: lab-node
+    phase: cleanup
   - stop: limit
   - until: { fact: scheduler listed again, since: killed }
     within: 300s

@@ -1,4 +1,7 @@
 title: New control plane hosts are too small to start on, and the old ones are removed
+summary: >-
+  A replaced API server had too little memory to start. Clients noticed nothing while the old one served them, so that
+  one was removed too, and the API was gone.
 description: |
   The hosts of a control plane were replaced one by one. The new hosts came up, but the components on them did not have
   the resources to start. Nobody noticed, because the old hosts served every request, until those were terminated too.

@@ -1,4 +1,7 @@
 title: A controller whose cache lags for five minutes creates its pods twice
+summary: >-
+  The ReplicaSet controller's watch of pods stalled. After five minutes it stopped waiting to see its own pods, believed
+  its empty cache, and created them again.
 description: |
   After the ReplicaSet controller has created pods, it does nothing for that ReplicaSet until its cache shows them. That
   is what keeps a stale cache from doing harm. But it waits for only five minutes, since an event might be lost for good.
@@ -49,6 +52,7 @@ steps:
     note: The watch delivers its events, and the controller deletes two pods.
   - until: *two
   - delete: replicasets/lab-web
+    phase: cleanup
 expect:
   - name: until the pods are created again
     from: created

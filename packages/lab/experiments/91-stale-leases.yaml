@@ -1,4 +1,7 @@
 title: Healthy nodes turn NotReady because a watch of Leases is stalled
+summary: >-
+  Healthy nodes were marked NotReady. They had renewed their Leases, but the controller reads those from its cache, and
+  its watch had stalled.
 description: |
   The node lifecycle controller does not ask whether a node's Lease was renewed. It looks into its cache. If that watch
   stalls, every Lease seems old, and after the grace period the controller marks all nodes Unknown, although each has
@@ -37,6 +40,7 @@ steps:
     note: The watch delivers its events, and the nodes report Ready again.
   - until: { node: lab-node-1, ready: true }
   - stop: lab-node
+    phase: cleanup
   - run: delete nodes -l lab=lab-node
 expect:
   - name: until healthy nodes count as NotReady

@@ -1,4 +1,7 @@
 title: A create times out, and nobody knows whether the pod exists
+summary: >-
+  Creating a pod timed out twice, once before the write and once after it. The controller cannot tell which and tries
+  again, so the second time it made one pod too many.
 description: |
   A timeout says nothing about the write: it may have been committed, or not. The ReplicaSet controller once assumed that
   it had, and waited for a pod that never came, so a replica stayed missing until something else changed. Since
@@ -64,6 +67,7 @@ steps:
     note: The cache catches up, and the controller deletes one.
   - until: { run: "get pods -l app=lab-web -o name", matches: '^(pod/\S+\s*){2}$' }
   - delete: replicasets/lab-web
+    phase: cleanup
 expect:
   - name: until the create is repeated
     from: refused

@@ -46,16 +46,32 @@ function paintSpan(view, { what, good, fromMs, toMs }, y) {
 }
 
 /** An outage, over the whole row. The two sides of a partition have different colours. */
-function paintBand(view, { label, side, fromMs, toMs }, row, labelY) {
+function paintBand(view, { label, side, isLimit, fromMs, toMs }, row, labelY) {
   const { pen, colour, x } = view;
   const from = x(fromMs);
   const to = x(toMs);
-  const shade = colour(side === 'B' ? '--side' : '--bad');
-  tint(pen, shade, 0.14, from, row.top, Math.max(2, to - from), row.bottom - row.top);
+  const ofOutage = side === 'B' ? '--side' : '--bad';
+  const shade = colour(isLimit ? '--soft' : ofOutage);
+  tint(pen, shade, isLimit ? 0.06 : 0.14, from, row.top, Math.max(2, to - from), row.bottom - row.top);
   tint(pen, shade, 1, from, row.top, 1.5, row.bottom - row.top);
   // A label may run past a short band, unless another band follows.
   const next = row.bands.find((band) => band.fromMs >= toMs);
   fitText(view, label, from, next === undefined ? view.right : x(next.fromMs), labelY);
+}
+
+/** Fades the set-up and the clean-up, whose restarts are not what the run is about. */
+function paintMargins(view, { main, startedMs, endedMs }, top, bottom) {
+  const { pen, colour, x } = view;
+  const margins = [
+    ['set-up', x(startedMs), x(main.fromMs)],
+    ['clean-up', x(main.toMs), x(endedMs)],
+  ];
+  for (const [label, from, to] of margins) {
+    if (to <= from) continue;
+    tint(pen, colour('--grid'), 0.7, from, top, to - from, bottom - top);
+    pen.fillStyle = colour('--soft');
+    fitText(view, label, from, to, top + 9);
+  }
 }
 
 /** Groups requests by time. @returns one point per bucket in view, with its rate and its slowest request */
@@ -92,7 +108,9 @@ function paintLine({ pen }, points, key, highest, bottom, shade) {
   pen.lineJoin = pen.lineCap = 'round';
   for (const part of parts.filter(({ length }) => length > 0)) {
     pen.beginPath();
-    for (const [x, y] of [part[0], ...part]) pen.lineTo(x, y);
+    // A single point would hardly be seen, so it stands on a stem.
+    if (part.length === 1) pen.moveTo(part[0][0], bottom);
+    for (const [x, y] of part) pen.lineTo(x, y);
     pen.stroke();
     pen.lineTo(part.at(-1)[0], bottom);
     pen.lineTo(part[0][0], bottom);
@@ -102,16 +120,18 @@ function paintLine({ pen }, points, key, highest, bottom, shade) {
   }
 }
 
-/** Answers and errors per second, or the latency of the slowest answer. @returns the scale, in words */
+/** Answers and errors per second, or the latency of the slowest request, answered or not. @returns the scale, in words */
 function paintCurve(view, run, { lane, curve, bottom }) {
-  const { acknowledgedMs, failedMs, tookMs } = run[lane];
+  const { acknowledgedMs, failedMs, tookMs, failedAfterMs } = run[lane];
   const answers = buckets(view, run, acknowledgedMs, tookMs);
+  const errors = buckets(view, run, failedMs, failedAfterMs);
   const highest = (points, key) => Math.max(1, ...points.map((point) => point[key] ?? 0));
   if (curve === 'latency') {
-    paintLine(view, answers, 'slowestMs', highest(answers, 'slowestMs'), bottom - 2, view.colour('--accent'));
-    return `up to ${time(highest(answers, 'slowestMs'))}`;
+    const slowestMs = highest([...answers, ...errors], 'slowestMs');
+    paintLine(view, answers, 'slowestMs', slowestMs, bottom - 2, view.colour('--accent'));
+    paintLine(view, errors, 'slowestMs', slowestMs, bottom - 2, view.colour('--bad'));
+    return `up to ${time(slowestMs)}`;
   }
-  const errors = buckets(view, run, failedMs);
   const top = highest([...answers, ...errors], 'rate');
   const nearErrors = errors.map((point, at) =>
     [at - 1, at, at + 1].some((each) => errors[each]?.rate > 0) ? point : {},
@@ -172,4 +192,10 @@ function paintStatements(view, { statements, statementsY: y, dotsY }) {
 }
 
 // biome-ignore lint/correctness/noUnusedVariables: timeline.js uses it; the page joins the scripts.
-const paint = { span: paintSpan, band: paintBand, curve: paintCurve, statements: paintStatements };
+const paint = {
+  span: paintSpan,
+  band: paintBand,
+  margins: paintMargins,
+  curve: paintCurve,
+  statements: paintStatements,
+};

@@ -6,6 +6,7 @@ const perSecond = (rate) => `${Math.round(rate)} a second`;
 
 /** The curves that share a row, with their colours. */
 const loadCharts = [
+  { title: 'clients served', shades: { working: '--good' }, scale: (most) => `${most} clients` },
   { title: 'queue', shades: { queue: '--warn' }, scale: (most) => `${Math.round(most)} requests` },
   { title: 'latency', shades: { latency: '--accent' }, scale: time },
   { title: 'ok, failed', shades: { served: '--good', failed: '--bad' }, scale: perSecond },

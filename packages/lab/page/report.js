@@ -6,19 +6,12 @@ run.statements = run.story.episodes.flatMap(({ statements, fromMs }) =>
   statements.map((statement) => Object.assign(statement, { sinceMs: fromMs })),
 );
 for (const [index, statement] of run.statements.entries()) statement.number = index + 1;
+// The story, the timeline and the steps all count from the first fault.
+run.originMs = run.story.episodes[0]?.fromMs ?? run.startedMs;
 const root = document.getElementById('report');
 const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
 const verdict = (held, good, bad) => make('span', { class: held ? 'good' : 'bad' }, held ? good : bad);
-
-/** The title of each phase, and what stands there if the record shows nothing of it. */
-const phases = {
-  fault: ['Fault'],
-  detection: ['Detection', 'No daemon logged that it noticed.'],
-  reaction: ['Reaction', 'The record links no decision to it.'],
-  impact: ['What users felt'],
-  recovery: ['Recovery', 'The record shows none.'],
-};
 
 function invariantSummary({ what, problems, isViolationExpected }) {
   if (problems.length > 0) return `${isViolationExpected ? 'Violated, as expected' : 'Violated'}: ${what}.`;
@@ -26,13 +19,29 @@ function invariantSummary({ what, problems, isViolationExpected }) {
 }
 
 function head() {
-  const profile = run.profile === 'fast' ? 'shortened timings (profile fast)' : "upstream's own timings";
   const outcome = run.verdict ?? (run.held ? 'passed' : 'failed');
   const failures = [
     ...run.invariants.flatMap(invariantSummary),
     ...run.expectations.filter(({ held }) => !held).map(({ what }) => `Not as expected: ${what}.`),
     ...run.steps.filter(({ problem }) => problem !== undefined).map(({ what }) => `Step failed: ${what}.`),
   ];
+  return [
+    make(
+      'p',
+      { class: 'soft small' },
+      make('strong', { class: `chip ${outcome}` }, outcome),
+      `Wherry failure lab · ${run.experiment}${run.simulated ? ' · simulated' : ''}`,
+    ),
+    make('h1', {}, run.title),
+    make('p', { class: 'point' }, run.point),
+    ...(run.bugs ?? []).map((bug) => make('p', { class: 'warn' }, `The bug ${bug} was switched on.`)),
+    ...(run.caveat ? [make('p', { class: 'warn small' }, run.caveat)] : []),
+    ...failures.map((text) => make('p', { class: 'bad' }, text)),
+  ];
+}
+
+function circumstances() {
+  const profile = run.profile === 'fast' ? 'shortened timings (profile fast)' : "upstream's own timings";
   const load = run.host && `load ${run.host.load} on ${run.host.cores} cores`;
   const facts = [
     run.simulated ? 'simulated' : new Date(run.startedMs).toLocaleString(),
@@ -47,47 +56,37 @@ function head() {
   const simulated = `Simulated: the daemons' own code on virtual time, so no time here is a measurement. The lab writes less often while it only waits. Trace ${run.trace}.`;
   const overload = `The host was overloaded (${load}), so the times may be the host's and not the cluster's.`;
   return [
-    make('p', { class: 'soft small' }, `Wherry failure lab · ${run.experiment}`),
-    make('h1', {}, run.title),
-    make('p', { class: 'facts soft' }, make('strong', { class: `chip ${outcome}` }, outcome), facts.join(' · ')),
-    ...(run.bugs ?? []).map((bug) => make('p', { class: 'warn' }, `The bug ${bug} was switched on.`)),
-    ...(run.simulated ? [make('p', { class: 'warn small' }, simulated)] : []),
+    make('p', { class: 'soft small' }, facts.join(' · ')),
+    ...(run.simulated ? [make('p', { class: 'soft small' }, simulated)] : []),
     ...(programs.length > 0 ? [make('p', { class: 'soft small' }, official)] : []),
     ...(run.host?.overloaded ? [make('p', { class: 'warn small' }, overload)] : []),
-    ...failures.map((text) => make('p', { class: 'bad' }, text)),
   ];
 }
 
 function statementItem(statement) {
-  const { number, phase, atMs, sinceMs, lane, text } = statement;
+  const { number, phase, atMs, sentence, isOverall } = statement;
   const show = () => {
-    timeline.show(0, timeline.lengthMs);
+    timeline.showMain();
     timeline.choose({ statement });
     timeline.event.scrollIntoView({ behavior: 'smooth', block: 'end' });
   };
-  const first = { fault: `at ${time(atMs - run.startedMs)}`, impact: 'throughout' }[phase] ?? 'at once';
-  const when = atMs === sinceMs ? first : `after ${time(atMs - sinceMs)}`;
-  const who = { writes: 'API clients', traffic: 'app users' }[lane] ?? lane.replace(/^node /, '');
+  const when = isOverall ? 'overall' : since(atMs);
   return make(
     'button',
-    { type: 'button', class: 'statement', onclick: show },
+    { type: 'button', class: 'statement', style: `--phase: var(--${phase})`, onclick: show },
     make('b', {}, String(number)),
     make('span', { class: 'when' }, when),
-    make('span', { class: 'who' }, who),
-    make('span', { class: 'text' }, text),
+    make('span', { class: 'phase' }, phase),
+    make('span', { class: 'text' }, sentence),
   );
 }
 
 function story() {
-  const { episodes, untold } = run.story;
+  const { setup, episodes, untold } = run.story;
   const told = episodes.flatMap(({ statements }, index) => {
-    const sections = Object.entries(phases).map(([phase, [title, nothing]]) => {
-      const items = statements.filter((statement) => statement.phase === phase).map(statementItem);
-      const content = items.length > 0 ? items : [make('p', { class: 'soft small' }, nothing)];
-      return make('section', { style: `--phase: var(--${phase})` }, make('h3', {}, title), make('div', {}, ...content));
-    });
+    const before = index === 0 && setup !== '' ? make('p', { class: 'soft small' }, `Before: ${setup}`) : undefined;
     const title = episodes.length === 1 ? 'What happened' : `What happened, part ${index + 1}`;
-    return [make('h2', {}, title), make('div', { class: 'story' }, ...sections)];
+    return [make('h2', {}, title), make('div', { class: 'story' }, before, ...statements.map(statementItem))];
   });
   if (episodes.length === 0) return [make('p', { class: 'soft' }, 'This run got to no fault, so it has no story.')];
   return untold === 0
@@ -234,8 +233,11 @@ function rerunSection() {
   ];
 }
 
-root.append(...head(), ...story(), ...timeline.elements(), ...lesson(), ...incident());
+const explanation = make('section', {}, ...lesson(), ...circumstances());
+root.append(...head(), make('div', { class: 'opening' }, make('section', {}, ...story()), explanation));
+root.append(...timeline.elements(), ...incident());
 root.append(...expectations(), ...observedFacts(), ...costs(), ...invariants(), ...steps(), ...rerunSection());
+timeline.showMain();
 const first = run.story.episodes.find(({ chainEnd }) => chainEnd !== undefined);
 timeline.choose(
   first === undefined ? { statement: run.statements[0] } : { index: first.chainEnd, sinceMs: first.fromMs },

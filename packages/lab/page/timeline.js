@@ -66,7 +66,9 @@ class Timeline {
   }
 
   since(atMs) {
-    return `+${time(Math.max(0, atMs - this.run.startedMs))}`;
+    const { startedMs, originMs = startedMs } = this.run;
+    const ms = Math.max(startedMs, atMs) - originMs;
+    return `${ms < 0 ? '−' : '+'}${time(Math.abs(ms))}`;
   }
 
   /** The daemons and pods to which nothing happened. */
@@ -131,6 +133,12 @@ class Timeline {
     this.from = Math.min(Math.max(0, from), this.lengthMs - span);
     this.to = this.from + span;
     this.draw();
+  }
+
+  /** Leaves out the set-up and the clean-up. */
+  showMain() {
+    const { main, startedMs } = this.run;
+    this.show(main.fromMs - startedMs, main.toMs - startedMs);
   }
 
   /** Shows the last `span` milliseconds, or the first while the run is shorter. */
@@ -235,6 +243,7 @@ class Timeline {
     const dotsY = new Map(this.rows.map((row) => [row.lane, row.dotsY]));
     this.chain(view, dotsY);
     this.dots(view, dotsY);
+    if (run.main !== undefined) paint.margins(view, run, AXIS, height);
     this.numbers = this.rows.flatMap((row) => paint.statements(view, row));
     pen.restore();
     for (const row of this.rows) this.name(view, row);
@@ -256,12 +265,15 @@ class Timeline {
     const power = 10 ** Math.floor(Math.log10(about));
     const steps = about > 10_000 ? [15_000, 30_000, 60_000, 120_000, 300_000] : [1, 2, 5, 10].map((n) => n * power);
     const step = steps.find((each) => each >= about) ?? about;
-    for (let ms = Math.ceil(this.from / step) * step; ms <= this.to; ms += step) {
-      const at = x(this.run.startedMs + ms);
+    const { startedMs, originMs = startedMs } = this.run;
+    const offsetMs = originMs - startedMs;
+    for (let ms = Math.ceil((this.from - offsetMs) / step) * step; ms <= this.to - offsetMs; ms += step) {
+      const at = x(originMs + ms);
+      const label = `${ms < 0 ? '−' : ''}${time(Math.abs(ms))}`;
       pen.fillStyle = colour('--grid');
       pen.fillRect(at, 0, 1, height);
       pen.fillStyle = colour('--soft');
-      if (at + pen.measureText(time(ms)).width + 4 < right) pen.fillText(time(ms), at + 4, AXIS / 2);
+      if (at + pen.measureText(label).width + 4 < right) pen.fillText(label, at + 4, AXIS / 2);
     }
   }
 

@@ -76,5 +76,6 @@ export { playExperiment, type RunOptions } from './run/run-experiment.ts';
 export type { Faults } from './run/step-runner.ts';
 export { listed } from './story/bands.ts';
 export { tellObserved } from './story/observed.ts';
-export { counted } from './story/statement.ts';
+export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';
+export { counted, roughly } from './story/statement.ts';
 export { overlapping, tellStory } from './story/story.ts';

@@ -15,7 +15,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
   const actions = () => import('../lab/lab-actions.ts');
   group
     .command('list')
-    .description('list the experiments')
+    .description('list the experiments; at a terminal by topic')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .action(async (flags: { readonly output?: 'json' }) => (await actions()).list(context, flags.output));
   const [official, officialDir] = officialOptions();
@@ -65,6 +65,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(officialDir)
     .option('-y, --yes', 'install missing programs without asking, as is done anyway without a terminal')
     .option('--keep', 'leave the cluster running afterwards')
+    .option('--verbose', 'list every step and check in place of the story, as is done anyway without a terminal')
     .addOption(
       new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),
     )

@@ -30,8 +30,32 @@ const heading =
     parent.commandsGroup(text);
   };
 
-/** All commands, in the order of `wherry --help`. A new command is registered only here. */
-export const commands: readonly CommandDefinition[] = [
+const ofClusters: readonly CommandDefinition[] = [
+  heading('Start here:'),
+  upCommand,
+  playgroundCommand,
+  heading('Failure lab:'),
+  labCommands,
+  faultCommands,
+  consoleCommand,
+  heading('Clusters on this machine:'),
+  downCommand,
+  envtestCommand,
+  withClusterCommand,
+  statusCommand,
+  doctorCommand,
+  daemonCommands,
+  nodeCommands,
+  imageCommands,
+  engineCommands,
+  pkiCommands,
+  secretsEncryptCommands,
+  storeCommands,
+  addonsCommands,
+  containerCommands,
+];
+
+const ofKubectl: readonly CommandDefinition[] = [
   heading('Objects:'),
   kubectl.getCommand,
   kubectl.describeCommand,
@@ -75,27 +99,9 @@ export const commands: readonly CommandDefinition[] = [
   kubectl.clusterInfoCommand,
   kubectl.proxyCommand,
   kubectl.configCommand,
-  heading('Clusters on this machine:'),
-  upCommand,
-  downCommand,
-  envtestCommand,
-  withClusterCommand,
-  statusCommand,
-  doctorCommand,
-  daemonCommands,
-  nodeCommands,
-  imageCommands,
-  engineCommands,
-  pkiCommands,
-  secretsEncryptCommands,
-  storeCommands,
-  addonsCommands,
-  containerCommands,
-  heading('Failure lab:'),
-  playgroundCommand,
-  consoleCommand,
-  labCommands,
-  faultCommands,
+];
+
+const others: readonly CommandDefinition[] = [
   heading('Joining hosts:'),
   tokenCommands,
   joinCommand,
@@ -105,3 +111,9 @@ export const commands: readonly CommandDefinition[] = [
   versionCommand,
   superviseCommand,
 ];
+
+/** All commands, in the order of `wherry --help`. A new command is registered only in this file. */
+export const commands: readonly CommandDefinition[] = [...ofClusters, ...ofKubectl, ...others];
+
+/** The same for finding one command. Scripts call kubectl's most often, so those are defined first. */
+export const commandsByUse: readonly CommandDefinition[] = [...ofKubectl, ...ofClusters, ...others];

@@ -121,6 +121,7 @@ export class ClusterContainer {
     const variables = {
       ...containerProxies(this.#context, this.record.engine.host),
       WHERRY_TIMEOUT: environment['WHERRY_TIMEOUT'],
+      WHERRY_COLUMNS: terminal.columns,
     };
     return execIn(this.#context, this.handle, [ENTRYPOINT, 'run', process.cwd(), ...args], {
       environment: Object.entries(variables).flatMap(([name, value]) => (value ? `${name}=${value}` : [])),

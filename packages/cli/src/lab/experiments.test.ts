@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { clusterNameFor, findExperiment } from './experiments.ts';
+import { allExperiments, clusterNameFor, findExperiment } from './experiments.ts';
+import { topics } from './topics.ts';
 
 test.each(['mine.yaml', 'mine.YAML', 'mine.Yml', 'mine.json'])('%s is the file of an experiment', (file) => {
   const root = mkdtempSync(join(tmpdir(), 'wherry-experiment-'));
@@ -16,4 +17,10 @@ test.each([
   ['My_Test.v2 (copy)', 'lab-my-test-v2-copy'],
 ])('the experiment %s runs on the cluster %s', (name, cluster) => {
   expect(clusterNameFor(name)).toBe(cluster);
+});
+
+test('each built-in experiment has one topic, and a summary', () => {
+  const all = allExperiments({ root: join(import.meta.dirname, '../../../..') });
+  expect(Object.values(topics).flat().sort()).toEqual(all.map(({ name }) => name).sort());
+  expect(all.filter(({ summary }) => !summary).map(({ name }) => name)).toEqual([]);
 });

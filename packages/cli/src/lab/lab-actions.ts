@@ -1,4 +1,4 @@
-import { table } from '@wherry/kubectl';
+import { table, wrapAfter } from '@wherry/kubectl';
 import { describeObserved, describePrograms, describeStep, type Experiment, experimentSchema } from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
@@ -6,6 +6,7 @@ import { allExperiments, findExperiment } from './experiments.ts';
 import { observedIn, officialRuns, upstreamText, withMeasured } from './measured.ts';
 import { openBrowser } from './open-browser.ts';
 import { allRuns, findRun } from './runs.ts';
+import { topics } from './topics.ts';
 
 export function list(context: Context, output: 'json' | undefined): void {
   const experiments = allExperiments(context).map(({ name, title, incident }) => ({ name, title, incident }));
@@ -13,8 +14,22 @@ export function list(context: Context, output: 'json' | undefined): void {
     name,
     incident ? `Incident (${incident.where}): ${title}` : title,
   ]);
+  const { columns } = context.terminal;
   if (output === 'json') context.terminal.out(JSON.stringify(experiments, undefined, 2));
-  else context.terminal.out(table(['NAME', 'WHAT HAPPENS'], rows));
+  else if (columns === undefined) context.terminal.out(table(['NAME', 'WHAT HAPPENS'], rows));
+  else context.terminal.out(listByTopic(experiments, columns));
+}
+
+/** The advice comes last, where it stays on the screen. */
+function listByTopic(experiments: readonly Pick<Experiment, 'name' | 'title'>[], columns: number): string {
+  const titles = new Map(experiments.map(({ name, title }) => [name, title]));
+  const groups = Object.entries(topics).map(([topic, names]) => {
+    const nameWidth = Math.max(...names.map(({ length }) => length));
+    const rows = names.map((name) => wrapAfter(`  ${name.padEnd(nameWidth)}  `, titles.get(name) ?? '', columns));
+    return [topic, ...rows].join('\n');
+  });
+  const advice = 'Begin here. It takes seconds, needs no root or Docker, and names the next one:';
+  return [...groups, `${advice}\n  wherry lab run pod-deleted --simulate`].join('\n\n');
 }
 
 export function listBugs({ terminal }: Context, output: 'json' | undefined): void {

@@ -1,4 +1,4 @@
-// What `wherry lab run` prints about each step, and at the end.
+// What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
 import { formatDuration } from '@wherry/formats';
 import { describeObserved, isAsExpected, type RunResult, type StepResult } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
@@ -21,21 +21,21 @@ function invariantLine(invariant: RunResult['invariants'][number]): string {
   return `${unchecked === undefined ? mark : '-'} ${what}${reason}`;
 }
 
+export function invariantLines(invariant: RunResult['invariants'][number]): readonly string[] {
+  const problems = invariant.problems.slice(0, PROBLEMS_SHOWN_MAX).flatMap((problem) => problem.split('\n'));
+  return [invariantLine(invariant), ...problems.map((line) => `    ${line}`)];
+}
+
+export function expectationLine(expectation: RunResult['expectations'][number]): string {
+  const { what, wanted, held } = expectation;
+  const upstream = upstreamText(expectation);
+  return `${held ? '✓' : '✗'} ${what}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
+}
+
 export function printResult({ terminal }: Context, result: RunResult): void {
   const { expectations, invariants, facts, host, verdict, simulated, seed, trace } = result;
   terminal.out('');
-  for (const expectation of expectations) {
-    const { what, wanted, held } = expectation;
-    const upstream = upstreamText(expectation);
-    const observed = describeObserved(expectation);
-    terminal.out(`${held ? '✓' : '✗'} ${what}: ${observed} (${wanted}${upstream && `; upstream: ${upstream}`})`);
-  }
-  for (const invariant of invariants) {
-    const { problems } = invariant;
-    terminal.out(invariantLine(invariant));
-    for (const line of problems.slice(0, PROBLEMS_SHOWN_MAX).flatMap((problem) => problem.split('\n')))
-      terminal.out(`    ${line}`);
-  }
+  for (const line of [...expectations.map(expectationLine), ...invariants.flatMap(invariantLines)]) terminal.out(line);
   if (facts !== undefined) terminal.out(`\nObserved: ${facts.observed.join('; ') || 'none of the facts'}`);
   if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
   if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);

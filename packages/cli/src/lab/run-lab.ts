@@ -12,6 +12,7 @@ import {
   killsEngine,
   type LabCluster,
   missingFlags,
+  overloadCaveat,
   type RunOptions,
   type RunResult,
   restartExitedDaemons,
@@ -40,11 +41,13 @@ import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
 import { withMeasured } from './measured.ts';
 import { printResult, stepLine } from './print-result.ts';
+import { storyText } from './print-story.ts';
 import { CHECK_FAILED, chooseSeed, saveRun } from './runs.ts';
 import { labCluster } from './sites/lab-cluster.ts';
 import { requireCgroups } from './sites/limit-faults.ts';
 import { ownSite } from './sites/local-cluster.ts';
 import { checkOfficialExperiment } from './sites/official-faults.ts';
+import { experimentsAfter } from './topics.ts';
 
 const PROGRESS_EVERY_MS = 5_000;
 
@@ -58,6 +61,7 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly keep?: true;
   readonly bug?: readonly string[];
   readonly output?: 'json';
+  readonly verbose?: true;
   /** Set inside a container: the cluster of --cluster was created for this run. */
   readonly ownCluster?: true;
 }
@@ -67,13 +71,20 @@ export async function runLab(context: Context, given: string, flags: RunFlags): 
   const name = flags.simulate ? given : onRealProcesses(context, given);
   const written = findExperiment(context, name, flags.cluster === undefined && flags.kubeconfig === undefined);
   const { failures, mitigations } = changeFailures(written.cluster, flags);
-  const experiment = { ...written, cluster: { ...written.cluster, failures, mitigations } };
+  const experiment = {
+    ...inMode(written, { failures, mitigations }),
+    cluster: { ...written.cluster, failures, mitigations },
+  };
   const seed = chooseSeed(context, flags.seed);
   const run = { name, seed, flags };
   if (flags.simulate) await runSimulated(context, experiment, run);
   else if (flags.kubeconfig === undefined) await runHere(context, experiment, run);
   else await runElsewhere(context, experiment, run, flags.kubeconfig);
 }
+
+/** With other mitigations than its own, a run can pass and yet not go as the experiment's summary says. */
+const inMode = (experiment: Experiment, mode: FailureSettings): Experiment =>
+  failureOptions(mode) === failureOptions(experiment.cluster) ? experiment : omit(experiment, 'summary');
 
 /** The experiment that stands for this one where daemons are processes. */
 function onRealProcesses({ terminal }: Context, name: string): string {
@@ -85,6 +96,21 @@ function onRealProcesses({ terminal }: Context, name: string): string {
 /** The context for text meant for people. With `-o json` it goes to stderr, so that stdout has the JSON alone. */
 const progress = (context: Context, { output }: RunFlags): Context =>
   output === undefined ? context : { ...context, terminal: { ...context.terminal, out: context.terminal.err } };
+
+/** The width at which the run is told as a story. Undefined if its steps and checks are listed. */
+function storyColumns({ terminal, environment }: Context, { output, verbose }: RunFlags): number | undefined {
+  if (output !== undefined || verbose) return undefined;
+  // Inside a cluster's container the output is a pipe to the user's terminal.
+  return terminal.columns ?? (Number(environment['WHERRY_COLUMNS']) || undefined);
+}
+
+/** Beside a story, each line of progress replaces the one before. */
+function showProgress(context: Context, flags: RunFlags, line: string): void {
+  const { terminal } = context;
+  const columns = storyColumns(context, flags);
+  if (columns === undefined || !terminal.interactive) terminal.err(line);
+  else terminal.status(line.replaceAll('\n', ' ').slice(0, columns - 1));
+}
 
 interface RunRequest {
   /** The name or file as given on the command line. */
@@ -111,6 +137,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
   if (record !== undefined) {
     const { forward } = await import('../container/forward.ts');
     const more = [...(own ? ['--own-cluster'] : []), ...(flags.output === undefined ? [] : ['-o', flags.output])];
+    if (flags.verbose) more.push('--verbose');
     const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...more, '--', run.name];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
     throw new Exit(
@@ -136,7 +163,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
     // Checked only now, because starting the cluster may have started the engine.
     if (allSteps(experiment.steps).some((step) => step.kind === 'fault' && killsEngine(step.request)))
       requireOwnEngine(context);
-    await execute(context, experiment, run, {
+    await execute(context, inMode(experiment, mode), run, {
       cluster: labCluster(context, layout),
       faults: experimentFaults(cleanupContext, layout, experiment),
       profile,
@@ -162,17 +189,18 @@ async function runSimulated(context: Context, experiment: Experiment, run: RunRe
   ].join(' ');
   const nextTurn = (fn: () => void) => context.clock.setTimer(0, fn);
   await report(context, experiment, run, { where, bugs }, (common) =>
-    simulate(experiment, { ...common, profile, bugs, nextTurn, files, onWait: virtualWaits(context) }),
+    simulate(experiment, { ...common, profile, bugs, nextTurn, files, onWait: virtualWaits(context, run.flags) }),
   );
 }
 
 /** Tells what a simulated run waits for. Minutes of virtual time may pass in a moment, so it goes by the real clock. */
-function virtualWaits({ clock, terminal }: Context): NonNullable<RunOptions['onWait']> {
+function virtualWaits(context: Context, flags: RunFlags): NonNullable<RunOptions['onWait']> {
+  const { clock } = context;
   let toldMs = clock.monotonicMs();
   return (what, waitedMs) => {
     if (clock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;
     toldMs = clock.monotonicMs();
-    terminal.err(`  … ${what} (${formatDuration(waitedMs)} of virtual time so far)`);
+    showProgress(context, flags, `  … ${what} (${formatDuration(waitedMs)} of virtual time so far)`);
   };
 }
 
@@ -263,7 +291,7 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
   const { cluster, faults, profile, official } = target;
   const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
   const onWait = (what: string, waitedMs: number) =>
-    context.terminal.err(`  … ${what} (${formatDuration(waitedMs)} so far)`);
+    showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);
   return report(context, experiment, run, target, (common) =>
     runExperiment(experiment, { ...common, ...parts, onWait, isOfficial: official !== undefined, ...target.mode }),
   );
@@ -278,25 +306,48 @@ async function report(
   play: (common: Pick<RunOptions, 'seed' | 'command' | 'node' | 'signal' | 'onStep'>) => Promise<RunResult>,
 ): Promise<void> {
   const { terminal } = progress(context, flags);
+  const columns = storyColumns(context, flags);
   terminal.out(`${experiment.title}\n`);
   const observed = await play({
     seed,
     command: `wherry lab run ${name} ${where} --seed ${seed}`,
     node: process.version,
     signal: context.signal,
-    onStep: (step) => terminal.out(stepLine(step)),
+    onStep: (step) => {
+      if (columns === undefined) terminal.out(stepLine(step));
+      else if (terminal.interactive) showProgress(context, flags, stepLine(step));
+    },
   });
+
   const expectations = isExperimentFile(name)
     ? observed.expectations
     : withMeasured(context.root, name, observed.expectations);
   const result = { ...observed, ...mode, expectations, ...(official && { official }) };
   const { run, page } = await saveRun(context, { ...result, bugs });
-  printResult(progress(context, flags), result);
-  terminal.out(`\nReport: ${page}\nRun:    ${run}`);
+
+  if (columns === undefined) {
+    printResult(progress(context, flags), result);
+    terminal.out(`\nReport: ${page}\nRun:    ${run}`);
+  } else {
+    const next = await nextExperiment(context, name, flags);
+    terminal.out(storyText({ ...result, bugs }, { columns, name, run, next }));
+  }
+  const caveat = overloadCaveat(result);
+  if (caveat !== undefined) terminal.err(`\n${caveat}`);
+
   if (flags.output === 'json') {
     // The timeline can have 200,000 events; it is in the run's record.
     const summary = omit(result, 'events', 'writes', 'traffic', 'spans', 'lanes', 'curves');
     context.terminal.out(JSON.stringify({ run, report: page, bugs, ...summary }, undefined, 2));
   }
   if (!result.held) process.exitCode = CHECK_FAILED;
+}
+
+/** After a simulated run, the next one that can be simulated. */
+async function nextExperiment(context: Context, name: string, flags: RunFlags): Promise<Experiment | undefined> {
+  const simulation = flags.simulate && (await loadSimulation(context.root));
+  return experimentsAfter(name)
+    .values()
+    .map((each) => findExperiment(context, each))
+    .find((each) => simulation?.whyNotSimulated(each) === undefined);
 }

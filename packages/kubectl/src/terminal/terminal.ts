@@ -12,6 +12,8 @@ export interface Terminal {
   write(bytes: string | Uint8Array): Promise<void>;
   /** Whether standard error is a terminal. */
   readonly interactive: boolean;
+  /** The width of standard output, if that is a terminal. */
+  readonly columns?: number | undefined;
   /** Replaces the status line on an interactive terminal; does nothing otherwise. */
   status(text: string): void;
   /** Whether the user can be prompted. */
@@ -35,6 +37,8 @@ export function processTerminal(): Terminal {
   });
   return {
     interactive,
+    // A terminal without a window, such as that of `script`, reports 0.
+    columns: process.stdout.isTTY ? process.stdout.columns || 80 : undefined,
     // A getter, because accessing standard input opens it.
     get canAsk() {
       return canAsk();

@@ -25,6 +25,10 @@ export class ApiLoad {
     return this.#crowd.request.clients;
   }
 
+  get isStopped(): boolean {
+    return this.#stop.signal.aborted;
+  }
+
   /** @param connect makes a transport for this many clients */
   async start(connect: (clients: number) => Promise<Transport>): Promise<void> {
     const crowd = this.#crowd;

@@ -83,7 +83,8 @@ export class CrowdClient {
       tally.noteRequest({ atMs, tookMs: clock.now() - atMs });
       return result;
     } catch (error) {
-      if (!stopped.aborted) tally.noteRequest({ atMs }, error instanceof StatusError ? error.code : undefined);
+      const status = error instanceof StatusError ? error.code : undefined;
+      if (!stopped.aborted) tally.noteRequest({ atMs, failedAfterMs: clock.now() - atMs }, status);
       throw error;
     } finally {
       tally.waiting--;

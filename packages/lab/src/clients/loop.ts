@@ -22,7 +22,7 @@ export async function runLoop(crowd: Crowd, index: number, transport: Transport)
     if (signal.aborted && status === undefined) return;
     const tookMs = clock.now() - atMs;
     if (status !== undefined) tally.noteAnswer(status);
-    tally.noteRequest(status === 200 ? { atMs, tookMs } : { atMs }, status);
+    tally.noteRequest(status === 200 ? { atMs, tookMs } : { atMs, failedAfterMs: tookMs }, status);
     tally.noteClient(index, status === 200);
     if (status !== 200) await pause(clock, RETRY_MS, signal);
     else if (isMany) await pause(clock, Math.max(0, request.clients * SIMULATED_EVERY_MS - tookMs), signal);

@@ -50,7 +50,7 @@ test('a poller waits for its interval after a list, and for its retry after a ti
   const step = { pattern: 'poller', every: '10s', timeout: '3s', retry: '1s' };
   const { sent, tally, facts } = await play(step, [answer(200, '{"metadata":{"resourceVersion":"7"}}')], 15_000);
   expect(sent).toEqual([0, 10_000, 14_000].map((atMs) => `${atMs} /things?timeout=3000ms`));
-  expect([tally.totals, tally.clientsThat(false)]).toEqual([{ served: 1, servedMs: 0, rejected: 0, failed: 1 }, 1]);
+  expect([tally.totals, tally.clientsThat(false)]).toEqual([{ served: 1, waitedMs: 3000, rejected: 0, failed: 1 }, 1]);
   expect(facts).toEqual(['a client timed out']);
 });
 

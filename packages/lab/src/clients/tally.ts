@@ -4,13 +4,14 @@ export interface RequestOutcome {
   readonly atMs: number;
   /** Absent if the request failed. */
   readonly tookMs?: number | undefined;
+  readonly failedAfterMs?: number;
 }
 
 /** What the clients of one step have met since it began. */
 export interface Totals {
   readonly served: number;
-  /** The sum of the times that the served requests took. */
-  readonly servedMs: number;
+  /** The sum of the times that the served and the failed requests took. */
+  readonly waitedMs: number;
   /** Responses with 429, also those that a client repeated by itself. */
   readonly rejected: number;
   /** Requests that timed out, or ended with any other error. */
@@ -30,12 +31,12 @@ export class Tally {
   /** Whether the latest attempt of each client succeeded; absent before its first has ended. */
   readonly #latest = new Map<number, boolean>();
   #served = 0;
-  #servedMs = 0;
+  #waitedMs = 0;
   #failed = 0;
 
   get totals(): Totals {
     const rejected = this.answered(TOO_MANY_REQUESTS);
-    return { served: this.#served, servedMs: this.#servedMs, rejected, failed: this.#failed };
+    return { served: this.#served, waitedMs: this.#waitedMs, rejected, failed: this.#failed };
   }
 
   /** For example `200: 1204, 429: 17`. */
@@ -66,9 +67,10 @@ export class Tally {
     if (this.outcomes.length < OUTCOMES_MAX) this.outcomes.push(outcome);
     if (outcome.tookMs !== undefined) {
       this.#served++;
-      this.#servedMs += outcome.tookMs;
+      this.#waitedMs += outcome.tookMs;
     } else if (status !== TOO_MANY_REQUESTS) {
       this.#failed++;
+      this.#waitedMs += outcome.failedAfterMs ?? 0;
     }
   }
 }

@@ -99,6 +99,10 @@ export type Condition =
 export const phases = ['fault', 'detection', 'reaction', 'impact', 'recovery'] as const;
 export type Phase = (typeof phases)[number];
 
+/** The set-up reaches to the last step with `setup`, and the clean-up begins at the first with `cleanup`. */
+export const stepPhases = ['setup', ...phases, 'cleanup'] as const;
+export type StepPhase = (typeof stepPhases)[number];
+
 /** A duration, optionally different for each timing profile. */
 export type ProfileTime = number | { readonly upstream: number; readonly fast: number };
 
@@ -106,7 +110,7 @@ interface AnyStep {
   /** The step's `name` in the file. It names the time at which the step completes, for use in expectations. */
   readonly as?: string;
   readonly note?: string;
-  readonly phase?: Phase;
+  readonly phase?: StepPhase;
   /** If it fails, the run goes on and can pass. */
   readonly optional?: boolean;
 }
@@ -185,6 +189,8 @@ export interface Experiment {
   /** The file name without its extension. */
   readonly name: string;
   readonly title: string;
+  /** What broke and why, in a run that passes. */
+  readonly summary?: string;
   /** What it teaches, in a few plain sentences. */
   readonly learn: string;
   readonly incident?: Incident;

@@ -2,7 +2,7 @@ import type { ApiObject } from '@wherry/api';
 import { messageOf, parseDuration, withoutUndefined } from '@wherry/formats';
 import type { ClientOptions } from '../faults/client-faults.ts';
 import { checkRequest, type FaultRequest, faultCalled } from '../faults/request.ts';
-import type { Condition, Phase, ProfileTime, Step } from './experiment.ts';
+import type { Condition, ProfileTime, Step, StepPhase } from './experiment.ts';
 import { parseClients, type RawClients } from './parse-clients.ts';
 import type { ErrorAt, Path } from './read-file.ts';
 
@@ -13,7 +13,7 @@ type Duration = string | { readonly upstream: string; readonly fast: string };
 /** A step as written in a file, after `readFile` has checked it against `stepsSchema`. */
 export interface RawStep extends ClientOptions, RawClients {
   readonly note?: string;
-  readonly phase?: Phase;
+  readonly phase?: StepPhase;
   readonly optional?: boolean;
   readonly wait?: string | readonly [string, string];
   readonly fault?: string;

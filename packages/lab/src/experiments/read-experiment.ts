@@ -7,7 +7,8 @@ import { readFile } from './read-file.ts';
 import { experimentFile } from './schema.ts';
 
 /** An experiment as written in a file, after `readFile` has checked it against `experimentFile`. */
-export interface RawExperiment extends Pick<Experiment, 'title' | 'incident' | 'allowDataLoss' | 'expectViolations'> {
+export interface RawExperiment
+  extends Pick<Experiment, 'title' | 'summary' | 'incident' | 'allowDataLoss' | 'expectViolations'> {
   readonly description?: string;
   readonly cluster?: Partial<Experiment['cluster']>;
   readonly steps: readonly RawStep[];
@@ -22,14 +23,14 @@ export interface RawExperiment extends Pick<Experiment, 'title' | 'incident' | '
  */
 export function readExperiment(name: string, text: string, isSized = false): Experiment {
   const { content, errorAt } = readFile<RawExperiment>(name, text, experimentFile);
-  const { title, description = '', incident, allowDataLoss, expectViolations, expect = [] } = content;
+  const { title, summary, description = '', incident, allowDataLoss, expectViolations, expect = [] } = content;
   const experiment = {
     name,
     title,
     learn: description.trim(),
     cluster: { ...defaultClusterSize, ...content.cluster },
     steps: parseSteps(content.steps, ['steps'], errorAt),
-    ...withoutUndefined({ incident, allowDataLoss, expectViolations }),
+    ...withoutUndefined({ summary: summary?.trim(), incident, allowDataLoss, expectViolations }),
     expect: expect.map((each, index) => parseExpectation(each, ['expect', index], errorAt)),
   };
   checkNames(experiment, isSized, errorAt);

@@ -4,7 +4,7 @@ import { patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { faultNames, standardFaultName } from '../faults/request.ts';
-import { daemonFlagKeys, phases } from './experiment.ts';
+import { daemonFlagKeys, stepPhases } from './experiment.ts';
 import { flag, integer, listOf, matching, number, type Schema, shape, text, withOldNames } from './file-schema.ts';
 import { measureNames } from './parse-expectation.ts';
 
@@ -42,7 +42,7 @@ const condition = {
   ],
 };
 
-const keysOfAnyStep = { name: text, note: text, phase: { enum: phases }, optional: flag };
+const keysOfAnyStep = { name: text, note: text, phase: { enum: stepPhases }, optional: flag };
 
 const stepKind = (required: Record<string, Schema>, optional: Record<string, Schema> = {}): Schema =>
   shape('step', { ...required, ...optional, ...keysOfAnyStep }, Object.keys(required));
@@ -155,6 +155,7 @@ export const experimentFile = shape(
   'experiment',
   {
     title: text,
+    summary: text,
     description: text,
     incident: shape(
       'incident',

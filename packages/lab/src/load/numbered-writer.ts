@@ -58,6 +58,8 @@ export const SELECTED = 'selected';
 export class NumberedWriter {
   /** How long each acknowledged write took, in the order of `acknowledgedMs`. */
   readonly tookMs: number[] = [];
+  /** The same for `failedMs`. */
+  readonly failedAfterMs: number[] = [];
   readonly #options: Required<WriterOptions>;
   readonly #stop = new AbortController();
   readonly #objects = new Map<string, Numbers>();
@@ -219,6 +221,7 @@ export class NumberedWriter {
     } catch (error) {
       const message = messageOf(error).replace(/writer-\d+-\d+/g, 'writer-…');
       this.#failTimesMs.push(this.#options.clock.now());
+      this.failedAfterMs.push(this.#options.clock.now() - sentMs);
       this.#failures.set(message, (this.#failures.get(message) ?? 0) + 1);
       const found = await this.#read(name);
       if (found !== undefined) this.#acknowledge(name, numbers, found);

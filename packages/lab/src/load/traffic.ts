@@ -17,6 +17,7 @@ export interface TrafficRequest {
   readonly answer?: string;
   /** How long the answer took. */
   readonly tookMs?: number;
+  readonly failedAfterMs?: number;
 }
 
 /** Sends requests to an application, by default twenty a second. */
@@ -49,7 +50,8 @@ export class Traffic {
     while (await pause(this.#clock, intervalMs, this.#stop.signal)) {
       const sentMs = this.#clock.now();
       const visit: Promise<unknown> = withTimeout(this.#clock, REQUEST_TIMEOUT_MS, send).then((answer) => {
-        this.visits.push(answer === undefined ? { sentMs } : { sentMs, answer, tookMs: this.#clock.now() - sentMs });
+        const tookMs = this.#clock.now() - sentMs;
+        this.visits.push(answer === undefined ? { sentMs, failedAfterMs: tookMs } : { sentMs, answer, tookMs });
         inFlight.delete(visit);
       });
       inFlight.add(visit);

@@ -1,8 +1,13 @@
 import { describeObserved } from '../run/evaluate.ts';
 import type { RunResult } from '../run/result.ts';
 import { bandsOf } from '../story/bands.ts';
+import { mainPeriod } from '../story/marked-steps.ts';
+import { overloadCaveat, pointOf, sentenceOf } from '../story/point.ts';
 import { tellStory } from '../story/story.ts';
 import type { Comparison } from './compare.ts';
+
+/** The timeline shows this much of the set-up's end, so that the fault has something to stand out from. */
+const CALM_MS_MAX = 5_000;
 
 /** The stylesheet and scripts from packages/lab/page. */
 export interface PageAssets {
@@ -25,12 +30,25 @@ export function renderComparison(comparison: Comparison, results: readonly RunRe
   );
 }
 
-const shown = (result: RunResult) => ({
-  ...result,
-  expectations: result.expectations.map((each) => ({ ...each, observedText: describeObserved(each) })),
-  story: tellStory(result),
-  bands: result.outages.flatMap(bandsOf),
-});
+function shown(result: RunResult): object {
+  const story = tellStory(result);
+  const main = mainPeriod(result);
+  const episodes = story.episodes.map((episode) => ({
+    ...episode,
+    statements: episode.statements.map((each) => ({ ...each, sentence: sentenceOf(each) })),
+  }));
+  const calmMs = Math.min(CALM_MS_MAX, (main.toMs - main.fromMs) / 10);
+  const outages = result.outages.filter(({ fromMs, toMs }) => toMs > main.fromMs && fromMs < main.toMs - 1);
+  return {
+    ...result,
+    expectations: result.expectations.map((each) => ({ ...each, observedText: describeObserved(each) })),
+    point: pointOf(result, story),
+    caveat: overloadCaveat(result),
+    story: { ...story, episodes },
+    main: { ...main, fromMs: Math.max(result.startedMs, main.fromMs - calmMs) },
+    bands: outages.flatMap(bandsOf),
+  };
+}
 
 function dataBody(id: string, content: object): string {
   // Escape `<` so that the data cannot close the script element.

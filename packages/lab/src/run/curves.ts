@@ -12,7 +12,7 @@ const POINTS_MAX = 10_000;
 interface Sources {
   readonly clock: Clock;
   /** By the name of their step. */
-  readonly clients: ReadonlyMap<string, Pick<ApiLoad, 'tally'>>;
+  readonly clients: ReadonlyMap<string, Pick<ApiLoad, 'tally' | 'isStopped'>>;
   /** The daemons whose memory is of interest. */
   readonly daemons: () => readonly DaemonState[];
 }
@@ -47,14 +47,20 @@ export class CurveSampler {
     this.#lastMs = clock.now();
     for (const [name, load] of clients) {
       const { totals, waiting } = load.tally;
-      const before = this.#last.get(load) ?? { served: 0, servedMs: 0, rejected: 0, failed: 0 };
+      const before = this.#last.get(load) ?? { served: 0, waitedMs: 0, rejected: 0, failed: 0 };
       const served = totals.served - before.served;
+      const failed = totals.failed - before.failed;
+      const ended = served + failed;
       this.#last.set(load, totals);
+
+      this.#add(name, 'working', load.isStopped ? null : load.tally.clientsThat(true));
       this.#add(name, 'queue', waiting);
-      this.#add(name, 'latency', served === 0 ? null : (totals.servedMs - before.servedMs) / served);
+      // While all requests still wait, the latest ones that ended stand for them.
+      const latestMs = waiting === 0 ? null : (this.#curves.get(`latency ${name}`)?.points.at(-1)?.[1] ?? null);
+      this.#add(name, 'latency', ended === 0 ? latestMs : (totals.waitedMs - before.waitedMs) / ended);
       this.#add(name, 'served', served / seconds);
       this.#add(name, 'rejected', (totals.rejected - before.rejected) / seconds);
-      this.#add(name, 'failed', (totals.failed - before.failed) / seconds);
+      this.#add(name, 'failed', failed / seconds);
     }
     for (const { name, memoryBytes } of daemons()) this.#add(name, 'memory', memoryBytes ?? null);
   }

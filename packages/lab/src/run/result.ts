@@ -1,4 +1,4 @@
-import type { ClusterFailures, Expectation, Incident, Phase } from '../experiments/experiment.ts';
+import type { ClusterFailures, Expectation, Incident, StepPhase } from '../experiments/experiment.ts';
 import type { Exit, Facts } from '../facts/facts.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
@@ -8,6 +8,8 @@ import type { HostLoad } from '../record/host-load.ts';
 export interface RunResult extends ClusterFailures {
   readonly experiment: string;
   readonly title: string;
+  /** The experiment's own. `pointOf` decides whether it describes this run. */
+  readonly summary?: string;
   readonly learn: string;
   readonly incident?: Incident;
   readonly profile: 'upstream' | 'fast';
@@ -63,13 +65,18 @@ interface Outcomes {
   readonly failedMs: readonly number[];
   /** How long each acknowledged request took, in the order of `acknowledgedMs`. Absent in old records. */
   readonly tookMs?: readonly number[];
+  /** How long each failed request took, in the order of `failedMs`. Absent in old records. */
+  readonly failedAfterMs?: readonly number[];
 }
 
 export interface Curve {
   /** The name of a `clients` step, or for `memory` that of a daemon. */
   readonly of: string;
-  /** `queue` counts the requests that wait for an answer, `latency` is in milliseconds and `memory` in bytes. The others are rates a second. */
-  readonly kind: 'queue' | 'latency' | 'served' | 'rejected' | 'failed' | 'memory';
+  /**
+   * `working` counts the clients whose latest attempt succeeded, and `queue` the requests that wait for an answer.
+   * `latency` is in milliseconds and `memory` in bytes. The others are rates a second.
+   */
+  readonly kind: 'working' | 'queue' | 'latency' | 'served' | 'rejected' | 'failed' | 'memory';
   /** The value is null where there is none. */
   readonly points: readonly (readonly [atMs: number, value: number | null])[];
 }
@@ -78,7 +85,7 @@ export interface StepResult {
   readonly what: string;
   readonly note?: string;
   /** Where the experiment puts it in the story. */
-  readonly phase?: Phase;
+  readonly phase?: StepPhase;
   readonly startedMs: number;
   readonly endedMs: number;
   /** Why the step failed. */

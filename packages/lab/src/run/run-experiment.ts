@@ -233,7 +233,7 @@ class Run {
 
   async #result(startedMs: number, server: string): Promise<RunResult> {
     const { profile, seed, command, node, clock } = this.#options;
-    const { name, title, learn, incident } = this.#experiment;
+    const { name, title, summary, learn, incident } = this.#experiment;
     const { writer, watchers } = this.#checker;
     const endedMs = clock.now();
     const observations = this.#observations.all;
@@ -262,13 +262,16 @@ class Run {
     );
     const acknowledgedMs = since(writer.acknowledgedMs);
     const tookMs = writer.tookMs.slice(writer.tookMs.length - acknowledgedMs.length);
+    const failedMs = since(writer.failedMs);
+    const failedAfterMs = writer.failedAfterMs.slice(writer.failedAfterMs.length - failedMs.length);
     const traffic = {
       acknowledgedMs: answered.map(({ sentMs }) => sentMs),
       failedMs: failed.map(({ sentMs }) => sentMs),
       tookMs: answered.map((visit) => visit.tookMs ?? 0),
+      failedAfterMs: failed.map((visit) => visit.failedAfterMs ?? 0),
     };
     const load = {
-      writes: { acknowledgedMs, failedMs: since(writer.failedMs), tookMs },
+      writes: { acknowledgedMs, failedMs, tookMs, failedAfterMs },
       ...(visits.length === 0 ? {} : { traffic }),
     };
     const held = this.#steps.every(({ problem }) => problem === undefined) && outcome.held;
@@ -285,6 +288,7 @@ class Run {
     ];
     return {
       ...run,
+      ...(summary && { summary }),
       ...(incident && { incident }),
       steps: this.#steps,
       ...outcome,

@@ -56,6 +56,10 @@ export interface StepOptions
   readonly signal: AbortSignal;
   /** Awaited when a named step has completed, or before it if it is a fault. */
   readonly onMoment?: (name: string) => Promise<void>;
+  /** Called before each step, which waits if it gets a promise. */
+  readonly beforeStep?: (step: Step) => Promise<void> | undefined;
+  /** Called when a `clients` step begins. */
+  readonly onClients?: (name: string, load: ApiLoad) => void;
   /** Called as each step completes or fails. */
   readonly onStep: (result: StepResult, step: Step) => void;
 }
@@ -107,8 +111,10 @@ export class StepRunner {
   }
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
-    const { clock, onStep, onMoment, pace } = this.#options;
+    const { clock, beforeStep, onStep, onMoment, pace } = this.#options;
     for (const step of steps) {
+      const held = beforeStep?.(step);
+      if (held !== undefined) await held;
       signal.throwIfAborted();
       const attempt: Attempt = { startedMs: clock.now(), signal };
       let problem: string | undefined;
@@ -213,6 +219,7 @@ export class StepRunner {
     if (this.#active.has(name)) throw new Error(`"${name}" is still running`);
     const load = new ApiLoad({ name, request, clock, random, observations, isSimulated });
     this.clients.set(name, load);
+    this.#options.onClients?.(name, load);
     this.#active.set(name, () => load.stop());
     await load.start(async (clients) => {
       const transport = await cluster.connect({ clients });

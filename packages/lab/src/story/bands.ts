@@ -1,3 +1,4 @@
+import { isLimit } from '../faults/limits.ts';
 import type { Outage } from '../run/result.ts';
 
 /** An outage as one lane shows it. */
@@ -6,6 +7,8 @@ export interface Band {
   readonly label: string;
   /** The end of a network fault that the lane is on. */
   readonly side?: 'A' | 'B';
+  /** A limit of CPU or memory is the daemon's size, and no outage. */
+  readonly isLimit?: true;
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -26,6 +29,7 @@ export const listed = (names: readonly string[]): string =>
 
 export function bandsOf(outage: Outage): readonly Band[] {
   const { what, kind = '', members, sides, oneWay, fromMs, toMs } = outage;
+  if (isLimit(kind)) return members.map((lane) => ({ lane, label: what, isLimit: true, fromMs, toMs }));
   if (sides === undefined) return members.map((lane) => ({ lane, label: states[kind] ?? what, fromMs, toMs }));
   const [first, second] = sides;
   const effect = (verb: string) => (kind === 'cut' ? `cannot ${verb}` : `${kind} on the link with`);

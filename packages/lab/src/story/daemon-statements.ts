@@ -1,4 +1,5 @@
 import type { TimelineEvent } from '../record/event.ts';
+import { listed } from './bands.ts';
 import {
   causesIn,
   counted,
@@ -21,7 +22,7 @@ interface Rule {
 }
 
 /** The most controllers whose follow-up decisions a story tells. */
-const FOLLOWERS_MAX = 4;
+const FOLLOWERS_MAX = 5;
 
 const field = ({ details = [] }: TimelineEvent, name: string): string | undefined =>
   details.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2);
@@ -131,7 +132,11 @@ const rules: readonly Rule[] = [
     phase: 'detection',
     pattern: /^leaderelection lost/,
     label: 'exits',
-    say: () => 'Has not renewed its Lease in time, and exits.',
+    say: (_, __, all) => {
+      const [, ...others] = new Set(all.map(({ lane }) => lane));
+      const more = others.length === 0 ? '' : ` The same happens to ${listed(others)}.`;
+      return `Has not renewed its Lease in time, and exits.${more}`;
+    },
   },
   {
     phase: 'detection',
@@ -290,11 +295,16 @@ const verbs: Readonly<Record<string, string>> = {
   update: 'updates',
   delete: 'deletes',
   'delete-background': 'deletes',
+  'delete-foreground': 'deletes',
+  'force-delete': 'force-deletes',
+  'mark-not-ready': 'marks as not ready',
+  taint: 'taints',
+  add: 'adds rules for',
   deletecollection: 'deletes all',
   bind: 'binds',
   scale: 'scales',
   replace: 'replaces the rules of',
-  'start-container': 'starts a container,',
+  'start-container': 'starts the container',
 };
 
 function describePlan(plan: TimelineEvent): string {

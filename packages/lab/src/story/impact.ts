@@ -21,7 +21,7 @@ export function writeStatements(
   // A gap during a fault that no write passes has another cause, such as a busy host.
   const faults = outages.filter(({ fromMs }) => isWithin(period, fromMs));
   if (failed.length === 0 && faults.length > 0 && !faults.some(delaysWrites))
-    return [{ phase: 'impact', atMs: period.fromMs, lane: 'writes', text: 'No write failed.' }];
+    return [{ phase: 'impact', atMs: period.fromMs, lane: 'writes', text: 'No write failed.', isOverall: true }];
   // The writers stop at the first acknowledgement after the last step. Waiting for their last answers is no outage.
   const lastMs = acknowledgedMs.at(-1) ?? 0;
   const stoppedMs = lastMs > (steps.at(-1)?.endedMs ?? endedMs) ? lastMs : endedMs;
@@ -45,7 +45,7 @@ export function writeStatements(
       ? `The API acknowledged no write for ${roughly(gapMs)}. ${failures}.`
       : `${failures}. The longest gap between acknowledged writes was ${roughly(gapMs)}.`,
   };
-  if (!isPause && failed.length === 0) return [impact];
+  if (!isPause && failed.length === 0) return [{ ...impact, isOverall: true }];
   const troubleEndMs = Math.max(isPause ? gap.toMs : 0, failed.at(-1) ?? 0);
   const atMs = acknowledgedMs.find((each) => each >= troubleEndMs && isWithin(period, each));
   if (atMs === undefined) return [impact];
@@ -60,7 +60,7 @@ export function readStatements({ failedReads, endedMs }: StoryRecord, period: Pe
   const first = gaps[0];
   const last = gaps.at(-1);
   if (first === undefined || last === undefined)
-    return [{ phase: 'impact', atMs: period.fromMs, lane, text: 'No read from the API failed.' }];
+    return [{ phase: 'impact', atMs: period.fromMs, lane, text: 'No read from the API failed.', isOverall: true }];
   const gapsMs = gaps.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, endedMs) - fromMs, 0);
   const text = `The API served no consistent read for ${roughly(gapsMs)}.`;
   const impact: Statement = { phase: 'impact', atMs: Math.max(first.fromMs, period.fromMs), lane, text };
@@ -79,7 +79,7 @@ export function trafficStatements({ traffic }: StoryRecord, period: Period): rea
   const impact = { phase: 'impact', lane: 'traffic' } as const;
   if (firstMs === undefined || lastMs === undefined) {
     const text = `The application answered all of ${counted(answered.length, 'request')}.`;
-    return answered.length === 0 ? [] : [{ ...impact, atMs: period.fromMs, text }];
+    return answered.length === 0 ? [] : [{ ...impact, atMs: period.fromMs, text, isOverall: true }];
   }
   const sent = failed.length + answered.filter((atMs) => atMs >= firstMs && atMs <= lastMs).length;
   const text = `${failed.length} of ${counted(sent, 'request')} to the application failed, within ${roughly(lastMs - firstMs)}.`;
@@ -100,6 +100,7 @@ export function violationStatements({ invariants }: StoryRecord, { fromMs }: Per
         phase: 'impact',
         atMs: fromMs,
         lane: 'lab',
+        isOverall: true,
         text: `In this run it is not true that ${what}: ${first.split('\n')[0]}${others}.`,
       },
     ];

@@ -22,6 +22,8 @@ export interface Statement {
   /** The lane of the timeline: a daemon, `node a`, `pod a`, `writes`, `traffic` or `lab`. */
   readonly lane: string;
   readonly text: string;
+  /** It is about the whole episode, and has no moment of its own. */
+  readonly isOverall?: true;
   /** A word or two for the timeline. */
   readonly label?: string;
   /** Index of the event that shows it. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { renderReport } from '../report/render-report.ts';
 import { bandsOf } from './bands.ts';
+import { overloadCaveat, pointOf } from './point.ts';
 import { tellStory } from './story.ts';
 
 const every = (stepMs, fromMs, toMs) => Array.from({ length: (toMs - fromMs) / stepMs }, (_, i) => fromMs + i * stepMs);
@@ -54,11 +55,11 @@ test('a partitioned Raft leader', () => {
     }),
   ).toEqual([
     'fault 1000 store-1: A partition separates store-1 from store-2, store-3.',
+    'impact 1000 writes: The API acknowledged no write for 1.6s. 1 write failed.',
     'detection 2000 store-2: Knows no leader, and asks the other members for pre-votes.',
-    'detection 2500 store-1: Steps down as the Raft leader, and is a follower in term 1.',
     'reaction 2010 store-2: Wins the election, and is the Raft leader of term 2.',
     'reaction 2010 store-1: Has not stepped down, so for 490ms both it and store-2 believe that they lead.',
-    'impact 1000 writes: The API acknowledged no write for 1.6s. 1 write failed.',
+    'detection 2500 store-1: Steps down as the Raft leader, and is a follower in term 1.',
     'recovery 2600 writes: Writes are acknowledged again.',
     'recovery 7950 store-1: Follows the leader of term 2.',
     'recovery 8000 store-1: The fault “cut it” ends, having lasted 7s.',
@@ -167,7 +168,7 @@ test.each([
   [
     'no recovery in one answer',
     { traffic: { acknowledgedMs: [1500, 4100, 3000], failedMs: [4000, 2000] } },
-    [fine, 'impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.'],
+    ['impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.', fine],
   ],
   [
     'requests that fail for a while',
@@ -178,15 +179,15 @@ test.each([
       },
     },
     [
-      fine,
       'impact 2000 traffic: 2 of 3 requests to the application failed, within 2s.',
       'recovery 4100 traffic: The application answers every request again.',
+      fine,
     ],
   ],
   [
     'requests that fail to the end',
     { traffic: { acknowledgedMs: [], failedMs: [2000, 9000] } },
-    [fine, 'impact 2000 traffic: 2 of 2 requests to the application failed, within 7s.'],
+    ['impact 2000 traffic: 2 of 2 requests to the application failed, within 7s.', fine],
   ],
 ])('users feel %s', (_, run, wanted) => {
   expect(told({ ...run, outages: [outage('kill', ['store-1'], 1000, 10_000)] }, 'impact', 'recovery')).toEqual(wanted);
@@ -318,4 +319,67 @@ test('a violated invariant is told once', () => {
   expect(told({ invariants, outages }).filter((line) => line.includes(' lab: '))).toEqual([
     'impact 1000 lab: In this run it is not true that no acknowledged write is lost: a is gone, and 1 more.',
   ]);
+});
+
+const step = (what, startedMs, endedMs, phase, note) => ({ what, startedMs, endedMs, phase, note });
+
+test('the faults of the set-up and the clean-up are neither told nor drawn', () => {
+  const run = {
+    outages: [outage('kill', ['a'], 100, 200), outage('kill', ['b'], 1000, 3000), outage('kill', ['c'], 5000, 6000)],
+    steps: [
+      step('kill a', 100, 300, 'setup', 'Calm.'),
+      step('kill b', 1000, 1000),
+      step('until bad', 1000, 3000, 'impact', 'Bad.'),
+      step('kill c', 4900, 5000, 'cleanup'),
+    ],
+  };
+  expect(told(run)).toEqual([
+    'fault 1000 b: b is killed (kill it).',
+    'impact 3000 lab: Bad.',
+    'recovery 3000 b: The fault “kill it” ends, having lasted 2s.',
+    'impact 1000 writes: No write failed.',
+  ]);
+  const html = renderReport(record(run), { css: '', scripts: [] });
+  expect(JSON.parse(/id="run">(.*?)<\/script>/s.exec(html)[1])).toMatchObject({
+    story: { setup: 'Calm.' },
+    bands: [{ lane: 'b' }],
+  });
+});
+
+test('waiting for a recovery is no repair, so what daemons do meanwhile is told', () => {
+  const steps = [step('wherry create', 1900, 2100, 'fault'), step('until well', 2100, 7000, 'recovery')];
+  expect(told({ outages: [], steps, events: [request(2000), account(0)] }, 'reaction')).toEqual([
+    expect.stringContaining('creates serviceaccounts'),
+  ]);
+});
+
+test.each([
+  [{ held: true, summary: 'As written.' }, 'As written.'],
+  [
+    { held: true },
+    'store-1 is killed (kill it). No write failed. The longest gap between acknowledged writes was 100ms.',
+  ],
+  [
+    {
+      held: false,
+      summary: 'As written.',
+      bugs: ['b'],
+      invariants: [{ what: 'no write is lost', problems: ['one is'] }],
+    },
+    'store-1 is killed (kill it). The cluster broke its promise that no write is lost. It ran with the bug b.',
+  ],
+])('the point of %j', (more, wanted) => {
+  expect(pointOf(record(more), tellStory(record(more)))).toBe(wanted);
+});
+
+test.each([
+  [{}, true],
+  [{ official: { etcd: '3.5' } }, true],
+  [{ outages: [], curves: [{ kind: 'queue', points: [[0, 500]] }] }, true],
+  [{ outages: [] }, false],
+  [{ simulated: true }, false],
+  [{ official: { 'kube-apiserver': '1.34' } }, false],
+])("only an overload of Wherry's processes has a caveat: %j", (more, has) => {
+  const run = record({ failures: 'upstream', outages: [outage('limit-cpu', ['apiserver-1'])], ...more });
+  expect(overloadCaveat(run) !== undefined).toBe(has);
 });

@@ -1,20 +1,22 @@
-import { phases } from '../experiments/experiment.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import type { Outage, StepResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
 import { readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
+import { mainPeriod, onlyWaits, setupNotes, stepStatements } from './marked-steps.ts';
 import { causesIn, isWithin, kindOf, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
 export interface Episode extends Period {
-  /** By phase, and within a phase by time. A phase of which the record shows nothing has no statement. */
+  /** In the order of time. Those about the whole episode come last. */
   readonly statements: readonly Statement[];
   /** Index of the event at the end of the longest chain of causes within the episode. */
   readonly chainEnd?: number;
 }
 
 export interface Story {
+  /** How things stood before the first fault. Empty if the experiment does not say. */
+  readonly setup: string;
   readonly episodes: readonly Episode[];
   /** How many further episodes the run had. */
   readonly untold: number;
@@ -24,16 +26,20 @@ const EPISODES_MAX = 6;
 
 /** What happened in a run: fault, detection, reaction, impact on users, recovery. */
 export function tellStory(run: StoryRecord): Story {
-  const marked = markedEpisode(run);
-  if (marked !== undefined) return { episodes: [marked], untold: 0 };
-  const groups = overlapping(run.outages);
-  if (groups.length === 0) return { episodes: stepEpisode(run), untold: 0 };
+  const setup = setupNotes(run);
+  const main = mainPeriod(run);
+  const marked = markedEpisode(run, main);
+  if (marked !== undefined) return { setup, episodes: [marked], untold: 0 };
+
+  const groups = overlapping(run.outages.filter(({ fromMs }) => isWithin(main, fromMs)));
+  if (groups.length === 0) return { setup, episodes: stepEpisode(run, main), untold: 0 };
+
   const episodes = groups.slice(0, EPISODES_MAX).map((outages, index) => {
-    const period = { fromMs: outages[0]?.fromMs ?? 0, toMs: groups[index + 1]?.[0]?.fromMs ?? run.endedMs + 1 };
+    const period = { fromMs: outages[0]?.fromMs ?? 0, toMs: groups[index + 1]?.[0]?.fromMs ?? main.toMs };
     const statements = outages.flatMap((outage) => outageStatements(run, outage, period));
-    return episode(run, period, statements, []);
+    return episode(run, period, statements, [], index === 0);
   });
-  return { episodes, untold: groups.length - episodes.length };
+  return { setup, episodes, untold: groups.length - episodes.length };
 }
 
 /** Groups of outages that overlap, oldest first. Each group is one episode. */
@@ -48,7 +54,7 @@ export function overlapping<T extends Outage>(outages: readonly T[]): readonly (
 }
 
 /** A run that breaks no daemon starts its story at the last action before its first measurement. */
-function stepEpisode(run: StoryRecord): readonly Episode[] {
+function stepEpisode(run: StoryRecord, { toMs }: Period): readonly Episode[] {
   const before = run.steps.slice(0, run.steps.findIndex(({ isOrigin }) => isOrigin) + 1);
   const step = before.findLast(({ what }) => !/^(until|for|wait|check:) /.test(what));
   if (step === undefined) return [];
@@ -59,7 +65,7 @@ function stepEpisode(run: StoryRecord): readonly Episode[] {
     lane: 'lab',
     text: `No daemon is broken. The step is: ${what}.`,
   };
-  return [episode(run, { fromMs: startedMs, toMs: run.endedMs + 1 }, [fault], requestsOf(run, step))];
+  return [episode(run, { fromMs: startedMs, toMs }, [fault], requestsOf(run, step))];
 }
 
 const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult): readonly TimelineEvent[] =>
@@ -68,25 +74,17 @@ const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult)
   );
 
 /** Where the fault is a change that looks like any other, the experiment gives steps a phase. Those that passed are told. */
-function markedEpisode(run: StoryRecord): Episode | undefined {
+function markedEpisode(run: StoryRecord, main: Period): Episode | undefined {
   const steps = run.steps.filter(({ problem }) => problem === undefined);
   const faults = steps.filter(({ phase }) => phase === 'fault');
   if (faults.length === 0) return undefined;
   const fromMs = Math.min(...faults.map(({ startedMs }) => startedMs));
-  // What follows the last marked step is the experiment's cleanup.
+  // Unless the experiment marks its clean-up, that is what follows the last marked step of a repaired cluster.
   const next = run.steps[run.steps.findLastIndex(({ phase }) => phase !== undefined) + 1];
   const isRepaired = steps.some(({ phase }) => phase === 'recovery');
-  const period = { fromMs, toMs: (isRepaired ? next?.startedMs : undefined) ?? run.endedMs + 1 };
-  const statements = steps.flatMap(({ phase, what, note, startedMs, endedMs }) => {
-    const atMs = /^(until|for|wherry wait|wherry rollout status) /.test(what) ? endedMs : startedMs;
-    return phase === undefined ? [] : [{ phase, atMs: Math.max(atMs, fromMs), lane: 'lab', text: note ?? what }];
-  });
-  return episode(
-    run,
-    period,
-    statements,
-    faults.flatMap((step) => requestsOf(run, step)),
-  );
+  const toMs = isRepaired && next !== undefined ? Math.min(main.toMs, next.startedMs + 1) : main.toMs;
+  const roots = faults.flatMap((step) => requestsOf(run, step));
+  return episode(run, { fromMs, toMs }, [], roots);
 }
 
 function outageStatements(run: StoryRecord, outage: Outage, period: Period): readonly Statement[] {
@@ -167,9 +165,12 @@ function episode(
   period: Period,
   given: readonly Statement[],
   roots: readonly TimelineEvent[],
+  isFirst = true,
 ): Episode {
   // What daemons do after an operator's repair answers the repair, not the fault.
-  const repair = run.steps.find(({ phase }) => phase === 'recovery');
+  const repair = run.steps.find(
+    (step) => step.phase === 'recovery' && !onlyWaits(step) && isWithin(period, step.startedMs),
+  );
   const daemons = daemonStatements(
     run,
     { ...period, toMs: Math.min(period.toMs, repair?.startedMs ?? period.toMs) },
@@ -182,17 +183,27 @@ function episode(
   // A plan is logged after its writes, and so sometimes after their effects. No effect is told before its cause.
   const orderMs = (statement: Statement) => Math.max(statement.atMs, ...causesOf(statement).map(({ atMs }) => atMs));
   const depth = (a: Statement, b: Statement) => causesOf(a).length - causesOf(b).length;
+  // A fault begins or ends in the millisecond in which the step before it has seen something. That step comes first.
+  const marked = stepStatements(run).filter(
+    ({ atMs }) => (isFirst ? atMs >= period.fromMs : atMs > period.fromMs) && atMs <= period.toMs,
+  );
+  // That writes go on is no news while every daemon is well.
+  const writes = writeStatements(run, period).filter(({ isOverall }) => !isOverall || run.outages.length > 0);
   const statements = [
-    ...given,
+    ...given.filter(({ phase }) => phase === 'fault'),
+    ...marked,
+    ...given.filter(({ phase }) => phase !== 'fault'),
     ...daemons,
     ...repairStatements(run, period),
     ...twoLeaders(run, period),
-    ...writeStatements(run, period),
+    ...writes,
     ...readStatements(run, period),
     ...trafficStatements(run, period),
-    ...(run.outages.some(({ fromMs }) => fromMs < period.fromMs) ? [] : violationStatements(run, period)),
+    ...(isFirst ? violationStatements(run, period) : []),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
-  ].sort((a, b) => phases.indexOf(a.phase) - phases.indexOf(b.phase) || orderMs(a) - orderMs(b) || depth(a, b));
+  ].sort(
+    (a, b) => Number(a.isOverall ?? false) - Number(b.isOverall ?? false) || orderMs(a) - orderMs(b) || depth(a, b),
+  );
   const chainEnd = daemons.toSorted(depth).at(-1)?.event;
   return { ...period, statements, ...(chainEnd !== undefined && { chainEnd }) };
 }

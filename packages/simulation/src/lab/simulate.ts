@@ -8,7 +8,7 @@ import { whyNotSimulated } from './needs-real.ts';
 
 type PlayOptions = Pick<
   RunOptions,
-  'seed' | 'profile' | 'command' | 'node' | 'signal' | 'onStep' | 'onWait' | 'outside'
+  'seed' | 'profile' | 'command' | 'node' | 'signal' | 'beforeStep' | 'onStep' | 'onClients' | 'onWait' | 'outside'
 > & {
   /** What its commands can read; by default nothing. */
   readonly files?: Files;

@@ -5,6 +5,7 @@ import { sortedEntries } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
 import { type Session, withSession } from '../../session/session.ts';
+import { wrap } from '../../terminal/wrap.ts';
 import type { ExplainFlags } from './command.ts';
 import { OpenApi, type OpenApiSchema } from './open-api.ts';
 
@@ -91,7 +92,7 @@ function formatSchema(
     'DESCRIPTION:',
     ...(descriptions.length === 0
       ? ['    <empty>']
-      : [...descriptions.flatMap((description) => wrap(description, '    ')), '    ']),
+      : [...descriptions.flatMap((description) => wrap(description, '    ', WIDTH)), '    ']),
   );
   if (inner.schema.properties !== undefined) {
     lines.push('FIELDS:');
@@ -107,7 +108,7 @@ function formatFields(api: OpenApi, { properties = {}, required = [] }: OpenApiS
     return [
       fieldLine(api, name, schema, required, '  '),
       ...enumLine(schema, '  '),
-      ...(description === undefined ? ['    <no description>'] : wrap(description, '    ')),
+      ...(description === undefined ? ['    <no description>'] : wrap(description, '    ', WIDTH)),
       '',
     ];
   });
@@ -146,17 +147,3 @@ function enumLine({ enum: values = [] }: OpenApiSchema, indent: string): readonl
 }
 
 const enumText = (value: unknown): string => (value === '' ? '""' : String(value));
-
-function wrap(text: string, indent: string): readonly string[] {
-  return text.split('\n').flatMap((paragraph) => {
-    const lines: string[] = [];
-    let line = '';
-    for (const word of paragraph.split(' ')) {
-      if (line !== '' && indent.length + line.length + 1 + word.length > WIDTH) {
-        lines.push(indent + line);
-        line = word;
-      } else line = line === '' ? word : `${line} ${word}`;
-    }
-    return [...lines, indent + line];
-  });
-}

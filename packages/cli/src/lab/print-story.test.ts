@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { storyText } from './print-story.ts';
+
+const result = {
+  summary: 'It broke, because of the cause.',
+  learn: 'A lesson\nin two lines.',
+  seed: 1,
+  simulated: true,
+  held: true,
+  verdict: 'passed',
+  startedMs: 0,
+  endedMs: 9000,
+  steps: [
+    { what: 'apply', startedMs: 1000, endedMs: 1000, phase: 'fault', note: 'A change.' },
+    { what: 'until a', startedMs: 1000, endedMs: 2000, phase: 'reaction', note: 'The cause.' },
+    {
+      what: 'until b',
+      startedMs: 2000,
+      endedMs: 4500,
+      phase: 'detection',
+      note: 'The effect, which takes more words than fit into one line of this terminal.',
+    },
+  ],
+  expectations: [],
+  invariants: [
+    { what: 'all is kept', verdict: 'held', problems: [] },
+    { what: 'more', verdict: 'not-checked', problems: [] },
+  ],
+  outages: [],
+  spans: [],
+  events: [],
+};
+const options = { columns: 80, name: 'mine', run: 'mine-1', next: { name: 'other', title: 'Another' } };
+
+test('a run is told in the order of time, with one line for its checks', () => {
+  expect(storyText(result, options)).toBe(`It broke, because of the cause.
+
+What happened
+       0s  A change.
+       1s  The cause.
+     3.5s  The effect, which takes more words than fit into one line of this
+           terminal.
+
+What it teaches
+  A lesson in two lines.
+
+✓ The run passed (simulated, seed 1). 1 check held; --verbose lists them.
+
+What to try next
+  See this run on a timeline:
+    wherry lab report mine-1 --open
+  Another:
+    wherry lab run other --simulate`);
+});
+
+test('a run that fails shows each failed check, and not the summary', () => {
+  const invariants = [{ what: 'all is kept', verdict: 'violated', problems: ['a is gone'] }];
+  const text = storyText({ ...result, held: false, verdict: 'failed', invariants }, options);
+  expect(text).toContain('✗ all is kept\n    a is gone\n✗ The run failed');
+  expect(text).not.toContain(result.summary);
+});

@@ -1,0 +1,98 @@
+// What `wherry lab run` prints for a reader at a terminal. print-result.ts has the list of all checks.
+import { wrapAfter } from '@wherry/kubectl';
+import {
+  counted,
+  type Experiment,
+  isAsExpected,
+  pointOf,
+  type RunResult,
+  roughly,
+  sentenceOf,
+  tellStory,
+} from '@wherry/lab';
+import { bugs, mitigations } from '@wherry/presets';
+import { expectationLine, invariantLines, stepLine } from './print-result.ts';
+
+/** Longer lines are hard to read. */
+const WIDTH_MAX = 110;
+
+export interface StoryOptions {
+  readonly columns: number;
+  /** The name or file as given on the command line. */
+  readonly name: string;
+  /** The name under which the run was saved. */
+  readonly run: string;
+  readonly next: Pick<Experiment, 'name' | 'title'> | undefined;
+}
+
+export function storyText(result: RunResult, options: StoryOptions): string {
+  const width = Math.min(options.columns, WIDTH_MAX);
+  const story = tellStory(result);
+  const parts = [
+    [wrapAfter('', pointOf(result, story), width)],
+    happenings(story, width),
+    teaching(result, width),
+    checks(result, width),
+    suggestions(result, options, width),
+  ];
+  return parts
+    .map((lines) => lines.join('\n'))
+    .filter((part) => part !== '')
+    .join('\n\n');
+}
+
+function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, width: number): readonly string[] {
+  const [first] = episodes;
+  if (first === undefined) return [];
+
+  const line = (when: string, text: string) => wrapAfter(`${when.padStart(9)}  `, text, width);
+  const told = episodes.map(({ statements }) =>
+    statements
+      .map((each) => line(each.isOverall ? 'overall' : roughly(each.atMs - first.fromMs), sentenceOf(each)))
+      .join('\n'),
+  );
+  return [
+    'What happened',
+    ...(setup === '' ? [] : [line('before', setup)]),
+    told.join('\n\n'),
+    ...(untold === 0 ? [] : [line('later', `The report has ${counted(untold, 'more fault')}.`)]),
+  ];
+}
+
+function teaching({ learn, held }: RunResult, width: number): readonly string[] {
+  if (learn === '') return [];
+  const paragraphs = learn.split(/\n\s*\n/).map((text) => wrapAfter('  ', text.replaceAll('\n', ' '), width));
+  return [held ? 'What it teaches' : 'What the experiment expects', paragraphs.join('\n\n')];
+}
+
+/** Each check that failed, and one line for those that held. */
+function checks(result: RunResult, width: number): readonly string[] {
+  const { steps, expectations, invariants, verdict, simulated, seed } = result;
+  const failures = [
+    ...steps.filter(({ problem }) => problem !== undefined).map((step) => stepLine(step).trim()),
+    ...expectations.filter(({ held }) => !held).map(expectationLine),
+    ...invariants.filter((each) => !isAsExpected(each) || each.isViolationExpected).flatMap(invariantLines),
+  ];
+
+  const held =
+    expectations.filter((each) => each.held).length + invariants.filter((each) => each.verdict === 'held').length;
+  const outcome = verdict === 'inconclusive' ? 'is inconclusive, because the host was overloaded' : verdict;
+  const how = simulated ? `simulated, seed ${seed}` : `seed ${seed}`;
+  const line = `The run ${outcome} (${how}). ${counted(held, 'check')} held; --verbose lists them.`;
+  return [...failures, wrapAfter(result.held ? '✓ ' : '✗ ', line, width)];
+}
+
+function suggestions(result: RunResult, { name, run, next }: StoryOptions, width: number): readonly string[] {
+  const labRun = (experiment: string) => `wherry lab run ${experiment}${result.simulated ? ' --simulate' : ''}`;
+  const entry = (why: string, command: string) => `${wrapAfter('  ', `${why}:`, width)}\n    ${command}`;
+  const entries = [entry('See this run on a timeline', `wherry lab report ${run} --open`)];
+
+  const mitigation = mitigations.find((each) => each.experiment === name && !result.mitigations?.includes(each.name));
+  const bug = bugs.find((each) => each.experiment === name && !result.bugs?.includes(each.name));
+  if (mitigation !== undefined)
+    entries.push(entry('See what a mitigation changes', `${labRun(name)} --mitigation ${mitigation.name}`));
+  else if (bug !== undefined) entries.push(entry('See it go wrong with a bug', `${labRun(name)} --bug ${bug.name}`));
+
+  if (next !== undefined) entries.push(entry(next.title, labRun(next.name)));
+  return ['What to try next', ...entries];
+}
