@@ -1,6 +1,7 @@
 // POSIX's Shell Command Language: 2.6 Word Expansions, and 2.13 Pattern Matching Notation.
 import { RE2JS } from 're2js';
 import { evaluate, type Variables } from './arithmetic.ts';
+import { expandBraces } from './braces.ts';
 import { MISUSE } from './exit-codes.ts';
 import { type Files, resolvePath } from './files.ts';
 import { limited, NotSimulated, ProgramError } from './process.ts';
@@ -15,7 +16,7 @@ export interface Scope extends Variables {
   /** `set -u`. */
   readonly refusesUnset: boolean;
   /** Whether `{1..3}` is three words, as in bash. */
-  readonly hasRanges: boolean;
+  readonly expandsBraces: boolean;
   /** Absent if patterns are not matched against files. */
   readonly globbing: { readonly files: Files; readonly directory: string } | undefined;
   /** @returns what the script prints */
@@ -43,23 +44,13 @@ export const expandPattern = async (word: Word, scope: Scope): Promise<RE2JS> =>
 
 export async function expandFields(words: readonly Word[], scope: Scope): Promise<readonly string[]> {
   const texts: string[] = [];
-  for (const word of words) {
-    for (const field of rangeOf(word, scope) ?? (await fieldsOf(word, scope))) {
+  for (const word of scope.expandsBraces ? words.values().flatMap(expandBraces) : words) {
+    for (const field of await fieldsOf(word, scope)) {
       for (const text of pathsOf(field, scope)) texts.push(text);
     }
     if (texts.length > FIELDS_MAX) throw new NotSimulated(`a command of more than ${FIELDS_MAX} words`);
   }
   return texts;
-}
-
-function rangeOf([part, ...others]: Word, { hasRanges }: Scope): readonly Piece[][] | undefined {
-  if (!hasRanges || others.length > 0 || part?.kind !== 'text' || part.isQuoted) return undefined;
-  const [, first, last] = /^\{(\d{1,5})\.\.(\d{1,5})\}$/.exec(part.text)?.map(Number) ?? [];
-  if (first === undefined || last === undefined) return undefined;
-  const number = (index: number): Piece[] => [
-    { text: String(first + index * Math.sign(last - first)), isQuoted: true },
-  ];
-  return Array.from({ length: Math.abs(last - first) + 1 }, (_, index) => number(index));
 }
 
 async function fieldsOf(word: Word, scope: Scope): Promise<readonly Piece[][]> {

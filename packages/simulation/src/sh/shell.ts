@@ -240,7 +240,7 @@ export class Shell implements ShellOfBuiltin {
       set: (name, value) => state.set(name, value),
       positional: state.positional,
       refusesUnset: state.options.has('u'),
-      hasRanges: state.dialect === 'bash',
+      expandsBraces: state.dialect === 'bash',
       globbing: state.options.has('f') ? undefined : { files: process.system.files, directory: state.directory },
       substitute: async (script) => {
         let output = '';

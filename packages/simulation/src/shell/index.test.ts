@@ -129,6 +129,14 @@ describe('runLine', () => {
     ['cat lines | tail -2; cat lines | tail -n +6', 'e\nb+\nb+\n'],
     ['get pod missing -o name --ignore-not-found; echo \x1b[2J', '^[[2J\n'],
     ['export N=$(get pod web -o name)', ''],
+    // As bash 5 prints them.
+    ['echo {1..3} a{1..3} {a,b}', '1 2 3 a1 a2 a3 a b\n'],
+    ['echo {a,b{1,2}}{x,} {08..10} {5..1..2} {a..c} {-1..1}', 'ax a b1x b1 b2x b2 08 09 10 5 3 1 a b c -1 0 1\n'],
+    [
+      'echo "{a,b}" {a} {} {a,b {"a,b"} {.items[0,1]} x{{a,b}} {1..a}',
+      '{a,b} {a} {} {a,b {a,b} .items[0 1] x{a} x{b} {1..a}\n',
+    ],
+    ['v=1,2; echo {$v} {"$v",c}d', '{1,2} 1,2d cd\n'],
     ['for i in {1..2}; do echo $i $N; done > out; cat out', '1 pod/web\n2 pod/web\n'],
     [
       'apply --dry-run=client -o name -f - <<EOF\napiVersion: v1\nkind: Namespace\nmetadata: {name: a}\nEOF',
