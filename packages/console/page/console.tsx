@@ -35,6 +35,8 @@ export interface ConsoleProps extends PanelProps {
   readonly refresh?: number;
   /** At the end of the header. */
   readonly header?: ComponentChildren;
+  /** On the map, below the control plane. */
+  readonly clients?: ComponentChildren;
   /** Inside `.map`, after the cards. */
   readonly overlay?: ComponentChildren;
   /** One element, which gets the grid's area `dock`. */
@@ -130,7 +132,7 @@ export function Console(props: ConsoleProps) {
           </p>
           {props.guide}
           {cautions !== '' && <p class="notice busy">{cautions}</p>}
-          <ClusterMap overlay={props.overlay} />
+          <ClusterMap clients={props.clients} overlay={props.overlay} />
         </main>
         {props.dock}
         <aside>

@@ -10,7 +10,7 @@ import { Wires } from './wires.tsx';
 /** A node with more pods than this shows them as cells. */
 const POD_ROWS_MAX = 8;
 
-export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
+export function ClusterMap({ clients, overlay }: { clients: ComponentChildren; overlay: ComponentChildren }) {
   const { view } = usePage();
   const { nodes, dense, unscheduled, services } = view.map;
   const ready = nodes.filter(({ tone }) => tone !== 'bad').length;
@@ -19,6 +19,7 @@ export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
     <div class={`map ${view.stale ? 'stale' : ''}`}>
       <Wires view={view} />
       <ControlPlane />
+      {clients}
       <LoadSection />
       <section>
         <h2>

@@ -1,10 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { experimentCatalog } from '../src/course/catalog.ts';
 import { CHOICE_LETTERS, type Lesson } from '../src/course/lesson.ts';
 import type { ExperimentStatus } from '../src/protocol/status.ts';
-import { usePlayground } from './context.ts';
-import { usePace } from './course-pace.ts';
+import { useLayout, usePlayground } from './context.ts';
 import { Text } from './course-prose.tsx';
 
 const RUNNING = 'Watch the map, and the steps below.';
@@ -22,9 +20,7 @@ export function LessonPage(props: {
   const run = props.isRunning && status.experiment?.name === lesson.experiment ? status.experiment : undefined;
   const outcome = run?.outcome;
   const hasPassed = outcome?.verdict === 'passed';
-  // Failures of the control plane take seconds, and those of nodes minutes.
-  const hasNodes = experimentCatalog.some(({ name, cluster }) => name === lesson.experiment && cluster.nodes > 0);
-  const takePace = usePace(run !== undefined && outcome === undefined, run?.steps.length, hasNodes ? 1 : 0.5);
+  const { session } = useLayout();
   const notice = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     if (run === undefined || choice === undefined) return;
@@ -50,7 +46,7 @@ export function LessonPage(props: {
         onSubmit={(event) => {
           event.preventDefault();
           if (!mayRun) return;
-          takePace();
+          session.call('followExperiment').catch(session.complain);
           void act({ kind: 'experiment' });
         }}
       >
@@ -85,6 +81,7 @@ export function LessonPage(props: {
         {message}
         {hasPassed && <Text of={lesson.choices[lesson.right] ?? []} />}
       </p>
+      {outcome?.point && <p class="point">{outcome.point}</p>}
       {run !== undefined && !hasPassed && <Steps steps={run.steps} isLive />}
       {hasPassed && <Text of={lesson.explanation} />}
       {outcome !== undefined && (
@@ -176,10 +173,10 @@ const Story = ({ episodes, violations }: NonNullable<ExperimentStatus['outcome']
       <details key={episode} open>
         <summary>{lines[0]?.text}</summary>
         <ol class="activity">
-          {lines.slice(1).map(({ phase, afterMs, lane, text }, index) => (
+          {lines.slice(1).map(({ phase, afterMs, text }, index) => (
             <li key={index} class={phaseTones[phase]}>
               <span class="soft figures">
-                {phase} · {(afterMs / 1000).toFixed(1)} s · {lane}
+                {phase} · {afterMs === undefined ? 'overall' : `${(afterMs / 1000).toFixed(1)} s`}
               </span>
               {text}
             </li>

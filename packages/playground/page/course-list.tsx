@@ -1,6 +1,7 @@
 import { type ChallengeEntry, challengeCatalog } from '../src/course/catalog.ts';
 import { lessons } from '../src/course/lessons.ts';
 import type { Progress } from '../src/course/progress.ts';
+import { namedScene } from '../src/link/link.ts';
 import type { Scene } from '../src/protocol/recording.ts';
 
 export function CourseList(props: {
@@ -16,7 +17,12 @@ export function CourseList(props: {
     const isCurrent = current?.kind === kind && current.name === name;
     return (
       <li key={name}>
-        <button type="button" class="entry" aria-current={isCurrent} onClick={() => props.choose({ kind, name })}>
+        <button
+          type="button"
+          class="entry"
+          aria-current={isCurrent}
+          onClick={() => props.choose(namedScene(kind, name))}
+        >
           <span>{title}</span> <span class={done ? 'status good' : 'status'}>{done ? `✓ ${done}` : note}</span>
         </button>
       </li>
@@ -24,9 +30,9 @@ export function CourseList(props: {
   };
   const playable = challengeCatalog.filter(({ whyNot }) => whyNot === undefined);
   const lessonsDone = lessons.filter(({ experiment }) => progress.lessons[experiment] === 'right').length;
-  const lessonRows = (areNumbered: boolean) =>
+  const lessonRows = (areWarmUps: boolean) =>
     lessons
-      .filter(({ title }) => /^\d/.test(title) === areNumbered)
+      .filter(({ isWarmUp }) => isWarmUp === areWarmUps)
       .map(({ experiment, title }) => {
         const result = progress.lessons[experiment];
         if (result === 'right') return row('experiment', experiment, title, 'predicted right');
@@ -42,10 +48,10 @@ export function CourseList(props: {
         Lessons <Count done={lessonsDone} of={lessons.length} />
       </h2>
       <p class="soft">Each starts a new cluster. Predict what a failure does, then watch.</p>
-      <h3>First steps: pods and Deployments</h3>
-      <ul class="list">{lessonRows(false)}</ul>
-      <h3>When the cluster itself fails</h3>
+      <h3>Warm-up: pods and Deployments</h3>
       <ul class="list">{lessonRows(true)}</ul>
+      <h3>When the cluster itself fails</h3>
+      <ul class="list">{lessonRows(false)}</ul>
       <h2>
         Challenges <Count done={solved} of={playable.length} />
       </h2>

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { usePlayground } from './context.ts';
 
-/** The speed after so many virtual seconds without a step. What a step did can be seen, and a long wait is short. */
+/** The speed after so many virtual seconds, so that a long wait is short. */
 const speeds = [
   { afterS: 1.5, speed: 5 },
   { afterS: 7, speed: 20 },
@@ -9,15 +9,13 @@ const speeds = [
 ] as const;
 
 /**
- * Sets the speed while a run lasts, and 1 afterwards. It stops as soon as the user sets another.
- * @param steps how many have ended
- * @param slowest the speed just after a step
+ * Sets the speed while a challenge's check runs, and 1 afterwards. It stops as soon as the user sets another.
  * @returns a function to call when the user starts the run
  */
-export function usePace(isRunning: boolean, steps = 0, slowest = 1): () => void {
+export function usePace(isRunning: boolean): () => void {
   const { status, setSpeed } = usePlayground();
-  const lastStepUs = useMemo(() => status.nowUs, [isRunning, steps]);
-  const speed = speeds.findLast(({ afterS }) => status.nowUs - lastStepUs >= afterS * 1e6)?.speed ?? slowest;
+  const startedUs = useMemo(() => status.nowUs, [isRunning]);
+  const speed = speeds.findLast(({ afterS }) => status.nowUs - startedUs >= afterS * 1e6)?.speed ?? 1;
   /** The speeds that were set here; undefined while the user is in control. */
   const own = useRef<Set<number>>(undefined);
   useEffect(() => {

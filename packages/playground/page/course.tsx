@@ -2,9 +2,11 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { challengeCatalog } from '../src/course/catalog.ts';
 import { lessons } from '../src/course/lessons.ts';
 import { noProgress, type Progress, parseProgress } from '../src/course/progress.ts';
+import { namedScene } from '../src/link/link.ts';
 import type { Scene } from '../src/protocol/recording.ts';
-import { usePlayground } from './context.ts';
+import { useLayout, usePlayground } from './context.ts';
 import { ChallengePage } from './course-challenge.tsx';
+import { ChapterPage } from './course-chapter.tsx';
 import { LessonPage } from './course-lesson.tsx';
 import { CourseList } from './course-list.tsx';
 import './course.css';
@@ -18,10 +20,10 @@ interface Part {
 
 /** The lessons and challenges that can be done here, in order. */
 const parts: readonly Part[] = [
-  ...lessons.map(({ experiment, title }): Part => ({ scene: { kind: 'experiment', name: experiment }, title })),
+  ...lessons.map(({ experiment, title }): Part => ({ scene: namedScene('experiment', experiment), title })),
   ...challengeCatalog
     .filter(({ whyNot }) => whyNot === undefined)
-    .map(({ name, title }): Part => ({ scene: { kind: 'challenge', name }, title })),
+    .map(({ name, title }): Part => ({ scene: namedScene('challenge', name), title })),
 ];
 
 /** An edited experiment is no lesson. */
@@ -34,6 +36,7 @@ function partOf(scene: Scene): Part | undefined {
 /** The list of lessons and challenges, or the one whose scene is running. */
 export default function Course() {
   const { status, open, showPane } = usePlayground();
+  const { chapter } = useLayout().session;
   const running = partOf(status.scene);
   // Ahead of `running` from a click until the Worker answers.
   const [part, setPart] = useState(running);
@@ -44,7 +47,7 @@ export default function Course() {
     setPart(running);
     setShowsList(false);
     if (running !== undefined) showPane('Panel');
-  }, [running]);
+  }, [running, chapter]);
 
   // Each of these clicks removes its own button, so the focus goes to the heading of what is shown next.
   const root = useRef<HTMLDivElement>(null);
@@ -71,6 +74,7 @@ export default function Course() {
   const lesson = lessons.find(({ experiment }) => kind === 'experiment' && experiment === name);
   const challenge = challengeCatalog.find((each) => kind === 'challenge' && each.name === name);
   const next = part && parts[parts.indexOf(part) + 1];
+  const showsChapter = chapter !== undefined && part === undefined && !showsList;
   const common = {
     isRunning: part === running && status.phase !== 'starting',
     next: next && (
@@ -82,7 +86,8 @@ export default function Course() {
   return (
     <div class="course" ref={root}>
       <div class="top" />
-      {(showsList || part === undefined) && (
+      {showsChapter && <ChapterPage name={chapter} showList={() => show(true)} />}
+      {(showsList || (part === undefined && !showsChapter)) && (
         <CourseList
           progress={progress}
           isKept={isKept}

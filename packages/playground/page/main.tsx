@@ -2,10 +2,11 @@ import { Console } from '@wherry/console/page';
 import { type ComponentType, render } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunStatus } from '../src/protocol/status.ts';
+import { Clients } from './clients.tsx';
 import { type Layout, LayoutContext, type Playground, PlaygroundContext } from './context.ts';
 import { Deselect, FollowFaults, type Pane, panes, useDrop, useEditing } from './effects.ts';
 import { readText } from './files.ts';
-import { ElectionGuide, Hint } from './guide.tsx';
+import { Caption, ElectionGuide, Hint } from './guide.tsx';
 import { MessageDots, MessageList } from './messages.tsx';
 import { Splash, TimeNotice, ToastNotice } from './notices.tsx';
 import { Session } from './session.ts';
@@ -109,7 +110,13 @@ function App() {
         backend={backend}
         title="playground"
         hint={<Hint />}
-        guide={<ElectionGuide />}
+        guide={
+          <>
+            <ElectionGuide />
+            <Caption />
+          </>
+        }
+        clients={<Clients />}
         live={<TimeNotice />}
         everyMs={VIEW_EVERY_MS}
         refresh={changes}
@@ -147,7 +154,7 @@ function App() {
     <LayoutContext.Provider value={layout}>
       <PlaygroundContext.Provider value={{ ...controls, status: status as RunStatus }}>
         <div
-          class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${status?.speed === 0 ? 'paused' : ''}`}
+          class={`playground shows-${pane.toLowerCase()} ${isWide ? 'wide' : ''} ${session.isTerminalUsed ? '' : 'idle-terminal'} ${status?.speed === 0 ? 'paused' : ''}`}
         >
           {isRunning ? page : <Splash session={session} />}
         </div>

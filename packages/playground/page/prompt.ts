@@ -17,6 +17,7 @@ const PROMPT = '$ ';
 const CONTINUATION = '> ';
 const CANDIDATES_MAX = 100;
 const KEYS_AHEAD_MAX = 10_000;
+const COLUMNS_MAX = 250;
 const CTRL_C = '\x03';
 const CTRL_D = '\x04';
 const CTRL_L = '\x0c';
@@ -38,6 +39,9 @@ export class Prompt {
   /** Rows between the prompt and the cursor; undefined while no prompt is shown. */
   #rows: number | undefined;
   #isAtLineStart = true;
+  /** The columns that can be seen, and those of the widest table that the latest command has printed. */
+  #visibleColumns = 80;
+  #tableColumns = 0;
   /** The prompt of a command that waits for a line, such as a shell in a container. */
   #asked: string | undefined;
   /** The earlier lines of a text that is not complete yet, such as a here-document. */
@@ -58,6 +62,30 @@ export class Prompt {
       event.preventDefault();
       return true;
     });
+  }
+
+  /** Takes the size that the page has room for. */
+  fit(columns: number, rows: number): void {
+    this.#visibleColumns = columns;
+    this.#terminal.resize(this.#columns, rows);
+  }
+
+  get #columns(): number {
+    return Math.max(this.#visibleColumns, this.#tableColumns);
+  }
+
+  /** A wrapped table cannot be read. So the terminal grows, and scrolls sideways until the next command. */
+  #makeRoomFor({ kind, text }: Output): void {
+    const before = this.#columns;
+    if (kind === 'line' || kind === 'restart') this.#tableColumns = 0;
+    for (const row of kind === 'stdout' ? text.split('\n') : []) {
+      const isOfTable = row.length <= COLUMNS_MAX && /\S {2,}\S.* {2,}\S/.test(row);
+      if (isOfTable) this.#tableColumns = Math.max(this.#tableColumns, row.length);
+    }
+
+    const columns = this.#columns;
+    // xterm.js queues what is written, and the earlier text is meant for the earlier width.
+    if (columns !== before) this.#terminal.write('\x1b[0m', () => this.#terminal.resize(columns, this.#terminal.rows));
   }
 
   /** As if it were typed. */
@@ -87,7 +115,10 @@ export class Prompt {
 
   show(output: readonly Output[]): void {
     this.#erase();
-    for (const each of output) this.#showOne(each);
+    for (const each of output) {
+      this.#makeRoomFor(each);
+      this.#showOne(each);
+    }
     this.#takeKeys();
   }
 
@@ -237,7 +268,7 @@ export class Prompt {
     this.#erase();
     if (!this.#isAtLineStart) this.#write('\n', '\n');
     const { text, cursor } = this.#line;
-    const { cols } = this.#terminal;
+    const cols = this.#columns;
     const prompt = this.#prompt;
     const at = [...(prompt + text.slice(0, cursor))].length;
     const end = [...(prompt + text)].length;

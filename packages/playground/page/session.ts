@@ -32,6 +32,10 @@ export class Session {
   /** Undefined until the first cluster runs. */
   status: RunStatus | undefined;
   toast: Toast | undefined;
+  /** The chapter of the book whose link opened this run. */
+  chapter: string | undefined;
+  /** Whether the terminal has shown or offered a command. */
+  isTerminalUsed = false;
   /** Where the current replay ends. */
   replayUntilUs = 0;
   /** Counts the runs. */
@@ -183,6 +187,9 @@ export class Session {
       const commands = chapterCommands(fragment);
       if (this.#terminal === undefined) this.#unoffered = commands;
       else this.#terminal.offer(commands);
+      this.chapter = new URLSearchParams(fragment).get('chapter') ?? undefined;
+      this.isTerminalUsed ||= commands.length > 0;
+      this.#notify();
     } catch (error) {
       this.complain(error);
     }
@@ -207,6 +214,7 @@ export class Session {
         this.replayUntilUs = recording.untilUs;
         this.generation++;
         this.#hasFailed = false;
+        this.chapter = undefined;
         this.#mark = Math.random();
         this.#show([{ kind: 'restart', text: '' }]);
         for (const notice of early) this.#receive(notice);
@@ -243,6 +251,7 @@ export class Session {
   }
 
   #show(output: readonly Output[]): void {
+    this.isTerminalUsed ||= output.some(({ kind }) => kind === 'line');
     if (this.#terminal !== undefined) {
       this.#terminal.show(output);
       return;

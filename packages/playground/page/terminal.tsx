@@ -45,16 +45,16 @@ export default function TerminalPanel({ session }: { session: Session }) {
     const fit = new FitAddon();
     terminal.loadAddon(fit);
     terminal.open(parent);
+    const prompt = new Prompt(terminal, session);
     const resize = (): void => {
       const size = fit.proposeDimensions();
-      if (size !== undefined && size.rows > 1) terminal.resize(size.cols, size.rows);
+      if (size !== undefined && size.rows > 1) prompt.fit(size.cols, size.rows);
     };
     resize();
     new ResizeObserver(resize).observe(parent);
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => {
       terminal.options.theme = themeOf(parent);
     });
-    const prompt = new Prompt(terminal, session);
     session.attachTerminal({
       show: (output) => prompt.show(output),
       input: (data) => prompt.input(data),

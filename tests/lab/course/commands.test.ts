@@ -5,6 +5,7 @@ import { challengeCatalog } from '../../../packages/playground/src/course/catalo
 import { challengeSettings, startChallenge } from '../../../packages/playground/src/course/challenges.ts';
 import { builtInExperiment } from '../../../packages/playground/src/course/experiments.ts';
 import { lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { withFlagsAtStart } from '../../../packages/playground/src/run/lesson-experiment.ts';
 import { testSeed } from '../../harness/seed.ts';
 
 const { signal } = new AbortController();
@@ -112,15 +113,22 @@ const exercises = {
     [0, /limit-memory/],
     [20, /apiserver-1 +1 .*code 137, .* ago: OOMKilled/],
   ],
-  'retry-storm-with-fairness': [[0, /^/]],
+  'retry-storm-with-fairness': [
+    [0, /^(?!.*error)/is],
+    [0, /^/],
+  ],
 };
 
-test.each(lessons)('the exercises of "$title" show what it says', async ({ title, experiment, exercises: prose }) => {
+test.each(lessons)('the exercises of "$title" show what it says', async ({
+  isWarmUp,
+  experiment,
+  exercises: prose,
+}) => {
   const lines = prose.filter(({ tag }) => tag === 'command').map(({ children }) => children[0]);
   expect(lines).toHaveLength(exercises[experiment].length);
-  const { cluster, type } = await start(builtInExperiment(experiment).cluster);
+  const { cluster, type } = await start(withFlagsAtStart(builtInExperiment(experiment)).cluster);
   // The exercises of the first steps use what their experiments leave.
-  if (!/^\d/.test(title)) await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
+  if (isWarmUp) await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
   for (const [index, [afterS, shows]] of exercises[experiment].entries()) {
     await cluster.advance(afterS * 1000);
     expect((await type(lines[index])).output, lines[index]).toMatch(shows);

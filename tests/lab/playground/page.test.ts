@@ -38,6 +38,7 @@ test("a chapter's link offers its commands one by one, and runs none by itself",
   const { page, shows } = await visit('#chapter=api-server');
   const terminal = page.locator('.xterm-rows');
   await shows('.xterm-rows', 'kubectl get pods --as alice');
+  await shows('.course .command', 'kubectl get pods --as alice');
   expect(await terminal.textContent()).not.toContain('Forbidden');
   await page.keyboard.press('Enter');
   await shows('.xterm-rows', 'Forbidden');

@@ -11,7 +11,7 @@ import {
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { eventsOfLogs, historyText, objectHistory, parseFaultFlags } from '@wherry/lab';
-import { describeFailures, hasMitigation } from '@wherry/presets';
+import { type FailureSettings, hasMitigation } from '@wherry/presets';
 import { reach, type SimulatedCluster, type SimulatedProcess, whyNotSimulatedFault } from '@wherry/simulation';
 import { countServiceRequests } from './service-requests.ts';
 import { SimulatedDaemons } from './simulated-daemons.ts';
@@ -35,8 +35,8 @@ export function simulatedConsole(
     return found;
   };
   return {
-    name: 'simulated',
-    failures: () => describeFailures(cluster.settings),
+    name: 'simulated Kubernetes',
+    failures: () => failuresInWords(cluster.settings),
     asksAllMembers: () => !hasMitigation(cluster.settings, 'leader-only'),
     simulation: {
       lacks: { 'slow-cpu': whyNotSimulatedFault({ kind: 'slow-cpu', targets: [], forMs: 0 }) ?? '' },
@@ -130,4 +130,10 @@ async function podLog({ nodes }: SimulatedCluster, pod: Item, container: string,
     return text;
   }
   throw new Error('the container has not started, has been removed, or is on a hollow node');
+}
+
+/** To a visitor, the "Failures: upstream" of `wherry status` would read like an alarm. */
+function failuresInWords({ failures, mitigations = [] }: FailureSettings): string {
+  if (failures !== 'upstream') return 'with all mitigations';
+  return mitigations.length === 0 ? '' : `with ${mitigations.join(', ')}`;
 }

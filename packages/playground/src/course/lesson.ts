@@ -12,6 +12,8 @@ export interface ProseElement {
 export interface Lesson {
   /** With its number. */
   readonly title: string;
+  /** Whether it needs only what a user of kubectl knows. The files of those begin with `0-`. */
+  readonly isWarmUp: boolean;
   /** The built-in experiment that it runs. */
   readonly experiment: string;
   readonly introduction: Prose;
@@ -23,6 +25,15 @@ export interface Lesson {
   readonly exercises: Prose;
   readonly questions: readonly { readonly question: Prose; readonly answer: Prose }[];
   readonly source: Prose;
+}
+
+/** A chapter of docs/learn, as far as it is followed in the playground. */
+export interface ChapterText {
+  readonly name: string;
+  readonly title: string;
+  /** Its page on the site. */
+  readonly href: string;
+  readonly tryIt: Prose;
 }
 
 export const CHOICE_LETTERS = 'ABC';

@@ -12,3 +12,12 @@ export function commandsIn(markdown: string): readonly string[] {
   const lines = [...markdown.matchAll(CONSOLE_BLOCK)].flatMap(([, block = '']) => block.split(/\r?\n/));
   return lines.filter((line) => line.startsWith('$ ')).map((line) => line.slice('$ '.length));
 }
+
+/** That section as a lesson would have it: without its heading, its link to the playground and the commands' output. */
+export function tryItAsLesson(file: string, page: string): string {
+  const withCommands = tryItSection(page)
+    .replace(/^.*\s+(\[Open the playground[^)]*\)\.\s*)?/, '')
+    .replace(CONSOLE_BLOCK, (block) => ['```', ...commandsIn(block), '```'].join('\n'));
+  // The lessons are one folder deeper.
+  return withCommands.replaceAll('](#', `](${file}#`).replace(/\]\((?!https:)/g, '](../');
+}

@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { messageOf } from '@wherry/formats';
 import { CHOICE_LETTERS, type Lesson, type Prose, type ProseElement } from './lesson.ts';
 import { readProse } from './read-prose.ts';
@@ -11,13 +12,13 @@ const headings = ['Predict', 'Run', 'Answer', 'Try it in the playground', 'Quest
  */
 export function readLesson(file: string, markdown: string, experiments: readonly string[]): Lesson {
   try {
-    return parse(markdown.replaceAll('\r\n', '\n'), experiments);
+    return { ...parse(markdown.replaceAll('\r\n', '\n'), experiments), isWarmUp: basename(file).startsWith('0-') };
   } catch (error) {
     throw new Error(`Cannot read the lesson ${file}: ${messageOf(error)}`, { cause: error });
   }
 }
 
-function parse(markdown: string, experiments: readonly string[]): Lesson {
+function parse(markdown: string, experiments: readonly string[]): Omit<Lesson, 'isWarmUp'> {
   const [head = '', ...rest] = markdown.split(/^## /m);
   const [, title, introduction = ''] = /^# (.+)\n+(\S[\s\S]*)/.exec(head) ?? [];
   if (title === undefined) throw new Error('it must begin with a title and an introduction');

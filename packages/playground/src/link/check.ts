@@ -15,7 +15,7 @@ const isWhole = (value: unknown, least: number, most: number): value is number =
 
 const scenes: Readonly<Record<Scene['kind'], (scene: Fields) => boolean>> = {
   application: () => true,
-  experiment: ({ name, text = '' }) => isName(name) && isText(text),
+  experiment: ({ name, text = '', asLesson = true }) => isName(name) && isText(text) && asLesson === true,
   challenge: ({ name }) => isName(name),
 };
 

@@ -19,6 +19,10 @@ export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED)
   untilUs: 0,
 });
 
+/** The scene that the course opens for a built-in experiment or challenge. */
+export const namedScene = (kind: 'experiment' | 'challenge', name: string): Extract<Scene, { name: string }> =>
+  kind === 'experiment' ? { kind, name, asLesson: true } : { kind, name };
+
 /**
  * @returns the fragment, without its `#`
  * @throws Error if the run is too long for a link
@@ -65,7 +69,7 @@ export async function fromLink(link: string, version: string): Promise<Recording
 function fromHandWritten(values: URLSearchParams, version: string): Recording | undefined {
   const kind = (['experiment', 'challenge'] as const).find((each) => values.has(each));
   if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) return undefined;
-  const scene: Scene = kind === undefined ? { kind: 'application' } : { kind, name: values.get(kind) ?? '' };
+  const scene: Scene = kind === undefined ? { kind: 'application' } : namedScene(kind, values.get(kind) ?? '');
   const mode = {
     ...(values.has('failures') && { failures: values.get('failures') }),
     ...(values.has('mitigation') && { mitigation: values.getAll('mitigation') }),

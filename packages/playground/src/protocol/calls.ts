@@ -11,6 +11,8 @@ export interface Calls {
   act(action: Action): Promise<unknown>;
   /** Virtual seconds for each real one. */
   setSpeed(speed: number): Promise<void>;
+  /** Lets the steps of the experiment that starts next set the speed, until it ends or `setSpeed` is called. */
+  followExperiment(): Promise<void>;
   /** Pauses just after the next message is sent. */
   step(skipsRoutine: boolean): Promise<void>;
   /**

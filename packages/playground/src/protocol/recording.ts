@@ -4,8 +4,11 @@
 export type Scene =
   /** Three store members, three nodes, and an application that gets requests. */
   | { readonly kind: 'application' }
-  /** The cluster that an experiment needs. `text` is its file, unless it is built in. */
-  | { readonly kind: 'experiment'; readonly name: string; readonly text?: string }
+  /**
+   * The cluster that an experiment needs. `text` is its file, unless it is built in. With `asLesson`, an experiment
+   * that has a lesson is set up before the run begins. Links of 0.3 lack it.
+   */
+  | { readonly kind: 'experiment'; readonly name: string; readonly text?: string; readonly asLesson?: true }
   | { readonly kind: 'challenge'; readonly name: string };
 
 /** Something that the user does to the cluster. Looking at it is no action, and never changes the run. */

@@ -20,20 +20,34 @@ export interface MessageView {
 
 export interface StoryLine {
   readonly phase: 'fault' | 'detection' | 'reaction' | 'impact' | 'recovery';
-  /** Since the episode's first fault. */
-  readonly afterMs: number;
-  readonly lane: string;
+  /** Since the episode's first fault. Absent if it is about the whole episode. */
+  readonly afterMs?: number;
   readonly text: string;
+}
+
+/** The clients of a `clients` step. */
+export interface ClientsView {
+  readonly name: string;
+  readonly total: number;
+  readonly isStopped: boolean;
+  /** By their latest attempt. The others have not ended their first one. */
+  readonly served: number;
+  readonly failing: number;
 }
 
 export interface ExperimentStatus {
   readonly name: string;
   /** The steps that have ended. */
   readonly steps: readonly { readonly what: string; readonly note?: string; readonly problem?: string }[];
+  /** The latest thing that has happened, as a sentence. */
+  readonly caption?: string;
+  readonly isCleaningUp?: true;
   /** Absent while it runs. */
   readonly outcome?: {
     /** `passed`, `failed`, `stopped`, or why it could not run. */
     readonly verdict: string;
+    /** What broke and why. */
+    readonly point?: string;
     /** One list for each group of overlapping faults. */
     readonly episodes: readonly (readonly StoryLine[])[];
     readonly expectations: readonly {
@@ -74,8 +88,9 @@ export interface RunStatus {
   readonly editing?: { readonly name: string; readonly text: string; readonly count: number };
   /** Whether time runs ahead to the next thing that happens. */
   readonly isSkipping: boolean;
-  /** The first election of the opening cluster, which is shown slowly. */
+  /** The first election of the opening cluster, or that of a lesson, which is shown slowly. */
   readonly election?: 'slow' | 'over';
   readonly experiment?: ExperimentStatus;
+  readonly clients?: readonly ClientsView[];
   readonly challenge?: ChallengeStatus;
 }

@@ -1,26 +1,34 @@
 import type { ConsoleCluster, RunOutcome } from '@wherry/console';
-import { formatDuration, messageOf } from '@wherry/formats';
-import { type Experiment, missingFlags, type RunResult, type StepResult } from '@wherry/lab';
+import { formatDuration, omit } from '@wherry/formats';
+import { allSteps, type Experiment, missingFlags } from '@wherry/lab';
+import { failureOptions } from '@wherry/presets';
 import type { SimulatedCluster } from '@wherry/simulation';
 import { experimentCatalog } from '../course/catalog.ts';
 import type { ExperimentStatus } from '../protocol/status.ts';
+import { ExperimentRun } from './experiment-run.ts';
+import type * as Lab from './lab.ts';
 
 type Outcome = NonNullable<ExperimentStatus['outcome']>;
 type ExperimentView = ReturnType<ConsoleCluster['experiments']>[number];
 
 /** Plays experiments on the run's own cluster, one at a time. */
 export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExperiment'> {
-  /** Of the last one. */
-  status: ExperimentStatus | undefined;
+  /** Called when the status has a new caption, or an outcome. */
+  onNews: () => void = () => undefined;
+  last: ExperimentRun | undefined;
   readonly #cluster: SimulatedCluster;
   readonly #seed: number;
   readonly #ofScene: Experiment | undefined;
-  #result: RunResult | undefined;
 
   constructor(cluster: SimulatedCluster, seed: number, ofScene: Experiment | undefined) {
     this.#cluster = cluster;
     this.#seed = seed;
     this.#ofScene = ofScene;
+  }
+
+  /** Of the last one. A lesson that waits after its set-up has not begun. */
+  get status(): ExperimentStatus | undefined {
+    return this.last?.isHeld ? undefined : this.last?.status;
   }
 
   readonly experiments = (): readonly ExperimentView[] => {
@@ -36,8 +44,16 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
   readonly runExperiment: ConsoleCluster['runExperiment'] = async (name, here, onLine, signal): Promise<RunOutcome> => {
     if (!here) throw new Error('a cluster of its own is another run');
     const verdict = await this.play(name, undefined, onLine, signal);
-    return { verdict, ...(this.#result && { report: '' }) };
+    return { verdict, ...(this.last?.result && { report: '' }) };
   };
+
+  /** Plays the experiment's set-up, if it marks one. `play` goes on from there. */
+  async setUp(experiment: Experiment): Promise<void> {
+    const count = experiment.steps.findLastIndex(({ phase }) => phase === 'setup') + 1;
+    if (count === 0) return;
+    const lab = await this.#cluster.world.timeline.held(import('./lab.ts'));
+    await this.#begin(lab, experiment, allSteps(experiment.steps.slice(0, count)).length).setUp;
+  }
 
   /**
    * @param text absent for a built-in experiment, or that of the scene
@@ -57,42 +73,46 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
     const lacks = missingFlags(this.#cluster.settings, experiment.cluster).join(' ');
     if (lacks !== '')
       throw new Error(`"${name}" needs a cluster with ${lacks}. The editor and the tab Experiments start one for it.`);
-    const steps: ExperimentStatus['steps'][number][] = [];
-    const onStep = ({ what, note, problem }: StepResult): void => {
-      steps.push({ what, ...(note && { note }), ...(problem && { problem }) });
-      onLine(problem === undefined ? `ok      ${what}` : `FAILED  ${what}: ${problem}`);
-    };
-    this.status = { name, steps };
-    this.#result = undefined;
-    const options = { seed: this.#seed, profile: 'upstream', command: `lab run ${name}`, node: '', signal } as const;
-    const outcome = await lab.playOn(this.#cluster, experiment, { ...options, onStep }).then(
-      (result): Outcome => {
-        this.#result = result;
-        return lab.outcomeOf(result);
-      },
-      (error: unknown): Outcome => {
-        const verdict = signal.aborted ? 'stopped' : `could not run: ${messageOf(error)}`;
-        return { verdict, episodes: [], expectations: [], violations: [] };
-      },
-    );
-    this.status = { name, steps, outcome };
+    const held = this.last?.isHeld ? this.last : undefined;
+    if (held !== undefined && !isScene)
+      throw new Error('This cluster is set up for its lesson. Run the lesson first, or start a new cluster.');
+
+    const run = held ?? this.#begin(lab, experiment, Infinity);
+    run.release(onLine, signal);
+    const outcome = await run.ended;
     for (const line of outcomeLines(outcome)) onLine(line);
     return outcome.verdict;
   }
 
   /** @throws Error unless an experiment has ended */
   async report(): Promise<string> {
-    if (this.#result === undefined) throw new Error('No experiment has ended yet.');
-    return (await import('./lab.ts')).reportOf(this.#result);
+    const result = this.last?.result;
+    if (result === undefined) throw new Error('No experiment has ended yet.');
+    return (await import('./lab.ts')).reportOf(result);
+  }
+
+  #begin(lab: typeof Lab, experiment: Experiment, holdsAfter: number): ExperimentRun {
+    // With other mitigations a run can pass and yet not go as its summary says.
+    const isAsWritten = failureOptions(this.#cluster.settings) === failureOptions(experiment.cluster);
+    this.last = new ExperimentRun(lab, this.#cluster, isAsWritten ? experiment : omit(experiment, 'summary'), {
+      seed: this.#seed,
+      holdsAfter,
+      onNews: () => this.onNews(),
+    });
+    return this.last;
   }
 }
 
-const outcomeLines = ({ episodes, expectations, violations }: Outcome): readonly string[] => [
+const outcomeLines = ({ point, episodes, expectations, violations }: Outcome): readonly string[] => [
   ...episodes.flatMap((lines) => [
     '',
-    ...lines.map(({ phase, afterMs, lane, text }) => `${phase}, after ${formatDuration(afterMs)}, ${lane}: ${text}`),
+    ...lines.map(
+      ({ phase, afterMs, text }) =>
+        `${phase}, ${afterMs === undefined ? 'overall' : `after ${formatDuration(afterMs)}`}: ${text}`,
+    ),
   ]),
   '',
   ...expectations.map(({ what, observed, held }) => `${held ? 'ok    ' : 'FAILED'}  ${what}: ${observed}`),
   ...violations.map((what) => `VIOLATED  ${what}`),
+  ...(point ? ['', point] : []),
 ];

@@ -2,9 +2,11 @@
 import {
   describeObserved,
   type Experiment,
+  pointOf,
   type RunResult,
   readExperiment,
   renderReport,
+  sentenceOf,
   tellStory,
 } from '@wherry/lab';
 import { playOn, whyNotSimulated } from '@wherry/simulation/lab';
@@ -28,10 +30,16 @@ export function loadExperiment(name: string, text?: string): Experiment {
 export const reportOf = (result: RunResult): string => renderReport(result, JSON.parse(reportPage));
 
 export function outcomeOf(result: RunResult): NonNullable<ExperimentStatus['outcome']> {
+  const story = tellStory(result);
   return {
     verdict: result.held ? 'passed' : 'failed',
-    episodes: tellStory(result).episodes.map(({ fromMs, statements }) =>
-      statements.map(({ phase, atMs, lane, text }) => ({ phase, afterMs: atMs - fromMs, lane, text })),
+    point: pointOf(result, story),
+    episodes: story.episodes.map(({ fromMs, statements }) =>
+      statements.map((each) => ({
+        phase: each.phase,
+        text: sentenceOf(each),
+        ...(!each.isOverall && { afterMs: each.atMs - fromMs }),
+      })),
     ),
     expectations: result.expectations.map((each) => {
       const { what, upstream, held } = each;

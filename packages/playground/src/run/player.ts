@@ -6,6 +6,8 @@ import type { Calls } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import { MESSAGES_SPEED_MAX, type MessageView, type RunStatus } from '../protocol/status.ts';
 import { complete } from './complete.ts';
+import { HELD_MS_MAX } from './experiment-run.ts';
+import { LessonPace } from './lesson-pace.ts';
 import { Run, type RunHost } from './run.ts';
 import { ELECTION_SPEED, SlowElection } from './slow-election.ts';
 
@@ -24,6 +26,8 @@ const READ_US_MAX = 1e6;
 const MESSAGES_MAX = 100;
 /** How often the speed that is reached is measured. */
 const MEASURE_EVERY_MS = 1_000;
+/** Time is paused for a student who has left a lesson's question open, well before the lesson would give up. */
+const AWAY_US = (HELD_MS_MAX * 1000) / 2;
 
 /** Advances a run's virtual time at the chosen speed, by steps, or to the next event worth showing. */
 export class Player implements Calls {
@@ -39,6 +43,7 @@ export class Player implements Calls {
   /** Replaced or removed to end a skip. */
   #skip: object | undefined;
   readonly #election = new SlowElection();
+  #pace: LessonPace | undefined;
   #measured = { atMs: 0, nowUs: 0, reached: 0 };
 
   /** @param onFailure called if an event of the simulation throws; time then stops */
@@ -51,6 +56,7 @@ export class Player implements Calls {
   get status(): RunStatus | undefined {
     if (this.#started === undefined) return undefined;
     const { run, recording } = this.#started;
+    const election = (this.#pace?.election ?? this.#election).state;
     return {
       scene: recording.scene,
       seed: recording.seed,
@@ -64,8 +70,9 @@ export class Player implements Calls {
       isCommandRunning: run.shell.isRunning && !run.shell.isAsking,
       isSkipping: this.#skip !== undefined,
       ...(run.shell.editing && { editing: run.shell.editing }),
-      ...(this.#election.state && { election: this.#election.state }),
+      ...(election && { election }),
       ...(run.experiments.status && { experiment: run.experiments.status }),
+      ...(run.experiments.last && { clients: run.experiments.last.clients }),
       ...(run.scene.challenge && { challenge: run.scene.challenge.status }),
     };
   }
@@ -94,8 +101,14 @@ export class Player implements Calls {
 
   async setSpeed(speed: number): Promise<void> {
     this.#speed = speed;
+    this.#pace = undefined;
     this.#skip = undefined;
     await this.#queue;
+  }
+
+  async followExperiment(): Promise<void> {
+    this.#pace = new LessonPace(this.#run);
+    this.#speed = this.#pace.speed ?? 1;
   }
 
   async step(skipsRoutine: boolean): Promise<void> {
@@ -180,8 +193,22 @@ export class Player implements Calls {
     }
   }
 
-  /** It changes the speed only from real time and back, so a speed that the user has chosen stays. */
   async #advance(run: Run, untilUs: number): Promise<void> {
+    const pace = this.#pace;
+    if (pace === undefined) {
+      if (run.experiments.last?.isHeld && run.nowUs < AWAY_US && untilUs >= AWAY_US) this.#speed = 0;
+      return this.#advanceFreely(run, untilUs);
+    }
+
+    await pace.advance(untilUs);
+    // The user may have set a speed meanwhile.
+    if (this.#pace !== pace) return;
+    this.#speed = pace.speed ?? 1;
+    if (pace.speed === undefined) this.#pace = undefined;
+  }
+
+  /** It changes the speed only from real time and back, so a speed that the user has chosen stays. */
+  async #advanceFreely(run: Run, untilUs: number): Promise<void> {
     const election = this.#election;
     if (election.state === undefined && this.#speed === 1 && this.#started?.recording.scene.kind === 'application') {
       const hasBegun = await election.advance(run, untilUs);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { newRecording } from '../link/link.ts';
+import { namedScene, newRecording } from '../link/link.ts';
+import { LessonPace } from './lesson-pace.ts';
 import { Run } from './run.ts';
 
 const text = 'title: t\ncluster: { stores: 3, hollowNodes: 1 }\nsteps: [{ wait: 1s }]\n';
@@ -63,4 +64,30 @@ test('a link of 0.2 is mitigated, whatever its own file says', async () => {
   };
   const failuresOf = async (mode) => (await start({ ...recording, scene, mode })).run.cluster.settings.failures;
   expect([await failuresOf({}), await failuresOf(undefined)]).toEqual(['upstream', undefined]);
+});
+
+const podsOf = async (run) =>
+  (await run.api.get('search?key=pod lab-')).items.filter(({ key }) => key.startsWith('pods/'));
+
+test("a lesson's pods exist before it runs, its fault is slow, and its link replays", async () => {
+  const { run } = await start(newRecording('1', namedScene('experiment', 'pod-deleted')));
+  await run.advanceTo(run.nowUs + 5e6);
+  expect(await podsOf(run)).toHaveLength(3);
+  expect(run.experiments.status).toBeUndefined();
+
+  const pace = new LessonPace(run);
+  await run.act({ kind: 'experiment' });
+  await pace.advance(run.nowUs + 60e6);
+  expect([run.experiments.status.caption, pace.speed]).toEqual([expect.stringContaining('are deleted'), 0.25]);
+  while (pace.speed !== undefined) await pace.advance(run.nowUs + 1e6);
+  expect(run.experiments.status.outcome.verdict).toBe('passed');
+
+  const again = await start(run.recording);
+  await again.run.advanceTo(run.nowUs);
+  expect(again.run.cluster.world.trace.hash).toBe(run.cluster.world.trace.hash);
+}, 180_000);
+
+test('a link of 0.3 to a lesson begins without its set-up, as it did', async () => {
+  const { run } = await start(newRecording('1', { kind: 'experiment', name: 'pod-deleted' }));
+  expect(await podsOf(run)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import { type ClusterOptions, type SimulatedCluster, untilNoProblem } from '@whe
 import { text as examples } from '../files/examples.build-time.ts';
 import type { Scene } from '../protocol/recording.ts';
 import type { ChallengeStatus } from '../protocol/status.ts';
+import type { Experiments } from './experiments.ts';
 
 /** This cluster may run for days of virtual time. Only a snapshot frees a member's entries and its full WAL segments. */
 const SHORT_RAFT_LOG = ['--snapshot-count=1000', '--snapshot-catchup-entries=1000'];
@@ -15,6 +16,7 @@ const SHORT_RAFT_LOG = ['--snapshot-count=1000', '--snapshot-catchup-entries=100
 interface Stage {
   readonly cluster: SimulatedCluster;
   readonly api: ConsoleApi;
+  readonly experiments: Experiments;
 }
 
 /** A scene whose files have been read. */
@@ -34,13 +36,35 @@ export async function prepareScene(scene: Scene): Promise<PreparedScene> {
         settings: { stores: 3, nodes: 3, failures: 'upstream', args: { store: SHORT_RAFT_LOG } },
         set: startApplication,
       };
-    case 'experiment': {
-      const experiment = (await import('./lab.ts')).loadExperiment(scene.name, scene.text);
-      return { settings: experiment.cluster, experiment, set: letConsoleFollow };
-    }
+    case 'experiment':
+      return experimentScene(scene);
     case 'challenge':
       return challengeScene(scene.name);
   }
+}
+
+async function experimentScene({
+  name,
+  text,
+  asLesson,
+}: Extract<Scene, { kind: 'experiment' }>): Promise<PreparedScene> {
+  const [{ loadExperiment }, { hasLesson, withFlagsAtStart }] = await Promise.all([
+    import('./lab.ts'),
+    import('./lesson-experiment.ts'),
+  ]);
+  const written = loadExperiment(name, text);
+  if (!asLesson || text !== undefined || !hasLesson(written))
+    return { settings: written.cluster, experiment: written, set: letConsoleFollow };
+
+  const experiment = withFlagsAtStart(written);
+  return {
+    settings: experiment.cluster,
+    experiment,
+    async set(stage) {
+      await stage.experiments.setUp(experiment);
+      await letConsoleFollow(stage);
+    },
+  };
 }
 
 /** So the first view is not one of watches that are catching up. */

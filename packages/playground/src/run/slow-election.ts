@@ -7,18 +7,24 @@ const SHOWN_US_MAX = 25_000;
 /** The winner's first messages. */
 const AFTER_WIN_US = 2_500;
 
-/** Finds the first election that a visitor causes. It takes some milliseconds, and could not be seen in real time. */
+/** Finds the first election that a visitor or a lesson causes. It takes milliseconds, and could not be seen in real time. */
 export class SlowElection {
   /** Undefined until it begins. */
   state: 'slow' | 'over' | undefined;
   #endUs = 0;
+  readonly #oldLeader: string | undefined;
+
+  /** @param oldLeader does not count as a leader, since one that is cut off believes for a while that it still is */
+  constructor(oldLeader?: string) {
+    this.#oldLeader = oldLeader;
+  }
 
   /**
    * Lets time pass, but only until a member asks for votes.
    * @returns whether one has
    */
   async advance(run: Run, untilUs: number): Promise<boolean> {
-    if (hasLeader(run)) {
+    if (leaderOf(run, this.#oldLeader) !== undefined) {
       await run.advanceTo(untilUs);
       return false;
     }
@@ -40,11 +46,12 @@ export class SlowElection {
    * @returns whether it has ended
    */
   endIfShown(run: Run): boolean {
-    if (hasLeader(run)) this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
+    if (leaderOf(run, this.#oldLeader) !== undefined) this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
     if (run.nowUs < this.#endUs) return false;
     this.state = 'over';
     return true;
   }
 }
 
-const hasLeader = ({ cluster: { store } }: Run): boolean => store.slots.some(({ name }) => store.leads(name));
+export const leaderOf = ({ cluster: { store } }: Run, except?: string): string | undefined =>
+  store.slots.find(({ name }) => name !== except && store.leads(name))?.name;

@@ -1,0 +1,142 @@
+import { messageOf } from '@wherry/formats';
+import { describeStep, type Experiment, type RunOptions, type RunResult, type StepResult } from '@wherry/lab';
+import type { SimulatedCluster } from '@wherry/simulation';
+import type { ClientsView, ExperimentStatus } from '../protocol/status.ts';
+import type * as Lab from './lab.ts';
+
+type Outcome = NonNullable<ExperimentStatus['outcome']>;
+type Step = Experiment['steps'][number];
+type Clients = Parameters<NonNullable<RunOptions['onClients']>>[1];
+
+/** The record of a run that is held grows, and the limits of its set-up end after half an hour. */
+export const HELD_MS_MAX = 20 * 60_000;
+/** A caption that is followed this soon stays beside the next, since nobody could have read it. */
+const UNREAD_MS = 400;
+
+/** One run of an experiment. It can be held after its set-up, so that a lesson's scene stands before its question. */
+export class ExperimentRun {
+  status: ExperimentStatus;
+  result: RunResult | undefined;
+  /** Whether it waits for `release`. */
+  isHeld = false;
+  /** Resolves when it is held, or has ended. */
+  readonly setUp: Promise<unknown>;
+  readonly ended: Promise<Outcome>;
+  readonly #cluster: SimulatedCluster;
+  readonly #onNews: () => void;
+  readonly #clients = new Map<string, Clients>();
+  readonly #stop = new AbortController();
+  readonly #held = Promise.withResolvers<void>();
+  readonly #released = Promise.withResolvers<void>();
+  #stepsBeforeHold: number;
+  #latest = { caption: '', atMs: 0 };
+  #onLine: (line: string) => void = () => undefined;
+
+  /**
+   * @param options.holdsAfter a number of steps
+   * @param options.onNews called when the status has a new caption, or an outcome
+   */
+  constructor(
+    lab: typeof Lab,
+    cluster: SimulatedCluster,
+    experiment: Experiment,
+    options: { readonly seed: number; readonly holdsAfter: number; readonly onNews: () => void },
+  ) {
+    this.#cluster = cluster;
+    this.#onNews = options.onNews;
+    this.#stepsBeforeHold = options.holdsAfter;
+    this.status = { name: experiment.name, steps: [] };
+    this.ended = this.#play(lab, experiment, options.seed);
+    this.setUp = Promise.race([this.#held.promise, this.ended]);
+  }
+
+  get clients(): readonly ClientsView[] {
+    return [...this.#clients].map(([name, { clients, tally, isStopped }]) => ({
+      name,
+      total: clients,
+      isStopped,
+      served: tally.clientsThat(true),
+      failing: tally.clientsThat(false),
+    }));
+  }
+
+  /** Lets it go on, and reports its further steps. */
+  release(onLine: (line: string) => void, signal: AbortSignal): void {
+    this.#onLine = onLine;
+    if (signal.aborted) this.#stop.abort();
+    signal.addEventListener('abort', () => this.#stop.abort(), { once: true });
+    this.isHeld = false;
+    this.#released.resolve();
+  }
+
+  async #play(lab: typeof Lab, experiment: Experiment, seed: number): Promise<Outcome> {
+    const { signal } = this.#stop;
+    let outcome: Outcome;
+    try {
+      this.result = await lab.playOn(this.#cluster, experiment, {
+        seed,
+        signal,
+        profile: 'upstream',
+        command: `lab run ${experiment.name}`,
+        node: '',
+        beforeStep: (step) => this.#beforeStep(step),
+        onStep: (step) => this.#afterStep(step),
+        onClients: (name, clients) => this.#clients.set(name, clients),
+      });
+      outcome = lab.outcomeOf(this.result);
+    } catch (error) {
+      const verdict = signal.aborted ? 'stopped' : `could not run: ${messageOf(error)}`;
+      outcome = { verdict, episodes: [], expectations: [], violations: [] };
+    }
+
+    this.isHeld = false;
+    this.#tell({ outcome });
+    return outcome;
+  }
+
+  #beforeStep(step: Step): Promise<void> | undefined {
+    const holds = this.#stepsBeforeHold === 0;
+    this.#stepsBeforeHold--;
+    if (holds) return this.#hold().then(() => this.#announce(step));
+    this.#announce(step);
+    return undefined;
+  }
+
+  #hold(): Promise<void> {
+    const giveUp = () => this.#released.reject(new Error(`it has waited for ${HELD_MS_MAX / 60_000} minutes`));
+    const timer = this.#cluster.world.clock.setTimer(HELD_MS_MAX, giveUp);
+    this.isHeld = true;
+    this.status = { name: this.status.name, steps: [] };
+    this.#held.resolve();
+    return this.#released.promise.finally(() => timer.cancel());
+  }
+
+  /** A step with a phase has a note, which `#afterStep` shows. */
+  #announce(step: Step): void {
+    if (step.phase === 'cleanup') this.#tell({ isCleaningUp: true, caption: 'The rest is clean-up.' });
+    else if (step.phase === undefined && step.kind === 'fault')
+      this.#tell({ caption: `The fault begins: ${describeStep(step)}.` });
+  }
+
+  #afterStep({ what, note, phase, problem }: StepResult): void {
+    const steps = [...this.status.steps, { what, ...(note && { note }), ...(problem && { problem }) }];
+    this.status = { ...this.status, steps };
+    this.#onLine(problem === undefined ? `ok      ${what}` : `FAILED  ${what}: ${problem}`);
+    if (problem !== undefined || this.status.isCleaningUp) return;
+
+    if (phase !== undefined && note !== undefined) this.#tell({ caption: note });
+    else if (/^until (another |\S+ is (Not)?Ready)/.test(what))
+      this.#tell({ caption: `${what.replace('until', 'Now')}.` });
+  }
+
+  #tell(news: Partial<ExperimentStatus>): void {
+    this.status = { ...this.status, ...news };
+    if (news.caption !== undefined) {
+      const atMs = this.#cluster.world.clock.now();
+      if (atMs - this.#latest.atMs < UNREAD_MS)
+        this.status = { ...this.status, caption: `${this.#latest.caption} ${news.caption}` };
+      this.#latest = { caption: news.caption, atMs };
+    }
+    this.#onNews();
+  }
+}
