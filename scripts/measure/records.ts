@@ -1,7 +1,15 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '@wherry/formats';
-import { type Agreement, agreement, allSteps, type Experiment, isClientFault, type RunResult } from '@wherry/lab';
+import {
+  type Agreement,
+  agreement,
+  allSteps,
+  type Experiment,
+  hasLimits,
+  isClientFault,
+  type RunResult,
+} from '@wherry/lab';
 import { allExperiments } from '../../packages/cli/src/lab/experiments.ts';
 import {
   contentHash,
@@ -26,6 +34,10 @@ export function experimentNamed(name: string): Experiment {
   if (found === undefined) throw new Error(`There is no experiment "${name}": see "wherry lab list"`);
   return found;
 }
+
+/** Its outcome depends on what work costs. The simulation has the official programs' costs, and Wherry's processes have their own. */
+export const isOverload = ({ steps }: Experiment): boolean =>
+  hasLimits(steps) || allSteps(steps).some((step) => step.kind === 'clients' && step.request.clients >= 100);
 
 const hasClientFault = ({ steps }: Experiment): boolean =>
   allSteps(steps).some((step) => step.kind === 'fault' && isClientFault(step.request));
@@ -88,7 +100,7 @@ export function writeRuns(file: string, runs: readonly MeasuredRun[]): void {
   writeFileSync(file, ordered.map((run) => `${JSON.stringify(run)}\n`).join(''));
 }
 
-/** Wherry's own runs in both modes, from which the page of results is made. */
+/** Wherry's own runs, from which the page of results is made. */
 export const ownRunsFile = join(repository, 'scripts/measure/own-runs.jsonl');
 
 /** Compares Wherry's runs with the experiment's official runs. Undefined unless both sides have one. */
@@ -107,15 +119,17 @@ export const SEEDS = [1, 2, 3];
 /**
  * Runs an experiment on Wherry three times, since chance decides some facts, such as whether a Lease outlasts an
  * election. It stops early when no fact differs, because a further run could not change that.
+ * @param counts whether a difference in this fact matters
  */
 export async function playToCompare(
   experiment: Experiment,
   play: (seed: number) => Promise<Summary>,
+  counts: (fact: string) => boolean = () => true,
 ): Promise<readonly MeasuredRun[]> {
   const runs: MeasuredRun[] = [];
   for (const seed of SEEDS) {
     runs.push(recordOf(experiment, await play(seed)));
-    if (differingFacts(agreementWithOfficial(experiment, runs)).length === 0) break;
+    if (!differingFacts(agreementWithOfficial(experiment, runs)).some(counts)) break;
   }
   return runs;
 }

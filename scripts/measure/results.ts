@@ -1,4 +1,4 @@
-// `npm run results -- [options] [experiment…]`: runs experiments on Wherry in both modes, and rewrites the page of results.
+// `npm run results -- [options] [experiment…]`: runs experiments on Wherry with upstream's failures, and rewrites the page of results.
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import type { Experiment } from '@wherry/lab';
@@ -10,9 +10,9 @@ import {
   differingFacts,
   experimentNamed,
   experiments,
+  isOverload,
   ownRunsFile,
   playToCompare,
-  recordOf,
   SEEDS,
   type Summary,
   writeRuns,
@@ -47,7 +47,10 @@ async function rewrite(): Promise<void> {
   const chosen = values.missing ? named.filter((experiment) => lacking.includes(experiment)) : named;
   for (const file of [measuredFile(repository), ownRunsFile]) writeRuns(file, currentRuns(file));
   for (const experiment of values['page-only'] ? [] : chosen) {
-    if (canBeSimulated(experiment) || values.real) await runInBothModes(experiment);
+    if (canBeSimulated(experiment)) await record(experiment);
+    else if (isOverload(experiment))
+      console.log(`${experiment.name}: left out, because overload is compared only in the simulation`);
+    else if (values.real) await record(experiment);
     else console.log(`${experiment.name}: left out, because it needs --real`);
   }
   writeFileSync(resultsFile, resultsPage());
@@ -57,16 +60,15 @@ function lacksRuns({ upstream, agreement }: Results): boolean {
   return upstream.length === 0 || (differingFacts(agreement).length > 0 && upstream.length < SEEDS.length);
 }
 
-async function runInBothModes(experiment: Experiment): Promise<void> {
-  const play = async (failures: 'upstream' | 'mitigated', seed: number): Promise<Summary> => {
+async function record(experiment: Experiment): Promise<void> {
+  const play = async (seed: number): Promise<Summary> => {
     const summary = canBeSimulated(experiment)
-      ? await playSimulated(experiment, failures, seed)
-      : await playAlone(experiment, ['--failures', failures, `--seed=${seed}`]);
-    console.log(`${experiment.name}, ${failures}, seed ${seed}: ${summary.verdict}`);
+      ? await playSimulated(experiment, 'upstream', seed)
+      : await playAlone(experiment, ['--failures=upstream', `--seed=${seed}`]);
+    console.log(`${experiment.name}, seed ${seed}: ${summary.verdict}`);
     return summary;
   };
-  const upstream = await playToCompare(experiment, (seed) => play('upstream', seed));
-  const mitigated = recordOf(experiment, await play('mitigated', 1));
+  const upstream = await playToCompare(experiment, play);
   const others = currentRuns(ownRunsFile).filter((run) => run.experiment !== experiment.name);
-  writeRuns(ownRunsFile, [...others, ...upstream, mitigated]);
+  writeRuns(ownRunsFile, [...others, ...upstream]);
 }

@@ -26,12 +26,14 @@ test('the manual names each incident with its source', () => {
     expect(manual).toContain(`| \`${name}\` | [${incident.where}](${incident.source})`);
 });
 
-// Those with real nodes need Docker. real-facts.test.ts plays the others, which depend on upstream's timings.
+// Those with real nodes need Docker. facts.test.ts plays the others, which depend on upstream's timings.
 const quick = incidents.filter(
   ({ steps }) => !hasLimits(steps) && !steps.some((step) => step.kind === 'fault' && isClientFault(step.request)),
 );
 test.each(quick)('$name shows its mechanism, and is repaired', { timeout: 620_000 }, async ({ name }) => {
   const { code, stdout, stderr } = await wherry('lab', 'run', name, '--profile', 'fast', '-o', 'json');
   expect(code, stderr).toBe(0);
-  expect(JSON.parse(stdout).steps.findLast(({ phase }) => phase !== undefined).phase).toBe('recovery');
+  expect(JSON.parse(stdout).steps.findLast(({ phase }) => phase !== undefined && phase !== 'cleanup').phase).toBe(
+    'recovery',
+  );
 });

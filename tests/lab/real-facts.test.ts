@@ -1,5 +1,4 @@
 // As facts.test.ts, on real processes. The experiments mostly wait, so several run side by side.
-import { allSteps, hasLimits } from '@wherry/lab';
 import { mitigations } from '@wherry/presets';
 import { test } from 'vitest';
 import { playAlone } from '../../scripts/measure/play.ts';
@@ -7,6 +6,7 @@ import {
   agreementWithOfficial,
   differingFacts,
   experimentNamed,
+  isOverload,
   playToCompare,
 } from '../../scripts/measure/records.ts';
 import { recordedResults } from '../../scripts/measure/results-page.ts';
@@ -18,22 +18,42 @@ import { changedFacts, problemsOf } from './problems.ts';
 const slowly = { timeout: 3_600_000 };
 const measured = recordedResults().filter(({ official }) => official.length > 0);
 
-const TITLE = '$experiment.name passes, with the facts of the official programs';
-
-async function compare({ experiment }, { expect }) {
-  const runs = await playToCompare(experiment, async (seed) => {
-    const result = await playAlone(experiment, ['--failures=upstream', `--seed=${seed}`]);
-    expect(problemsOf(result), `seed ${seed}`).toEqual([]);
-    return result;
-  });
-  expect(differingFacts(agreementWithOfficial(experiment, runs))).toEqual(acceptedFacts(experiment.name, 'real'));
+/** Real processes have no seed that could fix these. A step that waits for one of them still checks it. */
+function isLeftToChance({ experiment: { cluster }, agreement }, fact) {
+  // The balancer decides which API server has the watch.
+  if (cluster.apiservers > 1 && fact.startsWith('a watch ')) return true;
+  // Whether a Lease survives depends on which member of the store gets its renewals.
+  if (cluster.stores > 1 && /^(scheduler|controller-manager) (exited|listed again)$/.test(fact)) return true;
+  return agreement?.unsteady.includes(fact) === true;
 }
 
-const isFlood = (step) => step.kind === 'clients' && step.request.clients >= 100;
-const overloads = measured.filter(({ experiment: { steps } }) => hasLimits(steps) || allSteps(steps).some(isFlood));
-test.concurrent.for(measured.filter((each) => !overloads.includes(each)))(TITLE, slowly, compare);
-// One at a time: a flood takes both cores, and on a busy machine an API server is overloaded before it has its limit.
-test.for(overloads)(TITLE, slowly, compare);
+test.concurrent.for(measured.filter(({ experiment }) => !isOverload(experiment)))(
+  '$experiment.name passes, with the facts of the official programs',
+  slowly,
+  async (recorded, { expect }) => {
+    const { experiment } = recorded;
+    const counts = (fact) => !isLeftToChance(recorded, fact);
+    const play = async (seed) => {
+      const result = await playAlone(experiment, ['--failures=upstream', `--seed=${seed}`]);
+      expect(problemsOf(result), `seed ${seed}`).toEqual([]);
+      return result;
+    };
+
+    const runs = await playToCompare(experiment, play, counts);
+    expect(differingFacts(agreementWithOfficial(experiment, runs)).filter(counts)).toEqual(
+      acceptedFacts(experiment.name, 'real'),
+    );
+  },
+);
+
+// The facts of an overload are compared only in the simulation. These cannot run there, and each takes all cores.
+test.for(measured.filter(({ experiment }) => isOverload(experiment) && !canBeSimulated(experiment)))(
+  '$experiment.name passes',
+  slowly,
+  async ({ experiment }, { expect }) => {
+    expect(problemsOf(await playAlone(experiment, ['--failures=upstream', '--seed=1']))).toEqual([]);
+  },
+);
 
 // simulated.test.ts has the others.
 test.concurrent.for(mitigations.filter(({ experiment }) => !canBeSimulated(experimentNamed(experiment))))(

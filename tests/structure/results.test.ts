@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { measuredFile, readRuns } from '../../packages/cli/src/lab/measured.ts';
 import { differingFacts, isCurrent, ownRunsFile } from '../../scripts/measure/records.ts';
-import { recordedResults, resultsFile, resultsPage, totals } from '../../scripts/measure/results-page.ts';
+import { countSymptoms, recordedResults, resultsFile, resultsPage } from '../../scripts/measure/results-page.ts';
 import { acceptedDifferences, acceptedFacts } from '../lab/differences.ts';
 import { root } from './sources.ts';
 
@@ -35,10 +35,23 @@ test('each accepted difference names an experiment that was measured', () => {
   expect(acceptedDifferences.filter(({ experiment }) => !measured.includes(experiment))).toEqual([]);
 });
 
-test('at most one fact in twenty differs', () => {
-  expect(20 * acceptedDifferences.length).toBeLessThanOrEqual(totals(results).compared);
+test('at most one symptom in twenty differs', () => {
+  expect(20 * acceptedDifferences.length).toBeLessThanOrEqual(countSymptoms(results).steady);
 });
 
 test('at least 45 experiments were measured', () => {
   expect(results.filter(({ official }) => official.length > 0).length).toBeGreaterThanOrEqual(45);
+});
+
+test('neither a step nor what no run showed is a symptom', () => {
+  const run = (...observed) => ({ facts: { observed, steps: { kill: true }, expectations: {} } });
+  const official = [run('both', 'theirs', 'rare'), run('both', 'theirs')];
+  const upstream = [run('both', 'ours', 'ours at times'), run('both', 'ours')];
+  expect(countSymptoms([{ official, upstream, agreement: {} }])).toEqual({
+    steady: 2,
+    shown: 1,
+    extra: 1,
+    unsteady: 2,
+    unseen: 1,
+  });
 });

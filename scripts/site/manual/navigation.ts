@@ -5,9 +5,6 @@ export const sources = ['*.md', '{docs,deploy,examples,tests}/**/*.md', 'package
 
 export const INDEX = 'docs/README.md';
 
-/** Pages that only keep an old address working. The sidebar leaves them out. */
-const movedPages = ['docs/learn/8-failures.md'];
-
 /** For the pages that the index does not list. */
 const otherTopics = { Packages: 'packages/**', 'Test suites': 'tests/**', More: '**' };
 
@@ -22,7 +19,7 @@ export interface Topic {
  * @param index the text of {@link INDEX}
  */
 export function navigation(index: string, pages: readonly string[]): readonly Topic[] {
-  const unlisted = new Set(pages.filter((page) => !movedPages.includes(page)).sort());
+  const unlisted = new Set(pages.toSorted());
   const take = (paths: readonly string[]): string[] => paths.filter((path) => unlisted.delete(path));
   const links = (text: string): string[] =>
     [...text.matchAll(/\]\(([^)#]+)/g)].map(([, target = '']) => posix.join('docs', target));
