@@ -126,7 +126,7 @@ Wherry's side is the simulation in ${simulated === compared.length ? 'all' : sim
 function whyNotCompared({ official, experiment }: Results): string {
   if (official.length > 0 && isOverload(experiment)) return 'It is an overload, and has no simulated run';
   if (official.length > 0) return 'It has official runs, and no recorded run of Wherry';
-  return whyNotOfficial(experiment) === undefined ? 'It has no official run' : 'It cannot run on the official programs';
+  return whyNotOfficial(experiment) === undefined ? 'It has no official run' : 'It cannot run with `--official`';
 }
 
 function differenceRows({ experiment, agreement }: Results): readonly (readonly string[])[] {

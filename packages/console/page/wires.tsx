@@ -54,7 +54,11 @@ function wiresOf(view: View): readonly Wire[] {
   const isRecent = (atMs: number) => (past?.atMs ?? nowMs) - atMs < ACTIVE_MS;
   const plans = activity.filter(({ kind, atMs, repeats }) => kind === 'plan' && isRecent(repeats?.lastMs ?? atMs));
   if (front !== undefined) {
-    for (const client of clients) join(client, front, plans.filter(({ lane }) => lane === client.name).length);
+    for (const client of clients) {
+      const isLocal = client.machine !== undefined && ['scheduler', 'controller-manager'].includes(client.kind);
+      const local = servers.find(({ machine }) => isLocal && machine === client.machine);
+      join(client, local ?? front, plans.filter(({ lane }) => lane === client.name).length);
+    }
   }
 
   const nodeOf = new Map(map.nodes.flatMap(({ key, pods }) => pods.items.map((pod) => [pod.key, key] as const)));

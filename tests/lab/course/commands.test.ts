@@ -109,6 +109,11 @@ const exercises = {
     [0, /kill/],
     [20, /EXITED.*scheduler-1/s],
   ],
+  'machine-cut-off': [
+    [0, /kill/],
+    [0, /^$/],
+    [0, /apiserver-\d .*(unhealthy|not ready)/],
+  ],
   'retry-storm': [
     [0, /limit-memory/],
     [20, /apiserver-1 +1 .*code 137, .* ago: OOMKilled/],

@@ -34,6 +34,7 @@ const evidence = {
   'herd-after-restart': /each watch gets 410/,
   'retry-storm': /most informers still have no list/,
   'retry-storm-with-fairness': /Every informer has had its turn/,
+  'machine-cut-off': /Its controller-manager has exited.*another machine leads/,
   'leader-kill': /The API acknowledged no write for 7.*Raft leader of term 2/,
   'leader-cut-off': /^(?=.*steps down as the Raft leader).*wins the election/,
   'follower-returns': /writes failed.*follows the leader of term 1\./,
@@ -99,7 +100,7 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   await page.goto('about:blank');
   await page.goto(site.url);
   await shows('.course .entry', /Raft and its leader.*try again/);
-  await shows('.course h2', 'Lessons 0 of 16');
+  await shows('.course h2', 'Lessons 0 of 17');
   page.once('dialog', (dialog) => dialog.accept());
   await press('Reset progress');
   await shows('.course .entry', /Raft and its leader\s*$/);
@@ -141,6 +142,6 @@ test('a phone without storage shows the map during the run, and then the answer'
   await says('You predicted right');
   expect(await page.locator('aside').evaluate((aside) => aside.scrollWidth)).toBe(375);
   await press('All lessons and challenges');
-  await shows('.course h2', 'Lessons 1 of 16');
+  await shows('.course h2', 'Lessons 1 of 17');
   await shows('.course', 'does not store your progress');
 });

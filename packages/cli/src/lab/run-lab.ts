@@ -343,11 +343,13 @@ async function report(
   if (!result.held) process.exitCode = CHECK_FAILED;
 }
 
-/** After a simulated run, the next one that can be simulated. */
+/** The next one that can run as this one did: simulated, or on processes. */
 async function nextExperiment(context: Context, name: string, flags: RunFlags): Promise<Experiment | undefined> {
   const simulation = flags.simulate && (await loadSimulation(context.root));
-  return experimentsAfter(name)
-    .values()
-    .map((each) => findExperiment(context, each))
-    .find((each) => simulation?.whyNotSimulated(each) === undefined);
+  for (const each of experimentsAfter(name)) {
+    const next = findExperiment(context, each);
+    const obstacle = simulation ? simulation.whyNotSimulated(next) : next.cluster.topology;
+    if (obstacle === undefined) return next;
+  }
+  return undefined;
 }

@@ -33,6 +33,7 @@ export const topics: Readonly<Record<string, readonly string[]>> = {
     'one-way-cut',
     'no-check-quorum',
     'stale-read',
+    'machine-cut-off',
     'voter-restarts',
   ],
   'The store: disks, backups and members': [

@@ -13,6 +13,8 @@ export interface Member {
   readonly kind: string;
   /** The node that it runs on, for kubelets and proxies. */
   readonly node?: string;
+  /** In kubeadm's simulated topology, the machine that it shares with other daemons of the control plane. */
+  readonly machine?: string;
   /** `host:port` of each listener. */
   readonly addresses: readonly string[];
   readonly state: 'running' | 'paused' | 'gone';

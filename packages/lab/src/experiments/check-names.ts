@@ -25,6 +25,7 @@ function targetNames({
   nodes,
   hollowNodes,
   dns = 1,
+  topology,
 }: ClusterSize): string[] {
   const numbered = (kind: string, count: number) => Array.from({ length: count }, (_, index) => `${kind}-${index + 1}`);
   const elected = { store: stores, scheduler: schedulers, 'controller-manager': controllerManagers };
@@ -37,6 +38,7 @@ function targetNames({
     'apiserver',
     ...numbered('apiserver', apiservers),
     ...addOns,
+    ...(topology === undefined ? [] : numbered('control-plane', stores)),
     ...numbered('dns', dns).slice(1),
     ...(nodes > 0 ? ['kubelet', 'proxy', 'docker'] : []),
     ...['node', 'kubelet-node', 'proxy-node'].flatMap((kind) => numbered(kind, nodes)),
@@ -60,6 +62,8 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     steps.flatMap(({ kind, as }) => (kinds.length === 0 || kinds.includes(kind) ? (as ?? []) : []));
   const mayGrow =
     !isSized || steps.some((step) => step.kind === 'run' && /^(up|node|store member)\b/.test(step.command));
+  const { topology, stores } = experiment.cluster;
+  const grown = { ...anyCluster, ...(topology && { topology, stores }) };
   const requireTarget = (target: string | undefined, path: Path) => {
     for (const name of target?.split(',') ?? []) {
       if (
@@ -69,7 +73,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
           [...targetNames(anyCluster), 'dns-1', 'publish-1'].includes(name.replace(/\d+$/, '1'))
         )
       )
-        require(name, targetNames(mayGrow ? anyCluster : experiment.cluster), path, 'the cluster has no');
+        require(name, targetNames(mayGrow ? grown : experiment.cluster), path, 'the cluster has no');
     }
   };
   const all: readonly Resource<ApiObject>[] = Object.values(resources);

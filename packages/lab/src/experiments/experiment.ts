@@ -15,6 +15,8 @@ export interface ClusterSize {
   readonly hollowNodes: number;
   /** DNS servers; one if absent. */
   readonly dns?: number;
+  /** Only in a simulation: the daemons with one number share a machine, and use each other. */
+  readonly topology?: 'kubeadm';
 }
 
 /** How a cluster fails; see docs/learn/lab/mitigations.md. */
@@ -49,12 +51,14 @@ export const defaultClusterSize: ClusterSize = {
 
 /** The flags of `wherry up` that would make a cluster large enough. */
 export function missingFlags(
-  present: { readonly [Part in keyof ClusterSize]?: number | undefined },
+  present: { readonly [Part in keyof ClusterSize]?: ClusterSize[Part] | undefined },
   needed: ClusterSize,
 ): readonly string[] {
-  const parts = Object.keys(defaultClusterSize) as (keyof ClusterSize)[];
+  const parts = Object.keys(defaultClusterSize) as Exclude<keyof ClusterSize, 'topology'>[];
   const missing = parts.filter((part) => (present[part] ?? 0) < (needed[part] ?? 0));
   if ((present.dns ?? 1) < (needed.dns ?? 1)) missing.push('dns');
+  if (needed.topology !== undefined && present.topology !== needed.topology)
+    return [`${needed.topology}'s simulated topology`];
   const flagOf = (part: string) => part.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   return missing.map((part) => `--${flagOf(part)} ${needed[part]}`);
 }

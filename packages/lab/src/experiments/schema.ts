@@ -120,6 +120,7 @@ export const clusterSchema = shape('cluster', {
   nodes: count,
   hollowNodes: integer(0, 5000),
   dns: integer(1, 3),
+  topology: { enum: ['kubeadm'] },
   ...failureKeys,
   ...Object.fromEntries(daemonFlagKeys.map((key) => [key, daemonFlags])),
 });

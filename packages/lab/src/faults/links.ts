@@ -3,7 +3,7 @@ import type { Fault } from '@wherry/daemon';
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultRequest } from './request.ts';
-import { running, select } from './select.ts';
+import { running, select, withMachines } from './select.ts';
 
 export type LinkStep =
   | { readonly act: 'lose'; readonly member: string; readonly loss: PacketLoss }
@@ -23,8 +23,8 @@ const isApiClient = (member: Member): boolean => !['store', 'apiserver'].include
  */
 export function linkSteps(request: FaultRequest, members: readonly Member[], id: string): readonly LinkStep[] {
   const [from = '', to = ''] = request.targets;
-  const first = running(members, from);
-  const second = select(members, to).filter((member) => !first.includes(member));
+  const first = running(members, withMachines(members, from));
+  const second = select(members, withMachines(members, to)).filter((member) => !first.includes(member));
   if (second.length === 0) throw new Error(`"${to}" has no daemon other than "${from}"`);
   const senders = second.some(isApiClient) ? withBalancer(members, first, second) : first;
   const receivers = first.some(isApiClient) ? withBalancer(members, second, first) : second;

@@ -51,7 +51,7 @@ export function planFault(
     case 'pause':
       return running(members, first).map(({ name }) => ({ act: 'pause', member: name }));
     case 'power-loss':
-      return running(members, first).map(({ name, node }) =>
+      return running(members, first).map(({ name, machine, node = machine }) =>
         node === undefined ? { act: 'powerOff', member: name } : { act: 'killNode', node },
       );
     case 'move': {
@@ -61,7 +61,7 @@ export function planFault(
     }
     case 'kill-node':
     case 'unplug': {
-      const nodes = new Set(select(members, first).map((member) => member.node));
+      const nodes = new Set(select(members, first).map((member) => member.node ?? member.machine));
       if (nodes.has(undefined)) throw new Error(`"${first}" is not a node`);
       return [...nodes].map((node = '') => ({ act: request.kind === 'unplug' ? 'unplug' : 'killNode', node }));
     }

@@ -30,12 +30,18 @@ export function killable(members: readonly Member[], target: string): readonly M
   return found;
 }
 
+/** The target with the machines of its daemons, for a fault that cannot hit less than a machine. */
+export function withMachines(members: readonly Member[], target: string): string {
+  const machines = select(members, target).flatMap(({ machine }) => machine ?? []);
+  return [...new Set([target, ...machines])].join(',');
+}
+
 function matchTarget(members: readonly Member[], name: string): readonly Member[] {
   const role = /^(.+)-(leader|followers?)$/.exec(name);
   const found = members.filter((member) => {
     if (role !== null)
       return member.kind === role[1] && member.leader === (role[2] === 'leader') && member.state === 'running';
-    return member.name === name || member.kind === name || member.node === name;
+    return [member.name, member.kind, member.node, member.machine].includes(name);
   });
   if (found.length > 0) return role?.[2] === 'follower' ? found.slice(0, 1) : found;
   const names = members.map((member) => member.name).join(', ');

@@ -2,7 +2,7 @@ import type { Member } from '../cluster/lab-cluster.ts';
 import { isLimitStep } from '../faults/limits.ts';
 import type { FaultStep } from '../faults/plan.ts';
 import { type FaultRequest, faultNames } from '../faults/request.ts';
-import { select } from '../faults/select.ts';
+import { select, withMachines } from '../faults/select.ts';
 import { describeFault } from './describe.ts';
 import type { Outage, StepResult } from './result.ts';
 
@@ -26,8 +26,9 @@ export function faultOutage(
   }
   if (faultNames[kind].targets === 1) return outage;
   const [from = '', to = ''] = targets;
-  const first = names(select(members, from));
-  const second = to === 'docker' ? [to] : names(select(members, to)).filter((name) => !first.includes(name));
+  const first = names(select(members, withMachines(members, from)));
+  const second =
+    to === 'docker' ? [to] : names(select(members, withMachines(members, to))).filter((name) => !first.includes(name));
   return { ...outage, sides: [first, second], ...(oneWay === true && { oneWay }) };
 }
 

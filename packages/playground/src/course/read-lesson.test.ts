@@ -52,6 +52,7 @@ test.each(['\n', '\r\n'])('a lesson with the line end %j becomes a tree, with li
   const store = link('the store', 'docs/operate/store.html#backups');
   expect(readLesson('1.md', whole.replaceAll('\n', lineEnd), ['mine'])).toEqual({
     title: '1. A title',
+    isWarmUp: false,
     experiment: 'mine',
     introduction: [element('p', 'See ', store, ' and', ' ', element('code', '<b>'), '.')],
     question: [element('p', 'Which?')],

@@ -41,8 +41,16 @@ export function experimentFile(run: Run): string {
   }
   waitUntil(Math.max(draft.nowMs, lastMs + 1));
   if (steps.length > STEPS_MAX) throw new Error(`This run has ${steps.length} steps, and an experiment at most 200.`);
-  const { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes } = cluster.settings;
-  const size = { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes };
+  const { stores, apiservers, schedulers, controllerManagers, nodes, hollowNodes, topology } = cluster.settings;
+  const size = {
+    stores,
+    apiservers,
+    schedulers,
+    controllerManagers,
+    nodes,
+    hollowNodes,
+    ...(topology && { topology }),
+  };
   const items = steps.map((step) => `  - ${inOrder(step).trimEnd().replaceAll('\n', '\n    ')}\n`);
   const head = { title: 'A run of the playground', description: DESCRIPTION, cluster: { ...size, ...run.failures } };
   const text = `${inOrder(head)}steps:\n${items.join('')}`;

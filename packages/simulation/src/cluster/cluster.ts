@@ -5,7 +5,14 @@ import { bugs, type ExtraFlagChanges, failureFlagsFor, replaceFlags } from '@whe
 import { apiserverFiles, apiserverSpecs } from '../daemons/apiserver.ts';
 import { balancerSpecs } from '../daemons/balancer.ts';
 import { controllerManagerSpecs, schedulerSpecs } from '../daemons/leaders.ts';
-import { apiAddress, type ClusterSettings, changeArgs, checkSettings, defaultSettings } from '../daemons/settings.ts';
+import {
+  apiAddress,
+  type ClusterSettings,
+  changeArgs,
+  checkSettings,
+  defaultSettings,
+  machineOf,
+} from '../daemons/settings.ts';
 import { HttpTransport, type Identity } from '../network/http.ts';
 import type { NetworkHost } from '../network/network.ts';
 import { ensureAddons } from '../nodes/addons.ts';
@@ -94,9 +101,18 @@ export class SimulatedCluster {
   async members(): Promise<readonly Member[]> {
     const members: Member[] = [];
     for (const { spec, state, host, restarts } of this.processes.values()) {
-      const { name, kind, addresses, node } = spec;
+      const { name, kind, addresses, node, machine } = spec;
       const leader = state === 'running' && (kind === 'store' ? this.store.leads(name) : await holdsLease(host));
-      members.push({ name, kind, addresses, state, leader, ...(node !== undefined && { node }), ...restarts });
+      members.push({
+        name,
+        kind,
+        addresses,
+        state,
+        leader,
+        ...(node !== undefined && { node }),
+        ...(machine && { machine }),
+        ...restarts,
+      });
     }
     return members;
   }
@@ -193,7 +209,13 @@ export class SimulatedCluster {
       const own = bugs.filter(({ name, daemon }) => daemon === spec.kind && settings.bugs.includes(name));
       const args = [...spec.args, ...failureFlagsFor(spec.kind, settings), ...own.map(({ name }) => `--bug=${name}`)];
       const isRestarted = settings.failures === 'upstream';
-      return { ...spec, args: replaceFlags(args, settings.args[spec.kind] ?? []), isRestarted };
+      const machine = machineOf(settings, spec.name);
+      return {
+        ...spec,
+        ...(machine && { machine }),
+        args: replaceFlags(args, settings.args[spec.kind] ?? []),
+        isRestarted,
+      };
     });
   }
 }

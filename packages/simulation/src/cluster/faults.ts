@@ -135,9 +135,10 @@ const ownFaults: Readonly<Record<string, string>> = {
 function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
   const { network } = cluster.world;
   const on = (node: string): readonly SimulatedProcess[] =>
-    [...cluster.processes.values()].filter(({ spec }) => spec.node === node);
+    [...cluster.processes.values()].filter(({ spec }) => (spec.node ?? spec.machine) === node);
+  const isWorker = (node: string): boolean => on(node).some(({ spec }) => spec.node !== undefined);
   const start = (process: SimulatedProcess): void => {
-    if (process.state === 'gone' && process.spec.node === undefined) network.setReachable(process.machine, true);
+    if (process.state === 'gone' && process.machine === process.name) network.setReachable(process.machine, true);
     process.start();
   };
   const setPod = ({ act, uid }: PodStep, isBroken: boolean): void =>
@@ -158,11 +159,12 @@ function faultTarget(cluster: SimulatedCluster): SimulatedFaults['target'] {
     async killNode(node) {
       network.setReachable(node, false);
       for (const process of on(node)) process.kill();
-      cluster.nodes.powerOff(node);
+      if (isWorker(node)) cluster.nodes.powerOff(node);
+      for (const { name } of on(node).filter(({ spec }) => spec.kind === 'store')) cluster.store.powerOff(name);
     },
     async startNode(node) {
       network.setReachable(node, true);
-      cluster.nodes.powerOn(node);
+      if (isWorker(node)) cluster.nodes.powerOn(node);
       for (const process of on(node)) start(process);
     },
     limit: async ({ member, resource, amount }) => cluster.process(member).limit({ [resource]: amount }),

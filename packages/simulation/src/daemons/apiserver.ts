@@ -13,6 +13,7 @@ import { keyFiles, tokenKeys } from './keys.ts';
 import { apiserverIp, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
 
 export function apiserverSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
+  const stores = storeEndpoints(settings);
   return numbers(settings.apiservers).map((number) => ({
     name: `apiserver-${number}`,
     kind: 'apiserver',
@@ -22,7 +23,7 @@ export function apiserverSpecs(settings: ClusterSettings): readonly DaemonSpec[]
       `--advertise-address=${apiserverIp(number)}`,
       '--audit-policy-file=audit-policy.yaml',
       '--audit-log-path=-',
-      `--etcd-servers=${storeEndpoints(settings).join()}`,
+      `--etcd-servers=${settings.topology === 'kubeadm' ? stores[number - 1] : stores.join()}`,
       '--client-ca-file=ca.crt',
       '--tls-cert-file=apiserver.crt',
       '--tls-private-key-file=apiserver.key',

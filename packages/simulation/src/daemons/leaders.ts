@@ -8,7 +8,7 @@ import { loaded, simulatedPlatform } from '../process/platform.ts';
 import type { DaemonSpec, SimulatedHost } from '../process/process.ts';
 import { checkSignature } from './check-signature.ts';
 import { signerOf, tokenKeys } from './keys.ts';
-import { apiAddress, CLUSTER_CIDR, type ClusterSettings, numbers, SERVICE_CIDR } from './settings.ts';
+import { CLUSTER_CIDR, type ClusterSettings, localApiAddress, numbers, SERVICE_CIDR } from './settings.ts';
 
 export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
   const identity = { name: 'system:kube-scheduler', groups: [] };
@@ -20,7 +20,7 @@ export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[]
     run(args, host) {
       const pages = new Map<string, Page>();
       return runScheduler(parseFlags(schedulerFlags, args), host, {
-        ...simulatedPlatform(host, apiAddress(settings), identity),
+        ...simulatedPlatform(host, localApiAddress(settings, number), identity),
         serveOps: healthServer(host, `10.0.2.${number}`, pages),
         serveAttempts: (answer) => pages.set('/attempts', (query) => answer(query.get('pod') ?? '')),
         loaded: (module) => loaded(host, module),
@@ -61,7 +61,7 @@ export function controllerManagerSpecs(
     ],
     run: (args, host) =>
       runControllerManager(parseFlags(managerFlags, args), host, {
-        ...simulatedPlatform(host, apiAddress(settings), identity),
+        ...simulatedPlatform(host, localApiAddress(settings, number), identity),
         serveOps: healthServer(host, `10.0.3.${number}`),
         cryptography: { checkSignature, signerOf, tokenSigner: (key) => tokenKeys(key).sign },
         listMachines: async () => machines(),

@@ -22,6 +22,8 @@ export interface ClusterSettings extends FailureSettings {
   readonly hollowNodes: number;
   /** DNS servers, if there are nodes; one if absent. */
   readonly dns?: number;
+  /** A store member, an API server, a scheduler and a controller-manager share each machine, and use each other. */
+  readonly topology?: 'kubeadm';
   readonly profile: Profile;
   /** Names from `wherry lab bugs`. */
   readonly bugs: readonly string[];
@@ -57,6 +59,10 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
   within('DNS servers', settings.dns ?? 1, 1, 3);
   within('nodes', settings.nodes, 0, NODES_MAX);
   within('hollow nodes', settings.hollowNodes, 0, NODES_MAX - settings.nodes);
+  const { topology, stores, apiservers, schedulers, controllerManagers } = settings;
+  if (topology === 'kubeadm' && new Set([stores, apiservers, schedulers, controllerManagers]).size > 1)
+    throw new Error("In kubeadm's topology, stores, apiservers, schedulers and controllerManagers must be equal");
+
   const { failures, mitigations } = changeFailures(
     {},
     { failures: settings.failures, mitigation: settings.mitigations },
@@ -93,3 +99,13 @@ export const apiserverIp = (number: number): string => `10.0.1.${number}`;
 /** Where clients reach the API: the one server, or the balancer of several. */
 export const apiAddress = ({ apiservers }: ClusterSettings): string =>
   apiservers > 1 ? BALANCER_ADDRESS : `${apiserverIp(1)}:6443`;
+
+/** Where a scheduler or a controller-manager reaches the API. kubeadm gives it the server on its own machine. */
+export const localApiAddress = (settings: ClusterSettings, number: number): string =>
+  settings.topology === 'kubeadm' ? `${apiserverIp(number)}:6443` : apiAddress(settings);
+
+/** `control-plane-2` for `store-2`. Undefined for a daemon that shares no such machine. */
+export function machineOf({ topology }: ClusterSettings, daemon: string): string | undefined {
+  const number = /^(?:store|apiserver|scheduler|controller-manager)-(\d+)$/.exec(daemon)?.[1];
+  return topology === 'kubeadm' && number !== undefined ? `control-plane-${number}` : undefined;
+}

@@ -38,8 +38,10 @@ export interface DaemonSpec {
   /** As in a real cluster: `store-2`, `kubelet-node-1`. */
   readonly name: string;
   readonly kind: string;
-  /** The node that it runs on. Other daemons have a machine of their own. */
+  /** The node that it runs on. */
   readonly node?: string;
+  /** Its machine in kubeadm's topology. A daemon with neither has a machine of its own. */
+  readonly machine?: string;
   /** `host:port` of each listener. */
   readonly addresses: readonly string[];
   /** Its command line. */
@@ -104,7 +106,7 @@ export class SimulatedProcess {
   }
 
   get machine(): string {
-    return this.spec.node ?? this.name;
+    return this.spec.node ?? this.spec.machine ?? this.name;
   }
 
   get state(): ProcessState {

@@ -44,13 +44,18 @@ export const expandPattern = async (word: Word, scope: Scope): Promise<RE2JS> =>
 
 export async function expandFields(words: readonly Word[], scope: Scope): Promise<readonly string[]> {
   const texts: string[] = [];
-  for (const word of scope.expandsBraces ? words.values().flatMap(expandBraces) : words) {
+  for (const word of scope.expandsBraces ? withBracesExpanded(words) : words) {
     for (const field of await fieldsOf(word, scope)) {
       for (const text of pathsOf(field, scope)) texts.push(text);
     }
     if (texts.length > FIELDS_MAX) throw new NotSimulated(`a command of more than ${FIELDS_MAX} words`);
   }
   return texts;
+}
+
+/** One word at a time, so that the limit on fields also bounds the memory. */
+function* withBracesExpanded(words: readonly Word[]): Generator<Word> {
+  for (const word of words) yield* expandBraces(word);
 }
 
 async function fieldsOf(word: Word, scope: Scope): Promise<readonly Piece[][]> {
