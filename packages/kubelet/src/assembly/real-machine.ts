@@ -20,6 +20,7 @@ import { linuxMachine } from '../stats/machine.ts';
 import { realCsiDisk } from '../volumes/csi/csi-disk.ts';
 import { publishDrivers } from '../volumes/csi/csi-node.ts';
 import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
+import { scheduleLimitUpdates } from '../volumes/csi/limit-updates.ts';
 import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
 import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
 import type { PayloadSources } from '../volumes/payloads.ts';
@@ -102,7 +103,7 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
 
 async function diskVolumes(
   config: KubeletConfig,
-  { client, clock, runtime, logger, metrics, run }: Base,
+  { client, clock, random, runtime, logger, metrics, run }: Base,
   sources: PayloadSources,
   draDrivers: DraDrivers,
   { eventSink, wake, reportStatus, scope }: ServiceParts,
@@ -112,7 +113,16 @@ async function diskVolumes(
   const objects = apiStorageObjects(client, clock, nodeName);
   const publish = (drivers: readonly RegisteredDriver[]) => publishDrivers(client, nodeName, drivers);
   const registerDra = draDrivers.register.bind(draDrivers);
-  const registry = new PluginRegistry({ rootDirectory, publish, registerDra, clock, logger, scope });
+  const registry = new PluginRegistry({
+    rootDirectory,
+    publish,
+    registerDra,
+    onCsiDriver: ({ name, updateLimit }, driverScope) =>
+      scheduleLimitUpdates(name, updateLimit, { client, clock, random, logger, scope: driverScope }),
+    clock,
+    logger,
+    scope,
+  });
   const csi = new CsiVolumes({
     rootDirectory,
     nodeName,

@@ -1,6 +1,7 @@
 // Hooks, restarts and the end of a pod, on a virtual clock.
 import { seededRandom, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { hollowVolumes } from '../hollow/adapters.ts';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import {
   containerOf,
@@ -10,6 +11,8 @@ import {
   statusOf,
   type TestPodOptions,
 } from '../testing/test-kubelet.ts';
+import { setUpFailure } from '../volumes/payloads.ts';
+import { AttachLimitExceeded } from '../volumes/plan/volume-payload.ts';
 
 async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger) {
   const clock = new VirtualClock();
@@ -216,4 +219,15 @@ it.each([
   await advanceUntil(() => statusOf(api, 'a').observedGeneration === 2);
   expect(containerOf(api, 'a').ready).toBe(ready);
   await Promise.all([second[Symbol.asyncDispose](), clock.advance(1_000)]);
+});
+
+it('a pod fails if its node has no room to attach its volume', async () => {
+  const failures = [setUpFailure({ name: 'data' }, new AttachLimitExceeded('full'))];
+  const setUp = vi.spyOn(hollowVolumes, 'setUp').mockResolvedValue({ ready: new Map(), failures });
+  onTestFinished(() => setUp.mockRestore());
+  const { api, advanceUntil, reasons } = await run({});
+  await advanceUntil(
+    () => statusOf(api, 'a').phase === 'Failed' && reasons().includes('VolumeAttachmentLimitExceeded'),
+  );
+  expect(statusOf(api, 'a').reason).toBe('VolumeAttachmentLimitExceeded');
 });

@@ -25,7 +25,7 @@ import { probeOf } from '../probes/plan/probe-state.ts';
 import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
-import { VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
+import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
 import { logStartFailure, type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { withReported } from './plan/pod-status.ts';
@@ -36,7 +36,7 @@ import { killContainer, readRuntimeState, stopAllContainers } from './pod-termin
 import { beginSandbox, type SandboxInUse } from './sandbox.ts';
 
 export type SyncOutcome =
-  /** The pod has reached a terminal phase or exceeded its deadline. */
+  /** The pod has reached a terminal phase, exceeded its deadline, or has no room for its volumes. */
   { readonly kind: 'terminated' } | { readonly kind: 'again'; readonly afterMs: number };
 
 const SANDBOX_RETRY_MS = 2_000;
@@ -82,6 +82,7 @@ export async function syncPod(
   const waits: number[] = [environment.resyncMs, ...(deadlineMs === undefined ? [] : [deadlineMs])];
   if (!isEmpty(actions)) logActions(state, pod, actions, environment);
   waits.push(await executeActions(state, pod, runtime, actions, environment, signal));
+  if (state.termination !== undefined) return { kind: 'terminated' };
   return { kind: 'again', afterMs: Math.min(...waits) };
 }
 
@@ -388,6 +389,15 @@ async function setUpVolumes(
   const isFirst = state.volumePaths === undefined && state.volumeFailures === 0;
   const notOlderThanMs = Math.max(state.changedAtMs, isFirst ? 0 : clock.monotonicMs() - SHARE_MS);
   const { ready, failures } = await volumes.setUp(pod, notOlderThanMs);
+
+  const overLimit = failures.find(({ cause }) => cause instanceof AttachLimitExceeded);
+  if (overLimit !== undefined) {
+    const reason = 'VolumeAttachmentLimitExceeded';
+    const message = `Node has reached its volume attachment limit, rejecting pod. ${overLimit.message}`;
+    events.pod(pod, 'Warning', reason, message);
+    state.termination ??= { reason, message: `Pod was rejected: ${message}` };
+    return undefined;
+  }
 
   for (const error of failures) {
     if (error.cause instanceof VolumeInProgress) continue;

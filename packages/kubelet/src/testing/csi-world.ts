@@ -56,6 +56,8 @@ export class CsiWorld {
   volumeSize = '1Ki';
   inUse: readonly string[] = [];
   otherMounts: readonly string[] = [];
+  attachError: { readonly errorCode: number } | undefined;
+  limitUpdates = 0;
   isRegistered = true;
   controllerRuns = true;
   acceptsStatus = true;
@@ -174,7 +176,11 @@ export class CsiWorld {
   async #start(): Promise<Scope> {
     const scope = new Scope('kubelet', silentLogger, (work, error) => this.violations.push(`${work}: ${error}`));
     this.#scope = scope;
-    const registered = { driver: this.#driver(scope), driverPath: (path: string) => path };
+    const registered = {
+      driver: this.#driver(scope),
+      driverPath: (path: string) => path,
+      updateLimit: async () => this.limitUpdates++,
+    };
     const report = () => {
       if (this.acceptsStatus) this.inUse = this.volumes.inUse;
     };
@@ -227,7 +233,11 @@ export class CsiWorld {
       // That of the first disk stands for all.
       attachment: async () => ({
         metadata: this.disk().attachment === 'detaching' ? { deletionTimestamp: 'now' } : {},
-        status: { attached: this.disk().attachment !== 'none', attachmentMetadata: { lun: '7' } },
+        status: {
+          attached: this.disk().attachment !== 'none',
+          attachmentMetadata: { lun: '7' },
+          attachError: this.attachError,
+        },
       }),
     };
   }

@@ -8,6 +8,9 @@ import { type CsiVolume, uniqueName } from '../plan/csi-state.ts';
 import { VolumeError, VolumeInProgress, VolumePending } from '../plan/volume-payload.ts';
 import type { TextMap } from './messages.ts';
 
+/** The gRPC status, as an attacher copies it into a VolumeAttachment. */
+const RESOURCE_EXHAUSTED = 8;
+
 export interface AttachmentOptions {
   readonly nodeName: string;
   readonly objects: StorageObjects;
@@ -31,13 +34,25 @@ export async function verifyNodeStatus(volume: CsiVolume, { objects, reportStatu
 
 /** @throws VolumeError unless the VolumeAttachment is attached and is not being deleted */
 export async function readPublishContext(
-  { driver, handle }: CsiVolume,
+  volume: CsiVolume,
   { objects, nodeName }: AttachmentOptions,
 ): Promise<TextMap> {
-  const name = `csi-${sha256(`${handle}${driver}${nodeName}`).toString('hex')}`;
+  const name = attachmentName(volume, nodeName);
   const { metadata, status } = (await objects.attachment(name)) ?? {};
   if (metadata?.deletionTimestamp !== undefined) throw new VolumeError('volume attachment is being deleted');
   if (status?.attached === true) return status.attachmentMetadata ?? {};
   if (status?.attachError !== undefined) throw new VolumeError(status.attachError.message);
-  throw new VolumePending(`volume ${handle} is not attached for volume attachment ${name}`);
+  throw new VolumePending(`volume ${volume.handle} is not attached for volume attachment ${name}`);
+}
+
+export async function exceedsAttachLimit(
+  volume: CsiVolume,
+  { objects, nodeName }: AttachmentOptions,
+): Promise<boolean> {
+  const { status } = (await objects.attachment(attachmentName(volume, nodeName))) ?? {};
+  return status?.attached !== true && status?.attachError?.errorCode === RESOURCE_EXHAUSTED;
+}
+
+function attachmentName({ driver, handle }: CsiVolume, nodeName: string): string {
+  return `csi-${sha256(`${handle}${driver}${nodeName}`).toString('hex')}`;
 }

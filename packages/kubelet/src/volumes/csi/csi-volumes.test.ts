@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
 import { type Call, CsiWorld, type Fault } from '../../testing/csi-world.ts';
 import { inlineSource } from '../plan/csi-request.ts';
+import { AttachLimitExceeded } from '../plan/volume-payload.ts';
 
 const TOKENS = 'csi.storage.k8s.io/serviceAccount.tokens';
 const hang = { code: 4, afterMs: 120_000 };
@@ -59,6 +60,24 @@ it.each([
   expect(world.calls).toEqual([]);
   expect(world.pods.get('p').error.message).toContain(message);
   expect(world.volumes.inUse).toEqual(['kubernetes.io/csi/d^h']);
+});
+
+it.each([
+  [8, 45, true],
+  [13, 45, false],
+  [8, undefined, false],
+])('attach error %i with the update period %s exceeds the limit: %s', async (errorCode, period, exceeds) => {
+  world.controllerRuns = false;
+  world.attachError = { errorCode };
+  world.driverSpec = { nodeAllocatableUpdatePeriodSeconds: period };
+  const outcome = () => [world.pods.get('p').error instanceof AttachLimitExceeded, world.limitUpdates > 0];
+  world.addPod('p');
+  await world.run(120_000);
+  expect(outcome()).toEqual([false, false]);
+  await world.run(10_000);
+  expect(outcome()).toEqual([exceeds, exceeds]);
+  await stop('p');
+  expect(world.isClean).toBe(true);
 });
 
 it('a waiting volume is mounted once its driver no longer attaches', async () => {

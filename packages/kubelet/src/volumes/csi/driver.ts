@@ -101,21 +101,23 @@ const registration = methodsOf('pluginregistration.Registration');
  * The plugin registration handshake: calls GetInfo, runs `accept`, and reports the result with
  * NotifyRegistrationStatus.
  */
-export async function registerPlugin(
+export async function registerPlugin<T>(
   socketPath: string,
   clock: Clock,
   signal: AbortSignal,
-  accept: (info: PluginInfo) => Promise<void>,
-): Promise<void> {
+  accept: (info: PluginInfo) => Promise<T>,
+): Promise<T> {
   using client = new PluginClient(socketPath, csiMessages, clock);
   const getInfo = registration('GetInfo', 'Nothing', 'PluginInfo');
   const notify = registration('NotifyRegistrationStatus', 'RegistrationStatus');
   const info = await client.call<PluginInfo>(getInfo, {}, QUERY_MS_MAX, signal);
+  let accepted: T;
   try {
-    await accept(info);
+    accepted = await accept(info);
   } catch (error) {
     await client.call(notify, { pluginRegistered: false, error: messageOf(error) }, QUERY_MS_MAX, signal);
     throw error;
   }
   await client.call(notify, { pluginRegistered: true, error: '' }, QUERY_MS_MAX, signal);
+  return accepted;
 }

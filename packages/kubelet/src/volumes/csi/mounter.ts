@@ -17,9 +17,9 @@ import {
   podAttributes,
 } from '../plan/csi-request.ts';
 import type { CsiVolume, MountPoint, MountRequest, Operation, Publication } from '../plan/csi-state.ts';
-import { VolumeError, VolumePending } from '../plan/volume-payload.ts';
+import { AttachLimitExceeded, VolumeError, VolumePending } from '../plan/volume-payload.ts';
 import { IN_USE_BY_ANOTHER_POD } from '../plan/volume-use.ts';
-import { type AttachmentOptions, readPublishContext, verifyNodeStatus } from './attachment.ts';
+import { type AttachmentOptions, exceedsAttachLimit, readPublishContext, verifyNodeStatus } from './attachment.ts';
 import type { CsiDisk, VolumeData } from './csi-disk.ts';
 import { isFinalError } from './errors.ts';
 import { Expander, type ExpanderOptions, ExpansionError } from './expander.ts';
@@ -45,6 +45,9 @@ interface Attempt extends MountRequest, Connection {
   readonly publishContext: TextMap;
   readonly notOlderThanMs: number;
 }
+
+/** Upstream's podAttachAndMountTimeout. Until then a volume that is being detached may make room. */
+const LIMIT_CHECK_MS = 123_000;
 
 export class Mounter {
   readonly #options: MounterOptions;
@@ -77,6 +80,7 @@ export class Mounter {
     // A CSIDriver can be replaced, but what was mounted as an attached volume stays one.
     volume.isAttachable = isAttachable || (volume.isAttachable && mayBeMounted(volume));
     if (publication.state === 'unmounted') {
+      if (isAttachable) await this.#checkAttachLimit(volume, publication, csiDriver);
       if (isAttachable) await verifyNodeStatus(volume, this.#options);
       if (source.accessModes.includes('ReadWriteOncePod') && hasOtherPod(volume, publication)) {
         throw new VolumeError(IN_USE_BY_ANOTHER_POD);
@@ -94,6 +98,24 @@ export class Mounter {
     const relabel = await disk.hasLabels(publication.path);
     publication.result = { relabel, mountSeconds: (clock.monotonicMs() - startMs) / 1000 };
     publication.state = 'mounted';
+  }
+
+  /** Upstream: pkg/volume/csi/csi_plugin.go, VerifyExhaustedResource. */
+  async #checkAttachLimit(
+    volume: CsiVolume,
+    publication: Publication,
+    csiDriver: CSIDriver | undefined,
+  ): Promise<void> {
+    const { registry, clock } = this.#options;
+    const nowMs = clock.monotonicMs();
+    publication.limitCheckAtMs ??= nowMs + LIMIT_CHECK_MS;
+    if (csiDriver?.spec.nodeAllocatableUpdatePeriodSeconds === undefined || nowMs < publication.limitCheckAtMs) return;
+    if (await exceedsAttachLimit(volume, this.#options)) {
+      // Otherwise the scheduler could send the pod's replacement here too.
+      await registry.find(volume.driver)?.updateLimit();
+      throw new AttachLimitExceeded(`volume ${volume.handle} cannot be attached`);
+    }
+    publication.limitCheckAtMs = nowMs + LIMIT_CHECK_MS;
   }
 
   /** Publishes a volume again if its driver asks for that, for example to renew tokens, and follows its claim's size. */

@@ -76,12 +76,14 @@ afterEach(async () => {
   await rm(rootDirectory, { recursive: true, force: true });
 });
 
-it('registers a driver, notifies it, and notices its removal', async () => {
+it('registers a driver, notifies it, updates its limit, and notices its removal', async () => {
   await until('a node without drivers says so', () => published.length === 1);
   const info = { type: 'CSIPlugin', name: 'd', supportedVersions: ['1.0.0'] };
   const endpoint = join(rootDirectory, 'csi.sock');
+  let maxVolumesPerNode = 21;
   await serve('csi.sock', 'csi.v1.Node/NodeGetInfo', ['Nothing', 'NodeGetInfoResponse'], () => ({
     nodeId: 'id',
+    maxVolumesPerNode,
     accessibleTopology: { segments: { rack: '1' } },
   }));
   const told: object[] = [];
@@ -113,6 +115,12 @@ it('registers a driver, notifies it, and notices its removal', async () => {
   await until('the driver is registered', () => told.length === 1 && registry.find('d') !== undefined);
   expect(told).toEqual([{ pluginRegistered: true, error: '' }]);
   expect(registry.find('d')?.info).toMatchObject({ nodeId: 'id', accessibleTopology: { segments: { rack: '1' } } });
+  const writes = published.length;
+  await registry.find('d').updateLimit();
+  maxVolumesPerNode = 19;
+  await registry.find('d').updateLimit();
+  expect(registry.find('d').info.maxVolumesPerNode).toBe(19);
+  expect(published).toHaveLength(writes + 1);
   // A new socket often reuses the inode number of the removed one.
   first.forceShutdown();
   await rm(socket, { force: true });

@@ -14,7 +14,9 @@ import type { NodeInfo } from './messages.ts';
 export interface RegisteredDriver {
   readonly name: string;
   readonly driver: CsiDriver;
-  readonly info: NodeInfo;
+  info: NodeInfo;
+  /** Asks the driver for its attach limit again, and publishes it. A failure is logged. */
+  readonly updateLimit: () => Promise<void>;
   /** Converts a node path to the path that the driver sees. */
   readonly driverPath: (path: string) => string;
 }
@@ -31,6 +33,8 @@ export interface PluginRegistryOptions {
    * @returns what deregisters it
    */
   readonly registerDra?: (name: string, socketPath: string, services: readonly string[]) => Promise<Disposable>;
+  /** @param scope closes when the driver is removed */
+  readonly onCsiDriver?: (driver: RegisteredDriver, scope: Scope) => void;
   /** @default that of node:fs */
   readonly watch?: (folder: string, onChange: () => void) => FSWatcher;
   readonly clock: Clock;
@@ -147,14 +151,28 @@ export class PluginRegistry {
     });
   }
 
+  async #updateLimit(registered: RegisteredDriver): Promise<void> {
+    try {
+      // The rest of a driver's entry in the CSINode is immutable.
+      const { maxVolumesPerNode } = await registered.driver.info();
+      if (maxVolumesPerNode === registered.info.maxVolumesPerNode) return;
+      registered.info = { ...registered.info, maxVolumesPerNode };
+      this.#isPublished = false;
+      await this.#publish();
+    } catch (error) {
+      this.#options.logger.warn({ err: error, driver: registered.name }, 'cannot update the attach limit of a driver');
+    }
+  }
+
   async #keepRegistering(path: string, scope: Scope): Promise<void> {
     const { clock, logger } = this.#options;
     for (let failures = 0; !scope.signal.aborted; failures++) {
       try {
         using attempt = new DisposableStack();
-        await this.#register(path, attempt, scope.signal);
+        const driver = await this.#register(path, attempt, scope.signal);
         const registration = attempt.move();
         scope.onClose(() => registration.dispose());
+        if (driver !== undefined) this.#options.onCsiDriver?.(driver, scope);
         return;
       } catch (error) {
         scope.signal.throwIfAborted();
@@ -178,16 +196,19 @@ export class PluginRegistry {
     return found;
   }
 
-  /** @param undo gets what deregisters the plugin */
-  async #register(path: string, undo: DisposableStack, signal: AbortSignal): Promise<void> {
+  /**
+   * @param undo gets what deregisters the plugin
+   * @returns undefined for a DRA driver
+   */
+  async #register(path: string, undo: DisposableStack, signal: AbortSignal): Promise<RegisteredDriver | undefined> {
     const { clock, logger, registerDra, rootDirectory } = this.#options;
     // Loaded on demand: most nodes have no plugin, and the gRPC libraries are large.
     const { CsiDriver, registerPlugin } = await import('./driver.ts');
-    await registerPlugin(path, clock, signal, async ({ type, name, endpoint, supportedVersions }) => {
+    return registerPlugin(path, clock, signal, async ({ type, name, endpoint, supportedVersions }) => {
       const own = endpoint === '' ? path : endpoint;
       if (type === 'DRAPlugin' && registerDra !== undefined) {
         undo.use(await registerDra(name, realPath(own, rootDirectory), supportedVersions));
-        return;
+        return undefined;
       }
       if (type !== 'CSIPlugin') throw new Error(`no handler registered for plugin type: ${type} at socket ${path}`);
       if (!supportedVersions.some((version) => /^v?1\./.test(version))) {
@@ -197,7 +218,8 @@ export class PluginRegistry {
       const info = await driver.info();
       if (info.nodeId === '') throw new Error(`driver ${name} has no id for this node`);
       const driverPath = (nodePath: string) => pathForPlugin(nodePath, rootDirectory, own);
-      const registered = { name, driver, info, driverPath };
+      const updateLimit = (): Promise<void> => this.#updateLimit(registered);
+      const registered = { name, driver, info, driverPath, updateLimit };
       this.#registered.add(registered);
       this.#isPublished = false;
       undo.defer(() => {
@@ -206,6 +228,7 @@ export class PluginRegistry {
       });
       await this.#publish();
       logger.info({ driver: name, nodeId: info.nodeId }, 'a CSI driver has registered');
+      return registered;
     });
   }
 }

@@ -39,6 +39,8 @@ export interface Publication extends MountPoint {
   desired: MountRequest | 'released' | 'unknown';
   /** Set while a refresh is due: how old the API objects for it may be. */
   refreshNotOlderThanMs?: number | undefined;
+  /** When to look whether the node's attach limit is what the pod waits for. */
+  limitCheckAtMs?: number;
   /** Why the last operation failed. */
   error?: unknown;
   /** Set by a successful mount. */

@@ -33,6 +33,9 @@ export class VolumePending extends VolumeError {}
 /** The volume is being attached or mounted in the background, and nothing has failed. It causes no event. */
 export class VolumeInProgress extends VolumePending {}
 
+/** The driver cannot attach another volume to this node. The pod fails, so that its controller can replace it elsewhere. */
+export class AttachLimitExceeded extends VolumeError {}
+
 export function isExpectedWait(error: unknown): boolean {
   // The Node authorizer may learn of a new pod slightly later than its node does.
   return error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
