@@ -37,6 +37,8 @@ describe('expressions that are true', () => {
     '1 / 0 == 1 || true',
     'object.metadata.name == "web" && object.metadata.labels["a/b"] == "c" && object.nothing == null',
     'has(object.metadata.name) && !has(object.metadata.namespace) && object.ports[1] == 443 && 80 in object.ports && "x" in object.data',
+    '!has(object.nothing.spec) && !has(object.ratio.spec)',
+    'object.nothing.?spec.size.orValue(4) == 4 && !object.?nothing.spec.hasValue() && !object.nothing[?"a"].hasValue()',
     'object.ports.all(p, p > 0) && object.ports.exists(p, p == 443) && object.ports.exists_one(p, p == 80)',
     'object.ports.map(p, p + 1) == [81, 444] && object.ports.map(p, p > 80, string(p)) == ["443"] && object.ports.filter(p, p < 100) == [80]',
     'object.data.all(k, k == "x") && object.data.exists(k, v, k == "x" && v == "y") && object.ports.all(i, p, i < 2 && p > 2)',

@@ -6,6 +6,7 @@ import {
   ArrayList,
   EntryMap,
   Failure,
+  ListValue,
   MapValue,
   NO_OVERLOAD,
   Optional,
@@ -161,8 +162,9 @@ function selectOther(value: Value, field: string): Value {
 export function selectOptional(value: Value, key: Value): Value {
   if (value instanceof Failure) return value;
   const container = value instanceof Optional ? value.value : value;
-  if (container === undefined) return Optional.none;
-  if (!(container instanceof MapValue)) return NO_OVERLOAD;
+  if (container instanceof ListValue) return NO_OVERLOAD;
+  // Null and scalars have no fields. So `oldObject.?spec` is none in a create.
+  if (!(container instanceof MapValue)) return Optional.none;
   const found = container.get(key);
   if (found instanceof Failure) return found;
   return found === undefined ? Optional.none : new Optional(found);
@@ -171,8 +173,8 @@ export function selectOptional(value: Value, key: Value): Value {
 function isPresent(value: Value, field: string): Value {
   if (value instanceof Failure) return value;
   const container = value instanceof Optional ? value.value : value;
-  if (container === undefined) return false;
-  return container instanceof MapValue ? container.get(field) !== undefined : NO_OVERLOAD;
+  if (container instanceof ListValue) return NO_OVERLOAD;
+  return container instanceof MapValue && container.get(field) !== undefined;
 }
 
 /** The value of an optional element in a literal; undefined if it is none. */
