@@ -1,6 +1,7 @@
 export { scaleStrategy } from './autoscaling/scale.ts';
 export { strategyFor } from './built-in.ts';
 export { converterBetween } from './conversion/convert.ts';
+export { definitionToV1 } from './conversion/definition.ts';
 export { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from './core/service/allocation.ts';
 export { type CustomResourceDecoder, customResourceDecoder } from './crd/custom-resource/decoder.ts';
 export { customResourceFacts } from './crd/custom-resource/field-facts.ts';
@@ -17,6 +18,7 @@ export {
 export { compareVersionPriority } from './crd/definition/version-priority.ts';
 export { type CoercionMode, SchemaCoercer } from './crd/schema/pruning-defaulting.ts';
 export { type StructuralSchema, toStructuralSchema } from './crd/schema/structural.ts';
+export { pruningSchema } from './crd/schema/unpruned.ts';
 export * from './deprecated.ts';
 export {
   AUTO_UPDATE,

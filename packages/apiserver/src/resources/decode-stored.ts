@@ -13,13 +13,14 @@ import {
   type Resource,
 } from '@wherry/api';
 import { isObject } from '@wherry/formats';
-import { converterBetween } from '@wherry/kinds';
+import { converterBetween, definitionToV1 } from '@wherry/kinds';
 
 /**
  * Returns the object itself if it is as an API server writes it, and otherwise a copy in the storage version.
  * @throws Error if it has another kind, or a field of a wrong type
  */
-export function decodeBuiltIn(resource: Resource, object: ApiObject): ApiObject {
+export function decodeBuiltIn(resource: Resource, stored: ApiObject): ApiObject {
+  const object = stored.apiVersion === 'apiextensions.k8s.io/v1beta1' ? definitionToV1(stored) : stored;
   const storageVersion = groupVersion(resource);
   const apiVersion = String(object.apiVersion || storageVersion);
   const kind = String(object.kind || resource.kind);
@@ -28,7 +29,7 @@ export function decodeBuiltIn(resource: Resource, object: ApiObject): ApiObject 
   if (node === undefined) throw new Error(`no kind ${quote(kind)} is registered for version ${quote(apiVersion)}`);
   if (kind !== resource.kind)
     throw new Error(`converting (${version}.${kind}) to (${resource.kind}): unknown conversion`);
-  const isTyped = object.apiVersion === storageVersion && object.kind === kind;
+  const isTyped = stored.apiVersion === storageVersion && object.kind === kind;
   if (isTyped && fitsSchema(node, object) && hasServersMetadata(object)) return object;
   const defaulted = applyDefaults(group, version, kind, { ...decoded(node, object), apiVersion, kind });
   return converterBetween({ ...resource, group, version }, resource)?.(defaulted) ?? defaulted;

@@ -14,6 +14,7 @@ import {
   customResourceStrategy,
   isCrdConditionTrue,
   parseScaleFields,
+  pruningSchema,
   SchemaCoercer,
   selectableFields,
   toStructuralSchema,
@@ -60,7 +61,7 @@ export function servedDefinition(
     (version): VersionParts => ({
       version,
       encoding: encodingOf(names.kind, groupVersion({ group, version: version.name })),
-      structure: toStructuralSchema(version.schema?.openAPIV3Schema ?? {}),
+      structure: toStructuralSchema(pruningSchema(spec, version.schema?.openAPIV3Schema)),
     }),
   );
   const storage = all.find(({ version }) => version.storage);
@@ -95,6 +96,7 @@ export function servedDefinition(
     cacheFingerprint: JSON.stringify([
       names,
       namespaced,
+      spec.preserveUnknownFields,
       storage.version.name,
       (convert === undefined ? [storage] : all).map(({ version }) => version.schema),
       Object.keys(fieldSelectors),
@@ -120,7 +122,10 @@ export function servedDefinition(
         const kind: ServedKind = {
           resource,
           apiVersion: groupVersion(resource),
-          node: customResourceFacts(version.schema?.openAPIV3Schema ?? {}, `${group}.${version.name}.${names.kind}`),
+          node: customResourceFacts(
+            pruningSchema(spec, version.schema?.openAPIV3Schema),
+            `${group}.${version.name}.${names.kind}`,
+          ),
           storedKind,
           conversion: undefined,
           hasStatus: version.subresources?.status !== undefined,

@@ -56,7 +56,7 @@ function validateAfterSpec(
   const { spec, status } = definition;
   validateStoredVersions(errors, status?.storedVersions ?? [], spec.versions);
   validateApproval(errors, definition, old);
-  if (spec.preserveUnknownFields === true) {
+  if (spec.preserveUnknownFields === true && old?.spec.preserveUnknownFields !== true) {
     const detail =
       'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
     errors.push(invalid('spec.preserveUnknownFields', true, detail));

@@ -41,7 +41,8 @@ export function validateVersions(errors: ErrorList, versions: readonly Version[]
     : []) {
     const at = `${path}.openAPIV3Schema`;
     if (value?.openAPIV3Schema === undefined) {
-      errors.push(required(at));
+      // A CRD that was created through v1beta1 may have no schema.
+      if (old.every(({ schema }) => schema?.openAPIV3Schema !== undefined)) errors.push(required(at));
       continue;
     }
     const users = path === 'spec.validation' ? versions : [version];
