@@ -136,6 +136,8 @@ export class WatchCache {
       if (reloads !== this.#reloads || missed.length > MISSED_MAX) continue;
       this.#missed.delete(prefix);
       const cache = this.#byPrefix.get(prefix) ?? this.#newCache(resource);
+      // As upstream, the change of a CRD ends its watches without an error.
+      cache.terminateWatchers();
       cache.reset(items, revision, resource);
       for (const event of missed) cache.apply(event);
       this.#byPrefix.set(prefix, cache);
@@ -170,6 +172,7 @@ export class WatchCache {
 
   /** Removes the cache of a resource that is no longer served. */
   drop(cache: ResourceCache): void {
+    cache.terminateWatchers();
     cache.reset([], this.#revision);
     this.#byPrefix.delete(cache.resource.prefix);
   }

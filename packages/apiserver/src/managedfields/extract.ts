@@ -48,7 +48,9 @@ function specifiedFields(shape: StructShape, value: Fields): FieldSet | undefine
     if (fieldValue === undefined || untracked) continue;
     const child =
       fieldValue === null || (isFields(fieldValue) && hasNoFields(fieldValue)) ? leaf : specified(inner, fieldValue);
-    if (child !== undefined) node[element] = child;
+    if (child === undefined) continue;
+    // A preserved unknown field is owned like the entry of a map, so that it goes when it is no longer applied.
+    node[element] = shape.isOpen && !shape.fields.has(name) ? withSelf(child) : child;
   }
   return isEmpty(node) ? undefined : node;
 }

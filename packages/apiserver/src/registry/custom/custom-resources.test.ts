@@ -239,6 +239,68 @@ it('a watch resumes at a server that started later', async () => {
   watch.close();
 });
 
+describe('the metadata of an embedded resource', () => {
+  const embedded = {
+    type: 'object',
+    'x-kubernetes-embedded-resource': true,
+    'x-kubernetes-preserve-unknown-fields': true,
+  };
+  const type = { apiVersion: 'v1', kind: 'Pod' };
+  const withMetadata = (schema: JSONSchemaProps) => ({
+    ...embedded,
+    properties: { metadata: { type: 'object', ...schema } },
+  });
+
+  it('gets the defaults of its schema, without unknown fields', async () => {
+    const metadata = { name: 'inner', mood: 'calm' };
+    const properties = {
+      field: withMetadata({ properties: { name: { type: 'string', default: 'inner' } } }),
+      whole: withMetadata({ default: metadata }),
+      outer: { type: 'object', properties: { pod: embedded }, default: { pod: { ...type, metadata } } },
+    };
+    await define(definition('nests', { schema: { openAPIV3Schema: schemaOf({ type: 'object', properties }) } }));
+    const body = object('Nest', 'a', { field: { ...type, metadata: {} }, whole: type });
+    const pod = { ...type, metadata: { name: 'inner' } };
+    const { json } = await api.request('POST', path('nests'), { body });
+    expect(json.spec).toEqual({ field: pod, whole: pod, outer: { pod } });
+  });
+});
+
+it('removes a preserved unknown object that is no longer applied', async () => {
+  const open = { ...spec, 'x-kubernetes-preserve-unknown-fields': true };
+  await define(definition('sacks', { schema: { openAPIV3Schema: schemaOf(open) } }));
+  const apply = (fields: object) =>
+    api.request('PATCH', `${path('sacks')}/a?fieldManager=packer`, {
+      body: object('Sack', 'a', fields),
+      contentType: 'application/apply-patch+yaml',
+    });
+  expect((await apply({ size: 1, lining: { silk: true } })).text).toContain('"f:lining":{".":{},"f:silk":{}}');
+  expect((await apply({ size: 1 })).json.spec).toEqual({ size: 1 });
+});
+
+it('refuses a patch that removes the resourceVersion', async () => {
+  await define(definition('pegs'));
+  await api.request('POST', path('pegs'), { body: object('Peg', 'a') });
+  const patch = { body: { metadata: { resourceVersion: null } }, contentType: 'application/merge-patch+json' };
+  const { json } = await api.request('PATCH', `${path('pegs')}/a`, patch);
+  expect(json.message).toContain('metadata.resourceVersion: Invalid value: 0: must be specified for an update');
+});
+
+it('does not ratchet a rule about the apiVersion', async () => {
+  const openAPIV3Schema = { type: 'object', properties: { apiVersion: { type: 'string', pattern: '/v1$' } } };
+  await define(definition('rods', {}, [{ name: 'v2', served: true, storage: false, schema: { openAPIV3Schema } }]));
+  await api.request('POST', path('rods'), { body: object('Rod', 'a') });
+  const patch = { body: { metadata: { labels: { bent: 'no' } } }, contentType: 'application/merge-patch+json' };
+  expect((await api.request('PATCH', `${path('rods', 'v2')}/a`, patch)).status).toBe(422);
+});
+
+it('reports unknown fields in the order of their paths', async () => {
+  await define(definition('urns'));
+  const body = object('Urn', 'a', { zinc: 1, ash: 2 });
+  const { json } = await api.request('POST', `${path('urns')}?fieldValidation=Strict`, { body });
+  expect(json.message).toContain('unknown field "spec.ash", unknown field "spec.zinc"');
+});
+
 describe('a changed schema', () => {
   it('applies to existing objects, and ends watches', async () => {
     await define(definition('toys'));
@@ -256,7 +318,7 @@ describe('a changed schema', () => {
     await expect
       .poll(async () => (await api.request('GET', `${path('toys')}/a`)).json.spec)
       .toEqual({ size: 3, color: 'grey' });
-    expect(await watch.next()).toMatchObject({ type: 'ERROR', object: { code: 410 } });
+    expect(await watch.next()).toBeUndefined();
   });
 
   it('of another version prunes the fields that this version lacks', async () => {

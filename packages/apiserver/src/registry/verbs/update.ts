@@ -212,7 +212,7 @@ function checkPreconditions(context: StoredContext, current: Entry, desired: Obj
   if (info.verb !== 'patch') checkStoredUid(storedKind, current, desired.uid, dryRun);
   const revision = desired.resourceVersion ?? '';
   if (revision === '' || revision === '0') {
-    if (storedKind.strategy.allowUnconditionalUpdate === false && info.verb === 'update') {
+    if (storedKind.strategy.allowUnconditionalUpdate === false) {
       throw invalid({ group: storedKind.group, kind: storedKind.resource }, info.name, [unconditionalUpdate]);
     }
   } else if (context.registry.consistency.isStale(revision, current.revision)) {

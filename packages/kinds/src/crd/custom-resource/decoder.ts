@@ -24,7 +24,7 @@ export function customResourceDecoder(structure: StructuralSchema): CustomResour
             ? []
             : [
                 ...(metadata?.strictProblems ?? []).map((problem) => problem.replace('"', '"metadata.')),
-                ...[...coercer.unknown, ...coercer.unknownEmbedded].map((path) => `unknown field "${path}"`),
+                ...[...coercer.unknown.sort(), ...coercer.unknownEmbedded].map((path) => `unknown field "${path}"`),
               ],
         ...(error === undefined ? {} : { error }),
       };

@@ -25,7 +25,9 @@ export function customResourceStrategy(
   const cel = celValidator(structure);
   const validate = (object: ApiObject, old?: ApiObject): FieldError[] => {
     const errors: FieldError[] = [];
-    validateValue(errors, structure, asJson(object), '', old && asJson(old));
+    // The old object has been converted to this version, so its type cannot excuse that of the new one.
+    const before = old && { ...asJson(old), apiVersion: null, kind: null };
+    validateValue(errors, structure, asJson(object), '', before);
     if (scale !== undefined) {
       validateReplicas(errors, scale.specReplicas, object);
       validateReplicas(errors, scale.statusReplicas, object);

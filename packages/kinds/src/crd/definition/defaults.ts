@@ -2,7 +2,7 @@
 // Upstream: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go.
 import { aggregateText, type JSONSchemaProps, type ObjectMeta } from '@wherry/api';
 import type { Json, JsonObject } from '@wherry/formats';
-import { jsonEqual, privateCopy } from '@wherry/formats';
+import { privateCopy } from '@wherry/formats';
 import { type ErrorList, invalid } from '../../validation/errors.ts';
 import { compileRuleTree, validateRules } from '../schema/cel-validation.ts';
 import {
@@ -48,8 +48,10 @@ function validateDefault(
 ): void {
   const structure = toStructuralSchema(schema);
   if (inMetadata === undefined) {
-    const pruned = new SchemaCoercer('prune').value(structure, privateCopy(defaultValue));
-    if (!jsonEqual(pruned, defaultValue)) errors.push(invalid(path, defaultValue, 'must not have unknown fields'));
+    const coercer = new SchemaCoercer('prune');
+    coercer.value(structure, privateCopy(defaultValue));
+    // Unknown fields in the metadata of an embedded resource are allowed, and dropped when the default is used.
+    if (coercer.hasPruned) errors.push(invalid(path, defaultValue, 'must not have unknown fields'));
   }
   const before = errors.length;
   const problem = inMetadata && metadataProblem(inMetadata(privateCopy(defaultValue)));

@@ -3,7 +3,7 @@
 // k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go;
 // k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta/algorithm.go.
 import { decodeObject, facts, type ObjectNode, PROBLEMS_MAX } from '@wherry/api';
-import { type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
+import { isObject, type Json, jsonEqual, privateCopy, setOwn } from '@wherry/formats';
 import type { StructuralSchema } from './structural.ts';
 
 type MutableObject = Record<string, Json>;
@@ -41,6 +41,8 @@ export class SchemaCoercer {
   error: string | undefined;
   /** Whether anything was pruned or defaulted. */
   changed = false;
+  /** Whether the schema has removed a field. */
+  hasPruned = false;
   readonly #path: Step[] = [];
   readonly #keepsNulls: boolean;
   #appliesDefaults: boolean;
@@ -101,9 +103,13 @@ export class SchemaCoercer {
       if (Object.hasOwn(kept, name)) continue;
       this.changed = true;
       const child = properties.get(name) as StructuralSchema;
-      setOwn(kept, name, this.#defaulted(child, defaultValue, name));
+      const value = this.#copyOfDefault(defaultValue, name);
+      setOwn(kept, name, isResource && resourceFields.has(name) ? value : this.#child(child, name, value));
     }
-    if (isResource && this.#path.length > 0) this.#coerceEmbeddedMeta(kept);
+    if (isResource && this.#path.length > 0) {
+      this.#defaultEmbeddedMeta(properties.get('metadata'), kept['metadata']);
+      this.#coerceEmbeddedMeta(kept);
+    }
     return kept;
   }
 
@@ -114,16 +120,38 @@ export class SchemaCoercer {
       return this.#keepsNulls && structure.types.length > 0 ? null : undefined;
     }
     this.changed = true;
-    return this.#defaulted(structure, structure.defaultValue, '');
+    return this.value(structure, this.#copyOfDefault(structure.defaultValue, ''));
   }
 
-  #defaulted(structure: StructuralSchema, defaultValue: Json, name: string): Json {
+  #child(structure: StructuralSchema, name: string, value: Json): Json {
+    this.#path.push(name);
+    const coerced = this.value(structure, value);
+    this.#path.pop();
+    return coerced;
+  }
+
+  #copyOfDefault(defaultValue: Json, name: string): Json {
     this.#defaultsBytes += name.length + JSON.stringify(defaultValue).length + '"":,'.length;
     if (this.#defaultsBytes > DEFAULTS_BYTES_MAX) {
       this.error ??= `the defaults of its schema add more than ${DEFAULTS_BYTES_MAX} bytes`;
       this.#appliesDefaults = false;
     }
-    return this.value(structure, privateCopy(defaultValue));
+    return privateCopy(defaultValue);
+  }
+
+  /** The schema gives metadata its defaults, but does not prune it. */
+  #defaultEmbeddedMeta(structure: StructuralSchema | undefined, value: Json | undefined): void {
+    if (structure === undefined || !this.#appliesDefaults) return;
+    if (Array.isArray(value)) {
+      for (const item of value) this.#defaultEmbeddedMeta(structure.items, item);
+    }
+    if (!isObject(value)) return;
+    for (const [name, defaultValue] of structure.propertyDefaults) {
+      if (Object.hasOwn(value, name)) continue;
+      this.changed = true;
+      setOwn(value as MutableObject, name, this.#copyOfDefault(defaultValue, name));
+    }
+    for (const [name, child] of Object.entries(value)) this.#defaultEmbeddedMeta(structure.properties.get(name), child);
   }
 
   #coerceEmbeddedMeta(object: MutableObject): void {
@@ -152,6 +180,7 @@ export class SchemaCoercer {
 
   #without(object: MutableObject, pruned: ReadonlySet<string>): MutableObject {
     this.changed = true;
+    this.hasPruned = true;
     const kept: MutableObject = {};
     for (const name in object) if (!pruned.has(name)) setOwn(kept, name, object[name] as Json);
     return kept;
