@@ -16,3 +16,12 @@ export function newlyWorded({ status, headers, body }: ApiAnswer): ApiAnswer {
     body: Buffer.from(renewed(body.toString())),
   };
 }
+
+const newerDeprecation = /299 - "\S+ \w+ is deprecated in v1\.35\+, unavailable in v1\.38\+"(, )?/;
+
+/** An answer of Wherry's without the warning for an API that only v1.35 deprecates. */
+export function withoutNewerDeprecation(answer: ApiAnswer): ApiAnswer {
+  const { warning, ...headers } = answer.headers;
+  const others = warning?.replace(newerDeprecation, '');
+  return { ...answer, headers: others ? { ...headers, warning: others } : headers };
+}

@@ -2,7 +2,7 @@ import { type Difference, differencesOf } from './answer-differences.ts';
 import type { ApiAnswer } from './api-client.ts';
 import type { Case } from './cases.ts';
 import { Conversation } from './conversation.ts';
-import { newlyWorded } from './newer-words.ts';
+import { newlyWorded, withoutNewerDeprecation } from './newer-words.ts';
 import { normalise, type PlainAnswer } from './normalise.ts';
 import { ObjectWatches } from './object-watches.ts';
 import type { Servers } from './servers.ts';
@@ -78,7 +78,7 @@ export class CaseRunner {
       const request = isOwn ? step(answers) : step;
       const { answer, events } = await conversation.exchange(request);
       answers.push(answer);
-      const worded = side === 'official' ? newlyWorded(answer) : answer;
+      const worded = side === 'official' ? newlyWorded(answer) : withoutNewerDeprecation(answer);
       const plain = normalise(request, { answer: worded, events }, { isOwn, literals, view, port: server.port });
       played.push({ request, plain });
     }

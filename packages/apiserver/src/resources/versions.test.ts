@@ -55,3 +55,13 @@ it('a field whose feature gate is off passes strict validation, and is dropped',
   const { status, json } = await api.request('POST', path, { body: { metadata, template: { spec } } });
   expect([status, json.template.spec.workloadRef]).toEqual([201, undefined]);
 });
+
+it.each([
+  ['resource.k8s.io/v1beta1', 'deviceclasses', 'DeviceClass'],
+  ['coordination.k8s.io/v1alpha2', 'leasecandidates', 'LeaseCandidate'],
+  ['admissionregistration.k8s.io/v1alpha1', 'mutatingadmissionpolicies', 'MutatingAdmissionPolicy'],
+])('%s warns that v1.35 deprecates it', async (version, resource, kind) => {
+  await using api = await startTestServer();
+  const { headers } = await api.request('GET', `/apis/${version}/${resource}`);
+  expect(String(headers.warning)).toBe(`299 - "${version} ${kind} is deprecated in v1.35+, unavailable in v1.38+"`);
+});

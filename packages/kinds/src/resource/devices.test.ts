@@ -162,12 +162,30 @@ describe('a ResourceSlice', () => {
   const good: ResourceSliceSpec = { driver: 'gpu.example.com', nodeName: 'node-1', pool };
   const rule = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
   const at = 'spec.devices[0]';
+  const counters = { lanes: { value: '4' } };
+  const numbered = <T>(length: number, rest: T) =>
+    Array.from({ length }, (_, index) => ({ name: `n${index}`, ...rest }));
   const cases: readonly (readonly [string, Partial<ResourceSliceSpec>, readonly string[]])[] = [
     ['nothing', {}, []],
     [
       'a device',
       { devices: [{ name: 'gpu-0', attributes: { model: { string: 'a' }, 'b.c/d': { version: '1.0.0' } } }] },
       [],
+    ],
+    [
+      'counters beside devices',
+      { sharedCounters: numbered(1, { counters }), devices: numbered(1, {}) },
+      ['spec: Invalid value: "": only one of `sharedCounters` or `devices` is allowed'],
+    ],
+    [
+      'nine sets of counters',
+      { sharedCounters: numbered(9, { counters }) },
+      ['spec.sharedCounters: Too many: 9: must have at most 8 items'],
+    ],
+    [
+      '70 devices that consume counters',
+      { devices: numbered(70, { consumesCounters: [{ counterSet: 'bus', counters }] }) },
+      ['spec.devices: Too many: 70: must have at most 64 items'],
     ],
     [
       'two places',

@@ -3,6 +3,7 @@
 
 import {
   type Counter,
+  type CounterSet,
   type Device,
   type DeviceAttribute,
   type DeviceCounterConsumption,
@@ -15,7 +16,7 @@ import { parseSemver, utf8Length } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { type ErrorList, invalid, required, tooLong } from '../validation/errors.ts';
+import { type ErrorList, invalid, required, tooLong, tooMany } from '../validation/errors.ts';
 import { validateDnsLabel, validateDnsSubdomain, validateImmutable, validateRequired } from '../validation/fields.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import { validateCapacity } from './capacity.ts';
@@ -26,12 +27,14 @@ import { validateTaint } from './taints.ts';
 const specSchema = schemaOf(resources.resourceslices).field('spec');
 
 const DEVICES_MAX = 128;
+/** If a device has taints or consumes counters. */
+const COSTLY_DEVICES_MAX = 64;
 const PROPERTIES_MAX = 32;
 const ATTRIBUTE_LENGTH_MAX = 64;
 const TAINTS_MAX = 16;
-const SHARED_COUNTERS_MAX = 32;
-const DEVICE_COUNTERS_MAX = 32;
-const SLICE_COUNTERS_MAX = 1024;
+const COUNTER_SETS_MAX = 8;
+const CONSUMPTIONS_MAX = 2;
+const COUNTERS_MAX = 32;
 
 export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: ResourceSliceSpec): void {
   validateCsiDriverName(errors, spec.driver, 'spec.driver');
@@ -42,28 +45,24 @@ export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: 
     validateImmutable(errors, specSchema.field('nodeName'), spec.nodeName, old.nodeName, 'spec.nodeName');
   }
   validateNodeSelection(errors, spec);
-  const devices = spec.devices ?? [];
+  const { devices = [], sharedCounters: sets = [] } = spec;
+  if (devices.length > 0 && sets.length > 0) {
+    errors.push(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'));
+  }
   const validate = (_errors: ErrorList, device: Device, at: string): void => {
     validateDevice(errors, device, at);
     validateDeviceNodeSelection(errors, device, spec.perDeviceNodeSelection === true, at);
   };
-  validateSet(errors, devices, DEVICES_MAX, 'spec.devices', validate, ({ name }) => name);
-  const used = sum(devices.map((device) => countCounters(device.consumesCounters)));
-  if (used > SLICE_COUNTERS_MAX) {
-    const detail = `the total number of counters in devices must not exceed ${SLICE_COUNTERS_MAX}`;
-    errors.push(invalid('spec.devices', used, detail));
-  }
-  const sets = spec.sharedCounters;
-  const shared = countCounters(sets);
-  if (shared > SHARED_COUNTERS_MAX) {
-    const detail = `the total number of shared counters must not exceed ${SHARED_COUNTERS_MAX}`;
-    errors.push(invalid('spec.sharedCounters', shared, detail));
-  }
-  const validateCounterSet = (_errors: ErrorList, set: NonNullable<typeof sets>[number], at: string): void => {
+  const isCostly = devices.some(
+    ({ taints = [], consumesCounters = [] }) => taints.length + consumesCounters.length > 0,
+  );
+  const devicesMax = isCostly ? COSTLY_DEVICES_MAX : DEVICES_MAX;
+  validateSet(errors, devices, devicesMax, 'spec.devices', validate, ({ name }) => name);
+  const validateCounterSet = (_errors: ErrorList, set: CounterSet, at: string): void => {
     if (validateRequired(errors, set.name, `${at}.name`)) validateDnsLabel(errors, set.name, `${at}.name`);
     validateCounters(errors, set.counters, `${at}.counters`);
   };
-  validateSet(errors, sets, Number.POSITIVE_INFINITY, 'spec.sharedCounters', validateCounterSet, ({ name }) => name);
+  validateSet(errors, sets, COUNTER_SETS_MAX, 'spec.sharedCounters', validateCounterSet, ({ name }) => name);
 }
 
 function validatePool(errors: ErrorList, pool: ResourcePool): void {
@@ -168,7 +167,7 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
   validateSet(
     errors,
     device.consumesCounters,
-    DEVICE_COUNTERS_MAX,
+    CONSUMPTIONS_MAX,
     `${path}.consumesCounters`,
     validateConsumption,
     ({ counterSet }) => counterSet,
@@ -197,13 +196,6 @@ function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: 
 function validateCounters(errors: ErrorList, counters: Readonly<Record<string, Counter>>, path: string): void {
   const names = Object.keys(counters ?? {});
   if (names.length === 0) errors.push(required(path));
-  for (const name of names) validateDnsLabel(errors, name, path);
-}
-
-function countCounters(sets: readonly { readonly counters: Readonly<Record<string, Counter>> }[] | undefined): number {
-  return sum((sets ?? []).map(({ counters }) => Object.keys(counters ?? {}).length));
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0);
+  if (names.length > COUNTERS_MAX) errors.push(tooMany(path, names.length, COUNTERS_MAX));
+  else for (const name of names) validateDnsLabel(errors, name, `${path}[${name}]`);
 }
