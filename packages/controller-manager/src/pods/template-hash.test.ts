@@ -27,3 +27,10 @@ it('differs by content and by collision', () => {
 it('keeps meaningful values: false, zero and the empty string', () => {
   expect(canonicalJson({ a: false, b: 0, c: '', d: null, e: undefined, f: [] })).toBe('{"a":false,"b":0,"c":""}');
 });
+
+it.each(['labelSelector', 'namespaceSelector'])('tells an empty %s from none', (field) => {
+  const term = (selector: object | null) => canonicalJson({ topologyKey: 'rack', [field]: selector });
+  expect(term({})).not.toBe(term(null));
+  expect(term({ matchLabels: {} })).toBe(term({}));
+  expect(term(null)).toBe('{"topologyKey":"rack"}');
+});
