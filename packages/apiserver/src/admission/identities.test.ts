@@ -67,11 +67,13 @@ const volumes = [
 ];
 const ownPod = object({ metadata: { name: 'p', uid: 'u1' }, spec: { nodeName: 'n1', volumes } });
 const otherPod = object({ metadata: { name: 'o', uid: 'u2' }, spec: { nodeName: 'n2' } });
+const claimVolume = { name: 'c', persistentVolumeClaim: { claimName: 'lost' } };
+const claimingPod = object({ metadata: { name: 'c', uid: 'u3' }, spec: { nodeName: 'n1', volumes: [claimVolume] } });
 const reader = {
   read: ({ resource }: { readonly resource: string }, _: string, name: string) => {
     if (resource === 'nodes') return name === 'n1' ? { metadata: { name, uid: 'n1-uid' } } : undefined;
     if (resource === 'csidrivers') return { spec: { tokenRequests: [{ audience: 'of-driver' }] } };
-    return { p: ownPod, o: otherPod }[name];
+    return { p: ownPod, o: otherPod, c: claimingPod }[name];
   },
 } as unknown as ObjectReader;
 
@@ -268,6 +270,11 @@ describe('NodeRestriction', () => {
       'no token for another audience',
       { of: '/serviceaccounts', subresource: 'token', object: token(bound('p', 'u1'), ['other']) },
       'audience "other" not found in pod spec volume, system:node:n1 is not authorized to request tokens for this audience',
+    ],
+    [
+      'no token for an allowed audience while a claim of its pod is missing',
+      { of: '/serviceaccounts', subresource: 'token', object: token(bound('c', 'u3'), ['registry']) },
+      'error validating audience "registry": persistentvolumeclaim "lost" not found',
     ],
     [
       'no token for several audiences',

@@ -79,3 +79,15 @@ test.each([
   expect((await api.request('GET', target)).status).toBe(status);
   expect((await api.request('GET', `${addresses}/10.96.0.1`)).json.spec).toMatchObject({ parentRef });
 });
+
+test('a deleted binding for public information returns with the subjects of a protected system:discovery', async () => {
+  await using api = await startTestServer();
+  const bindings = '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings';
+  const subjects = [{ kind: 'Group', name: 'staff' }];
+  const body = { metadata: { annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'false' } }, subjects };
+  await api.request('PATCH', `${bindings}/system:discovery`, { body, contentType: 'application/merge-patch+json' });
+  await api.request('DELETE', `${bindings}/system:public-info-viewer`);
+  await api.server.registry.objects.fresh();
+  await bootstrap(api.server, setUp);
+  expect((await api.request('GET', `${bindings}/system:public-info-viewer`)).json).toMatchObject(body);
+});

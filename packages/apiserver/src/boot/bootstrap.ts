@@ -10,7 +10,7 @@ import {
   type ServiceCIDR,
 } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
-import { type Json, jsonEqual } from '@wherry/formats';
+import { type Json, jsonEqual, pick } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
@@ -21,7 +21,7 @@ import { forEachConcurrently } from '../registry/concurrently.ts';
 import type { BootstrapHook } from '../startup/post-start-hooks.ts';
 import type { Apiserver } from './assemble.ts';
 import { extensionAuthentication, kubernetesService, serviceCidr, systemNamespaces } from './bootstrap-objects.ts';
-import { reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
+import { isProtected, reconciledBinding, reconciledRole } from './rbac-reconciliation.ts';
 
 export interface BootstrapOptions {
   readonly serviceRange: string;
@@ -115,10 +115,28 @@ function rbacSteps(server: Apiserver, { authorizationModes, standsIn }: Bootstra
   const bindings = bootstrapPolicy.clusterRoleBindings.filter((binding) => !(standsIn && lendsControllerRole(binding)));
   return [
     ...bootstrapPolicy.clusterRoles.map((role) => () => reconcileRole(server, 'clusterroles', role)),
-    ...[...bindings, ...extra].map((binding) => () => reconcileBinding(server, 'clusterrolebindings', binding)),
+    ...[...bindings, ...extra].map((binding) => () => reconcileClusterBinding(server, binding)),
     ...bootstrapPolicy.roles.map((role) => () => reconcileRole(server, 'roles', role)),
     ...bootstrapPolicy.roleBindings.map((binding) => () => reconcileBinding(server, 'rolebindings', binding)),
   ];
+}
+
+/**
+ * `system:public-info-viewer` was split off `system:discovery`, and begins as its copy. So where an administrator has
+ * protected that one and deleted this one, anonymous users get no rights back.
+ */
+async function reconcileClusterBinding(server: Apiserver, desired: ClusterRoleBinding): Promise<void> {
+  const { registry, kinds } = server;
+  const name = desired.metadata?.name;
+  if (name === 'system:public-info-viewer') {
+    const source = registry.reader.read(resources.clusterrolebindings, '', 'system:discovery');
+    if (source !== undefined && isProtected(source)) {
+      const metadata = { name, ...pick(source.metadata, 'labels', 'annotations') };
+      const copy: ClusterRoleBinding = { ...desired, metadata, subjects: source.subjects ?? [] };
+      await createIfMissing(registry, kinds, RBAC, 'clusterrolebindings', copy);
+    }
+  }
+  await reconcileBinding(server, 'clusterrolebindings', desired);
 }
 
 /** Whether it gives a controller's role to the manager's own user. */

@@ -55,7 +55,7 @@ export function reconciledBinding<T extends Pick<RoleBinding, 'metadata' | 'role
     : { ...existing, metadata, ...(missing.length === 0 ? {} : { subjects: [...subjects, ...missing] }) };
 }
 
-function isProtected({ metadata }: { readonly metadata?: ObjectMeta }): boolean {
+export function isProtected({ metadata }: { readonly metadata?: ObjectMeta }): boolean {
   return metadata?.annotations?.[AUTO_UPDATE] === 'false';
 }
 

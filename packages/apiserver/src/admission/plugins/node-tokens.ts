@@ -4,6 +4,8 @@ import { type Authorizer, forResource, retryUntilWebhooksAnswer } from '../../au
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { AdmissionAttributes } from '../chain.ts';
 
+type Read = ObjectReader['read'];
+
 /**
  * The reason why a kubelet may not get the token, if any. The token must be bound to a pod on its node that uses this
  * audience.
@@ -52,8 +54,17 @@ function audienceProblem(
     return 'node may only request 0 or 1 audiences';
   }
   const [audience = ''] = audiences;
-  if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, reader))) {
-    return undefined;
+  const missing = new Set<string>();
+  const read: Read = (resource, inNamespace, named) => {
+    const found = reader.read(resource, inNamespace, named);
+    if (found === undefined)
+      missing.add(notFound({ group: resource.group, resource: resource.kind.toLowerCase() }, named).message);
+    return found;
+  };
+  if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, read))) return undefined;
+  if (missing.size > 0) {
+    const reasons = [...missing].join(', ');
+    return `error validating audience ${JSON.stringify(audience)}: ${missing.size > 1 ? `[${reasons}]` : reasons}`;
   }
   // Audiences that no volume needs, such as those of image credential providers, must be allowed by RBAC.
   const target = { version: 'v1', resource: audience, namespace, name };
@@ -62,20 +73,21 @@ function audienceProblem(
     : `audience ${JSON.stringify(audience)} not found in pod spec volume, ${user.name} is not authorized to request tokens for this audience`;
 }
 
-function wantsToken(volume: Volume, pod: Pod, audience: string, reader: ObjectReader): boolean {
+function wantsToken(volume: Volume, pod: Pod, audience: string, read: Read): boolean {
   const isProjected = (volume.projected?.sources ?? []).some(
     ({ serviceAccountToken }) => serviceAccountToken !== undefined && (serviceAccountToken.audience ?? '') === audience,
   );
-  return isProjected || driverWantsToken(volume.csi?.driver ?? claimedDriver(volume, pod, reader), audience, reader);
+  return isProjected || driverWantsToken(volume.csi?.driver ?? claimedDriver(volume, pod, read), audience, read);
 }
 
-function driverWantsToken(driver: string | undefined, audience: string, reader: ObjectReader): boolean {
-  const requests = driver === undefined ? [] : reader.read(resources.csidrivers, '', driver)?.spec.tokenRequests;
+function driverWantsToken(driver: string | undefined, audience: string, read: Read): boolean {
+  const requests = driver === undefined ? [] : read(resources.csidrivers, '', driver)?.spec.tokenRequests;
   return (requests ?? []).some((request) => request.audience === audience);
 }
 
-function claimedDriver(volume: Volume, pod: Pod, reader: ObjectReader): string | undefined {
-  const claimName = claimNameOf(pod, volume) ?? '';
-  const claim = reader.read(resources.persistentvolumeclaims, pod.metadata?.namespace ?? '', claimName);
-  return reader.read(resources.persistentvolumes, '', claim?.spec?.volumeName ?? '')?.spec?.csi?.driver;
+function claimedDriver(volume: Volume, pod: Pod, read: Read): string | undefined {
+  const claimName = claimNameOf(pod, volume);
+  if (claimName === undefined) return undefined;
+  const claim = read(resources.persistentvolumeclaims, pod.metadata?.namespace ?? '', claimName);
+  return claim && read(resources.persistentvolumes, '', claim.spec?.volumeName ?? '')?.spec?.csi?.driver;
 }
