@@ -54,3 +54,10 @@ it('returns the last result at once for /livez', async () => {
   expect(await health.ready(2000)).toBeUndefined();
   expect(health.live(2000)).toBeUndefined();
 });
+
+it('takes a timeout of 0 for the default', async () => {
+  currentRevision = () => new Promise(() => {});
+  const problem = health.ready(0);
+  await clock.advance(2000);
+  expect(await problem).toBe('no answer from the store within 2000 ms');
+});

@@ -3,6 +3,8 @@ import type { Storage } from '../storage/storage.ts';
 
 /** How long a success is cached: a balancer probes up to four times a second, and each check is a quorum read. */
 const SUCCESS_TTL_MS = 1_000;
+/** As upstream, a timeout of 0 stands for this. */
+const TIMEOUT_MS_DEFAULT = 2_000;
 
 /** Whether the store answers consistent reads. */
 export class StoreHealth {
@@ -20,7 +22,7 @@ export class StoreHealth {
   /** For `/readyz`. A success is cached for a second; a failure is not. */
   async ready(timeoutMs: number): Promise<string | undefined> {
     if (this.#clock.monotonicMs() - this.#succeededAtMs < SUCCESS_TTL_MS) return undefined;
-    this.#pendingCheck ??= this.#check(timeoutMs);
+    this.#pendingCheck ??= this.#check(timeoutMs || TIMEOUT_MS_DEFAULT);
     await this.#pendingCheck;
     return this.#problem;
   }

@@ -111,3 +111,18 @@ describe('validating admission', () => {
     ).toBe(200);
   });
 });
+
+it('takes /v1 for the core group, in an object and in its owners', async () => {
+  const ownerReferences = [{ apiVersion: '/v1', kind: 'Secret', name: 'boss', uid: 'u-7' }];
+  const body = { apiVersion: '/v1', kind: 'Secret', metadata: { name: 'slashed', ownerReferences } };
+  const created = await api.request('POST', `${core}/secrets`, { body });
+  const applied = await api.request('PATCH', `${core}/secrets/slashed?fieldManager=m`, {
+    body,
+    contentType: 'application/apply-patch+yaml',
+  });
+  for (const { json } of [created, applied]) expect(json).toMatchObject({ ...body, apiVersion: 'v1' });
+});
+
+it('has no path for a named Binding', async () => {
+  expect((await api.request('GET', `${core}/bindings/one`)).status).toBe(404);
+});

@@ -209,9 +209,14 @@ function typeOf(value: Json, expected: ExpectedKind): TypeMeta {
   const { apiVersion, kind } = isObject(value) ? value : {};
   const isOther = typeof apiVersion === 'string' && apiVersion !== '' && apiVersion !== expected.formerVersion;
   return {
-    apiVersion: isOther ? apiVersion : groupVersion(expected),
+    apiVersion: isOther ? withoutEmptyGroup(apiVersion) : groupVersion(expected),
     kind: typeof kind === 'string' && kind !== '' ? kind : expected.kind,
   };
+}
+
+/** Clients that join group and version themselves write `/v1`. */
+export function withoutEmptyGroup(apiVersion: string): string {
+  return apiVersion.startsWith('/') ? apiVersion.slice(1) : apiVersion;
 }
 
 /** The error if the kind is unknown or not the expected one. The version is not compared. */

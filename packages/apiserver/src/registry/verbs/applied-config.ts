@@ -14,7 +14,7 @@ import { BODY_BYTES_MAX, checkNesting } from '../../codecs/body.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import { problemsOf } from '../../managedfields/validate.ts';
 import type { Fields } from '../../managedfields/values.ts';
-import { type ExpectedKind, warningsOf } from '../../resources/decode.ts';
+import { type ExpectedKind, warningsOf, withoutEmptyGroup } from '../../resources/decode.ts';
 import type { RequestContext } from '../context.ts';
 import type { WriteOptions } from '../options.ts';
 
@@ -103,7 +103,7 @@ function isPlain(value: unknown, depthMax: number): boolean {
 function checkType(value: { readonly [key: string]: Json }, expected: ExpectedKind): void {
   const kind = typeof value['kind'] === 'string' ? value['kind'] : '';
   const apiVersion = typeof value['apiVersion'] === 'string' ? value['apiVersion'] : '';
-  if (kind === expected.kind && apiVersion === groupVersion(expected)) {
+  if (kind === expected.kind && withoutEmptyGroup(apiVersion) === groupVersion(expected)) {
     return;
   }
   const { group, version } = parseGroupVersion(apiVersion) ?? { group: '', version: '' };

@@ -71,7 +71,9 @@ export async function patch(context: StoredContext): Promise<ApiResponse> {
   const next = (current: Entry): DesiredObject => {
     const decoded = patchedEntry(kind, current, parsed, options.fieldValidation);
     context.warnings.push(...decoded.warnings);
-    return { object: withoutRepeatedOwners(checkName(context, decoded.object), context.warnings), managed };
+    // Upstream looks at a patch's owners only after admission, and its warning says so.
+    const phase = ' after mutating admission happens';
+    return { object: withoutRepeatedOwners(checkName(context, decoded.object), context.warnings, phase), managed };
   };
   const result = await writeUpdate(context, options.dryRun, next);
   return entryResponse(context, 200, result.entry);
