@@ -15,6 +15,10 @@ signs:
     shows: the server has asked for the client to provide credentials
     means: The API server passes on an answer of the kubelet, whose client it is for logs and exec.
   - at: second
+    run: journalctl -u kubelet --since -5min
+    shows: Unable to authenticate the request.*certificate signed by unknown authority
+    means: The kubelet refuses the API server's client certificate.
+  - at: second
     run: grep clientCAFile /var/lib/kubelet/config.yaml | awk '{ print $2 }' | xargs openssl x509 -noout -subject -in
     shows: CN ?= ?monitoring
     means: This kubelet trusts another CA than the one that signed apiserver-kubelet-client.crt.

@@ -11,11 +11,15 @@ export interface Authorities {
   readonly frontProxy?: FrontProxy | undefined;
 }
 
-/** Authenticates a request to a daemon: by a proxy's headers, by client certificate, then by bearer token. */
+/**
+ * Authenticates a request to a daemon: by a proxy's headers, by client certificate, then by bearer token.
+ * @param onRefused is told why, if the request has credentials and none of them is valid
+ */
 export async function callerOf(
   message: IncomingMessage,
   { clients, frontProxy }: Authorities,
   access: Access,
+  onRefused?: (error: Error) => void,
 ): Promise<Caller | undefined> {
   const { socket, headersDistinct } = message;
   const request = {
@@ -26,6 +30,14 @@ export async function callerOf(
   const proxied = frontProxy && proxiedUser(request, clientCertificate(socket, frontProxy.authority), frontProxy);
   const user = proxied ?? certificateUser(certificate);
   if (typeof user === 'object') return user;
+
   const token = bearerToken(request);
-  return token === undefined ? undefined : await access.authenticate(token);
+  const caller = token === undefined ? undefined : await access.authenticate(token);
+  if (caller !== undefined) return caller;
+
+  const problems: string[] = [];
+  if (user !== undefined && clients !== undefined) problems.push(user);
+  if (token !== undefined) problems.push('invalid bearer token');
+  if (problems.length > 0) onRefused?.(new Error(problems.join(', ')));
+  return undefined;
 }

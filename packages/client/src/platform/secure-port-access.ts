@@ -116,9 +116,12 @@ export function delegatedAuthorization(
       clients: given.clients ?? published?.clients,
       frontProxy: given.frontProxy ?? published?.frontProxy,
     };
-    const caller = await platform.callerOf?.(request, authorities, authenticator);
-    // An invalid token gets 401. A request without one is anonymous, which RBAC may allow.
-    const otherwise = request.headers.authorization === undefined ? anonymous : undefined;
+    // Invalid credentials get 401. A request without any is anonymous, which RBAC may allow.
+    let otherwise = request.headers.authorization === undefined ? anonymous : undefined;
+    const caller = await platform.callerOf?.(request, authorities, authenticator, (error) => {
+      host.logger.warn({ err: error }, 'Unable to authenticate the request');
+      otherwise = undefined;
+    });
     return refuseCaller(authorizer, caller ?? otherwise, (request.method ?? '').toLowerCase(), path);
   };
 }

@@ -1,4 +1,4 @@
-import { createMetrics, Health, parseFlags, VirtualClock } from '@wherry/daemon';
+import { createMetrics, Health, parseFlags, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { callerOf } from '../access/caller-of.ts';
 import { ApiClient } from '../api/api-client.ts';
@@ -22,7 +22,12 @@ async function serve(...args) {
       new ApiClient(new ScriptedTransport((request) => (path === 'down' ? undefined : review(request)))),
     serveOps: async (options) => void served.push(options),
   };
-  await serveSecurePort(flags, { clock: new VirtualClock(), metrics: createMetrics() }, platform, new Health());
+  await serveSecurePort(
+    flags,
+    { clock: new VirtualClock(), metrics: createMetrics(), logger: silentLogger },
+    platform,
+    new Health(),
+  );
   return served;
 }
 

@@ -509,6 +509,15 @@ describe('KubeletServer', () => {
     expect(logger.error).not.toHaveBeenCalled();
   });
 
+  it('logs why it refuses a certificate or a token', async () => {
+    await get('/pods', await (await testAuthority()).issue('kube-apiserver-kubelet-client'));
+    await get('/pods', { cert: '', key: '' }, { authorization: 'Bearer unknown' });
+    expect(logger.warn.mock.calls.slice(-2).map(([{ err }]) => err.message)).toEqual([
+      expect.stringContaining('x509: certificate signed by unknown authority'),
+      'invalid bearer token',
+    ]);
+  });
+
   it('answers with 401 when a token cannot be reviewed, and logs why', async () => {
     const answer = await get('/metrics', { cert: '', key: '' }, { authorization: 'Bearer unreviewed' });
     expect(answer).toMatchObject({ status: 401, body: 'Unauthorized' });

@@ -59,6 +59,8 @@ export interface KubeletServerOptions extends Serving {
 /** Maximum size of a client's WebSocket message; kubectl sends at most 32 KiB. */
 const MESSAGE_BYTES_MAX = 1 << 20;
 
+const NOT_AUTHENTICATED = 'Unable to authenticate the request due to an error';
+
 const webSocketProtocols = [...protocolsOf('exec', 'websocket'), ...protocolsOf('portForward', 'websocket')];
 
 const dialledAddress = ({ localAddress = '' }: Socket): string => localAddress.replace(/^::ffff:/, '');
@@ -158,8 +160,10 @@ export class KubeletServer {
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
     const { tls, access, logger } = this.#options;
     const served = servedNode(this.#options, dialledAddress(request.socket));
-    const caller = await callerOf(request, { clients: tls.clientCa }, access).catch((error: unknown): undefined => {
-      logger[levelOfFailure(error)]({ err: error }, 'Unable to authenticate the request due to an error');
+    const onRefused = (error: Error): void => logger.warn({ err: error }, NOT_AUTHENTICATED);
+    const authenticating = callerOf(request, { clients: tls.clientCa }, access, onRefused);
+    const caller = await authenticating.catch((error: unknown): undefined => {
+      logger[levelOfFailure(error)]({ err: error }, NOT_AUTHENTICATED);
     });
     await authorize(request, caller, served.nodeName, access, this.#options.disabled);
     return served;
