@@ -44,8 +44,17 @@ it('fails after the timeout when the store does not respond', async () => {
   expect(await answer).toBe('no answer from the store within 2000 ms');
 });
 
-it('returns the last result at once for /livez', async () => {
+it('asks the store for a /livez that follows no other check', async () => {
   currentRevision = noLeader;
+  expect(await health.live(2000)).toBe('no leader');
+  currentRevision = async () => 1;
+  await clock.advance(1000);
+  expect(await health.live(2000)).toBeUndefined();
+});
+
+it('returns the last result at once for /livez during and just after another check', async () => {
+  currentRevision = noLeader;
+  void health.ready(2000);
   expect(health.live(2000)).toBeUndefined();
   await clock.advance(1);
   expect(health.live(2000)).toBe('no leader');

@@ -11,6 +11,7 @@ export class StoreHealth {
   readonly #storage: Pick<Storage, 'currentRevision'>;
   readonly #clock: Clock;
   #succeededAtMs = Number.NEGATIVE_INFINITY;
+  #endedAtMs = Number.NEGATIVE_INFINITY;
   #pendingCheck: Promise<void> | undefined;
   #problem: string | undefined;
 
@@ -28,12 +29,13 @@ export class StoreHealth {
   }
 
   /**
-   * For `/livez`: returns the last result at once and refreshes it in the background. The immediate response lets a
-   * balancer tell a server without a store from a paused one.
+   * For `/livez`. During and just after another check it returns the last result at once, so that a balancer whose
+   * `/readyz` hangs can tell a server without a store from a paused one.
    */
-  live(timeoutMs: number): string | undefined {
-    void this.ready(timeoutMs);
-    return this.#problem;
+  live(timeoutMs: number): Promise<string | undefined> | string | undefined {
+    const isRecent = this.#pendingCheck !== undefined || this.#clock.monotonicMs() - this.#endedAtMs < SUCCESS_TTL_MS;
+    const result = this.ready(timeoutMs);
+    return isRecent ? this.#problem : result;
   }
 
   async #check(timeoutMs: number): Promise<void> {
@@ -52,6 +54,7 @@ export class StoreHealth {
       this.#problem = error instanceof Error ? error.message : String(error);
     } finally {
       timer.cancel();
+      this.#endedAtMs = this.#clock.monotonicMs();
       this.#pendingCheck = undefined;
     }
   }
