@@ -1,7 +1,7 @@
 import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
 import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
 import type { ControllerContext } from './context.ts';
-import { warnOfServicesOutOfRange } from './range-warnings.ts';
+import { repairAndWarn } from './range-warnings.ts';
 
 /** As long as a request may take: a node port that two repairs find without a Service has leaked. */
 const REPAIR_EVERY_MS = 60_000;
@@ -33,8 +33,7 @@ export async function repairRegularly(
 ): Promise<void> {
   do {
     try {
-      await server.registry.allocation.repair();
-      await warnOfServicesOutOfRange(server);
+      await repairAndWarn(server);
     } catch (error) {
       logger.warn({ err: error }, 'repair of service allocations failed');
     }

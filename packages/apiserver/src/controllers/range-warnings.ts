@@ -1,7 +1,8 @@
-// Events about stored objects that contradict the ranges of this server's flags, which have changed since.
+// Events about stored objects that contradict each other's allocations, or the ranges of this server's flags.
 // Upstream: pkg/controlplane/controller/defaultservicecidr, and the repair controllers in pkg/registry/core/service.
 import type { ApiObject, ServiceCIDR } from '@wherry/api';
-import { familyOf, rfc3339, sha256 } from '@wherry/formats';
+import { rfc3339, sha256 } from '@wherry/formats';
+import { describeProblem } from '../registry/allocation/problems.ts';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing } from './loopback-writes.ts';
 
@@ -28,16 +29,10 @@ export async function warnOfOtherServiceCidr(
   );
 }
 
-export async function warnOfServicesOutOfRange(server: ControllerContext): Promise<void> {
-  for (const { service, addresses, ports, portRange } of server.registry.allocation.outOfRange()) {
-    for (const address of addresses) {
-      const message = `Cluster IP [${familyOf(address)}]: ${address} is not within any configured Service CIDR; please recreate service`;
-      await recordWarning(server, service, 'ipallocator-repair-controller', 'ClusterIPOutOfRange', message);
-    }
-    for (const port of ports) {
-      const message = `Port ${port} is not within the port range ${portRange}; please recreate service`;
-      await recordWarning(server, service, 'portallocator-repair-controller', 'PortOutOfRange', message);
-    }
+export async function repairAndWarn(server: ControllerContext): Promise<void> {
+  for (const problem of await server.registry.allocation.repair()) {
+    const component = 'port' in problem ? 'portallocator-repair-controller' : 'ipallocator-repair-controller';
+    await recordWarning(server, problem.object, component, problem.reason, describeProblem(problem));
   }
 }
 

@@ -87,19 +87,24 @@ export class NodePorts {
   /**
    * Allocates the ports that Services hold, and frees those that no Service held in this repair and the one before: a
    * Service that is being created has its ports before it exists. Upstream: portallocator/controller/repair.go.
+   * @returns the ports that were not allocated
    */
-  async repair(held: Iterable<number>): Promise<void> {
+  async repair(held: Iterable<number>): Promise<ReadonlySet<number>> {
     const wanted = new Set(held);
-    this.#suspects = await this.#change((bits) => {
+    const found = await this.#change((bits) => {
       const before = bits.slice();
       const suspects = new Set<number>();
+      const missing = new Set<number>();
       for (let port = this.range.from; port <= this.range.to; port++) {
         const offset = port - this.range.from;
         if (has(bits, offset) && !wanted.has(port) && !this.#suspects.has(port)) suspects.add(port);
+        if (!has(bits, offset) && wanted.has(port)) missing.add(port);
         set(bits, offset, wanted.has(port) || suspects.has(port));
       }
-      return { write: Buffer.compare(before, bits) !== 0, result: suspects };
+      return { write: Buffer.compare(before, bits) !== 0, result: { suspects, missing } };
     });
+    this.#suspects = found.suspects;
+    return found.missing;
   }
 
   #change<T>(change: (bits: Uint8Array) => { readonly write: boolean; readonly result: T }): Promise<T> {

@@ -19,6 +19,7 @@ import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
 import { addressAt, freeAddress, type IpRange, isUsable } from './ip-range.ts';
 import type { NodePorts } from './node-ports.ts';
+import type { AllocationProblem } from './problems.ts';
 import { serviceRanges } from './service-ranges.ts';
 
 const MANAGED_BY = 'ipallocator.k8s.io';
@@ -253,57 +254,79 @@ export class ServiceAllocation {
     }
   }
 
-  /** The Services that keep cluster IPs or node ports of a former range. */
-  outOfRange(): readonly OutOfRange[] {
-    const { reader, nodePorts } = this.#options;
-    const ranges = this.#ranges();
-    const portRange = `${nodePorts.range.from}-${nodePorts.range.to}`;
-    return [...reader.all(resources.services)].flatMap((service) => {
-      const addresses = addressesOf(service).filter((address) => !ranges.some((range) => isUsable(range, address)));
-      const ports = portsOf(service).filter((port) => !nodePorts.inRange(port));
-      return addresses.length + ports.length === 0 ? [] : [{ service, addresses, ports, portRange }];
-    });
+  /**
+   * Releases allocations without a Service and restores missing ones, which a crash between two writes can cause.
+   * @returns what it has repaired, and what only a new Service can
+   */
+  async repair(): Promise<readonly AllocationProblem[]> {
+    // Each step reads them again, since the one before it may have waited for the store.
+    const services = (): readonly Service[] => [...this.#options.reader.all(resources.services)];
+    return [
+      ...(await this.#restoreAddresses(services())),
+      ...(await this.#releaseLeakedAddresses(services())),
+      ...(await this.#repairPorts(services())),
+    ];
   }
 
-  /** Releases allocations without a Service and restores missing ones, which a crash between two writes can cause. */
-  async repair(): Promise<void> {
-    const { reader, nodePorts } = this.#options;
+  async #restoreAddresses(services: readonly Service[]): Promise<readonly AllocationProblem[]> {
     const ranges = this.#ranges();
+    const problems: AllocationProblem[] = [];
     const held = new Set<string>();
-    const ports = new Set<number>();
-    for (const service of reader.all(resources.services)) {
+    for (const service of oldestFirst(services)) {
       for (const address of addressesOf(service)) {
-        held.add(address);
-        if (ranges.some((range) => isUsable(range, address)) && !this.#isTaken(address)) {
-          await this.#claim({ service, dryRun: false, addresses: [], ports: [] }, address);
+        const claims: Claims = { service, dryRun: false, addresses: [], ports: [] };
+        if (held.has(address)) {
+          problems.push({ reason: 'ClusterIPAlreadyAllocated', object: service, address });
+        } else if (!ranges.some((range) => isUsable(range, address))) {
+          problems.push({ reason: 'ClusterIPOutOfRange', object: service, address });
+        } else if (!this.#isTaken(address) && (await this.#claim(claims, address))) {
+          problems.push({ reason: 'ClusterIPNotAllocated', object: service, address });
         }
-      }
-      for (const port of portsOf(service)) {
-        ports.add(port);
+        held.add(address);
       }
     }
+    return problems;
+  }
+
+  async #releaseLeakedAddresses(services: readonly Service[]): Promise<readonly AllocationProblem[]> {
+    const { reader, clock } = this.#options;
     // The address and ports of an unreadable Service would look leaked.
     reader.cacheOf(resources.services).unreadable.check();
-    const orphans: string[] = [];
-    for (const address of reader.all(resources.ipaddresses)) {
-      const name = address.metadata.name;
-      const ours = address.metadata?.labels?.['ipaddress.kubernetes.io/managed-by'] === MANAGED_BY;
-      const ageMs = this.#options.clock.now() - Date.parse(address.metadata.creationTimestamp);
+    const held = new Set(services.flatMap(addressesOf));
+    const leaked = [...reader.all(resources.ipaddresses)].filter(({ metadata }) => {
+      const isOurs = metadata.labels?.['ipaddress.kubernetes.io/managed-by'] === MANAGED_BY;
+      const ageMs = clock.now() - Date.parse(metadata.creationTimestamp);
       // Recent addresses are spared: a Service that is being created has its IPAddress before it exists.
-      if (ours && !held.has(name) && ageMs > 60_000) {
-        orphans.push(name);
+      return isOurs && !held.has(metadata.name) && ageMs > 60_000;
+    });
+    const names = leaked.map(({ metadata }) => metadata.name);
+    await this.#release(names, []);
+    return leaked.map((object) => ({ reason: 'IPAddressNotAllocated', object }));
+  }
+
+  async #repairPorts(services: readonly Service[]): Promise<readonly AllocationProblem[]> {
+    const { nodePorts } = this.#options;
+    const { range } = nodePorts;
+    const restored = await nodePorts.repair(services.flatMap(portsOf));
+    const problems: AllocationProblem[] = [];
+    const held = new Set<number>();
+    for (const object of services) {
+      // The TCP and the UDP port of one Service may share a number.
+      for (const port of new Set(portsOf(object))) {
+        if (!nodePorts.inRange(port)) problems.push({ reason: 'PortOutOfRange', object, port, range });
+        else if (held.has(port)) problems.push({ reason: 'PortAlreadyAllocated', object, port });
+        else if (restored.has(port)) problems.push({ reason: 'PortNotAllocated', object, port });
+        held.add(port);
       }
     }
-    await this.#release(orphans, []);
-    await nodePorts.repair(ports);
+    return problems;
   }
 }
 
-interface OutOfRange {
-  readonly service: Service;
-  readonly addresses: readonly string[];
-  readonly ports: readonly number[];
-  readonly portRange: string;
+/** Of two Services with one address, the older one keeps it. */
+function oldestFirst(services: readonly Service[]): readonly Service[] {
+  const createdAtMs = ({ metadata }: Service): number => Date.parse(metadata?.creationTimestamp ?? '');
+  return services.toSorted((a, b) => createdAtMs(a) - createdAtMs(b));
 }
 
 /** What one write of a Service has claimed so far. */
