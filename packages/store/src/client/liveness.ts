@@ -73,6 +73,8 @@ export class Liveness {
       this.#giveUp('error reading from server: read: connection timed out');
       return;
     }
+    // The member logs each probe as a rejected connection, and at the first tick the request may be only just sent.
+    if (this.#unacknowledgedTicks === 1) return;
     this.#probes ??= new AbortController();
     void probeHost(this.#connection.endpoint, this.#probes.signal).then((answered) => {
       if (answered) this.#acknowledged();
