@@ -11,7 +11,7 @@ variants:
       sysctl --load /etc/sysctl.d/99-standard.conf
     look: sysctl net.ipv4.ip_forward
     message: ip_forward = 0
-    what: net.ipv4.ip_forward was set to 0, by /etc/sysctl.d/99-standard.conf
+    what: net.ipv4.ip_forward was set to 0, by /etc/sysctl.d/99-standard.conf (the CNI plugin sets it to 1 for the next new pod)
     undo: |
       rm /etc/sysctl.d/99-standard.conf
       sysctl net.ipv4.ip_forward=1

@@ -19,8 +19,9 @@ signs:
     shows: '{{machineAddress}}:2379 is unhealthy'
     means: One member is down, and the others still count it.
   - run: cat /var/log/pods/*/etcd/*.log
-    shows: member \w+ has already been bootstrapped
-    means: It has no data, and the cluster knows that it once had.
+    # The first member computes its former ID again. One that has joined later computes another, and another cluster ID.
+    shows: member \w+ has already been bootstrapped|cluster ID mismatch
+    means: It has no data, so it starts as the member of a new cluster, and the others do not accept that.
 hints:
   - Which program keeps data on a control plane? Read its log in /var/log/pods on {{machine}}.
   - A member that has forgotten its log and its votes must not return under its old ID. See "etcdctl member --help".
