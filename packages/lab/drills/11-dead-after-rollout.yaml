@@ -21,7 +21,7 @@ signs:
     shows: kube-proxy-\S+ +0/1 +(CrashLoopBackOff|Error)
     means: Nothing updates the nodes' rules for Services.
   - run: kubectl -n kube-system logs -l k8s-app=kube-proxy
-    shows: 'open /var/lib/kube-proxy/{{wrong}}: no such file or directory'
+    shows: 'failed complete: .*open /var/lib/kube-proxy/{{wrong}}: no such file or directory'
     means: The proxy misses its configuration, which comes from a ConfigMap.
 hints:
   - Compare the Service's EndpointSlice with the addresses in "iptables-save | grep DNAT" on a node.

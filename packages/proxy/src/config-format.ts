@@ -6,6 +6,7 @@ export const proxyConfigFormat: ConfigFormat = {
   apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
   kind: 'KubeProxyConfiguration',
   owner: 'kube-proxy',
+  errorPrefix: 'failed complete: ',
   parse: readYaml,
   // Unlike the kubelet's, the proxy's file wins over its flags. Upstream makes these two exceptions.
   overrides: (flag) => flag !== 'hostname-override' && flag !== 'v',

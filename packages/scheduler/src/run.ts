@@ -99,7 +99,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   health.addReady('leaderElection', () => elector.problem);
   scope.run('stand for election', async (signal) => {
     if (syncsBeforeElection(host)) await scheduling.synced(signal);
-    elector.run(scope, scheduling.lead, onLeaseLost(host));
+    elector.run(scope, scheduling.lead, onLeaseLost(host, host.standsIn ? 'Leaderelection lost' : undefined));
   });
 }
 

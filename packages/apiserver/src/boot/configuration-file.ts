@@ -13,6 +13,12 @@ const readFailures = {
   encryption: 'error reading encryption provider configuration file',
 } as const;
 
+const reloadFailures = {
+  authentication: 'failed to load authentication config',
+  authorization: 'error reloading authorization config',
+  encryption: 'error processing encryption config file',
+} as const;
+
 export interface ConfigurationFile<T> {
   readonly initial: T;
   /** Applies each change. If the file is invalid or `apply` throws, that is logged once and tried again. */
@@ -59,7 +65,7 @@ export async function openConfiguration<T>(
           if (messageOf(error) === problem) continue;
           problem = messageOf(error);
           record('failure');
-          logger.warn({ err: error }, `cannot reload the ${what} configuration; the previous one stays in force`);
+          logger.warn({ err: error }, `${reloadFailures[what]}; the previous one stays in force`);
         }
       }
     });

@@ -1,6 +1,7 @@
 import type { EndpointSlice } from '@wherry/api';
+import { silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 import { EndpointReconciler } from './endpoint-reconciler.ts';
 
@@ -21,4 +22,16 @@ test('the API servers’ EndpointSlice has the IP family of their addresses, als
   expect(await told()).toEqual(['IPv4', '192.0.2.1']);
   await first.withdraw();
   expect(await told()).toEqual(['IPv6', '2001:db8::1']);
+});
+
+test('the endpoints are reset only when the servers change, and that is logged', async () => {
+  const info = vi.fn();
+  await using api = await startTestServer({ logger: { ...silentLogger, info } });
+  const publish = (address) => new EndpointReconciler(api.server, stallFreeClock, address, 6443).publish();
+  await publish('192.0.2.1');
+  info.mockClear();
+  for (const address of ['192.0.2.1', '192.0.2.2', '192.0.2.1']) await publish(address);
+  expect(info.mock.calls).toEqual([
+    [{ addresses: ['192.0.2.1', '192.0.2.2'] }, expect.stringContaining('Resetting endpoints for master service')],
+  ]);
 });

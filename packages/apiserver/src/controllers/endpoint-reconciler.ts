@@ -106,7 +106,9 @@ export class EndpointReconciler {
 
   async #write(addresses: readonly string[]): Promise<void> {
     if (addresses.some((address) => address.startsWith('127.'))) await this.#createEmpty();
-    await this.#ensure('', 'endpoints', endpoints(addresses, this.#port));
+    if (await this.#ensure('', 'endpoints', endpoints(addresses, this.#port))) {
+      this.#server.registry.logger.info({ addresses }, 'Resetting endpoints for master service kubernetes');
+    }
     await this.#ensure('discovery.k8s.io', 'endpointslices', slice(addresses, this.#port));
   }
 
@@ -124,15 +126,19 @@ export class EndpointReconciler {
     if (created.includes(true)) await registry.objects.fresh();
   }
 
-  async #ensure(group: string, resource: string, desired: ApiObject): Promise<void> {
+  /** @returns whether the object had another content */
+  async #ensure(group: string, resource: string, desired: ApiObject): Promise<boolean> {
     const { registry, kinds } = this.#server;
     const { metadata: _metadata, ...content } = desired;
+    let differs = false;
     await createOrChange(registry, kinds, group, resource, desired, (existing) => {
       const { metadata: _existing, ...existingContent } = existing;
       // `addressType` is immutable.
       if ((existing as EndpointSlice).addressType !== (desired as EndpointSlice).addressType) return 'recreate';
-      return jsonEqual(existingContent, content) ? undefined : { ...existing, ...content };
+      differs = !jsonEqual(existingContent, content);
+      return differs ? { ...existing, ...content } : undefined;
     });
+    return differs;
   }
 }
 

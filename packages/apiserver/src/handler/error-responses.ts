@@ -10,7 +10,7 @@ import type { Filter } from './call.ts';
 export class FilterError extends Error {}
 
 /** Turns whatever the later filters or the verb throw into a response. */
-export const withErrorResponses: Filter = async ({ logger }, { request, info, query, audit }, next) => {
+export const withErrorResponses: Filter = async ({ logger }, { request, info, query, audit, signal }, next) => {
   try {
     return await next();
   } catch (error) {
@@ -21,6 +21,11 @@ export const withErrorResponses: Filter = async ({ logger }, { request, info, qu
       return textResponse(500, `Internal Server Error: ${JSON.stringify(uri)}: ${error.message}\n`);
     }
     if (!(error instanceof StatusError)) logger.error(fields, 'unhandled error in request');
+    else if (error.code === 504 && error.message.includes('allotted timeout'))
+      logger.warn(
+        fields,
+        `request failed: ${signal.aborted ? 'Timeout or abort while handling' : 'http: Handler timeout'}`,
+      );
     // Without a reason it is a `genericError`, such as one of the store.
     else if (error.code === 500 && !error.status.reason)
       logger.warn(fields, 'request failed: apiserver received an error that is not an metav1.Status');

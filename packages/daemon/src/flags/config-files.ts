@@ -33,9 +33,8 @@ export function readConfigFiles(
       readFields(format, spec, fields);
       return fields;
     } catch (cause) {
-      throw new Error(`failed to load ${format.owner} ${what} file, path: ${path}, error: ${messageOf(cause)}`, {
-        cause,
-      });
+      const failure = `failed to load ${format.owner} ${what} file, path: ${path}, error: ${messageOf(cause)}`;
+      throw new Error((format.errorPrefix ?? '') + failure, { cause });
     }
   };
   let merged: JsonObject = {};

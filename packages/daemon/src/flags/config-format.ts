@@ -31,6 +31,8 @@ export interface ConfigFormat {
   readonly kind: string;
   /** What upstream's messages call the daemon. */
   readonly owner: string;
+  /** What upstream's program writes before the reason why it cannot load the file. */
+  readonly errorPrefix?: string;
   /** By path, such as `authentication.x509.clientCAFile`. */
   readonly fields: Readonly<Record<string, FlagField | FixedField>>;
   /** Reads YAML or JSON. */

@@ -8,8 +8,12 @@ const err = { type: 'Error', message: 'no "x"', stack: 'at f' };
 
 test("a line has klog's header, and the error before the other fields", () => {
   expect(textLine(line({ pod: 'a/b', count: 2, err, msg: 'failed' }), 12)).toBe(
-    'W0304 05:06:07.089000      12 kubelet:0] "failed" err="no \\"x\\"" pod="a/b" count=2',
+    'E0304 05:06:07.089000      12 kubelet:0] "failed" err="no \\"x\\"" pod="a/b" count=2',
   );
+});
+
+test.each([{ msg: 'has no effect' }, { err, msg: 'grpc: no connection' }])('$msg is a warning', (fields) => {
+  expect(textLine(line(fields), 12)).toMatch(/^W0304/);
 });
 
 test("the store's lines have etcd's fields", () => {

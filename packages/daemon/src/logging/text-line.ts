@@ -39,11 +39,17 @@ function parseRecord(line: string): LogRecord | undefined {
 }
 
 function klogLine(record: LogRecord, pid: number): string {
-  const { level, time, component, msg } = record;
+  const { time, component, msg } = record;
   const day = time.slice(5, 10).replace('-', '');
-  const header = `${klogLevels[level] ?? 'I'}${day} ${time.slice(11, 23)}000 ${String(pid).padStart(7)} ${component}:0]`;
+  const header = `${severityOf(record)}${day} ${time.slice(11, 23)}000 ${String(pid).padStart(7)} ${component}:0]`;
   const fields = Object.entries(fieldsOf(record, 'err')).map(([name, value]) => `${name}=${quoted(value)}`);
   return [header, quoted(msg ?? ''), ...fields].join(' ');
+}
+
+/** klog has no warning with an error, so what failed is logged with E. Only gRPC's library warns of its failures. */
+function severityOf({ level, err, msg }: LogRecord): string {
+  const severity = klogLevels[level] ?? 'I';
+  return severity === 'W' && err !== undefined && !msg?.startsWith('grpc: ') ? 'E' : severity;
 }
 
 function etcdLine(record: LogRecord): string {

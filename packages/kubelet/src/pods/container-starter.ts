@@ -21,6 +21,7 @@ import { runHook } from './lifecycle-hooks.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
+import { logSyncError } from './sync-error.ts';
 
 export interface StartInputs {
   readonly pod: BoundPod;
@@ -55,15 +56,11 @@ function fail(state: PodState, name: string, failure: StartFailure, retryAfterMs
   return { kind: 'failed', retryAfterMs };
 }
 
-/** While the API server is down, this line is the only place that tells why a static pod does not run. */
 export function logStartFailure({ identity, startFailures }: PodState, name: string, { logger }: PodEnvironment): void {
   const failure = startFailures.get(name);
   if (failure === undefined) return;
   const err = `failed to "StartContainer" for "${name}" with ${failure.reason}: ${JSON.stringify(failure.message)}`;
-  logger.warn(
-    { err, pod: `${identity.namespace}/${identity.name}`, podUID: identity.uid },
-    'Error syncing pod, skipping',
-  );
+  logSyncError(logger, identity, err);
 }
 
 export async function startContainer(

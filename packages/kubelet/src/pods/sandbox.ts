@@ -20,6 +20,7 @@ import { normalSysctl } from '../podspec/sysctls.ts';
 import { identityOf, type SandboxSpec } from '../runtime/runtime.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import type { PodEnvironment } from './pod-environment.ts';
+import { logSyncError } from './sync-error.ts';
 
 /** A sandbox that runs or is starting. Containers can be created for it meanwhile. */
 export interface SandboxInUse {
@@ -89,11 +90,14 @@ export async function beginSandbox(
     if (signal.aborted && error === signal.reason) return;
     const message = inGoWording(messageOf(error));
     logger.warn({ err: error, pod: identityOf(pod) }, 'Failed to create sandbox for pod');
+    const failure = `failed to "CreatePodSandbox" with CreatePodSandboxError: ${JSON.stringify(message)}`;
+    logSyncError(logger, identityOf(pod), failure);
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };
   const problem = network?.problem ?? environment.runtime.networkProblem;
   if (problem !== undefined && pod.spec?.hostNetwork !== true) {
     events.pod(pod, 'Warning', 'NetworkNotReady', `network is not ready: ${problem}`);
+    logSyncError(logger, identityOf(pod), `network is not ready: ${problem}`);
     return undefined;
   }
   try {

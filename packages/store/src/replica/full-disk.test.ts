@@ -100,6 +100,7 @@ it('a member exits when its log’s reserve is used up too, and loses nothing', 
   }
   expect(acknowledged).toBeGreaterThan(40);
   expect(String(member.failures)).toMatch(/the disk of simulated is full, and what the log had in reserve is used up/);
+  expect(String(member.failures)).toContain('failed to save Raft hard state and entries: no space left on device');
 
   member.disk.capacityBytes = 100 * MIB;
   member.disk.crash();

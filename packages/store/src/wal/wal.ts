@@ -231,7 +231,8 @@ export class Wal {
 
 function diskFullError({ path }: Disk): Error {
   const problem =
-    `Cannot write to the log: the disk of ${path} is full, and what the log had in reserve is used up. ` +
+    'failed to save Raft hard state and entries: no space left on device: ' +
+    `the disk of ${path} is full, and what the log had in reserve is used up. ` +
     'No acknowledged write is lost: make room there, and start this member again';
   return Object.assign(new Error(problem), { code: 'ENOSPC' });
 }
