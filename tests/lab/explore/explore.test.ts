@@ -1,6 +1,9 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { bugs } from '@wherry/presets';
 import { expect, onTestFinished, test } from 'vitest';
 import { search } from '../../../scripts/mutations/judge.ts';
@@ -50,6 +53,22 @@ test('the printed command replays the shrunk failure, event for event', async ()
   const { trace, invariants } = await json(found.command, 2, home);
   expect(trace).toBe(found.trace);
   expect(invariants.find(({ id }) => id === found.violations[0].invariant).verdict).toBe('violated');
+});
+
+test('Ctrl-C during shrinking keeps the finding', async () => {
+  const home = folder();
+  const words = 'lab explore --bug rebind-pods --seed 1 --trials 1'.split(' ');
+  const child = spawn('./wherry', words, { cwd: repository, env: { ...process.env, WHERRY_HOME: home } });
+  onTestFinished(() => child.kill());
+  const exited = once(child, 'exit');
+  let command = '';
+  for await (const line of createInterface(child.stdout)) {
+    if (!line.startsWith('  wherry lab run')) continue;
+    command = line.trim();
+    child.kill('SIGINT');
+  }
+  expect((await exited)[0]).not.toBe(2);
+  expect((await json(command, 2, home)).invariants.map(({ verdict }) => verdict)).toContain('violated');
 });
 
 test('manifests that recover from every fault pass', async () => {

@@ -124,7 +124,7 @@ async function requirePassing(given: GivenFile, play: Play, say: Say): Promise<v
     throw new Failure(`The file fails without added faults, so there is nothing to search for: ${problem}`);
 }
 
-/** Shrinks the trial that failed, and saves its file and its report. */
+/** Saves the file and the report of the trial that failed, and replaces them with those of the shrunk one. */
 async function saveFinding(
   context: Context,
   found: Trial,
@@ -133,17 +133,25 @@ async function saveFinding(
   say: Say,
 ): Promise<object> {
   const { terminal } = context;
-  say('\nShrinking');
-  const onRun = (steps: number) => terminal.status(`${steps} steps are left`);
-  const { text, lines, result, violations } = await shrink(found, { play, onRun }).finally(() => terminal.status(''));
-  const folder = runFolder(context, result);
-  const file = join(folder, `${result.experiment}.yaml`);
+  const folder = runFolder(context, found.result);
+  const file = join(folder, `${found.result.experiment}.yaml`);
   const command = [
-    `wherry lab run ${shellWord(file)} --simulate --seed ${result.seed}`,
+    `wherry lab run ${shellWord(file)} --simulate --seed ${found.result.seed}`,
     ...bugs.map((bug) => `--bug ${bug}`),
   ].join(' ');
-  const { run, page } = await saveRun(context, { ...result, command, bugs }, folder);
-  await writeAtomically(file, text, 0o600);
+  const save = async ({ result, text }: Trial): ReturnType<typeof saveRun> => {
+    const saved = await saveRun(context, { ...result, command, bugs }, folder);
+    await writeAtomically(file, text, 0o600);
+    return saved;
+  };
+
+  await save(found);
+  say(`\nShrinking. If you interrupt that, this replays the whole trial:\n  ${command}`);
+  const onRun = (steps: number) => terminal.status(`${steps} steps are left`);
+  const shrunk = await shrink(found, { play, onRun }).finally(() => terminal.status(''));
+  const { run, page } = await save(shrunk);
+
+  const { lines, result, violations } = shrunk;
   say(`From ${found.lines.length} steps to ${lines.length}:`);
   for (const { what } of result.steps) say(`  ${what}`);
   for (const { invariant, problem } of violations) say(`\n✗ ${invariant}: ${problem}`);
