@@ -19,8 +19,9 @@ signs:
     shows: '{{machineAddress}}:2379 is unhealthy'
     means: One member is down, and the others still count it.
   - run: cat /var/log/pods/*/etcd/*.log
-    # The first member computes its former ID again. One that has joined later computes another, and another cluster ID.
-    shows: member \w+ has already been bootstrapped|cluster ID mismatch
+    # It computes its ID from its flags. That is its former ID if it founded the cluster, an unknown one if it joined
+    # later, and a removed one if it has been replaced before.
+    shows: member \w+ has already been bootstrapped|cluster ID mismatch|permanently removed from the cluster
     means: It has no data, so it starts as the member of a new cluster, and the others do not accept that.
 hints:
   - Which program keeps data on a control plane? Read its log in /var/log/pods on {{machine}}.
