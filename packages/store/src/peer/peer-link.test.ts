@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events';
 import { silentLogger } from '@wherry/daemon';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { peerFrame, peerFrames } from './peer-frames.ts';
 import { PeerLink } from './peer-link.ts';
 
-it('gives up a snapshot when the main connection breaks, since its own may never notice', async () => {
+function connect(logger = silentLogger) {
   const sockets = [];
   const open = () => {
     const socket = Object.assign(new EventEmitter(), { write: () => true, destroy: () => socket.emit('close') });
@@ -15,12 +15,25 @@ it('gives up a snapshot when the main connection breaks, since its own may never
     addresses: () => [{ host: 'peer', port: 2380 }],
     open,
     refuse: () => undefined,
-    clock: { setTimer: () => ({ cancel() {} }) },
-    logger: silentLogger,
+    clock: { setTimer: () => ({ cancel() {} }), monotonicMs: () => 0 },
+    logger,
     onChange() {},
   });
   link.start();
   sockets[0].emit('data', peerFrame(peerFrames.welcome));
+  return { link, sockets };
+}
+
+it('logs that it drops a message for a peer that does not read', () => {
+  const warn = vi.fn();
+  const { link, sockets } = connect({ ...silentLogger, warn });
+  sockets[0].writableLength = 2 ** 30;
+  expect(link.send({})).toBe(false);
+  expect(warn).toHaveBeenCalledWith({}, expect.stringContaining('sending buffer is full'));
+});
+
+it('gives up a snapshot when the main connection breaks, since its own may never notice', async () => {
+  const { link, sockets } = connect();
   const sent = link.sendSnapshot({}, []);
   sockets[0].destroy();
   expect(await sent).toBe(false);

@@ -1,5 +1,6 @@
 import { type Clock, handshakeProblem, type Logger, type Timer } from '@wherry/daemon';
 import { ByteReader, ByteWriter, exponentialBackoffMs, formatHostPort } from '@wherry/formats';
+import { limitedWarnings, type Warn } from '../diagnostics/warnings.ts';
 import type { Message, MessageOf } from '../raft/types.ts';
 import type { Address } from '../replica/identity.ts';
 import { beginFrame, endFrame } from '../schema/frames.ts';
@@ -54,6 +55,7 @@ export class PeerLink {
   readonly counts = { sentBytes: 0, sentFailures: 0, disconnections: 0 };
   readonly #parts: PeerLinkParts;
   readonly #requests: PeerRequests;
+  readonly #warn: Warn;
   #socket: ByteStream | undefined;
   readonly #snapshotSockets = new Set<ByteStream>();
   #accepted = false;
@@ -74,6 +76,7 @@ export class PeerLink {
   constructor(parts: PeerLinkParts) {
     this.#parts = parts;
     this.#requests = new PeerRequests(parts.clock);
+    this.#warn = limitedWarnings(parts);
   }
 
   start(): void {
@@ -120,7 +123,9 @@ export class PeerLink {
   /** @returns false if there is no connection or its buffer is full */
   send(message: Message): boolean {
     const socket = this.#socket;
-    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX) {
+    const isFull = socket !== undefined && socket.writableLength > OUT_BYTES_MAX;
+    if (isFull) this.#warn({}, 'dropped internal Raft message since sending buffer is full (overloaded network)');
+    if (!this.#accepted || socket === undefined || isFull) {
       this.counts.sentFailures++;
       return false;
     }

@@ -1,3 +1,4 @@
+import type { Warn } from '../diagnostics/warnings.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { StoreErrorKind } from '../schema/errors.ts';
 import { LEASES_MAX } from '../schema/limits.ts';
@@ -17,6 +18,7 @@ export interface AdmissionParts {
   readonly database: DatabaseSize;
   readonly fullDiskAlarm: boolean;
   readonly wal: Wal;
+  readonly warn: Warn;
   readonly state: () => State;
   /** Proposes the alarm command. */
   readonly propose: (command: Command, answered: () => void) => void;
@@ -40,6 +42,15 @@ export class Admission {
 
   /** Why the command is refused; undefined if it may be proposed. */
   check(command: Command): StoreErrorKind | undefined {
+    const refusal = this.#refusalOf(command);
+    if (refusal === 'noSpace') {
+      const fields = { err: { message: 'etcdserver: no space' }, 'quota-size-bytes': this.#parts.quotaBytes };
+      this.#parts.warn(fields, 'failed to apply request');
+    }
+    return refusal;
+  }
+
+  #refusalOf(command: Command): StoreErrorKind | undefined {
     const { database, state } = this.#parts;
     const { mvcc, cluster } = state();
     if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';

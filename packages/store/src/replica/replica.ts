@@ -1,4 +1,5 @@
 import { routineClock } from '@wherry/daemon';
+import { limitedWarnings } from '../diagnostics/warnings.ts';
 import type { Mvcc } from '../mvcc/mvcc.ts';
 import { Raft } from '../raft/raft.ts';
 import {
@@ -178,6 +179,7 @@ export class Replica {
       database: this.database,
       quotaBytes: options.quotaBytes,
       wal,
+      warn: limitedWarnings({ clock, logger }),
       state: () => this.#applier.state,
       propose: (command, answered) => this.propose(command, undefined, answered),
     });
