@@ -1,4 +1,5 @@
 // Merges the discovery documents of extension API servers with the local ones.
+import { compareVersionPriority } from '@wherry/kinds';
 import { type Discovery, document } from '../discovery/discovery.ts';
 import type { ExtensionServer } from './extension-servers.ts';
 
@@ -47,7 +48,10 @@ export class MergedDiscovery {
   /** Replaces the remote group versions, sorted by the priorities of their APIServices. */
   setRemote(versions: readonly RemoteVersion[]): void {
     const remote = versions.toSorted(
-      ({ server: a }, { server: b }) => b.groupPriority - a.groupPriority || b.versionPriority - a.versionPriority,
+      ({ server: a }, { server: b }) =>
+        b.groupPriority - a.groupPriority ||
+        b.versionPriority - a.versionPriority ||
+        compareVersionPriority(a.version, b.version),
     );
     if (fingerprint(remote) !== fingerprint(this.#remote)) this.#merged = undefined;
     this.#remote = remote;

@@ -162,3 +162,14 @@ test('an eviction is logged with the revision at which its pod began to terminat
     annotations: { 'wherry.io/resource-version': json['metadata']?.['resourceVersion'] },
   });
 });
+
+test('an event records a response that was sent as protobuf', async () => {
+  const events: object[] = [];
+  const policy = { rules: [{ level: 'RequestResponse' }], omitStages: ['RequestReceived'] } as const;
+  const auditor = new Auditor(policy, { write: (event) => events.push(event) }, systemClock);
+  await using server = await startTestServer({ auditor });
+  await server.request('GET', '/api/v1/namespaces/default', {
+    headers: { accept: 'application/vnd.kubernetes.protobuf' },
+  });
+  expect(events).toMatchObject([{ responseObject: { kind: 'Namespace', metadata: { name: 'default' } } }]);
+});

@@ -2,9 +2,10 @@
 
 import { dns1123SubdomainProblems, type Status } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { isObject, omit, parseIp, parseJson, rfc3339Micro, textOfHeader } from '@wherry/formats';
+import { isObject, omit, parseIp, rfc3339Micro, textOfHeader } from '@wherry/formats';
 import type { Decision } from '../auth/authorizer.ts';
 import { apiUserInfo, nobody, type UserInfo } from '../auth/user.ts';
+import { mediaTypes } from '../codecs/negotiate.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import {
@@ -15,7 +16,7 @@ import {
   auditLevels,
   evaluatePolicy,
 } from './policy.ts';
-import { type RecordedRequest, recorded } from './recorded-request.ts';
+import { decodedBody, type RecordedRequest, recorded } from './recorded-request.ts';
 
 /**
  * The revision that a write produced. Upstream's events lack it; `wherry why` needs it to find the cause of a change.
@@ -203,10 +204,12 @@ function withoutManagedFields(object: unknown): unknown {
   return { ...object, metadata: omit(metadata, 'managedFields'), ...ofList };
 }
 
-/** Only JSON responses are recorded. */
+/** YAML, and lists that are sent in chunks, are not recorded. */
 function responseJson(response: ApiResponse | undefined): unknown {
-  if (response?.kind !== 'bytes' || response.headers['content-type'] !== 'application/json') return undefined;
-  return parseJson(Buffer.from(response.body).toString('utf8'));
+  if (response?.kind !== 'bytes') return undefined;
+  const type = response.headers['content-type'];
+  if (type !== mediaTypes.json && type !== mediaTypes.protobuf) return undefined;
+  return decodedBody(Buffer.from(response.body), type);
 }
 
 const userOf = (user: UserInfo | undefined): object => (user === undefined ? {} : apiUserInfo(user));

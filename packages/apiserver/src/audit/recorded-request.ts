@@ -26,11 +26,12 @@ export function recorded(request: ApiRequest): RecordedRequest {
     },
     // Proxied bodies are not recorded, since they may be unbounded.
     bodyStream: () => request.bodyStream(),
-    object: () => (body === undefined || body.length === 0 ? undefined : decoded(body, request.header('content-type'))),
+    object: () =>
+      body === undefined || body.length === 0 ? undefined : decodedBody(body, request.header('content-type')),
   };
 }
 
-function decoded(body: Buffer, contentType: string | undefined): unknown {
+export function decodedBody(body: Buffer, contentType: string | undefined): unknown {
   try {
     return bodyType(contentType) === 'protobuf' ? decodeProtobuf(body) : parseJson(body.toString('utf8'));
   } catch {

@@ -48,7 +48,7 @@ export class Reviews {
     const attributes = {
       ...requestAttributes(context, options.dryRun),
       operation: 'CREATE',
-      name: '',
+      name: object.metadata?.name ?? '',
       object,
     } as const;
     const admitted = await registry.admission.admitUnstored(attributes, object);
