@@ -1,6 +1,6 @@
 import type { ServedKind } from './served-kind.ts';
 
-const attributesSuccessor = '; use storage.k8s.io/v1 VolumeAttributesClass';
+const ATTRIBUTES_SUCCESSOR = '; use storage.k8s.io/v1 VolumeAttributesClass';
 
 /** The ends of upstream's warnings for deprecated built-in APIs, by a version or by one of its kinds. */
 const builtIn: Readonly<Record<string, string>> = {
@@ -11,8 +11,8 @@ const builtIn: Readonly<Record<string, string>> = {
   'coordination.k8s.io/v1alpha2': 'v1.35+, unavailable in v1.38+',
   'networking.k8s.io/v1beta1': 'v1.34+, unavailable in v1.37+',
   'resource.k8s.io/v1beta1': 'v1.35+, unavailable in v1.38+',
-  'storage.k8s.io/v1alpha1': `v1.32+, unavailable in v1.35+${attributesSuccessor}`,
-  'storage.k8s.io/v1beta1': `v1.34+, unavailable in v1.37+${attributesSuccessor}`,
+  'storage.k8s.io/v1alpha1': `v1.32+, unavailable in v1.35+${ATTRIBUTES_SUCCESSOR}`,
+  'storage.k8s.io/v1beta1': `v1.34+, unavailable in v1.37+${ATTRIBUTES_SUCCESSOR}`,
   'storagemigration.k8s.io/v1alpha1': 'v1.33+, unavailable in v1.36+',
 };
 

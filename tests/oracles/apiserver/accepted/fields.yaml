@@ -70,19 +70,6 @@
           official: '&LabelSelector{MatchLabels:map[string]string{a: b,},MatchExpressions:[]LabelSelectorRequirement{},}'
           wherry: a=b
 
-- reason: After another manager has applied the same embedded object, upstream still has an owner for the map itself.
-  entries:
-    - suite: lifecycle
-      cases:
-        - Box full
-      differences:
-        - at: body.metadata.managedFields[].fieldsV1.f:spec.f:template.f:data..
-          official: {}
-          wherry: <absent>
-        - at: events[0].metadata.managedFields[].fieldsV1.f:spec.f:template.f:data..
-          official: {}
-          wherry: <absent>
-
 - reason: Upstream has a cell for the age of an address, but no column.
   entries:
     - suite: lifecycle

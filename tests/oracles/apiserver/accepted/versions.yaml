@@ -229,8 +229,24 @@
           official: <absent>
           wherry: 299 - "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes"
 
-- reason: Since v1.35, counters may be defined in another slice of the pool.
+- reason: Since v1.35, counters are defined in another slice of the pool than devices.
   entries:
+    - suite: invalid-objects
+      cases:
+        - 'ResourceSlice oracle-full: spec.sharedCounters = [{"counters":{"x":{}},"name":"x"}]'
+      steps: [1]
+      differences:
+        - at: status
+          official: 201
+          wherry: 422
+    - suite: invalid-updates
+      cases:
+        - 'ResourceSlice oracle-full-standing: spec.sharedCounters = [{"counters":{"x":{}},"name":"x"}]'
+      steps: [1]
+      differences:
+        - at: status
+          official: 200
+          wherry: 422
     - suite: invalid-objects
       cases:
         - 'ResourceSlice oracle-full: spec.devices.0.consumesCounters = [{"counterSet":"x","counters":{"x":{}}}]'
