@@ -90,6 +90,7 @@ export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';
 export { allSettledOrThrow } from './scope/all-settled.ts';
+export { KeyedMutex } from './scope/keyed-mutex.ts';
 export { type OnFailure, Scope, ScopeClosed, SHUTDOWN_MS_MAX } from './scope/scope.ts';
 export { readAtMost } from './streams/read-at-most.ts';
 export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { startTestServer, type TestServer } from '../testing/test-server.ts';
 
 const base = '/api/v1/namespaces/default/configmaps';
@@ -262,4 +262,16 @@ describe('two applies of an object that does not exist yet', () => {
     expect(responses.map(({ status }) => status).sort()).toEqual([200, 201]);
     expect((await api.request('GET', `${base}/contested`)).json.data).toEqual({ a: '1', b: '1' });
   });
+});
+
+it('applies 120 simultaneous patches of one object with a few attempts each', async () => {
+  await create(configMap('busy', {}));
+  using writes = vi.spyOn(api.storage, 'update');
+  const keys = Array.from({ length: 120 }, (_, index) => `k${index}`);
+  const contentType = 'application/merge-patch+json';
+  await Promise.all(
+    keys.map((key) => api.request('PATCH', `${base}/busy`, { body: { data: { [key]: '' } }, contentType })),
+  );
+  expect(Object.keys((await api.request('GET', `${base}/busy`)).json.data ?? {})).toHaveLength(keys.length);
+  expect(writes.mock.calls.length).toBeLessThan(10 * keys.length);
 });

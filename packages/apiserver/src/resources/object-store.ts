@@ -26,7 +26,7 @@ import {
   serviceUnavailable,
   timeout,
 } from '@wherry/api';
-import type { FaultRegistry } from '@wherry/daemon';
+import { type FaultRegistry, KeyedMutex } from '@wherry/daemon';
 import { jsonEqual } from '@wherry/formats';
 import type { Entry } from '../cache/entry.ts';
 import { type PendingWrite, UNSTORED } from '../cache/resource-cache.ts';
@@ -40,6 +40,11 @@ import type { StoredKind } from './served-kind.ts';
 
 /** An update that conflicts this many times in a row fails with 409. */
 const ATTEMPTS_MAX = 100;
+/**
+ * An update that has lost this many rounds waits for the others of its key that have. Each round has one winner, so n
+ * simultaneous patches would otherwise be computed n²/2 times.
+ */
+const ROUNDS_BEFORE_QUEUE = 4;
 /** How long a read waits for the cache to reach a revision before it answers 504, as upstream. */
 export const REVISION_WAIT_MS_MAX = 3_000;
 
@@ -63,6 +68,8 @@ export interface UpdateOptions {
   readonly createMissing?: (() => Promise<Entry>) | undefined;
   /** The object as the caller has just written it, which the cache may not have yet. */
   readonly newest?: Entry;
+  /** Set by `update` itself, once it is first in its key's queue. */
+  readonly hasQueued?: true;
 }
 
 /** The result of one round of `update`. */
@@ -78,6 +85,7 @@ export class ObjectStore {
   readonly #storage: Storage;
   readonly #watchCache: WatchCache;
   readonly #faults: FaultRegistry | undefined;
+  readonly #contended = new KeyedMutex();
 
   constructor(storage: Storage, watchCache: WatchCache, faults: FaultRegistry | undefined) {
     this.#faults = faults;
@@ -145,6 +153,11 @@ export class ObjectStore {
     let entry = cached ?? (await this.#read(storedKind, key, signal));
     let isFromStore = cached === undefined;
     for (let round = 0; round < ATTEMPTS_MAX; round += 1) {
+      if (round === ROUNDS_BEFORE_QUEUE && !options.hasQueued) {
+        const queued = { ...options, hasQueued: true } as const;
+        return this.#contended.run(key, () => this.update(storedKind, namespace, name, queued, change));
+      }
+
       if (entry === undefined) {
         if (options.createMissing === undefined) throw notFound(storedKind, name);
         const created = await unlessExists(options.createMissing());

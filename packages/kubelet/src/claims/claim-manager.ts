@@ -1,5 +1,6 @@
 // Has drivers prepare the ResourceClaims of pods, and unprepare each when its last pod on the node has ended.
 // Upstream: pkg/kubelet/cm/dra/manager.go.
+
 import {
   type BoundPod,
   type Container,
@@ -11,8 +12,8 @@ import {
   splitKey,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { KeyedMutex } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { StateFile } from '../host/state-file.ts';
 import { ContainerConfigError } from '../podspec/container-config-error.ts';
 

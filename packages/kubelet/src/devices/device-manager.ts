@@ -4,9 +4,8 @@
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type BoundPod, type Container, isSidecar, quantityToNumber } from '@wherry/api';
-import { type Clock, type Logger, pause, type Scope } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, pause, type Scope } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
-import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { realPath } from '../plugins/node-paths.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import type { Device, Mount } from '../runtime/runtime.ts';

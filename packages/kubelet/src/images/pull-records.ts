@@ -3,8 +3,8 @@
 // Upstream: pkg/kubelet/images/pullmanager/image_pull_manager.go.
 
 import type { Secret } from '@wherry/api';
+import { KeyedMutex } from '@wherry/daemon';
 import { sha256 } from '@wherry/formats';
-import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
 

@@ -4,9 +4,8 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go and kuberuntime_gc.go.
 import { mkdir, readlink, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, pause } from '@wherry/daemon';
 import { hasCode } from '@wherry/formats';
-import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
 import { unlessSystemError } from '../host/errors.ts';
 import { namesIn } from '../host/files.ts';
 import { removeLog } from '../runtime/cri/log-rotation.ts';

@@ -2,8 +2,7 @@
 
 import { realpath } from 'node:fs/promises';
 import type { BoundPod, PersistentVolume, Volume } from '@wherry/api';
-import type { Logger } from '@wherry/daemon';
-import { KeyedMutex } from '../concurrency/keyed-mutex.ts';
+import { KeyedMutex, type Logger } from '@wherry/daemon';
 import type { RunCommand } from '../host/commands.ts';
 import { numericId } from '../podspec/security.ts';
 import type { CsiVolumes } from './csi/csi-volumes.ts';

@@ -4,14 +4,13 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { type Clock, KeyedMutex, type Logger, pause } from '@wherry/daemon';
 import { CgroupReader } from '../../cgroups/cgroup-files.ts';
 import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
 import { type CgroupLimits, type CgroupSettings, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
-import { KeyedMutex } from '../../concurrency/keyed-mutex.ts';
 import { Semaphore } from '../../concurrency/semaphore.ts';
 import { upperFolder } from '../docker/container-disk.ts';
 import { throwRefused } from '../docker/errors.ts';
