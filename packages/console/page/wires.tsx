@@ -72,7 +72,11 @@ function wiresOf(view: View): readonly Wire[] {
   for (const { kind, links } of faults) {
     for (const link of links) {
       const [from, to] = daemons.filter(({ name }) => link.includes(name));
-      if (from !== undefined && to !== undefined) add(place(from), place(to), kind === 'cut' ? 'cut' : 'slow');
+      if (from === undefined || to === undefined) continue;
+      // A fault between two of kubeadm's machines names all their daemons, of which only the store's members talk.
+      const isUnused = from.machine && to.machine && [from, to].some((each) => each.kind !== 'store');
+      if (isUnused && from.node === undefined && to.node === undefined) continue;
+      add(place(from), place(to), kind === 'cut' ? 'cut' : 'slow');
     }
   }
   return [...wires.values()];

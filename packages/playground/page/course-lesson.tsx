@@ -145,7 +145,10 @@ const isWorthShowing = ({ what, note, problem }: ExperimentStatus['steps'][numbe
 
 /** The report has the regular expressions and the fields that a step waits for. */
 const withoutPatterns = (what: string): string =>
-  what.replace(/ (prints|contains) (\{|.*[\\^[(]).*/, ' is as expected').replace(/\{\{(\w+)\}\}/g, '<$1>');
+  what
+    .replace(/ logged "\^.*/, ' logged it')
+    .replace(/ (prints|contains) (\{|.*[\\^[(]).*/, ' is as expected')
+    .replace(/\{\{(\w+)\}\}/g, '<$1>');
 
 function Steps({ steps, isLive = false }: { steps: ExperimentStatus['steps']; isLive?: boolean }) {
   const list = useRef<HTMLOListElement>(null);

@@ -169,7 +169,8 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await shows('main .notice', 'Select anything');
   await page.keyboard.press('Escape');
   await press('Activity');
-  await shows('.fault-story', /store-2 is killed.*no consistent read.*The API serves reads again/s);
+  // The story is in the order of time, and a read may already fail at the cut.
+  await shows('.fault-story', /^(?=.*store-2 is killed).*no consistent read.*The API serves reads again/s);
   await page.locator('.band-outage').last().click();
   await shows('main.past .notice', 'has not served a read');
   await press('Live');

@@ -99,7 +99,7 @@ describe('a dead node', () => {
       'reaction 5000 manager: Taints a, and marks 1 pod not ready.',
       'reaction 7000 manager: Evicts 1 pod: its toleration expired.',
       'reaction 7020 manager: The replicaset-controller creates pods/x/new: 0 of 1 replicas exist.',
-      'reaction 7010 scheduler: The scheduler binds pods/x/new: b is best.',
+      'reaction 7020 scheduler: The scheduler binds pods/x/new: b is best.',
       'recovery 7200 pod new: The new pod is ready on b.',
       'recovery 8000 kubelet-a: The fault “kill-node a” ends, having lasted 7s.',
       'recovery 9000 node a: Ready again: a.',

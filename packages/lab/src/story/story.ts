@@ -205,5 +205,6 @@ function episode(
     (a, b) => Number(a.isOverall ?? false) - Number(b.isOverall ?? false) || orderMs(a) - orderMs(b) || depth(a, b),
   );
   const chainEnd = daemons.toSorted(depth).at(-1)?.event;
-  return { ...period, statements, ...(chainEnd !== undefined && { chainEnd }) };
+  const inOrder = statements.map((each) => ({ ...each, atMs: orderMs(each) }));
+  return { ...period, statements: inOrder, ...(chainEnd !== undefined && { chainEnd }) };
 }

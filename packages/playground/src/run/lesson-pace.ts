@@ -41,6 +41,9 @@ export class LessonPace {
   async advance(untilUs: number): Promise<void> {
     const run = this.#run;
     const { election } = this;
+    // A fault that follows the set-up begins with the click, before any time has passed.
+    if (this.#takeNews()) return;
+
     if (election !== undefined && election.state === undefined && this.#caption !== undefined) {
       await election.advance(run, untilUs);
     } else {
@@ -49,9 +52,15 @@ export class LessonPace {
       await run.advanceUntil(news.promise, untilUs);
     }
     if (election?.state === 'slow') election.endIfShown(run);
+    this.#takeNews();
+  }
 
-    const caption = run.experiments.status?.caption;
-    if (caption !== this.#caption) this.#newsUs = run.nowUs;
+  /** @returns whether there is any */
+  #takeNews(): boolean {
+    const caption = this.#run.experiments.status?.caption;
+    if (caption === this.#caption) return false;
     this.#caption = caption;
+    this.#newsUs = this.#run.nowUs;
+    return true;
   }
 }
