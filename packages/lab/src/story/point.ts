@@ -6,6 +6,7 @@ import type { Story } from './story.ts';
 
 /** So many requests at once are an overload also without a limit. */
 const FLOOD_REQUESTS = 100;
+const FAULTS_NAMED_MAX = 3;
 
 /**
  * What broke and why, in a few sentences. The experiment's summary is about a run that goes as expected, so any other
@@ -14,9 +15,12 @@ const FLOOD_REQUESTS = 100;
 export function pointOf(run: RunResult, { episodes }: Story): string {
   if (run.held && run.summary !== undefined) return run.summary;
 
-  const statements = episodes[0]?.statements ?? [];
-  const fault = statements.find(({ phase }) => phase === 'fault')?.text;
-  const impacts = statements.filter(({ phase }) => phase === 'impact').map(({ text }) => text);
+  const statements = episodes.flatMap((episode) => episode.statements);
+  const faults = statements.filter(({ phase }) => phase === 'fault').map(({ text }) => text);
+  const fault = faults.length > FAULTS_NAMED_MAX ? 'Several faults follow each other.' : faults.join(' ');
+  const felt = statements.filter(({ phase }) => phase === 'impact');
+  const harms = felt.filter(({ isOverall }) => !isOverall);
+  const impacts = (harms.length > 0 ? harms : felt).map(({ text }) => text);
   const consequences = run.held ? impacts.slice(0, 2) : [firstFailure(run), switchedOn(run)];
   return [fault, ...consequences].filter(Boolean).join(' ');
 }

@@ -313,11 +313,11 @@ test('a gap in the writes is not blamed on a fault that no write passes', () => 
   expect(felt(cut(['store-1'], ['apiserver-1']))).toContain('no write for 3.1s');
 });
 
-test('a violated invariant is told once', () => {
+test('a violated invariant is told once, after the last fault', () => {
   const invariants = [{ what: 'no acknowledged write is lost', problems: ['a is gone\nat length', 'b is gone'] }];
   const outages = [outage('kill', ['store-1'], 1000, 2000), outage('kill', ['store-2'], 3000, 4000)];
   expect(told({ invariants, outages }).filter((line) => line.includes(' lab: '))).toEqual([
-    'impact 1000 lab: In this run it is not true that no acknowledged write is lost: a is gone, and 1 more.',
+    'impact 3000 lab: In this run it is not true that no acknowledged write is lost: a is gone, and 1 more.',
   ]);
 });
 

@@ -37,7 +37,8 @@ export function tellStory(run: StoryRecord): Story {
   const episodes = groups.slice(0, EPISODES_MAX).map((outages, index) => {
     const period = { fromMs: outages[0]?.fromMs ?? 0, toMs: groups[index + 1]?.[0]?.fromMs ?? main.toMs };
     const statements = outages.flatMap((outage) => outageStatements(run, outage, period));
-    return episode(run, period, statements, [], index === 0);
+    const isLast = index === Math.min(groups.length, EPISODES_MAX) - 1;
+    return episode(run, period, statements, [], { isFirst: index === 0, isLast });
   });
   return { setup, episodes, untold: groups.length - episodes.length };
 }
@@ -165,7 +166,7 @@ function episode(
   period: Period,
   given: readonly Statement[],
   roots: readonly TimelineEvent[],
-  isFirst = true,
+  { isFirst, isLast } = { isFirst: true, isLast: true },
 ): Episode {
   // What daemons do after an operator's repair answers the repair, not the fault.
   const repair = run.steps.find(
@@ -199,7 +200,7 @@ function episode(
     ...writes,
     ...readStatements(run, period),
     ...trafficStatements(run, period),
-    ...(isFirst ? violationStatements(run, period) : []),
+    ...(isLast ? violationStatements(run, period) : []),
     ...readyStatements(run, period, repair === undefined ? daemons : []),
   ].sort(
     (a, b) => Number(a.isOverall ?? false) - Number(b.isOverall ?? false) || orderMs(a) - orderMs(b) || depth(a, b),
