@@ -1,6 +1,6 @@
 // Upstream: cmd/kube-controller-manager/app/certificates.go, and pkg/controller/certificates/signer/ca_provider.go.
 import type { Platform } from '@wherry/client';
-import { failsAsUpstream, type Host } from '@wherry/daemon';
+import type { Host } from '@wherry/daemon';
 import { messageOf, parseBundle, parseKeyPair } from '@wherry/formats';
 import type { Flags } from './flags.ts';
 import type { Options } from './runtime/options.ts';
@@ -30,7 +30,8 @@ export function readSigningFiles(values: Flags, host: Host, platform: Platform):
     const apply = ([cert = '', key = '']: readonly string[]): void => {
       parseKeyPair(cert, key);
       const count = parseBundle(cert).length;
-      if (count > 1 && failsAsUpstream(host)) throw new Error(`expected 1 certificate, found ${count}`);
+      // `wherry up` passes the bundle itself, which has two CAs during a rotation.
+      if (count > 1 && host.standsIn) throw new Error(`expected 1 certificate, found ${count}`);
       for (const name of names) pairs.set(name, { cert, key });
     };
     try {
