@@ -33,7 +33,7 @@ import type { LeaseForwarding } from './lease-forwarding.ts';
 import { detached, limitedRange, limitedTxn } from './response-size.ts';
 
 /** This program's version, in `status`. */
-export const STORE_VERSION = '0.3.0';
+export const STORE_VERSION = '0.4.0';
 
 /**
  * Handles KV, lease and status requests for both protocols: validates them, proposes writes and serves reads.
