@@ -10,7 +10,7 @@ export default defineConfig({
       'scripts/**/*.test.ts',
     ],
     // These need root, programs of the host, an engine or much time. Other suites run them.
-    exclude: [...configDefaults.exclude, '**/*.{host,docker,netns,long}.test.ts'],
+    exclude: [...configDefaults.exclude, '**/*.{host,docker,netns,slow,long}.test.ts'],
     globalSetup: 'tests/harness/hermetic/global-setup.ts',
     setupFiles: [...commonConfig.setupFiles, 'tests/harness/hermetic/setup.ts'],
     // Loading the code anew for each file took three quarters of the time. Nothing here keeps state in modules.

@@ -33,15 +33,7 @@ const simulations: Queue = [
 ];
 
 const test: readonly Queue[] = [
-  // The facts use one core and the unit tests use all, so in this order no core is idle at the end.
-  [
-    {
-      name: 'lab/facts',
-      formerName: 'lab-facts',
-      what: 'simulated experiments show the facts that the official programs showed',
-    },
-    unit,
-  ],
+  [unit],
   [
     { name: 'types', what: 'tsc on the source', program: ['node_modules/.bin/tsc', '-p', '.'] },
     {
@@ -60,7 +52,6 @@ const test: readonly Queue[] = [
       formerName: 'processes',
       what: 'one cluster with a hollow node, whose daemons are killed, paused and started',
     },
-    ...simulations,
   ],
 ];
 
@@ -117,9 +108,9 @@ const system: readonly Queue[] = [
       needsKubectl: true,
     },
   ],
-  // The first three need no package, so they run while those of the others are installed.
+  // All but the last need no package, so they run while those of the others are installed.
   [
-    { name: 'processes/package', formerName: 'package', what: 'the packed and installed package' },
+    ...simulations,
     { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
     {
       name: 'lab/verdicts',
@@ -138,6 +129,16 @@ const system: readonly Queue[] = [
 /** One queue: many of these assert durations, or run clusters with timers of a few seconds. */
 const full: Queue = [
   unit,
+  {
+    name: 'slow',
+    what: 'every `*.slow.test.ts`: the tests beside the code whose file takes 15 s or more',
+    config: 'tests/slow.config.ts',
+  },
+  {
+    name: 'lab/facts',
+    formerName: 'lab-facts',
+    what: 'simulated experiments show the facts that the official programs showed',
+  },
   ...simulations,
   {
     name: 'simulation/control-plane/more-scenarios',
@@ -212,6 +213,7 @@ const full: Queue = [
     what: 'the same command lines with `wherry` and with kubectl',
     needsKubectl: true,
   },
+  { name: 'processes/package', formerName: 'package', what: 'the packed and installed package' },
   {
     name: 'processes/package/library',
     formerName: 'library',
