@@ -39,7 +39,7 @@ describe('a Deployment of three behind a Service', () => {
     await everyPodAnswers(() => raw('services/echo:http/proxy/'), pods);
     expect(answeringPod(await raw(`pods/${pods[0]}:8080/proxy/`))).toBe(pods[0]);
     const refused = await cluster.kubectl(['get', '--raw', `/api/v1/namespaces/${namespace}/pods/${pods[0]}:9/proxy/`]);
-    expect(refused.stderr).toContain('ECONNREFUSED');
+    expect(refused.stderr).toContain('connect: connection refused');
   });
 
   it('answers on every node’s NodePort from the host, spread over all pods', async () => {
