@@ -63,7 +63,14 @@ export { type ClientCertificate, clientCertificate } from './host/verify-client.
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
 export { inGoWording } from './logging/go-wording.ts';
 export { handshakeProblem } from './logging/handshake-problem.ts';
-export { type LogFields, type Logger, type LogLevel, levelOfFailure, silentLogger } from './logging/logger.ts';
+export {
+  FATAL_EXIT_CODE,
+  type LogFields,
+  type Logger,
+  type LogLevel,
+  levelOfFailure,
+  silentLogger,
+} from './logging/logger.ts';
 export { RepeatLimit } from './logging/repeat-limit.ts';
 export { textLine } from './logging/text-line.ts';
 export { findIptables, IptablesChains, type IptablesVariant, removeIptablesChains } from './netfilter/iptables.ts';

@@ -1,6 +1,7 @@
 import { resources } from '@wherry/api';
 import {
   bugParts,
+  FATAL_EXIT_CODE,
   failsAsUpstream,
   Health,
   type HealthCheck,
@@ -35,8 +36,6 @@ import type { ApiserverPlatform, Listener } from './platform.ts';
 import { connectStorage } from './store-client.ts';
 import { StoreHealth } from './store-health.ts';
 
-/** The exit code of klog.Fatalf, with which upstream gives up. */
-const FATAL_EXIT_CODE = 255;
 /** The time that a shutdown may take beside the wait for open requests. */
 const CLEANUP_MS_MAX = 5_000;
 

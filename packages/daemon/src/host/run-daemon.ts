@@ -8,7 +8,7 @@ import { startFaultServer } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import type { Mitigated } from '../faults/mitigations.ts';
 import type { FlagSpec, FlagValues } from '../flags/flags.ts';
-import type { Logger, LogLevel } from '../logging/logger.ts';
+import { FATAL_EXIT_CODE, type Logger, type LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
 import { registerBuildInfo, versionInfo } from '../ops/version.ts';
 import type { Random } from '../random/random.ts';
@@ -21,9 +21,6 @@ import { addProcessMetrics } from './process-metrics.ts';
 import { systemClock } from './system-clock.ts';
 import { systemRandom } from './system-random.ts';
 import { collectGarbage, leaveWebAssemblyUnoptimized, limitHeapGrowth } from './v8-flags.ts';
-
-/** The exit code of klog.Fatalf. */
-const FATAL_EXIT_CODE = 255;
 
 /** The dependencies that `runDaemon` injects into a daemon. */
 export interface Host extends Mitigated {

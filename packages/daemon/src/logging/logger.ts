@@ -13,6 +13,9 @@ export interface Logger {
   child(bindings: LogFields): Logger;
 }
 
+/** The exit code of klog.Fatalf, with which upstream's programs give up. */
+export const FATAL_EXIT_CODE = 255;
+
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'silent';
 
 /** The level for a failed request: a bug is an error, a peer or dependency that is down is a warning. */
