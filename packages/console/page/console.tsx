@@ -35,8 +35,6 @@ export interface ConsoleProps extends PanelProps {
   readonly refresh?: number;
   /** At the end of the header. */
   readonly header?: ComponentChildren;
-  /** On the map, below the control plane. */
-  readonly clients?: ComponentChildren;
   /** Inside `.map`, after the cards. */
   readonly overlay?: ComponentChildren;
   /** One element, which gets the grid's area `dock`. */
@@ -132,7 +130,7 @@ export function Console(props: ConsoleProps) {
           </p>
           {props.guide}
           {cautions !== '' && <p class="notice busy">{cautions}</p>}
-          <ClusterMap clients={props.clients} overlay={props.overlay} />
+          <ClusterMap overlay={props.overlay} />
         </main>
         {props.dock}
         <aside>

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { NodeView, ProbeView, ServiceView, Some } from '../src/view/view.ts';
 import { usePage } from './api.ts';
+import { Clients } from './clients.tsx';
 import { ControlPlane, daemonStatus, FaultTags } from './control-plane.tsx';
 import { LoadSection } from './load.tsx';
 import { count, counted, fullName, More, Pick } from './parts.tsx';
@@ -10,7 +11,7 @@ import { Wires } from './wires.tsx';
 /** A node with more pods than this shows them as cells. */
 const POD_ROWS_MAX = 8;
 
-export function ClusterMap({ clients, overlay }: { clients: ComponentChildren; overlay: ComponentChildren }) {
+export function ClusterMap({ overlay }: { overlay: ComponentChildren }) {
   const { view } = usePage();
   const { nodes, dense, unscheduled, services } = view.map;
   const ready = nodes.filter(({ tone }) => tone !== 'bad').length;
@@ -19,7 +20,7 @@ export function ClusterMap({ clients, overlay }: { clients: ComponentChildren; o
     <div class={`map ${view.stale ? 'stale' : ''}`}>
       <Wires view={view} />
       <ControlPlane />
-      {clients}
+      <Clients />
       <LoadSection />
       <section>
         <h2>

@@ -44,7 +44,7 @@ steps:
   - until: { traffic: users, is: succeeding }
     name: rerouted
     phase: recovery
-    note: The pods on the dead node have left the Service.
+    note: The pods on the dead node have left the Service. Nothing replaces them until their toleration ends.
   - until: { pods: app=lab-web, ready: 4, notOnNode: node-2 }
     within: { upstream: 360s, fast: 60s }
     name: replaced

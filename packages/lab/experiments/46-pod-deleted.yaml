@@ -1,7 +1,7 @@
 title: A pod is deleted
 summary: >-
-  Two pods were deleted. The Deployment's was replaced at once under a new name, because its ReplicaSet counted one too
-  few. The other had no controller, and stayed gone.
+  Two pods were deleted. The Deployment's pod was replaced at once under a new name, because its ReplicaSet counted one
+  too few. The other had no controller, and stayed gone.
 description: |
   Nothing brings a deleted pod back. A ReplicaSet counts the pods that match its selector, and creates another when one
   is missing. That pod has a new name and a new address. A pod that has no controller is not replaced.

@@ -1,13 +1,15 @@
 title: One of kubeadm's three control plane machines is cut off
 summary: >-
   One control plane machine lost contact with the other two. The store kept its quorum, but that machine's API server
-  failed, because it uses only the member beside it. So did its controller-manager, and another machine took over.
+  failed, because it uses only the member beside it. Its controller-manager then lost its Lease, and that of another
+  machine took over.
 description: |
   kubeadm puts a member of etcd, an API server, a scheduler and a controller-manager on each control plane machine. The
   API server knows only the local member, and the other two know only the local API server. So a machine whose member
   has no quorum fails as a whole, although all its programs run and healthy ones are next door.
 
   Only the load balancer leads clients around it, and only if it checks the API server's health and not just its port.
+  A client that was already connected to that server stays with it.
 cluster: { topology: kubeadm, stores: 3, apiservers: 3, schedulers: 3, controllerManagers: 3, failures: upstream }
 steps:
   - until: { leader: controller-manager }
@@ -31,6 +33,7 @@ steps:
   - until: { run: create configmap lab-meanwhile, matches: created }
     phase: impact
     note: A new client can write through the load balancer.
+  - wait: 5s
   - stop: cut
     phase: recovery
     note: The network is repaired.

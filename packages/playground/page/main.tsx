@@ -2,7 +2,6 @@ import { Console } from '@wherry/console/page';
 import { type ComponentType, render } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { RunStatus } from '../src/protocol/status.ts';
-import { Clients } from './clients.tsx';
 import { type Layout, LayoutContext, type Playground, PlaygroundContext } from './context.ts';
 import { Deselect, FollowFaults, type Pane, panes, useDrop, useEditing } from './effects.ts';
 import { readText } from './files.ts';
@@ -116,7 +115,6 @@ function App() {
             <Caption />
           </>
         }
-        clients={<Clients />}
         live={<TimeNotice />}
         everyMs={VIEW_EVERY_MS}
         refresh={changes}

@@ -159,6 +159,8 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   // The card may still say "preCandidate" from the restart, and a cut fails if one of its ends is killed meanwhile.
   await command('fault', 'Cut link');
   await shows('[data-id="store-1"]', 'preCandidate');
+  // If store-1 was the leader, the cut alone stops reads until the others have elected one.
+  await shows('main .notice', 'Select anything');
   await select('store-2');
   await command('fault', 'Kill');
   await shows('main .notice', /no leader.*Not running: store-2.*has not served a read/);
@@ -169,8 +171,7 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await shows('main .notice', 'Select anything');
   await page.keyboard.press('Escape');
   await press('Activity');
-  // The story is in the order of time, and a read may already fail at the cut.
-  await shows('.fault-story', /^(?=.*store-2 is killed).*no consistent read.*The API serves reads again/s);
+  await shows('.fault-story', /store-2 is killed.*no consistent read.*The API serves reads again/s);
   await page.locator('.band-outage').last().click();
   await shows('main.past .notice', 'has not served a read');
   await press('Live');
@@ -178,6 +179,17 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   await cluster.wherryOk(['up', ...longTimers]);
   await client.delete(resources.pods, 'web', { namespace, gracePeriodSeconds: 0 });
   await shows('.inspector', 'It has been deleted');
+});
+
+test('shows the clients of an experiment on the map, for as long as it runs', async () => {
+  await page.keyboard.press('Escape');
+  await press('Experiments');
+  await page.getByText('slow-watcher', { exact: true }).click();
+  page.once('dialog', (dialog) => dialog.accept());
+  await press('Run on this cluster', page.locator('details[open]', { hasText: 'slow-watcher' }));
+  await shows('.map .crowds', /slow.*1 client/);
+  await press('Stop');
+  await page.locator('.map .crowds').waitFor({ state: 'detached' });
 });
 
 test('fits a phone', async () => {

@@ -70,6 +70,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
       new Option('-o, --output <format>', 'print the result as JSON, and the progress to stderr').choices(['json']),
     )
     .addOption(new Option('--own-cluster').hideHelp())
+    .addOption(new Option('--print-clients').hideHelp())
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags) => (await import('../lab/run-lab.ts')).runLab(context, name, flags));
   group

@@ -17,7 +17,7 @@ import { readFaults } from '../state/fault-records.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { readConfig } from '../state/stored-config.ts';
 import { loggedHistory } from '../why/why-site.ts';
-import { listExperiments, runInChild } from './experiments.ts';
+import { experimentRuns, listExperiments } from './experiments.ts';
 import { podTraffic } from './pod-traffic.ts';
 import { daemonSampler } from './sample-daemons.ts';
 
@@ -62,8 +62,7 @@ export function consoleCluster(context: Context, layout: ClusterLayout, client: 
       return historyText(await loggedHistory(layout, resource, object), false).join('\n');
     },
     experiments: listExperiments(context, layout),
-    runExperiment: (experiment, here, onLine, signal) =>
-      runInChild(context, [experiment, ...(here ? ['--cluster', name] : [])], onLine, signal),
+    ...experimentRuns(context, name),
   };
 }
 

@@ -3,10 +3,11 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { ConsoleCluster, RunOutcome } from '@wherry/console';
+import type { ClientsView, ConsoleCluster, RunOutcome } from '@wherry/console';
 import { type Experiment, missingFlags } from '@wherry/lab';
 import { commandLineFile } from '../bundles/programs.ts';
 import type { Context } from '../context/context.ts';
+import { clientsInLine } from '../lab/clients-lines.ts';
 import { allExperiments } from '../lab/experiments.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
@@ -33,6 +34,28 @@ const injects = (steps: Experiment['steps']): boolean =>
       ? step.branches.some(injects)
       : step.kind === 'fault' && !fromOutside.has(step.request.kind),
   );
+
+/** Runs experiments, and follows the clients of one that runs on the console's cluster. */
+export function experimentRuns(context: Context, cluster: string): Pick<ConsoleCluster, 'runExperiment' | 'clients'> {
+  let clients: readonly ClientsView[] = [];
+  return {
+    clients: () => clients,
+    async runExperiment(experiment, here, onLine, signal) {
+      const words = here ? [experiment, '--cluster', cluster, '--print-clients'] : [experiment];
+      const take = (line: string) => {
+        const printed = clientsInLine(line);
+        if (printed === undefined) onLine(line);
+        else clients = printed;
+      };
+
+      try {
+        return await runInChild(context, words, take, signal);
+      } finally {
+        clients = [];
+      }
+    },
+  };
+}
 
 /** Runs `wherry lab run` in a process of its own, so that the page's requests do not disturb its measurements. */
 export async function runInChild(

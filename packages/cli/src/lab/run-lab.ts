@@ -64,6 +64,8 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly verbose?: true;
   /** Set inside a container: the cluster of --cluster was created for this run. */
   readonly ownCluster?: true;
+  /** Set by the console, which draws the clients. */
+  readonly printClients?: true;
 }
 
 /** `wherry lab run`: creates a cluster for the run, unless one is named. */
@@ -292,9 +294,13 @@ function execute(context: Context, experiment: Experiment, run: RunRequest, targ
   const parts = { cluster, faults, profile, clock: context.clock, cpus: hostCpus(), random: seededRandom(run.seed) };
   const onWait = (what: string, waitedMs: number) =>
     showProgress(context, run.flags, `  … ${what} (${formatDuration(waitedMs)} so far)`);
-  return report(context, experiment, run, target, (common) =>
-    runExperiment(experiment, { ...common, ...parts, onWait, isOfficial: official !== undefined, ...target.mode }),
-  );
+  return report(context, experiment, run, target, async (common) => {
+    const options = { ...common, ...parts, onWait, isOfficial: official !== undefined, ...target.mode };
+    if (!run.flags.printClients) return runExperiment(experiment, options);
+
+    const { printingClients } = await import('./clients-lines.ts');
+    return printingClients(context, (onClients) => runExperiment(experiment, { ...options, onClients }));
+  });
 }
 
 /** Prints the progress and the result of `play`, and saves the run. */

@@ -1,6 +1,15 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import type { Cpus, TimelineEvent, Visit } from '@wherry/lab';
-import type { DaemonView, ExperimentView, FaultOrder, FaultView, Item, ObjectMap, View } from '../view/view.ts';
+import type {
+  ClientsView,
+  DaemonView,
+  ExperimentView,
+  FaultOrder,
+  FaultView,
+  Item,
+  ObjectMap,
+  View,
+} from '../view/view.ts';
 
 export interface RunOutcome {
   readonly verdict: string;
@@ -62,6 +71,8 @@ export interface ConsoleCluster {
    * @param isServed false if the API cannot return the object now
    */
   why(resource: Resource, object: ApiObject, isServed: boolean): Promise<string>;
+  /** For a page: `View.clients`. */
+  clients?(): readonly ClientsView[];
   /** For a page. */
   experiments(): readonly ExperimentView[];
   /**

@@ -7,9 +7,9 @@ import { SAMPLE_MS_MAX } from '../history/daemon-samples.ts';
 import { countWhile } from '../history/sorted.ts';
 import { describeChange, type Journal } from '../objects/journal.ts';
 import { mapped, objectMap, some } from '../objects/map.ts';
-import { daemonProblems } from '../objects/problems.ts';
+import { daemonProblems, failingServers } from '../objects/problems.ts';
 import { yamlDiff } from '../objects/yaml-diff.ts';
-import type { BandView, ObjectMap, View } from '../view/view.ts';
+import type { BandView, DaemonView, ObjectMap, View } from '../view/view.ts';
 import { DaemonWatcher } from './daemon-watcher.ts';
 import { ExperimentRunner } from './experiment-runner.ts';
 import { type ApiOutage, ObjectWatcher } from './object-watcher.ts';
@@ -23,8 +23,12 @@ const BANDS_MAX = 100;
 const LOGS_LATE_MS = 3_000;
 
 const clockTime = (ms: number): string => `${new Date(ms).toISOString().slice(11, 19)} UTC`;
-const outageText = ({ fromMs, reason }: ApiOutage): string =>
-  `The API has not served a read since ${clockTime(fromMs)} (${reason}).`;
+
+/** While only some API servers fail, the console's reads say nothing about those of other clients. */
+function outageText({ fromMs, reason }: ApiOutage, daemons: readonly DaemonView[]): string {
+  const subject = failingServers(daemons).length > 0 ? 'The API server that the console uses' : 'The API';
+  return `${subject} has not served a read since ${clockTime(fromMs)} (${reason}).`;
+}
 
 /** Watches a cluster from the console's start to its end. What it does never depends on whether a page asks. */
 export class Monitor {
@@ -106,7 +110,7 @@ export class Monitor {
     const probe = this.traffic.probe(map);
     const { load } = this.daemons;
     return {
-      problems: [...(daemons === undefined ? [] : daemonProblems(daemons)), ...this.#readProblems()],
+      problems: [...(daemons === undefined ? [] : daemonProblems(daemons)), ...this.#readProblems(daemons ?? [])],
       delays: this.#delays(),
       ...(load?.overloaded && {
         overload: `This machine is overloaded: ${load.load} threads want its ${load.cores} cores. Daemons may look unhealthy, and timeouts may expire, without any fault.`,
@@ -118,6 +122,7 @@ export class Monitor {
       map,
       podTraffic: this.cluster.podTraffic?.(map) ?? {},
       ...(probe && { probe }),
+      clients: this.cluster.clients?.() ?? [],
       ...this.cluster.simulation?.present?.(),
       activity: this.daemons.activity.rows(Number.POSITIVE_INFINITY),
       stories: this.#stories.until(this.clock.now()),
@@ -147,7 +152,10 @@ export class Monitor {
         ...(last && { last: { ...describeChange(last), diff: yamlDiff(last.before, last.after) } }),
         ...(next !== undefined && { next }),
       },
-      problems: [...(daemons.length === 0 ? [] : daemonProblems(daemons)), ...outage.map(outageText)],
+      problems: [
+        ...(daemons.length === 0 ? [] : daemonProblems(daemons)),
+        ...outage.map((each) => outageText(each, daemons)),
+      ],
       delays: [],
       stale: this.isStale(mapped, true),
       daemons,
@@ -160,13 +168,13 @@ export class Monitor {
     };
   }
 
-  #readProblems(): readonly string[] {
+  #readProblems(daemons: readonly DaemonView[]): readonly string[] {
     const { outage, failures, revision } = this.objects;
     const cannotRead = ([what, reason]: readonly [string, string]) => `The console cannot read ${what}: ${reason}`;
     const own = [...this.daemons.failures].map(cannotRead);
     if (outage === undefined) return [...[...failures].slice(0, 1).map(cannotRead), ...own];
     const shown = revision === 0 ? 'Objects appear when it does.' : 'Objects are shown as they were last seen.';
-    return [`${outageText(outage)} ${shown}`, ...own];
+    return [`${outageText(outage, daemons)} ${shown}`, ...own];
   }
 
   #delays(): readonly string[] {
@@ -207,7 +215,7 @@ export class Monitor {
       all
         .filter(({ toMs }) => toMs >= oldestMs)
         .slice(-BANDS_MAX)
-        .map(({ what = 'the API serves no read', fault, fromMs, toMs }) => ({
+        .map(({ what = 'the console’s reads fail', fault, fromMs, toMs }) => ({
           kind,
           text: what,
           isInjected: fault !== undefined,

@@ -39,7 +39,9 @@ const builtIn: readonly Resource[] = resourceTable.filter(
 /** A time in which the API served no consistent read. `toMs` is infinite while it lasts. */
 export interface ApiOutage {
   reason: string;
+  /** When the first read that failed was sent, and when it failed. */
   readonly fromMs: number;
+  readonly failedMs: number;
   toMs: number;
 }
 
@@ -174,8 +176,8 @@ export class ObjectWatcher {
       return;
     }
     makeRoom(this.outages, OUTAGES_MAX);
-    this.outages.push({ reason, fromMs: askedMs, toMs: Number.POSITIVE_INFINITY });
-    this.#watching.tell('The API serves no read');
+    this.outages.push({ reason, fromMs: askedMs, failedMs: this.#clock.now(), toMs: Number.POSITIVE_INFINITY });
+    this.#watching.tell('The console’s reads fail');
   }
 
   /**

@@ -11,14 +11,22 @@ export function daemonProblems(daemons: readonly DaemonView[]): readonly string[
     const found = daemons.filter((daemon) => daemon.state === state && !daemon.backingOff);
     return found.length === 0 ? [] : [`${words}: ${names(found)}.`];
   };
+  const failing = failingServers(daemons);
   return [
     ...storeProblems(daemons.filter(({ kind }) => kind === 'store')),
+    ...(failing.length === 0 ? [] : [`Unhealthy: ${names(failing)}. Another API server is healthy.`]),
     ...inState('gone', 'Not running'),
     ...backingOff.map(
       ({ name, lastExit }) => `${name} has exited (${lastExit?.reason}), and restarts after a back-off.`,
     ),
     ...inState('paused', 'Paused'),
   ];
+}
+
+/** The API servers that run and fail their health check, while another passes it. */
+export function failingServers(daemons: readonly DaemonView[]): readonly DaemonView[] {
+  const servers = daemons.filter(({ kind, state }) => kind === 'apiserver' && state === 'running');
+  return servers.some(({ healthy }) => healthy) ? servers.filter(({ healthy }) => !healthy) : [];
 }
 
 function storeProblems(members: readonly DaemonView[]): readonly string[] {

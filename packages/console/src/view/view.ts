@@ -139,7 +139,7 @@ export interface ActivityRow extends Activity {
 export interface StoryView {
   readonly title: string;
   readonly fromMs: number;
-  /** By phase: fault, detection, reaction, impact, recovery. */
+  /** In the order of time. */
   readonly lines: readonly {
     readonly phase: string;
     readonly atMs: number;
@@ -194,6 +194,16 @@ export interface ExperimentView {
   readonly lacks: readonly string[];
 }
 
+/** The clients of a `clients` step. */
+export interface ClientsView {
+  readonly name: string;
+  readonly total: number;
+  readonly isStopped: boolean;
+  /** By their latest attempt. The others have not ended their first one. */
+  readonly served: number;
+  readonly failing: number;
+}
+
 export interface RunView {
   readonly experiment: string;
   readonly lines: readonly string[];
@@ -236,6 +246,8 @@ export interface View {
   /** Set for a simulated cluster. `lacks` has the kinds of faults that it cannot make, with the reasons. */
   readonly simulation?: { readonly lacks: Readonly<Record<string, string>> };
   readonly probe?: ProbeView;
+  /** Those of the experiment that the console runs on this cluster. Their past is not kept. */
+  readonly clients?: readonly ClientsView[];
   /** In a simulation, the requests that others send to Services, such as an experiment. */
   readonly otherRequests?: readonly ProbeView[];
   /** By the key of a pod: what of it the simulation lacks, in a sentence. */

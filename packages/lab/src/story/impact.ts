@@ -1,6 +1,6 @@
 import { passWrites } from '../run/excuses.ts';
 import type { Outage } from '../run/result.ts';
-import { counted, isWithin, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
+import { counted, isWithin, kindOf, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 
 /** The lab writes about thirty times a second, so a gap this long is an outage. */
 const PAUSE_MS = 1_000;
@@ -12,7 +12,7 @@ const delaysWrites = ({ members, sides }: Outage): boolean => (sides ?? [members
 
 /** What the lab's writers saw in this period, and when their trouble ended. */
 export function writeStatements(
-  { writes, steps, endedMs, outages }: StoryRecord,
+  { writes, steps, endedMs, outages, lanes = [] }: StoryRecord,
   period: Period,
 ): readonly Statement[] {
   if (writes === undefined) return [];
@@ -37,12 +37,17 @@ export function writeStatements(
   const gapMs = gap.toMs - gap.fromMs;
   const isPause = gapMs >= PAUSE_MS;
   const failures = failed.length === 0 ? 'No write failed' : `${counted(failed.length, 'write')} failed`;
+  // The lab's writers keep their connection, so they tell nothing about the other API servers.
+  const hasOtherServers = lanes.filter((lane) => kindOf(lane) === 'apiserver').length > 1;
+  const pause = hasOtherServers
+    ? 'A client that was already connected could not write'
+    : 'The API acknowledged no write';
   const impact: Statement = {
     phase: 'impact',
     atMs: isPause ? gap.fromMs : (failed[0] ?? period.fromMs),
     lane: 'writes',
     text: isPause
-      ? `The API acknowledged no write for ${roughly(gapMs)}. ${failures}.`
+      ? `${pause} for ${roughly(gapMs)}. ${failures}.`
       : `${failures}. The longest gap between acknowledged writes was ${roughly(gapMs)}.`,
   };
   if (!isPause && failed.length === 0) return [{ ...impact, isOverall: true }];
@@ -52,20 +57,29 @@ export function writeStatements(
   return [impact, { phase: 'recovery', atMs, lane: 'writes', text: 'Writes are acknowledged again.' }];
 }
 
-/** What a client saw that read from the API again and again in this period. */
-export function readStatements({ failedReads, endedMs }: StoryRecord, period: Period): readonly Statement[] {
+/** What the console saw, which read from the API again and again in this period. */
+export function readStatements({ failedReads, outages, endedMs }: StoryRecord, period: Period): readonly Statement[] {
   if (failedReads === undefined) return [];
   const lane = 'reads';
-  const gaps = failedReads.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
-  const first = gaps[0];
-  const last = gaps.at(-1);
-  if (first === undefined || last === undefined)
+  const all = failedReads.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
+  if (all.length === 0)
     return [{ phase: 'impact', atMs: period.fromMs, lane, text: 'No read from the API failed.', isOverall: true }];
-  const gapsMs = gaps.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, endedMs) - fromMs, 0);
-  const text = `The API served no consistent read for ${roughly(gapsMs)}.`;
-  const impact: Statement = { phase: 'impact', atMs: Math.max(first.fromMs, period.fromMs), lane, text };
-  if (last.toMs > endedMs) return [impact];
-  return [impact, { phase: 'recovery', atMs: last.toMs, lane, text: 'The API serves reads again.' }];
+
+  // A gap is told after the last fault that had begun when its first read failed. That read may have been sent earlier.
+  const faultTimes = outages.map(({ fromMs }) => fromMs).filter((atMs) => isWithin(period, atMs));
+  const byFault = Map.groupBy(all, ({ fromMs, failedMs = fromMs }) =>
+    Math.max(period.fromMs, ...faultTimes.filter((atMs) => atMs <= failedMs)),
+  );
+
+  return [...byFault].flatMap(([faultMs, gaps]): readonly Statement[] => {
+    const firstMs = Math.min(...gaps.map(({ fromMs }) => fromMs));
+    const lastMs = Math.max(...gaps.map(({ toMs }) => toMs));
+    const gapsMs = gaps.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, endedMs) - fromMs, 0);
+    const text = `The API served the console no consistent read for ${roughly(gapsMs)}.`;
+    const impact: Statement = { phase: 'impact', atMs: Math.max(firstMs, faultMs), lane, text };
+    if (lastMs > endedMs) return [impact];
+    return [impact, { phase: 'recovery', atMs: lastMs, lane, text: 'The API serves reads again.' }];
+  });
 }
 
 /** What the application's users saw of the requests that they sent in this period. */

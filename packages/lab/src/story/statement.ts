@@ -11,8 +11,10 @@ export interface StoryRecord
   > {
   /** Absent if nothing was written to measure the API. */
   readonly writes?: RunResult['writes'];
-  /** The times in which consistent reads failed, if they were tried. */
-  readonly failedReads?: readonly Period[];
+  /** Every daemon of the cluster. */
+  readonly lanes?: RunResult['lanes'];
+  /** The times in which consistent reads failed, if they were tried. The first was sent at `fromMs`, and failed at `failedMs`. */
+  readonly failedReads?: readonly (Period & { readonly failedMs?: number })[];
 }
 
 /** One line of a story. It says only what the record shows. */

@@ -383,3 +383,26 @@ test.each([
   const run = record({ failures: 'upstream', outages: [outage('limit-cpu', ['apiserver-1'])], ...more });
   expect(overloadCaveat(run) !== undefined).toBe(has);
 });
+
+test.each([
+  ['a read that was under way', [{ fromMs: 2990, failedMs: 6990, toMs: 9000 }], [3000, 9000]],
+  [
+    'reads that recovered from the first fault',
+    [
+      { fromMs: 1100, toMs: 2000 },
+      { fromMs: 3100, toMs: 9000 },
+    ],
+    [1100, 2000, 3100, 9000],
+  ],
+])('tells the reads that a second fault stops after that fault: %s', (_, failedReads, times) => {
+  const outages = [outage('kill', ['store-1']), outage('kill', ['store-2'], 3000)];
+  const [{ statements }] = tellStory(record({ outages, failedReads })).episodes;
+  expect(statements.filter(({ lane }) => lane === 'reads').map(({ atMs }) => atMs)).toEqual(times);
+  expect(statements.map(({ text }) => text).join(' ')).toMatch(/store-2 is killed.*no consistent read.*reads again/);
+});
+
+test("does not take one client's pause for an outage of several API servers", () => {
+  const writes = { acknowledgedMs: every(100, 5000, 10_000), failedMs: [] };
+  const [{ statements }] = tellStory(record({ writes, lanes: ['apiserver-1', 'apiserver-2'] })).episodes;
+  expect(statements[1].text).toBe('A client that was already connected could not write for 4s. No write failed.');
+});

@@ -4,6 +4,7 @@ import { consoleApi, Monitor } from '@wherry/console';
 import { SimulatedCluster } from '@wherry/simulation';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { simulatedConsole } from './console-cluster.ts';
+import { consoleTransport } from './console-transport.ts';
 
 const namespace = 'default';
 const labels = { app: 'web' };
@@ -22,7 +23,10 @@ async function start(settings, adjust = (parts) => parts) {
   await cluster.run(client.create(resources.services, { metadata: { name: 'web', namespace }, spec }));
   await cluster.run(client.delete(resources.pods, 'gone', { namespace, gracePeriodSeconds: 0 }));
   await cluster.advance(1_000);
-  const parts = adjust({ ...simulatedConsole(cluster, { experiments: () => [] }), transport: cluster.transport() });
+  const parts = adjust({
+    ...simulatedConsole(cluster, { experiments: () => [] }),
+    transport: consoleTransport(cluster),
+  });
   const monitor = new Monitor(parts, new ApiClient(parts.transport), world.clock);
   monitor.run(new AbortController().signal).catch((error) => world.timeline.fail(error));
   const { get, post } = consoleApi(monitor);
@@ -51,6 +55,20 @@ it('answers every GET while time is paused, and runs the same whether or not it 
   expect((await get('why?key=pods/default/web'))[0].text).toContain('create pods/default/web');
   await expect(get('view?revision=99999')).rejects.toMatchObject({ statusCode: 404 });
 });
+
+it('does not show the failure of its own API server as that of the cluster', async () => {
+  const machines = { stores: 3, apiservers: 3, schedulers: 3, controllerManagers: 3 };
+  const { cluster, get, post } = await start({ topology: 'kubeadm', failures: 'upstream', ...machines });
+  // The console uses one of the three.
+  for (const number of [1, 2, 3]) {
+    await cluster.advance(15_000);
+    await post('fault', { kind: 'partition', targets: [`store-${number}`, 'store'], for: '25s' });
+    await cluster.advance(24_000);
+    const problems = (await get('view')).problems.join(' ');
+    expect(problems).toContain(`Unhealthy: apiserver-${number}. Another API server is healthy.`);
+    expect(problems).not.toContain('served a read');
+  }
+}, 120_000);
 
 describe('on three store members', () => {
   const shared = {};
@@ -135,7 +153,7 @@ describe('on three store members', () => {
     await cluster.advance(60_000);
     const view = await get('view');
     expect(told(view)).toMatch(
-      /^fault: store-1, store-2 are killed.*impact: The API served no consistent read for (49|5\d).*detection: Knows no leader.*reaction: Wins the election.*recovery: The API serves reads again/s,
+      /^fault: store-1, store-2 are killed.*impact: The API served the console no consistent read for (49|5\d).*detection: Knows no leader.*reaction: Wins the election.*recovery: The API serves reads again/s,
     );
     const retries = view.activity.filter(({ text }) => text.startsWith('Failed to watch'));
     expect(retries).toHaveLength(1);

@@ -23,7 +23,7 @@ const POD_RATES_EVERY_MS = 3_000;
 /** Implements `ConsoleCluster` for a simulated cluster. What a page asks for is read from memory, also while time is paused. */
 export function simulatedConsole(
   cluster: SimulatedCluster,
-  experiments: Pick<ConsoleCluster, 'experiments' | 'runExperiment'>,
+  experiments: Pick<ConsoleCluster, 'experiments' | 'runExperiment' | 'clients'>,
 ): ConsoleCluster {
   const { faults, processes } = cluster;
   const daemons = new SimulatedDaemons(cluster);
@@ -81,6 +81,7 @@ export function simulatedConsole(
       return historyText(objectHistory(events, resource, object), false).join('\n');
     },
     experiments: () => experiments.experiments(),
+    clients: () => experiments.clients?.() ?? [],
     runExperiment: (...given) => experiments.runExperiment(...given),
   };
 }

@@ -25,16 +25,6 @@ export interface StoryLine {
   readonly text: string;
 }
 
-/** The clients of a `clients` step. */
-export interface ClientsView {
-  readonly name: string;
-  readonly total: number;
-  readonly isStopped: boolean;
-  /** By their latest attempt. The others have not ended their first one. */
-  readonly served: number;
-  readonly failing: number;
-}
-
 export interface ExperimentStatus {
   readonly name: string;
   /** The steps that have ended. */
@@ -91,6 +81,5 @@ export interface RunStatus {
   /** The first election of the opening cluster, or that of a lesson, which is shown slowly. */
   readonly election?: 'slow' | 'over';
   readonly experiment?: ExperimentStatus;
-  readonly clients?: readonly ClientsView[];
   readonly challenge?: ChallengeStatus;
 }

@@ -1,17 +1,18 @@
+import { type ClientsView, clientsViews, type StepClients } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
-import { describeStep, type Experiment, type RunOptions, type RunResult, type StepResult } from '@wherry/lab';
+import { describeStep, type Experiment, type RunResult, type StepResult } from '@wherry/lab';
 import type { SimulatedCluster } from '@wherry/simulation';
-import type { ClientsView, ExperimentStatus } from '../protocol/status.ts';
+import type { ExperimentStatus } from '../protocol/status.ts';
 import type * as Lab from './lab.ts';
 
 type Outcome = NonNullable<ExperimentStatus['outcome']>;
 type Step = Experiment['steps'][number];
-type Clients = Parameters<NonNullable<RunOptions['onClients']>>[1];
 
 /** The record of a run that is held grows, and the limits of its set-up end after half an hour. */
 export const HELD_MS_MAX = 20 * 60_000;
 /** A caption that is followed this soon stays beside the next, since nobody could have read it. */
 const UNREAD_MS = 400;
+const CAPTIONS_MAX = 3;
 
 /** One run of an experiment. It can be held after its set-up, so that a lesson's scene stands before its question. */
 export class ExperimentRun {
@@ -24,12 +25,12 @@ export class ExperimentRun {
   readonly ended: Promise<Outcome>;
   readonly #cluster: SimulatedCluster;
   readonly #onNews: () => void;
-  readonly #clients = new Map<string, Clients>();
+  readonly #clients = new Map<string, StepClients>();
   readonly #stop = new AbortController();
   readonly #held = Promise.withResolvers<void>();
   readonly #released = Promise.withResolvers<void>();
   #stepsBeforeHold: number;
-  #latest = { caption: '', atMs: 0 };
+  #latest: { readonly captions: readonly string[]; readonly atMs: number } = { captions: [], atMs: 0 };
   #onLine: (line: string) => void = () => undefined;
 
   /**
@@ -51,13 +52,7 @@ export class ExperimentRun {
   }
 
   get clients(): readonly ClientsView[] {
-    return [...this.#clients].map(([name, { clients, tally, isStopped }]) => ({
-      name,
-      total: clients,
-      isStopped,
-      served: tally.clientsThat(true),
-      failing: tally.clientsThat(false),
-    }));
+    return clientsViews(this.#clients);
   }
 
   /** Lets it go on, and reports its further steps. */
@@ -133,9 +128,10 @@ export class ExperimentRun {
     this.status = { ...this.status, ...news };
     if (news.caption !== undefined) {
       const atMs = this.#cluster.world.clock.now();
-      if (atMs - this.#latest.atMs < UNREAD_MS)
-        this.status = { ...this.status, caption: `${this.#latest.caption} ${news.caption}` };
-      this.#latest = { caption: news.caption, atMs };
+      const unread = atMs - this.#latest.atMs < UNREAD_MS ? this.#latest.captions : [];
+      const captions = [...unread, news.caption].slice(-CAPTIONS_MAX);
+      this.status = { ...this.status, caption: captions.join(' ') };
+      this.#latest = { captions, atMs };
     }
     this.#onNews();
   }

@@ -1,4 +1,4 @@
-import type { ConsoleCluster, RunOutcome } from '@wherry/console';
+import type { ClientsView, ConsoleCluster, RunOutcome } from '@wherry/console';
 import { formatDuration, omit } from '@wherry/formats';
 import { allSteps, type Experiment, missingFlags } from '@wherry/lab';
 import { failureOptions } from '@wherry/presets';
@@ -12,7 +12,7 @@ type Outcome = NonNullable<ExperimentStatus['outcome']>;
 type ExperimentView = ReturnType<ConsoleCluster['experiments']>[number];
 
 /** Plays experiments on the run's own cluster, one at a time. */
-export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExperiment'> {
+export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExperiment' | 'clients'> {
   /** Called when the status has a new caption, or an outcome. */
   onNews: () => void = () => undefined;
   last: ExperimentRun | undefined;
@@ -30,6 +30,8 @@ export class Experiments implements Pick<ConsoleCluster, 'experiments' | 'runExp
   get status(): ExperimentStatus | undefined {
     return this.last?.isHeld ? undefined : this.last?.status;
   }
+
+  readonly clients = (): readonly ClientsView[] => this.last?.clients ?? [];
 
   readonly experiments = (): readonly ExperimentView[] => {
     const others = experimentCatalog.filter(({ name, whyNot }) => whyNot === undefined && name !== this.#ofScene?.name);

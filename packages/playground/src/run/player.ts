@@ -72,7 +72,6 @@ export class Player implements Calls {
       ...(run.shell.editing && { editing: run.shell.editing }),
       ...(election && { election }),
       ...(run.experiments.status && { experiment: run.experiments.status }),
-      ...(run.experiments.last && { clients: run.experiments.last.clients }),
       ...(run.scene.challenge && { challenge: run.scene.challenge.status }),
     };
   }

@@ -1,8 +1,10 @@
+import { ApiClient } from '@wherry/client';
 import { type ConsoleApi, consoleApi, Monitor } from '@wherry/console';
 import { messageOf } from '@wherry/formats';
 import { changeFailures, type FailureSettings } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { simulatedConsole } from '../console/console-cluster.ts';
+import { consoleTransport } from '../console/console-transport.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
 import type { FileChange, Output } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
@@ -71,8 +73,8 @@ export class Run {
     this.inFlight = new InFlight(this.cluster);
     this.draft = new Draft(this.cluster);
     this.experiments = new Experiments(this.cluster, recording.seed, scene.experiment);
-    const { client, world } = this.cluster;
-    this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, world.clock);
+    const client = new ApiClient(consoleTransport(this.cluster));
+    this.monitor = new Monitor(simulatedConsole(this.cluster, this.experiments), client, this.cluster.world.clock);
     this.api = consoleApi(this.monitor);
     this.shell = new Shell(this.cluster, this.experiments, this.draft, host);
   }

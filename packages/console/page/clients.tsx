@@ -1,12 +1,11 @@
-import { usePage } from '@wherry/console/page';
-import type { ClientsView } from '../src/protocol/status.ts';
-import { usePlayground } from './context.ts';
+import type { ClientsView } from '../src/view/view.ts';
+import { usePage } from './api.ts';
+import { counted } from './parts.tsx';
 
-/** The clients that an experiment has started, on the map. Their past is not kept. */
+/** The clients that an experiment has started, on the map. */
 export function Clients() {
-  const { clients = [] } = usePlayground().status;
-  const { past } = usePage().view;
-  if (clients.length === 0 || past !== undefined) return null;
+  const { clients = [] } = usePage().view;
+  if (clients.length === 0) return null;
   return (
     <section class="crowds">
       <h2>Clients of the API</h2>
@@ -18,6 +17,7 @@ export function Clients() {
 }
 
 function Crowd({ name, total, served, failing, isStopped }: ClientsView) {
+  const outcome = `${served} of ${total} clients ${isStopped ? 'were served when they were stopped' : 'are served'}`;
   const toneOf = (index: number): string => {
     if (index < served) return 'good';
     return index < served + failing ? 'bad' : 'idle';
@@ -26,9 +26,7 @@ function Crowd({ name, total, served, failing, isStopped }: ClientsView) {
     <div class={`card ${failing > 0 ? 'bad' : 'good'}`}>
       <span class="line">
         <b class="name dot">{name}</b>
-        <b class="status">
-          {served} of {total} clients {isStopped ? 'were served when they were stopped' : 'are served'}
-        </b>
+        <b class="status">{served + failing === 0 ? `${counted(total, 'client')}; no request has ended` : outcome}</b>
       </span>
       <span class="cells" aria-hidden="true">
         {Array.from({ length: total }, (_, index) => (
