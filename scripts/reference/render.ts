@@ -1,6 +1,7 @@
 // Renders docs/reference/commands.md from the definitions of wherry's commands and from each daemon's --help.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import { getOrInsert } from '@wherry/formats';
 import { type Command, Help, type Option } from 'commander';
 import { programFile } from '../../packages/cli/src/bundles/programs.ts';
 import type { Context } from '../../packages/cli/src/context/context.ts';
@@ -9,7 +10,7 @@ import { daemonKinds } from '../../packages/cli/src/state/daemon-spec.ts';
 
 export const referencePath = 'docs/reference/commands.md';
 
-/** A flag that so many commands or daemons have with the same meaning is described only once. */
+/** A flag that so many commands have with the same meaning is described only once. */
 const SHARED_USES_MIN = 3;
 
 const kubectlGroups = ['Objects', 'Pods', 'Nodes', 'Server'];
@@ -29,7 +30,7 @@ export async function renderReference(root: string): Promise<string> {
   const ownCommands = commands.filter((command) => !isKubectlCommand(command));
   const shared = sharedFlags(ownCommands.flatMap(withDescendants).flatMap(commandFlags));
   const daemons = await Promise.all(daemonKinds.map(async (kind) => ({ kind, flags: await daemonFlags(root, kind) })));
-  const sharedByDaemons = sharedFlags(daemons.flatMap(({ flags }) => flags));
+  const flagSets = daemonFlagSets(daemons);
   const groups = Map.groupBy(ownCommands, groupOf);
 
   const blocks = [
@@ -39,16 +40,13 @@ export async function renderReference(root: string): Promise<string> {
       ['Group', 'Commands'],
       [
         ...[...groups].map(([group, members]) => [group, links(members.map(fullName))]),
-        [
-          "[kubectl's commands](#kubectls-commands)",
-          commands
-            .filter(isKubectlCommand)
-            .map((each) => each.name())
-            .join(', '),
-        ],
         ['[Daemons](#daemons)', links(daemonKinds)],
       ],
     ),
+    "## kubectl's commands",
+    'These take the arguments and flags that they take in kubectl, with [a few differences](differences.md#wherry-and-kubectl). ' +
+      '`wherry <command> --help` explains them.',
+    `${commands.filter(isKubectlCommand).map(withSubcommands).join(', ')}.`,
     '## Connection flags',
     'Commands that call the API server accept these flags.',
     flagTable((connectionFlags ?? []).map(flagOf)),
@@ -57,18 +55,14 @@ export async function renderReference(root: string): Promise<string> {
     flagTable(shared),
     ...[...groups].flatMap(([group, members]) => [
       `## ${group}`,
-      ...members.flatMap(withDescendants).flatMap((command) => commandSection(command, shared)),
+      ...members.flatMap((command) => commandSections(command, shared)),
     ]),
-    "## kubectl's commands",
-    'These work as in kubectl, with [a few differences](differences.md#wherry-and-kubectl). ' +
-      '`wherry <command> --help` explains their arguments and flags.',
-    table(['Command', 'Purpose', 'Flags'], commands.filter(isKubectlCommand).flatMap(withDescendants).map(kubectlRow)),
     '## Daemons',
     '`wherry daemon exec <daemon> [flags]` runs a daemon by hand. `wherry up` sets these flags itself, and takes ' +
-      'overrides in `--kube-apiserver-arg` and similar options.',
-    '### Shared daemon flags',
-    flagTable(sharedByDaemons),
-    ...daemons.flatMap(({ kind, flags }) => daemonSection(kind, flags, sharedByDaemons)),
+      'overrides in `--kube-apiserver-arg` and similar options. Most flags that several daemons have are listed once, [at the end](#shared-daemon-flags).',
+    ...daemonKinds.flatMap((kind) => daemonSection(kind, flagSets)),
+    '## Shared daemon flags',
+    ...flagSets.filter(isListedOnce).flatMap(sharedSection),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
@@ -79,9 +73,9 @@ const groupOf = (command: Command): string => command.helpGroup().replace(/:$/, 
 const isKubectlCommand = (command: Command): boolean =>
   kubectlGroups.includes(groupOf(command)) && command.name() !== 'why';
 
-function kubectlRow(command: Command): readonly string[] {
-  const flags = commandFlags(command).map(({ name }) => code(name));
-  return [code(fullName(command)), text(command.description()), flags.join(', ')];
+function withSubcommands(command: Command): string {
+  const inner = subcommands(command).map(withSubcommands);
+  return inner.length === 0 ? code(command.name()) : `${code(command.name())} (${inner.join(', ')})`;
 }
 
 /** Of several meanings of one name only the most common is shared, so that a name identifies its row. */
@@ -107,25 +101,51 @@ function splitFlags(
   return { own: flags.filter((flag) => !isShared(flag)), sharedNames: names.join(', ') };
 }
 
+/** Subcommands that need no section of their own are the rows of one table. */
+function commandSections(command: Command, shared: readonly Flag[]): readonly string[] {
+  const descendants = withDescendants(command).slice(1);
+  const detailed = descendants.filter((each) => details(each, shared).length > 0);
+  const brief = descendants.filter((each) => !detailed.includes(each) && subcommands(each).length === 0);
+  const rows = brief.map((each) => [usageOf(each), text(each.description()), sharedFlagsOf(each, shared)]);
+
+  return [
+    ...commandSection(command, shared),
+    table(['Command', 'Purpose', 'Shared flags'], rows),
+    ...detailed.flatMap((each) => commandSection(each, shared)),
+  ];
+}
+
 function commandSection(command: Command, shared: readonly Flag[]): readonly string[] {
+  const accepted = sharedFlagsOf(command, shared);
+  return [
+    `${command.parent?.parent ? '####' : '###'} ${fullName(command)}`,
+    `${usageOf(command)}: ${text(command.description())}`,
+    ...details(command, shared),
+    accepted === '' ? '' : `[Shared flags](#shared-flags): ${accepted}.`,
+  ];
+}
+
+const usageOf = (command: Command): string => code(`${fullName(command)} ${command.usage()}`);
+
+function sharedFlagsOf(command: Command, shared: readonly Flag[]): string {
+  const { sharedNames } = splitFlags(commandFlags(command), shared);
+  const connection = command.options.some(isConnectionFlag) ? 'the [connection flags](#connection-flags)' : '';
+  return [sharedNames, connection].filter((part) => part !== '').join(', ');
+}
+
+/** A command's aliases, arguments, flags of its own and notes. */
+function details(command: Command, shared: readonly Flag[]): readonly string[] {
   const described = command.registeredArguments.filter(({ description }) => description !== '');
   const parameters = described.map((each) => [code(each.name()), text(each.description)]);
   const aliases = command.aliases().map(code).join(', ');
   const notes = textAfterHelp(command);
-
-  const { own, sharedNames } = splitFlags(commandFlags(command), shared);
-  const accepted: string[] = [];
-  if (command.options.some(isConnectionFlag)) accepted.push('[connection flags](#connection-flags)');
-  if (sharedNames !== '') accepted.push(`[shared flags](#shared-flags) ${sharedNames}`);
+  const { own } = splitFlags(commandFlags(command), shared);
 
   return [
-    `${command.parent?.parent ? '####' : '###'} ${fullName(command)}`,
-    `${code(`${fullName(command)} ${command.usage()}`)}: ${text(command.description())}`,
     aliases === '' ? '' : `Also called ${aliases}.`,
     table([parameters.length === 0 ? 'Flag' : 'Argument', 'Meaning'], [...parameters, ...own.map(flagRow)]),
-    accepted.length === 0 ? '' : `Accepts the ${accepted.join(' and the ')}.`,
     notes === '' ? '' : `\`\`\`text\n${notes}\n\`\`\``,
-  ];
+  ].filter((block) => block !== '');
 }
 
 function commandFlags(command: Command): readonly Flag[] {
@@ -152,9 +172,41 @@ function textAfterHelp(command: Command): string {
   return printed.slice(command.helpInformation().length).replace(/^\n+|\s+$/g, '');
 }
 
-function daemonSection(kind: string, flags: readonly Flag[], shared: readonly Flag[]): readonly string[] {
-  const { own, sharedNames } = splitFlags(flags, shared);
-  return [`### ${kind}`, flagTable(own), `Accepts the [shared flags](#shared-daemon-flags) ${sharedNames}.`];
+/** The flags that exactly these daemons have. */
+interface FlagSet {
+  readonly kinds: readonly string[];
+  readonly flags: Flag[];
+}
+
+/** The sets of the most daemons come first. */
+function daemonFlagSets(daemons: readonly { kind: string; flags: readonly Flag[] }[]): readonly FlagSet[] {
+  const sets = new Map<string, FlagSet>();
+  for (const { kind, flags } of daemons) {
+    for (const flag of flags) {
+      const having = daemons.filter((daemon) => daemon.flags.some((other) => isSameFlag(flag, other)));
+      const kinds = having.map((daemon) => daemon.kind);
+      if (kinds[0] === kind) getOrInsert(sets, kinds.join(), () => ({ kinds, flags: [] })).flags.push(flag);
+    }
+  }
+  return [...sets.values()].sort((a, b) => b.kinds.length - a.kinds.length);
+}
+
+function daemonSection(kind: string, sets: readonly FlagSet[]): readonly string[] {
+  const own = sets.filter((set) => set.kinds.includes(kind) && !isListedOnce(set));
+  return [
+    `### ${kind}`,
+    flagTable(own.flatMap(({ flags }) => flags)),
+    'It also has [shared flags](#shared-daemon-flags).',
+  ];
+}
+
+/** One or two flags that only two daemons have are easier to find in the tables of both. */
+const isListedOnce = ({ kinds, flags }: FlagSet): boolean =>
+  kinds.length > 2 || (kinds.length === 2 && flags.length > 2);
+
+function sharedSection({ kinds, flags }: FlagSet): readonly string[] {
+  const heading = kinds.length === daemonKinds.length ? 'All daemons' : kinds.join(', ');
+  return [`**${heading}:**`, flagTable(flags)];
 }
 
 async function daemonFlags(root: string, kind: (typeof daemonKinds)[number]): Promise<readonly Flag[]> {

@@ -77,6 +77,9 @@ describe('parseFlags', () => {
 
   it('describes each flag with its default', () => {
     expect(describeFlags(spec)).toContain('--port <integer>\n        where (default 6443)');
+    expect(describeFlags({ wait: { kind: 'duration', help: 'how long', default: 90_000 } })).toContain(
+      '(default 1m30s)',
+    );
   });
 });
 

@@ -1,4 +1,4 @@
-import { parseDuration } from '@wherry/formats';
+import { formatDuration, parseDuration } from '@wherry/formats';
 
 interface Common<T> {
   /** One line for --help. */
@@ -175,7 +175,9 @@ export function parseValue(
 export function describeFlags(spec: FlagSpec): string {
   return Object.entries(spec)
     .map(([name, flag]) => {
-      const fallback = String(flag.default ?? '') === '' ? '' : ` (default ${String(flag.default)})`;
+      const isDuration = flag.kind === 'duration' && flag.default !== undefined;
+      const shown = isDuration ? formatDuration(Number(flag.default)) : String(flag.default ?? '');
+      const fallback = shown === '' ? '' : ` (default ${shown})`;
       return `  --${name} ${flag.kind === 'boolean' ? '' : `<${flag.kind}>`}\n        ${flag.help}${fallback}`;
     })
     .join('\n');
