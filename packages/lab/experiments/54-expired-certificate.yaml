@@ -13,6 +13,7 @@ description: |
 incident:
   where: Sumarsono, 2020
   source: https://sumarsono.com/kubernetes-cluster-doomsday/
+  read: the report's opening, which has the symptoms but not the cause.
   differences: >-
     The year is a minute, only the serving certificate expires, and the nodes are hollow. Only the clients' symptoms are
     the report's. Today's kube-apiserver reloads a renewed file by itself, so in the replay the file expires too. The

@@ -13,6 +13,7 @@ description: |
 incident:
   where: Mattermost
   source: https://mattermost.com/blog/troubleshooting-kubernetes-etcd-server/
+  read: the report's opening, which names the alert, the cause and the remedy.
   differences: >-
     The quota is 16 MiB, and there is one store member. ConfigMaps of 500 KiB fill it in seconds; they are the replay's
     choice, as are the refused workspace and the repair, which frees space instead of raising the quota. The nodes are hollow.

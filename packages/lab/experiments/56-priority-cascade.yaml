@@ -13,6 +13,7 @@ description: |
 incident:
   where: Grafana Labs, 2019
   source: https://grafana.com/blog/2019/07/24/how-a-production-outage-was-caused-using-kubernetes-pod-priorities/
+  read: the report's opening for the purpose and the duration, and others' summaries for the cascade.
   differences: >-
     Four hollow nodes hold one ingester each, and one new pod starts the cascade. There is no data and no traffic: an
     ingester takes 15 s to become ready, and the outage is the time in which none is. The repair is the replay's own.

@@ -13,6 +13,7 @@ description: |
 incident:
   where: Reddit, 2023
   source: https://www.reddit.com/r/RedditEng/comments/11xx5o0/you_broke_reddit_the_piday_outage/
+  read: the report's opening, and passages on the restore and the cause that others quote.
   differences: >-
     There is no Calico and no BGP. A DaemonSet that selects the label, and through which every request passes, stands
     for the route reflectors. The upgrade is the removal of the label. The repair changes the selector; for a restore
