@@ -15,6 +15,18 @@ const SHARED_USES_MIN = 3;
 
 const kubectlGroups = ['Objects', 'Pods', 'Nodes', 'Server'];
 
+/** The daemons for which `wherry up` has an option such as `--etcd-arg`. */
+const listedDaemons = [
+  'store',
+  'apiserver',
+  'scheduler',
+  'controller-manager',
+  'kubelet',
+  'proxy',
+  'balancer',
+] as const;
+const otherDaemons = daemonKinds.filter((kind) => !listedDaemons.some((listed) => listed === kind));
+
 interface Flag {
   /** The long form, such as `--output`. */
   readonly name: string;
@@ -29,7 +41,9 @@ export async function renderReference(root: string): Promise<string> {
   const connectionFlags = commands.map(({ options }) => options.filter(isConnectionFlag)).find(({ length }) => length);
   const ownCommands = commands.filter((command) => !isKubectlCommand(command));
   const shared = sharedFlags(ownCommands.flatMap(withDescendants).flatMap(commandFlags));
-  const daemons = await Promise.all(daemonKinds.map(async (kind) => ({ kind, flags: await daemonFlags(root, kind) })));
+  const daemons = await Promise.all(
+    listedDaemons.map(async (kind) => ({ kind, flags: await daemonFlags(root, kind) })),
+  );
   const flagSets = daemonFlagSets(daemons);
   const groups = Map.groupBy(ownCommands, groupOf);
 
@@ -40,7 +54,7 @@ export async function renderReference(root: string): Promise<string> {
       ['Group', 'Commands'],
       [
         ...[...groups].map(([group, members]) => [group, links(members.map(fullName))]),
-        ['[Daemons](#daemons)', links(daemonKinds)],
+        ['[Daemons](#daemons)', links(listedDaemons)],
       ],
     ),
     "## kubectl's commands",
@@ -60,7 +74,8 @@ export async function renderReference(root: string): Promise<string> {
     '## Daemons',
     '`wherry daemon exec <daemon> [flags]` runs a daemon by hand. `wherry up` sets these flags itself, and takes ' +
       'overrides in `--kube-apiserver-arg` and similar options. Most flags that several daemons have are listed once, [at the end](#shared-daemon-flags).',
-    ...daemonKinds.flatMap((kind) => daemonSection(kind, flagSets)),
+    `For the other daemons (${otherDaemons.join(', ')}), see ${code('wherry daemon exec <daemon> --help')}.`,
+    ...listedDaemons.flatMap((kind) => daemonSection(kind, flagSets)),
     '## Shared daemon flags',
     ...flagSets.filter(isListedOnce).flatMap(sharedSection),
   ];
@@ -205,7 +220,7 @@ const isListedOnce = ({ kinds, flags }: FlagSet): boolean =>
   kinds.length > 2 || (kinds.length === 2 && flags.length > 2);
 
 function sharedSection({ kinds, flags }: FlagSet): readonly string[] {
-  const heading = kinds.length === daemonKinds.length ? 'All daemons' : kinds.join(', ');
+  const heading = kinds.length === listedDaemons.length ? 'All of these daemons' : kinds.join(', ');
   return [`**${heading}:**`, flagTable(flags)];
 }
 
