@@ -406,3 +406,12 @@ test("does not take one client's pause for an outage of several API servers", ()
   const [{ statements }] = tellStory(record({ writes, lanes: ['apiserver-1', 'apiserver-2'] })).episodes;
   expect(statements[1].text).toBe('A client that was already connected could not write for 4s. No write failed.');
 });
+
+test('what works again before the last impact that the experiment names is no recovery yet', () => {
+  const run = (impactMs) => ({
+    steps: [step('kill it', 1000, 1000, 'fault'), step('until bad', 1000, impactMs, 'impact', 'Bad.')],
+    writes: { acknowledgedMs: [...every(100, 0, 1100), ...every(100, 3000, 10_000)], failedMs: [2500] },
+  });
+  expect(told(run(2000))).toContain('recovery 3000 writes: Writes are acknowledged again.');
+  expect(told(run(6000))).toContain('reaction 3000 writes: Writes are acknowledged again.');
+});

@@ -161,6 +161,12 @@ function twoLeaders({ spans }: StoryRecord, period: Period): readonly Statement[
   return [];
 }
 
+/** Until the last impact that the experiment names, a part that works again is only a reaction. */
+function withoutEarlyRecovery(observed: readonly Statement[], marked: readonly Statement[]): readonly Statement[] {
+  const isEarly = ({ atMs }: Statement) => marked.some((each) => each.phase === 'impact' && each.atMs > atMs);
+  return observed.map((each) => (each.phase === 'recovery' && isEarly(each) ? { ...each, phase: 'reaction' } : each));
+}
+
 function episode(
   run: StoryRecord,
   period: Period,
@@ -194,10 +200,10 @@ function episode(
     ...given.filter(({ phase }) => phase === 'fault'),
     ...marked,
     ...given.filter(({ phase }) => phase !== 'fault'),
-    ...daemons,
+    ...withoutEarlyRecovery(daemons, marked),
     ...repairStatements(run, period),
     ...twoLeaders(run, period),
-    ...writes,
+    ...withoutEarlyRecovery(writes, marked),
     ...readStatements(run, period),
     ...trafficStatements(run, period),
     ...(isLast ? violationStatements(run, period) : []),
