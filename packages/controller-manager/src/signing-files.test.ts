@@ -1,12 +1,27 @@
-import { testAuthority } from '@wherry/daemon/testing';
+import { newPrivateKey, signerOf } from '@wherry/daemon';
+import { createCertificate } from '@wherry/formats';
 import { expect, test } from 'vitest';
 import { readSigningFiles } from './signing-files.ts';
 
-test('only a stand-in refuses the bundle of a CA rotation', async () => {
-  const authority = await testAuthority();
-  const first = await authority.issue('first');
-  const second = await authority.issue('second');
-  const files = { cert: `${first.cert}\n${second.cert}`, key: first.key };
+function authority(commonName) {
+  const key = newPrivateKey();
+  const signer = signerOf(key);
+  const fields = {
+    serialNumber: new Uint8Array(16),
+    subject: { commonName, organizations: [] },
+    names: {},
+    publicKey: signer.publicKey,
+    usages: [],
+    isAuthority: true,
+    notBeforeMs: 0,
+    notAfterMs: 1000,
+  };
+  return { key, cert: createCertificate(fields, signer) };
+}
+
+test('only a stand-in refuses the bundle of a CA rotation', () => {
+  const first = authority('first');
+  const files = { cert: `${first.cert}\n${authority('second').cert}`, key: first.key };
   const flags = { 'cluster-signing-cert-file': 'cert', 'cluster-signing-key-file': 'key' };
   const read = (standsIn) =>
     readSigningFiles(flags, { standsIn, mitigations: new Set() }, { readFile: (path) => files[path] });
