@@ -38,6 +38,12 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/** The source files of an area. */
+export function filesOf(packages: string, patterns: readonly string[]): readonly string[] {
+  const files = globSync(patterns, { cwd: packages });
+  return files.filter((file) => !file.endsWith('.test.ts')).sort();
+}
+
 /** A pattern, and what replaces its match. */
 const operators: readonly (readonly [RegExp, string])[] = [
   [/ === /, ' !== '],
@@ -77,14 +83,11 @@ export function drawMutations(
   random: Random,
   count: number,
 ): readonly (Mutation & { readonly area: string })[] {
-  const candidates = Object.entries(areas).map(([area, patterns]) => {
-    const files = globSync(patterns, { cwd: packages }).filter((file) => !file.endsWith('.test.ts'));
-    return files
-      .sort()
-      .flatMap((file) =>
-        mutationsOf(file, readFileSync(join(packages, file), 'utf8')).map((each) => ({ ...each, area })),
-      );
-  });
+  const candidates = Object.entries(areas).map(([area, patterns]) =>
+    filesOf(packages, patterns).flatMap((file) =>
+      mutationsOf(file, readFileSync(join(packages, file), 'utf8')).map((each) => ({ ...each, area })),
+    ),
+  );
   return Array.from({ length: count }).flatMap((_, index) => {
     const left = candidates[index % candidates.length] ?? [];
     return left.splice(random.integer(left.length), 1);

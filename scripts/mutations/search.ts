@@ -1,8 +1,8 @@
 // `search.ts <seed> <seconds of CPU> [bug…]`: `lab explore` on the sources as they load, which `plant.ts` may change. It prints
 // one `Searched` as JSON.
 import { messageOf } from '@wherry/formats';
-import { explore, type Play } from '@wherry/lab';
-import { simulate } from '@wherry/simulation/lab';
+import { explore } from '@wherry/lab';
+import { playWith } from './play.ts';
 
 export interface Searched {
   /** The first violation, or the error that ended a trial. */
@@ -29,16 +29,12 @@ function finish(found?: string): never {
   process.exit(0);
 }
 
-const { signal } = new AbortController();
-const common = { nextTurn: setImmediate, profile: 'upstream', command: '', node: '', signal, onStep() {} } as const;
-const play: Play = (experiment, trialSeed) => simulate(experiment, { ...common, bugs, seed: trialSeed });
-
 // A trial that is still running when the time is over has found nothing.
 setInterval(() => cpuSeconds() > secondsMax && finish(), CHECK_MS);
 try {
   const { found } = await explore({
     seed,
-    play,
+    play: playWith(bugs),
     isOver: () => false,
     onTrial: ({ result }) => traces.push(result.trace ?? ''),
   });
