@@ -370,3 +370,42 @@ test.each([
   const problems = await violationsBy('job-controller', [job, ended], 'POST', 'pods', pod('b', {}, ownedBy(job)));
   expect(problems).toEqual(onlyProblem(problem));
 });
+
+test.each([
+  ['has seen the gap', false, 5_000, '5000 ms of its toleration were left'],
+  ['has waited anew', false, 10_000, undefined],
+  ['has missed the gap', true, 5_000, undefined],
+])('a second taint evicts a pod, and the controller %s', async (_, lags, waitMs, wanted) => {
+  const { cache, write, request, clock, problems } = cluster('controller-manager', 'node-controller');
+  const tainted = node({ taints: [{ key: 'repair', effect: 'NoExecute' }] });
+  const victim = write(pod('a', { nodeName: 'node-1', tolerations: [{ operator: 'Exists', tolerationSeconds: 10 }] }));
+  const first = write(tainted);
+  if (lags) cache(resources.nodes, [first]);
+  write(node());
+  await clock.advance(5_000);
+  request('PUT', 'leases/leader', object(resources.leases, 'leader'));
+  write(tainted);
+  await clock.advance(waitMs);
+  request('DELETE', 'pods/a', victim, true);
+  expect(problems('writes-have-reasons')).toEqual(onlyProblem(wanted));
+});
+
+test('a cache must not go back in time', () => {
+  const { cache, write, problems } = cluster('scheduler');
+  cache(resources.pods, [write(pod('a'))]).replace([], '1');
+  expect(problems('caches-match-history')).toEqual(onlyProblem('gone back from revision 2 to 1'));
+});
+
+test.each([
+  [1, { a: '' }, undefined],
+  [0, { a: '' }, 'had not allowed that'],
+  [1, {}, 'had not allowed that'],
+])('a pod is evicted under a budget that allowed %i, and lists %j', (disruptionsAllowed, disruptedPods, wanted) => {
+  const { write, problems } = cluster('controller-manager');
+  const budget = (status) => object(resources.poddisruptionbudgets, 'web', { spec: { selector: {} }, status });
+  write(budget({ disruptionsAllowed }));
+  write({ ...pod('a'), status: ready });
+  write(budget({ disruptionsAllowed: 0, disruptedPods }));
+  write({ ...pod('a'), status: { conditions: [{ type: 'DisruptionTarget', reason: 'EvictionByEvictionAPI' }] } });
+  expect(problems('writes-have-reasons')).toEqual(onlyProblem(wanted));
+});

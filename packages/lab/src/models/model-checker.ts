@@ -14,6 +14,7 @@ import { nodeDuties, podDuties } from './duties/nodes.ts';
 import { workloadDuties } from './duties/workloads.ts';
 import { authorOf, ProcessFollower } from './history/process-follower.ts';
 import { kindOf, StoreHistory } from './history/store-history.ts';
+import { evictionProblems } from './reasons/evictions.ts';
 import { judgeDecisions } from './reasons/judge.ts';
 
 export const CHECK_EVERY_MS = 1_000;
@@ -104,6 +105,8 @@ export class ModelChecker {
     // A flipped bit in the last write cannot be told from a write that was torn before it was acknowledged.
     const isCorrupted = disturbances.some(({ kind }) => kind === 'corrupt-disk');
     const { containerRuns } = this.#internals;
+    const reasons = judgeDecisions(decisions, { nodeGraceMs: this.#internals.nodeGraceMs(), containerRuns });
+    const evictions = this.#epochs.flatMap(({ history }) => evictionProblems(history));
     const findings = {
       'raft-safety': {
         problems: isCorrupted ? [] : [...this.#raft.problems],
@@ -114,7 +117,7 @@ export class ModelChecker {
         problems: caches.flatMap(({ name, cache }) => (cache.problem === undefined ? [] : `${name} ${cache.problem}`)),
         judged: { 'states of caches': comparisons },
       },
-      'writes-have-reasons': judgeDecisions(decisions, { nodeGraceMs: this.#internals.nodeGraceMs(), containerRuns }),
+      'writes-have-reasons': { ...reasons, problems: [...reasons.problems, ...evictions] },
       'containers-follow-spec': judgeContainers(this.#epoch.history, containerRuns, disturbances),
       ...(this.#hasDeadlines && {
         'in-time': { problems: [...this.#duties.overdue], judged: { 'duties of daemons': this.#duties.open.size } },

@@ -1,5 +1,6 @@
-import { type ApiObject, objectKey } from '@wherry/api';
+import { type ApiObject, objectKey, type Pod, resources } from '@wherry/api';
 import type { ContainerRun } from '../../checks/container-runs.ts';
+import { ownedBy } from '../history/objects.ts';
 import type { State } from '../history/store-history.ts';
 
 /** Something that a daemon has yet to do. */
@@ -34,6 +35,12 @@ export const PROMPTLY_MS = 30_000;
 export function duty(author: string, object: ApiObject, what: string, withinMs = PROMPTLY_MS): Duty {
   return { author, text: `${object.kind} ${objectKey(object)} ${what}`, withinMs };
 }
+
+/** A quota may refuse pods for good. */
+export const mayCreatePods = ({ metadata }: ApiObject, moment: Moment): boolean =>
+  !moment.list(resources.resourcequotas).some((quota) => quota.metadata?.namespace === metadata?.namespace);
+
+export const podsOf = (owner: ApiObject, moment: Moment): readonly Pod[] => ownedBy(owner, moment.list(resources.pods));
 
 /** A duty for each field of a status that has another number. */
 export function statusDuties(

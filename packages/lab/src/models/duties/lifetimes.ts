@@ -1,17 +1,23 @@
 // What must be collected, and what must follow the pods: endpoints, budgets, quotas and claims.
 import {
   type ApiObject,
+  type EndpointConditions,
+  getCondition,
   isBeingDeleted,
   isPodReady,
   isPodTerminal,
+  isSidecar,
   labelFilterOf,
   labelSelectorMatches,
   labelsMatch,
   objectKey,
   type Pod,
+  type PodDisruptionBudget,
   resources,
   type Service,
+  scaledValue,
 } from '@wherry/api';
+import { isTracked } from '../history/jobs.ts';
 import { claimsOf, isServing, refersTo } from '../history/objects.ts';
 import { type Duty, duty, type Moment, PROMPTLY_MS, statusDuties } from './duty.ts';
 
@@ -63,14 +69,11 @@ export function* followerDuties(moment: Moment): Generator<Duty> {
     moment.get(resources.namespaces, object.metadata?.namespace ?? '')?.status?.phase === 'Active';
   for (const service of moment.list(resources.services).filter(isLive))
     yield* endpointDuties(service, podsBeside(service), moment);
-  for (const budget of moment.list(resources.poddisruptionbudgets).filter(isLive)) {
-    const { selector, minAvailable } = budget.spec ?? {};
-    const pods = podsBeside(budget).filter(({ metadata }) => labelSelectorMatches(selector, metadata?.labels));
-    // An eviction that the API server admitted and did not carry out counts for two minutes.
-    if (typeof minAvailable !== 'number' || Object.keys(budget.status?.disruptedPods ?? {}).length > 0) continue;
-    const currentHealthy = pods.filter(isServing).length;
-    const disruptionsAllowed = Math.max(0, currentHealthy - minAvailable);
-    yield* statusDuties('disruption-controller', budget, { currentHealthy, disruptionsAllowed });
+  for (const budget of moment.list(resources.poddisruptionbudgets).filter(isLive))
+    yield* budgetDuties(budget, podsBeside(budget));
+  for (const pod of moment.list(resources.pods).filter(isTracked)) {
+    if (!moment.list(resources.jobs).some((job) => refersTo(pod, job)))
+      yield duty('job-controller', pod, 'has the finalizer of a Job that is gone');
   }
   for (const quota of moment.list(resources.resourcequotas).filter(isLive)) {
     if (quota.spec?.hard?.['pods'] === undefined || (quota.spec.scopes ?? quota.spec.scopeSelector) !== undefined)
@@ -88,6 +91,40 @@ export function* followerDuties(moment: Moment): Generator<Duty> {
   }
 }
 
+function* budgetDuties(budget: PodDisruptionBudget, neighbours: readonly Pod[]): Generator<Duty> {
+  const { selector, minAvailable, maxUnavailable } = budget.spec ?? {};
+  const { disruptedPods = {}, expectedPods = 0, conditions } = budget.status ?? {};
+  // An eviction that the API server admitted and did not carry out counts for two minutes.
+  if (Object.keys(disruptedPods).length > 0) return;
+  const needsScale = typeof minAvailable !== 'number';
+  if (needsScale && getCondition(conditions, 'DisruptionAllowed')?.reason === 'SyncFailed') return;
+
+  const pods = neighbours.filter(({ metadata }) => labelSelectorMatches(selector, metadata?.labels));
+  const currentHealthy = pods.filter(isServing).length;
+  const bound = scaledValue(maxUnavailable ?? minAvailable ?? 0, expectedPods, 'up') ?? 0;
+  const desiredHealthy = maxUnavailable === undefined ? bound : Math.max(0, expectedPods - bound);
+  const disruptionsAllowed = needsScale && expectedPods === 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy);
+  yield* statusDuties('disruption-controller', budget, { currentHealthy, desiredHealthy, disruptionsAllowed });
+}
+
+function describeEndpoint(
+  address: string | undefined,
+  ports: readonly (number | undefined)[],
+  conditions: EndpointConditions = {},
+): string {
+  const states = (['ready', 'serving', 'terminating'] as const).filter((state) => conditions[state]);
+  return `${address}:${ports.toSorted().join('+')} (${states.join(' ') || 'not ready'})`;
+}
+
+function targetPorts({ spec }: Service, pod: Pod): readonly number[] {
+  const containers = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
+  const declared = containers.flatMap(({ ports = [] }) => ports);
+  return (spec?.ports ?? []).flatMap(({ port, targetPort = port, protocol }) => {
+    if (typeof targetPort === 'number') return targetPort;
+    return declared.find((each) => each.name === targetPort && each.protocol === protocol)?.containerPort ?? [];
+  });
+}
+
 function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: Moment): Generator<Duty> {
   const { selector = {}, publishNotReadyAddresses, type, ipFamilies = [] } = service.spec ?? {};
   if (Object.keys(selector).length === 0 || type === 'ExternalName' || ipFamilies.length > 1) return;
@@ -96,15 +133,18 @@ function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: M
   );
   // The controller leaves out the pods of a node that is gone, but only when it next looks at the Service.
   if (pods.some(({ spec }) => moment.get(resources.nodes, spec?.nodeName ?? '') === undefined)) return;
-  const describe = (address: string | undefined, isReady: boolean) => `${address}${isReady ? '' : ' (not ready)'}`;
   const wanted = pods.map((pod) =>
-    describe(pod.status?.podIP, publishNotReadyAddresses === true || (isPodReady(pod) && !isBeingDeleted(pod))),
+    describeEndpoint(pod.status?.podIP, targetPorts(service, pod), {
+      ready: publishNotReadyAddresses === true || isServing(pod),
+      serving: isPodReady(pod),
+      terminating: isBeingDeleted(pod),
+    }),
   );
-  const endpoints = moment
-    .list(resources.endpointslices)
-    .filter((slice) => refersTo(slice, service) !== undefined)
-    .flatMap((slice) => slice.endpoints ?? []);
-  const listed = endpoints.map(({ addresses, conditions }) => describe(addresses[0], conditions?.ready !== false));
+  const slices = moment.list(resources.endpointslices).filter((slice) => refersTo(slice, service) !== undefined);
+  const listed = slices.flatMap(({ endpoints, ports }) => {
+    const numbers = (ports ?? []).map(({ port }) => port);
+    return (endpoints ?? []).map(({ addresses, conditions }) => describeEndpoint(addresses[0], numbers, conditions));
+  });
   const text = (addresses: readonly string[]) => [...new Set(addresses)].sort().join(', ') || 'none';
   if (text(listed) !== text(wanted))
     yield duty('endpointslice-controller', service, `has the endpoints ${text(listed)}, not ${text(wanted)}`);

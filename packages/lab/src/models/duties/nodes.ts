@@ -77,8 +77,12 @@ function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
     return;
   }
   const allowedMs = toleratedMs(pod, node);
-  if (Number.isFinite(allowedMs) && !isBeingDeleted(pod))
-    yield duty('node-controller', pod, `is not evicted from ${nodeName}`, allowedMs + SOON_MS);
+  if (Number.isFinite(allowedMs) && !isBeingDeleted(pod)) {
+    // As upstream, a second taint that is tolerated for a shorter time does not move the timer of the first.
+    const seconds = (pod.spec?.tolerations ?? []).map(({ tolerationSeconds }) => Number(tolerationSeconds ?? 0));
+    const timerMs = allowedMs === 0 ? 0 : 1000 * Math.max(...seconds);
+    yield duty('node-controller', pod, `is not evicted from ${nodeName}`, timerMs + SOON_MS);
+  }
   if (!moment.isHealthy(nodeName)) {
     const isUnknown = getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
     if (isUnknown && isPodReady(pod) && !isBeingDeleted(pod))

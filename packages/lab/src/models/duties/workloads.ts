@@ -2,19 +2,19 @@
 // be scheduled or does not get ready leaves none open.
 import {
   type ApiObject,
-  type CronJob,
   controllerOf,
   type DaemonSet,
   type Deployment,
   getCondition,
   isBeingDeleted,
+  isConditionTrue,
   isPodActive,
   isPodReady,
   isPodTerminal,
-  type Job,
   labelFilterOf,
   labelSelectorMatches,
   labelsMatch,
+  type Node,
   type Pod,
   type ReplicaSet,
   resources,
@@ -22,15 +22,20 @@ import {
 } from '@wherry/api';
 import {
   daemonNodeOf,
-  hasFinished,
   isSameTemplate,
   isServing,
+  keyBeside,
   ordinalOf,
   ownedBy,
+  progressDeadlineMs,
+  revisionHashOf,
+  revisionOf,
   rolloutBounds,
+  shunsNode,
   wantsNode,
 } from '../history/objects.ts';
-import { type Duty, duty, type Moment, PROMPTLY_MS, statusDuties } from './duty.ts';
+import { type Duty, duty, type Moment, mayCreatePods, PROMPTLY_MS, podsOf, statusDuties } from './duty.ts';
+import { cronJobDuties, jobDuties } from './jobs.ts';
 
 export function workloadDuties(moment: Moment): readonly Duty[] {
   const isLive = (object: ApiObject) =>
@@ -63,12 +68,6 @@ export function workloadDuties(moment: Moment): readonly Duty[] {
       .flatMap((each) => [...cronJobDuties(each, moment)]),
   ];
 }
-
-/** A quota may refuse pods for good. */
-const mayCreatePods = ({ metadata }: ApiObject, moment: Moment): boolean =>
-  !moment.list(resources.resourcequotas).some((quota) => quota.metadata?.namespace === metadata?.namespace);
-
-const podsOf = (owner: ApiObject, moment: Moment): readonly Pod[] => ownedBy(owner, moment.list(resources.pods));
 
 /**
  * The time in which a controller notices that a ready pod is available. As upstream, it sets a timer for what its clock
@@ -114,7 +113,7 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   const author = 'deployment-controller';
   const { replicas = 1, template, paused } = deployment.spec ?? {};
   const sets = ownedBy(deployment, moment.list(resources.replicasets));
-  const total = (field: 'replicas' | 'availableReplicas') =>
+  const total = (field: 'replicas' | 'readyReplicas' | 'availableReplicas') =>
     sets.reduce((sum, { status }) => sum + (status?.[field] ?? 0), 0);
   const { generation } = deployment.metadata ?? {};
   const pods = sets.flatMap((set) => podsOf(set, moment)).filter((pod) => !isPodTerminal(pod));
@@ -123,11 +122,16 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   yield* statusDuties(author, deployment, {
     observedGeneration: generation,
     replicas: total('replicas'),
+    readyReplicas: total('readyReplicas'),
     availableReplicas: total('availableReplicas'),
   });
+  const [only, second] = sets.filter(({ spec }) => spec?.replicas !== 0);
+  if (paused === true && only !== undefined && second === undefined && only.spec?.replicas !== replicas)
+    yield duty(author, deployment, `is paused, and not scaled to ${replicas}`);
   if (paused === true || sets.some(isBeingDeleted)) return;
   const current = sets.filter(({ spec }) => isSameTemplate(spec?.template, template));
   if (current.length === 0) yield duty(author, deployment, 'has no ReplicaSet for its template');
+  if (current.length === 1) yield* rolloutRecordDuties(deployment, current[0] ?? {}, sets, moment);
   // A rollout waits only for pods that are not available, and only if its bounds allow no further step.
   const isAvailable = sets.every(({ spec, status }) => (status?.availableReplicas ?? 0) === spec?.replicas);
   if (!isAvailable && !canRollOn(deployment, sets, current)) return;
@@ -139,6 +143,65 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
     );
 }
 
+/** What `rollout status` and `rollout undo` rely on. */
+function* rolloutRecordDuties(
+  deployment: Deployment,
+  current: ReplicaSet,
+  sets: readonly ReplicaSet[],
+  { nowMs, hadClockFault }: Moment,
+): Generator<Duty> {
+  const author = 'deployment-controller';
+  const { replicas = 1, minReadySeconds = 0, revisionHistoryLimit = 10, strategy } = deployment.spec ?? {};
+  const { availableReplicas = 0, conditions } = deployment.status ?? {};
+  const old = sets.filter((set) => set !== current);
+  yield* statusDuties(author, deployment, { updatedReplicas: current.status?.replicas });
+  if (old.some((set) => revisionOf(set) >= revisionOf(current)))
+    yield duty(author, current, 'lacks the highest revision');
+  if ((current.spec?.minReadySeconds ?? 0) !== minReadySeconds)
+    yield duty(author, current, 'lacks the minReadySeconds of its Deployment');
+
+  const needed = strategy?.type === 'Recreate' ? replicas : rolloutBounds(deployment).leastAvailable;
+  const hasEnough = availableReplicas >= needed;
+  if (isConditionTrue(conditions, 'Available') !== hasEnough)
+    yield duty(author, deployment, 'has a wrong condition Available');
+  const { reason } = getCondition(conditions, 'Progressing') ?? {};
+  if (!hadClockFault && reason !== 'ProgressDeadlineExceeded' && progressDeadlineMs(deployment) < nowMs)
+    yield duty(author, deployment, 'does not report that its progress deadline has passed');
+
+  const isComplete = current.status?.availableReplicas === replicas && deployment.status?.replicas === replicas;
+  if (isComplete && asked(old) === 0 && old.length > revisionHistoryLimit)
+    yield duty(author, deployment, `keeps more than ${revisionHistoryLimit} old ReplicaSets`);
+}
+
+/**
+ * Revisions that pods use do not count against the limit.
+ * @param named how many more the set itself may use
+ */
+function* historyDuties(author: string, set: StatefulSet | DaemonSet, named: number, moment: Moment): Generator<Duty> {
+  const { revisionHistoryLimit = 10 } = set.spec ?? {};
+  const used = podsOf(set, moment).map(revisionHashOf);
+  const revisions = ownedBy(set, moment.list(resources.controllerrevisions));
+  const unused = revisions.filter((each) => !used.includes(revisionHashOf(each) ?? each.metadata?.name));
+  if (unused.length > revisionHistoryLimit + named)
+    yield duty(author, set, `keeps more than ${revisionHistoryLimit} old revisions`);
+}
+
+/** A claim goes with its StatefulSet because it names that as its owner. */
+function* retentionDuties(set: StatefulSet, pod: Pod, moment: Moment): Generator<Duty> {
+  const { whenDeleted = 'Retain' } = set.spec?.persistentVolumeClaimRetentionPolicy ?? {};
+  for (const { metadata } of set.spec?.volumeClaimTemplates ?? []) {
+    const claim = moment.get(
+      resources.persistentvolumeclaims,
+      keyBeside(pod, `${metadata?.name}-${pod.metadata?.name}`),
+    );
+    const owners = (claim?.metadata?.ownerReferences ?? []).map(({ uid }) => uid);
+    const isForeign = owners.some((uid) => uid !== set.metadata?.uid && uid !== pod.metadata?.uid);
+    const wanted = whenDeleted === 'Delete' ? set.metadata?.uid : undefined;
+    if (claim !== undefined && !isForeign && owners[0] !== wanted)
+      yield duty('statefulset-controller', claim, `has owners that do not fit the policy ${whenDeleted}`);
+  }
+}
+
 function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
   const author = 'statefulset-controller';
   const { replicas = 1, ordinals, podManagementPolicy, updateStrategy, minReadySeconds = 0 } = set.spec ?? {};
@@ -146,10 +209,12 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
   const readyReplicas = pods.filter((pod) => isPodReady(pod) && pod.status?.phase === 'Running').length;
   const withinMs = availabilityMs(minReadySeconds, moment);
   const isWaiting = !pods.every(isServing);
+  const isLeftByPod = (claim: ApiObject) =>
+    controllerOf(claim.metadata)?.kind === 'Pod' && !pods.some((pod) => ownedBy(pod, [claim]).length > 0);
   // A pod or a claim of the same name that belongs to nobody, or is being deleted, keeps it from creating its own.
   const isBlocked =
     !mayCreatePods(set, moment) ||
-    moment.list(resources.persistentvolumeclaims).some(isBeingDeleted) ||
+    moment.list(resources.persistentvolumeclaims).some((claim) => isBeingDeleted(claim) || isLeftByPod(claim)) ||
     moment
       .list(resources.pods)
       .some(
@@ -160,7 +225,11 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
     observedGeneration: set.metadata?.generation,
     replicas: pods.length,
     readyReplicas,
+    updatedReplicas: pods.filter((pod) => !isBeingDeleted(pod) && revisionHashOf(pod) === set.status?.updateRevision)
+      .length,
   });
+  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas })) yield { ...each, withinMs };
+  yield* historyDuties(author, set, 2, moment);
   if (isWaiting && podManagementPolicy !== 'Parallel') return;
   const wanted = Array.from({ length: replicas }, (_, index) => index + (ordinals?.start ?? 0));
   for (const ordinal of wanted)
@@ -169,12 +238,13 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
   for (const pod of pods.filter((each) => !isBeingDeleted(each))) {
     if (!wanted.includes(ordinalOf(pod)) || isPodTerminal(pod))
       yield duty(author, pod, 'is not deleted by its StatefulSet', withinMs);
+    else yield* retentionDuties(set, pod, moment);
   }
   const isRolling = updateStrategy?.type === 'RollingUpdate';
   const updated = wanted.slice(updateStrategy?.rollingUpdate?.partition ?? 0);
   const outdated = pods
     .filter((pod) => updated.includes(ordinalOf(pod)))
-    .filter(({ metadata }) => metadata?.labels?.['controller-revision-hash'] !== set.status?.updateRevision);
+    .filter((pod) => revisionHashOf(pod) !== set.status?.updateRevision);
   if (isRolling && !isWaiting && outdated.length > 0)
     yield duty(author, set, `stays at ${outdated.length} old pods`, withinMs);
 }
@@ -197,93 +267,30 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
     if (!isSelected && podsOn.get(metadata?.name)?.some(isPodActive))
       yield duty(author, set, `has a pod for ${metadata?.name}, which it does not select`);
   }
-  if (!nodes.every((node) => wantsNode(set, node)) || pods.length !== nodes.length || !pods.every(isServing)) return;
+  // A failed pod stays for a back-off, which doubles up to 15 minutes.
+  for (const pod of pods.filter((each) => isPodTerminal(each) && !isBeingDeleted(each)))
+    yield duty(author, pod, 'has ended, and is not replaced', PROMPTLY_MS + 900_000);
+  yield* historyDuties(author, set, 1, moment);
+
+  const wanted = nodes.filter((node) => !shunsNode(set, node));
+  const hasItsPod = (node: Node) => wantsNode(set, node) && podsOn.get(node.metadata?.name)?.every(isPodActive);
+  if (!wanted.every(hasItsPod) || podsOn.size !== wanted.length || !mayCreatePods(set, moment)) return;
   const withinMs = availabilityMs(minReadySeconds, moment);
   const images = (spec: Pod['spec']) => spec?.containers.map(({ image }) => image).join();
   const outdated = pods.filter(({ spec }) => images(spec) !== images(template?.spec));
-  if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0)
-    yield duty(author, set, `stays at ${outdated.length} old pods`, withinMs);
-  const { generation } = set.metadata ?? {};
+  // An old pod that is not ready is replaced whatever the bounds are, or no broken rollout could be undone.
+  const canGoOn = pods.every(isServing) || !outdated.every(isServing);
+  if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0 && canGoOn)
+    yield duty(author, set, `stays at ${outdated.length} old pods of ${pods.length}`, withinMs);
+
+  if (pods.length !== wanted.length) return;
+  const numberReady = pods.filter(isPodReady).length;
   yield* statusDuties(author, set, {
-    observedGeneration: generation,
-    desiredNumberScheduled: nodes.length,
-    numberReady: nodes.length,
+    observedGeneration: set.metadata?.generation,
+    desiredNumberScheduled: wanted.length,
+    currentNumberScheduled: wanted.length,
+    numberMisscheduled: 0,
+    numberReady,
   });
-}
-
-/** After a failed pod a Job waits for 10 s, and twice as long after each further one. */
-const JOB_BACKOFF_MS = 10_000;
-const JOB_BACKOFF_MS_MAX = 600_000;
-/** The longest wait before the Job controller repeats a write that failed. */
-const JOB_RETRY_MS_MAX = 60_000;
-
-function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
-  const author = 'job-controller';
-  const { suspend, parallelism = 1, completions, ttlSecondsAfterFinished, managedBy } = job.spec ?? {};
-  if (managedBy !== undefined) return;
-  const pods = podsOf(job, moment);
-  for (const pod of pods.filter((each) => isPodTerminal(each) && (each.metadata?.finalizers ?? []).length > 0))
-    yield duty(author, pod, 'has ended, and its Job has not counted it');
-  const { succeeded = 0, failed = 0 } = job.status ?? {};
-  // As upstream, a clock that is behind lengthens the timer of a TTL or a back-off, and its correction does not shorten it.
-  const areTimersRight = !moment.hadClockFault;
-  if (hasFinished(job)) {
-    if (areTimersRight && ttlSecondsAfterFinished !== undefined && ttlSecondsAfterFinished <= 60)
-      yield duty(
-        'ttl-after-finished-controller',
-        job,
-        'outlives its TTL',
-        PROMPTLY_MS + 1000 * ttlSecondsAfterFinished,
-      );
-    return;
-  }
-  const active = pods.filter(isPodActive).length;
-  if (suspend === true) {
-    if (active > 0) yield duty(author, job, 'is suspended, and has active pods');
-    return;
-  }
-  if (pods.some(isBeingDeleted) || !mayCreatePods(job, moment) || parallelism === 0) return;
-  const backoffMs = failed === 0 ? 0 : Math.min(JOB_BACKOFF_MS_MAX, JOB_BACKOFF_MS * 2 ** (failed - 1));
-  const wanted = completions === undefined ? 1 : Math.max(1, Math.min(parallelism, completions - succeeded));
-  if (active < wanted && (failed === 0 || (active === 0 && areTimersRight)))
-    yield duty(
-      author,
-      job,
-      `has not finished, and has ${active} active pods after ${succeeded + failed} that ended`,
-      PROMPTLY_MS + backoffMs + completionDelayMs(job),
-    );
-  if (active > parallelism) yield duty(author, job, `has ${active} active pods, not ${parallelism}`);
-}
-
-/**
- * A controller whose clock was ahead has given the Job a start time in the future. As upstream, the API server refuses
- * an earlier completion time, so the Job completes only with the first retry after that time.
- */
-function completionDelayMs({ status }: Job): number {
-  const succeededAt = getCondition(status?.conditions, 'SuccessCriteriaMet')?.lastTransitionTime;
-  const aheadMs = Date.parse(status?.startTime ?? '') - Date.parse(succeededAt ?? '');
-  return aheadMs > 0 ? aheadMs + JOB_RETRY_MS_MAX : 0;
-}
-
-function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty> {
-  const author = 'cronjob-controller';
-  const {
-    schedule,
-    suspend,
-    concurrencyPolicy,
-    startingDeadlineSeconds,
-    successfulJobsHistoryLimit = 3,
-  } = cronJob.spec ?? {};
-  const jobs = ownedBy(cronJob, moment.list(resources.jobs)).filter((job) => !isBeingDeleted(job));
-  // Other schedules would need the parser of the controller that is being checked.
-  if (schedule !== '* * * * *' || suspend === true) return;
-  const successes = jobs.filter(({ status }) => status?.completionTime !== undefined).length;
-  // As upstream, a deletion that was refused is not tried again before the next run.
-  if (successes > successfulJobsHistoryLimit)
-    yield duty(author, cronJob, `keeps more than ${successfulJobsHistoryLimit} successful Jobs`, PROMPTLY_MS + 60_000);
-  if (startingDeadlineSeconds !== undefined) return;
-  if (concurrencyPolicy === 'Forbid' && !jobs.every(hasFinished)) return;
-  const last = cronJob.status?.lastScheduleTime ?? cronJob.metadata?.creationTimestamp ?? '';
-  const dueMs = moment.nowMs - (moment.nowMs % 60_000);
-  if (Date.parse(last) < dueMs) yield duty(author, cronJob, `has made no Job since ${last}`);
+  for (const each of statusDuties(author, set, { numberAvailable: numberReady })) yield { ...each, withinMs };
 }

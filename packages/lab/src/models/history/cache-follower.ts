@@ -67,6 +67,9 @@ export class CacheFollower {
 
   #onChange({ kind, key, object }: Change<ApiObject>): void {
     this.#changed.add(key);
+    const known = this.#announced.get(key);
+    if (kind !== 'deleted' && known !== undefined && known.metadata?.uid !== object.metadata?.uid)
+      this.problem ??= `has a new ${this.kind} ${key}, and has not told its handlers that the old one is gone`;
     if (kind === 'deleted') this.#announced.delete(key);
     else this.#announced.set(key, object);
   }
@@ -76,6 +79,8 @@ export class CacheFollower {
     const revision = Number(this.#reflected.cache.resourceVersion);
     this.#progress.push({ atMs: this.#clock.now(), revision });
     if (revision < history.firstRevision || !this.isActive) return;
+    if (revision < (this.#comparedRevision ?? 0))
+      this.problem ??= `has gone back from revision ${this.#comparedRevision} to ${revision} in its cache of ${this.kind}`;
     // The rest was equal at the last comparison, and has changed on neither side.
     const written =
       this.#comparedRevision === undefined

@@ -4,16 +4,20 @@ import {
   controllerOf,
   type DaemonSet,
   type Deployment,
+  getCondition,
   isBeingDeleted,
   isConditionTrue,
   isPodReady,
   type Job,
   labelFilterOf,
+  labelSelectorMatches,
   labelsMatch,
   type Node,
   type OwnerReference,
   type Pod,
+  type PodDisruptionBudget,
   type PodTemplateSpec,
+  type ReplicaSet,
   scaledValue,
   type Taint,
   tolerates,
@@ -39,7 +43,7 @@ export const refersTo = ({ metadata }: ApiObject, owner: ApiObject): OwnerRefere
 
 export const isServing = (pod: Pod): boolean => isPodReady(pod) && !isBeingDeleted(pod);
 export const priorityOf = ({ spec }: Pod): number => spec?.priority ?? 0;
-export const ordinalOf = ({ metadata }: Pod): number => Number(metadata?.name?.split('-').at(-1));
+export const ordinalOf = ({ metadata }: ApiObject): number => Number(metadata?.name?.split('-').at(-1));
 export const isNodeReady = ({ status }: Node): boolean => isConditionTrue(status?.conditions, 'Ready');
 
 export const hasFinished = ({ status }: Job): boolean =>
@@ -49,6 +53,9 @@ export const claimsOf = (pod: Pod): readonly string[] =>
   (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim: claim }) =>
     claim ? keyBeside(pod, claim.claimName) : [],
   );
+
+export const isCoveredBy = (budget: PodDisruptionBudget | undefined, { metadata }: Pod): boolean =>
+  budget?.metadata?.namespace === metadata?.namespace && labelSelectorMatches(budget?.spec?.selector, metadata?.labels);
 
 export const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
   (node?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
@@ -82,10 +89,34 @@ export function rolloutBounds({ spec }: Deployment): { readonly most: number; re
   return { most: replicas + surge, leastAvailable: replicas - (surge === 0 ? Math.max(1, unavailable) : unavailable) };
 }
 
+export const revisionOf = ({ metadata }: ReplicaSet): number =>
+  Number(metadata?.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+/** Of a pod of a StatefulSet or a DaemonSet. */
+export const revisionHashOf = ({ metadata }: ApiObject): string | undefined =>
+  metadata?.labels?.['controller-revision-hash'];
+
+/** When a rollout without further progress has failed. Infinite if it is paused or complete. */
+export function progressDeadlineMs({ spec, status }: Deployment): number {
+  const { reason = '', lastUpdateTime = '' } = getCondition(status?.conditions, 'Progressing') ?? {};
+  if (spec?.paused || ['', 'NewReplicaSetAvailable', 'DeploymentPaused'].includes(reason))
+    return Number.POSITIVE_INFINITY;
+  return Date.parse(lastUpdateTime) + 1000 * (spec?.progressDeadlineSeconds ?? 600);
+}
+
 /** The node of a DaemonSet's pod, which its affinity names before it is bound. */
 export function daemonNodeOf({ spec }: Pod): string | undefined {
   const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return spec?.nodeName || required?.nodeSelectorTerms[0]?.matchFields?.[0]?.values?.[0];
+}
+
+/** Whether a DaemonSet certainly gets no new pod on a node. Its pods tolerate most taints of Kubernetes itself. */
+export function shunsNode({ spec }: DaemonSet, node: Node): boolean {
+  const { nodeSelector = {}, tolerations = [] } = spec?.template.spec ?? {};
+  const repels = (taint: Taint) =>
+    taint.effect !== 'PreferNoSchedule' &&
+    !taint.key.startsWith('node.kubernetes.io/') &&
+    !tolerations.some((each) => tolerates(each, taint));
+  return node.spec?.taints?.some(repels) === true || !labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels);
 }
 
 /** Whether a DaemonSet certainly belongs on a node: it selects the node, and only a cordon taints it. */

@@ -2,6 +2,7 @@ import { type ApiObject, type Pod, resourceTable } from '@wherry/api';
 import { type ApiRequest, type ApiResponse, type ReflectedCache, WholeBody } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import type { DaemonProcess } from '../../cluster/internals.ts';
+import { Activity } from './activity.ts';
 import { CacheFollower } from './cache-follower.ts';
 import type { StoreHistory, Write } from './store-history.ts';
 import { View } from './view.ts';
@@ -15,13 +16,25 @@ export interface Decision<T extends ApiObject = ApiObject> extends Write<T> {
   /** Counts the requests of the process. */
   readonly sequence: number;
   readonly sentMs: number;
+  /** The earliest time at which it can have been decided. */
+  readonly plannedMs: number;
   readonly view: View;
+  /** What a controller could see at times when it had nothing left to do, before and after this write. */
+  readonly idleViews: readonly View[];
 }
 
-/** A request that follows another within this time may belong to the same plan. */
-const SAME_PLAN_MS = 500;
-/** After a failure, a client may wait for this long before it goes on with its plan. */
-const RETRY_AFTER_MS_MAX = 10_000;
+/** These carry out their plans with their own clients, so the requests of other controllers do not hold them up. */
+const SELF_CONTAINED = [
+  'replicaset-controller',
+  'deployment-controller',
+  'statefulset-controller',
+  'daemon-set-controller',
+  'job-controller',
+  'cronjob-controller',
+  'node-controller',
+];
+/** For each controller. Without the later ones, the rules excuse more. */
+const IDLE_VIEWS_MAX = 2_000;
 /** No rule judges them, and they are most of the requests. */
 const UNJUDGED = /\/(leases|events|tokenreviews|subjectaccessreviews|token)(\/|$)/;
 
@@ -34,10 +47,10 @@ export class ProcessFollower {
   readonly #history: StoreHistory;
   readonly #clock: Clock;
   #sequence = 0;
-  #openRequests = 0;
-  /** Since this time its requests have followed each other without a pause, so no present plan is older. */
-  #busySinceMs = 0;
-  #busyUntilMs = 0;
+  readonly #activity = new Activity();
+  readonly #controllers = new Map(
+    SELF_CONTAINED.map((author) => [author, { activity: new Activity(), idleViews: [] as View[] }]),
+  );
 
   constructor(process: DaemonProcess, history: StoreHistory, clock: Clock) {
     this.#process = process;
@@ -57,22 +70,41 @@ export class ProcessFollower {
   onRequest(request: ApiRequest): (response?: ApiResponse) => void {
     if (request.path.includes('watch=true')) return () => undefined;
     const sentMs = this.#clock.now();
-    if (this.#openRequests === 0 && sentMs > this.#busyUntilMs) this.#busySinceMs = sentMs;
-    this.#openRequests++;
+    const process = this.#process;
+    const author = authorOf(process, request);
+    // A leader that renews its Lease is not paused.
+    if (process.kind === 'controller-manager' && request.path.includes('/leases/')) this.#noteIdleControllers(sentMs);
+
+    const { activity = this.#activity, idleViews = [] } = this.#controllers.get(author) ?? {};
+    const plannedMs = activity.oldestPlanMs(sentMs);
+    const view = this.#viewAt(plannedMs);
     const sequence = this.#sequence++;
-    const view = this.#viewAt(this.#busySinceMs - SAME_PLAN_MS);
+    const waiting = this.#waitingFor(request, author);
+    for (const each of waiting) each.requestBegan(sentMs);
+
     return (response) => {
-      this.#openRequests--;
       const status = response?.status ?? 500;
-      const pauseMs = status === 429 || status >= 500 ? RETRY_AFTER_MS_MAX : SAME_PLAN_MS;
-      this.#busyUntilMs = Math.max(this.#busyUntilMs, this.#clock.now() + pauseMs);
+      for (const each of waiting) each.requestEnded(status, this.#clock.now());
       if (response === undefined || status >= 300 || request.method === 'GET' || UNJUDGED.test(request.path)) return;
       const write = causedBy(request, response, this.#history.between(undefined, view.lastRevision));
       if (write === undefined) return;
-      const process = this.#process;
-      const author = authorOf(process, request);
-      this.decisions.push({ ...write, process, author, method: request.method, sequence, sentMs, view });
+      const { method } = request;
+      this.decisions.push({ ...write, process, author, method, sequence, sentMs, plannedMs, view, idleViews });
     };
+  }
+
+  /** Any controller may be waiting for its account or its token, which the manager requests. */
+  #waitingFor({ path }: ApiRequest, author: string): readonly Activity[] {
+    const isForAccount = path.includes('/kube-system/serviceaccounts');
+    const controllers = [...this.#controllers].filter(([name]) => isForAccount || name === author);
+    return [this.#activity, ...controllers.map(([, { activity }]) => activity)];
+  }
+
+  #noteIdleControllers(nowMs: number): void {
+    for (const { activity, idleViews } of this.#controllers.values()) {
+      if (activity.isIdle(nowMs) && idleViews.length < IDLE_VIEWS_MAX)
+        idleViews.push(this.#viewAt(activity.oldestPlanMs(nowMs)));
+    }
   }
 
   /** A kind that it does not cache, it can only have read from the API since then. */

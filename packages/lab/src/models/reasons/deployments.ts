@@ -12,8 +12,15 @@ import {
   type ReplicaSet,
   resources,
 } from '@wherry/api';
-import { isServing, ownedBy, rolloutBounds } from '../history/objects.ts';
-import { activePods, creates, deletes, ownersSeen, type Rule, rule, unless } from './rule.ts';
+import {
+  isSameTemplate,
+  isServing,
+  ownedBy,
+  progressDeadlineMs,
+  revisionOf,
+  rolloutBounds,
+} from '../history/objects.ts';
+import { activePods, creates, deletes, mayBeAvailable, ownersSeen, type Rule, rule, unless } from './rule.ts';
 
 /** The pods that a ReplicaSet may adopt in the same pass, and then counts. */
 function orphans({ metadata, spec }: ReplicaSet, pods: readonly Pod[]): readonly Pod[] {
@@ -76,12 +83,10 @@ export const replicaSetRules: readonly Rule[] = [
     author: 'replicaset-controller',
     resource: resources.replicasets,
     applies: ({ before, after }) => availableOf(after) > availableOf(before),
-    violation({ object: set, after, key, view, sentMs, process }) {
+    violation(decision) {
+      const { object: set, after, key, view } = decision;
       const waits = view.existing(resources.replicasets, key).map(({ spec }) => spec?.minReadySeconds ?? 0);
-      const waitMs = process.hadClockFault ? 0 : 1000 * Math.min(...waits);
-      const hasWaited = ({ status }: Pod) =>
-        waitMs === 0 ||
-        Date.parse(getCondition(status?.conditions, 'Ready')?.lastTransitionTime ?? '') + waitMs <= sentMs;
+      const hasWaited = (pod: Pod) => mayBeAvailable(decision, pod, Math.min(...waits));
       const hasEnough = view.some(
         resources.pods,
         ({ objects }) => readyPods(set, objects).filter(hasWaited).length >= availableOf(after),
@@ -98,7 +103,28 @@ const isBeingRescaled = ({ spec }: Deployment, set: ReplicaSet): boolean =>
   replicasOf(set) > 0 &&
   set.metadata?.annotations?.['deployment.kubernetes.io/desired-replicas'] !== `${spec?.replicas}`;
 
+const hasTimedOut = (deployment: Deployment | undefined): boolean =>
+  getCondition(deployment?.status?.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded';
+
 export const deploymentRules: readonly Rule[] = [
+  rule({
+    what: 'ReplicaSets that a Deployment created',
+    author: 'deployment-controller',
+    resource: resources.replicasets,
+    applies: creates,
+    violation(decision) {
+      const rollsOut = (deployment: Deployment) => !deployment.spec?.paused && !isBeingDeleted(deployment);
+      return unless(ownersSeen(decision, resources.deployments).some(rollsOut), 'its Deployment was paused or deleted');
+    },
+  }),
+  rule({
+    what: 'rollouts that timed out',
+    author: 'deployment-controller',
+    resource: resources.deployments,
+    applies: ({ before, after }) => hasTimedOut(after) && !hasTimedOut(before),
+    violation: ({ object, sentMs, process }) =>
+      unless(process.hadClockFault || progressDeadlineMs(object) <= sentMs, 'its progress deadline had not passed'),
+  }),
   rule({
     what: 'ReplicaSets that a Deployment scaled up',
     author: 'deployment-controller',
@@ -163,10 +189,19 @@ export const deploymentRules: readonly Rule[] = [
     author: 'deployment-controller',
     resource: resources.replicasets,
     applies: deletes,
-    violation: ({ view, key }) =>
-      unless(
-        view.existing(resources.replicasets, key).some((set) => replicasOf(set) === 0),
-        'it asked for pods',
-      ),
+    violation(decision) {
+      const { view, key } = decision;
+      const empty = view.existing(resources.replicasets, key).find((set) => replicasOf(set) === 0);
+      if (empty === undefined) return 'it asked for pods';
+      const isBeyondHistory = (deployment: Deployment) =>
+        view.some(resources.replicasets, ({ objects }) => {
+          const { template, revisionHistoryLimit = 10 } = deployment.spec ?? {};
+          const sets = ownedBy(deployment, objects);
+          const [current, twin] = sets.filter(({ spec }) => isSameTemplate(spec?.template, template));
+          const notOlder = sets.filter((set) => set !== current && revisionOf(set) >= revisionOf(empty));
+          return twin !== undefined || notOlder.length > revisionHistoryLimit;
+        });
+      return unless(ownersSeen(decision, resources.deployments).some(isBeyondHistory), 'the history had room for it');
+    },
   }),
 ];

@@ -1,22 +1,38 @@
-// Why the controllers of Jobs and CronJobs may create, delete, count and finish.
+// Why the controllers of Jobs may create, delete, count and finish.
 import {
-  type CronJob,
   controllerOf,
   getCondition,
   isBeingDeleted,
   isConditionTrue,
   isPodActive,
+  isPodTerminal,
   type Job,
   objectKey,
   type Pod,
   resources,
 } from '@wherry/api';
+import {
+  backoffMs,
+  countsAsFailure,
+  earlierFailuresOf,
+  hasSucceeded,
+  indexesIn,
+  indexOf,
+  isDecided,
+  isIndexed,
+  isPastDeadline,
+  isTracked,
+  reasonsToEnd,
+  TRACKING,
+  tally,
+} from '../history/jobs.ts';
 import { hasFinished, keyBeside, ownedBy } from '../history/objects.ts';
-import type { View } from '../history/view.ts';
+import type { Snapshot } from '../history/view.ts';
 import {
   activePods,
   creates,
   deletes,
+  objectionTo,
   ownersSeen,
   type Rule,
   removesFinalizer,
@@ -25,50 +41,64 @@ import {
   type WriteContext,
 } from './rule.ts';
 
-const TRACKING = 'batch.kubernetes.io/job-tracking';
+/** The versions of a pod's Job that the controller could have seen, without those that it had overwritten itself. */
+function jobsSeen(decision: WriteContext<Pod>): readonly Job[] {
+  const { earlier, view } = decision;
+  return ownersSeen(decision, resources.jobs).filter((job) => {
+    const write = view.history.writesOf('Job.batch', objectKey(job)).find(({ after }) => after === job);
+    return !earlier.some(({ storeKey, revision }) => storeKey === write?.storeKey && revision > write.revision);
+  });
+}
 
-/**
- * How many pods a Job may have running, given those that have succeeded.
- * @param succeeded how many successes its pods show, which its status may not have counted yet
- */
-function wantedPods({ spec, status }: Job, succeeded = 0): number {
+/** How many pods a Job may have running. */
+function wantedPods({ spec }: Job, succeeded: number): number {
   const { parallelism = 1, completions = Number.POSITIVE_INFINITY } = spec ?? {};
-  return Math.min(parallelism, completions - Math.max(succeeded, status?.succeeded ?? 0));
+  return Math.min(parallelism, completions - succeeded);
 }
 
-/** The pods whose success a Job's status has recorded so far. */
-function recordedSuccesses(view: View, jobKey: string): readonly string[] {
-  return view.history
-    .writesOf<Job>('Job.batch', jobKey)
-    .filter(({ revision }) => revision <= view.lastRevision)
-    .flatMap(({ after }) => after?.status?.uncountedTerminatedPods?.succeeded ?? []);
+/** Whether a Job must still wait after its failed pods. A success resets the back-off, and an index may have its own. */
+function isBackingOff({ spec }: Job, pods: readonly Pod[], nowMs: number): boolean {
+  if (spec?.backoffLimitPerIndex !== undefined || pods.some(hasSucceeded)) return false;
+  const failed = pods.filter((pod) => pod.status?.phase === 'Failed' && !isBeingDeleted(pod));
+  const containers = failed.flatMap(({ status }) => status?.containerStatuses ?? []);
+  const ends = containers.map(({ state }) => Date.parse(state?.terminated?.finishedAt ?? ''));
+  return nowMs < Math.max(...ends) + backoffMs(failed.length);
 }
 
-/** The successes that count for a Job. One that it has stopped tracking without a record does not, nor do two of one index. */
-function successesAmong(pods: readonly Pod[], job: Job, view: View): number {
-  if (job.spec?.completionMode === 'Indexed') return 0;
-  const recorded = recordedSuccesses(view, objectKey(job));
-  const counts = (pod: Pod) =>
-    recorded.includes(pod.metadata?.uid ?? '') ||
-    (pod.metadata?.finalizers?.includes(TRACKING) && !isBeingDeleted(pod));
-  return ownedBy(job, pods).filter((pod) => hasSucceeded(pod) && counts(pod)).length;
+function objectionToCreation(decision: WriteContext<Pod>, job: Job, snapshot: Snapshot<Pod>): string | undefined {
+  const { object: created, sentMs, process } = decision;
+  const { suspend, completions, podReplacementPolicy, backoffLimitPerIndex } = job.spec ?? {};
+  if (isDecided(job) || suspend || isBeingDeleted(job)) return 'its Job had finished, or was suspended or deleted';
+  const pods = ownedBy(job, snapshot.objects);
+  const [reason] = reasonsToEnd(job, pods);
+  if (reason !== undefined) return `its Job had to end with ${reason}`;
+
+  const { succeeded, succeededIndexes, failedIndexes } = tally(job, pods);
+  const terminating = pods.filter((pod) => isBeingDeleted(pod) && !isPodTerminal(pod));
+  const present = [...activePods(job, snapshot, decision), ...(podReplacementPolicy === 'Failed' ? terminating : [])];
+  if (present.length >= wantedPods(job, succeeded)) return 'its Job had enough pods';
+  if (completions === undefined && succeeded > 0) return 'its Job needed only one success';
+
+  const index = indexOf(created);
+  const hasIndex = (pod: Pod) => indexOf(pod) === index;
+  if (succeededIndexes.has(index) || failedIndexes.has(index) || index >= Number(completions) || present.some(hasIndex))
+    return `the index ${index} needed no pod`;
+  const failures = pods.filter((pod) => hasIndex(pod) && isTracked(pod) && countsAsFailure(job, pod));
+  const isForgotten =
+    failures.length > 0 && failures.every((pod) => earlierFailuresOf(pod) >= earlierFailuresOf(created));
+  if (backoffLimitPerIndex !== undefined && isForgotten) return `the index ${index} had failed more often than it says`;
+
+  return unless(process.hadClockFault || !isBackingOff(job, pods, sentMs), 'the back-off of its Job had not passed');
 }
 
-/** Whether nothing but its parallelism can make it delete pods. */
-function isPlainJob({ spec, status }: Job): boolean {
-  const mayEndEarly =
-    spec?.suspend === true ||
-    (spec?.activeDeadlineSeconds ?? spec?.successPolicy ?? spec?.podFailurePolicy) !== undefined;
-  return (
-    !mayEndEarly &&
-    spec?.completionMode !== 'Indexed' &&
-    spec?.template.spec?.restartPolicy === 'Never' &&
-    !status?.failed
-  );
+function mayDeletePod({ object: pod, sentMs, process }: WriteContext<Pod>, job: Job, pods: readonly Pod[]): boolean {
+  if (job.spec?.suspend || isDecided(job) || reasonsToEnd(job, pods).length > 0) return true;
+  if (isPastDeadline(job, process.hadClockFault ? Number.POSITIVE_INFINITY : sentMs)) return true;
+  const active = pods.filter(isPodActive);
+  const isDuplicate = active.filter((each) => indexOf(each) === indexOf(pod)).length > 1;
+  if (isDuplicate || indexOf(pod) >= Number(job.spec?.completions)) return true;
+  return active.length > wantedPods(job, tally(job, pods).succeeded);
 }
-
-const indexOf = ({ metadata }: Pod): string | undefined =>
-  metadata?.annotations?.['batch.kubernetes.io/job-completion-index'];
 
 export const jobRules: readonly Rule[] = [
   rule({
@@ -76,70 +106,18 @@ export const jobRules: readonly Rule[] = [
     author: 'job-controller',
     resource: resources.pods,
     applies: creates,
-    violation(decision) {
-      const lacksPods = (job: Job) =>
-        decision.view.some(resources.pods, (snapshot) => {
-          const active = activePods(job, snapshot, decision);
-          const index = indexOf(decision.object);
-          const isIndexTaken = index !== undefined && active.some((pod) => indexOf(pod) === index);
-          const succeeded = successesAmong(snapshot.objects, job, decision.view);
-          return active.length < wantedPods(job, succeeded) && !isIndexTaken;
-        });
-      const jobs = ownersSeen(decision, resources.jobs).filter(
-        (job) => !hasFinished(job) && job.spec?.suspend !== true,
-      );
-      if (!jobs.some(lacksPods)) return 'its Job had enough pods, had finished or was suspended';
-      const mayRetry = ({ spec, status }: Job) => (status?.failed ?? 0) <= (spec?.backoffLimit ?? 0);
-      return unless(jobs.some(mayRetry), 'its Job had exceeded its backoffLimit');
-    },
+    violation: (decision) =>
+      objectionTo(decision, jobsSeen(decision), (job, pods) => objectionToCreation(decision, job, pods)),
   }),
   rule({
     what: 'pods that a Job deleted',
     author: 'job-controller',
     resource: resources.pods,
     applies: deletes,
-    violation(decision) {
-      const hasSurplus = (job: Job) =>
-        !isPlainJob(job) ||
-        decision.view.some(resources.pods, ({ objects }) => {
-          const pods = ownedBy(job, objects);
-          return !pods.every(isPodActive) || pods.length > wantedPods(job);
-        });
-      return unless(ownersSeen(decision, resources.jobs).some(hasSurplus), 'its Job needed it');
-    },
-  }),
-  rule({
-    what: 'Jobs that a CronJob created',
-    author: 'cronjob-controller',
-    resource: resources.jobs,
-    applies: creates,
-    violation(decision) {
-      const { view, object, atMs, process } = decision;
-      const scheduledMs = Date.parse(
-        object.metadata?.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp'] ?? '',
-      );
-      if (scheduledMs > atMs && !process.hadClockFault) return 'its time had not come';
-      const mayStart = (cronJob: CronJob) =>
-        cronJob.spec?.concurrencyPolicy !== 'Forbid' ||
-        (cronJob.status?.active ?? []).length === 0 ||
-        view.some(resources.jobs, ({ objects }) => ownedBy(cronJob, objects).every(hasFinished));
-      const cronJobs = ownersSeen(decision, resources.cronjobs).filter(({ spec }) => spec?.suspend !== true);
-      if (!cronJobs.some(mayStart)) return 'its CronJob was suspended, or forbids a second Job';
-      const hasRun = ({ status }: CronJob) => Date.parse(status?.lastScheduleTime ?? '') >= scheduledMs;
-      return cronJobs.every(hasRun) ? 'its CronJob had already run for that time' : undefined;
-    },
-  }),
-  rule({
-    what: 'Jobs that a CronJob deleted',
-    author: 'cronjob-controller',
-    resource: resources.jobs,
-    applies: deletes,
-    violation(decision) {
-      const isReplaced = ownersSeen(decision, resources.cronjobs).some(
-        ({ spec }) => spec?.concurrencyPolicy === 'Replace',
-      );
-      return unless(isReplaced || hasFinished(decision.object), 'it had not finished');
-    },
+    violation: (decision) =>
+      objectionTo(decision, ownersSeen(decision, resources.jobs), (job, { objects }) =>
+        unless(mayDeletePod(decision, job, ownedBy(job, objects)), 'its Job needed it'),
+      ),
   }),
   rule({
     what: 'Jobs that were deleted after their TTL',
@@ -163,12 +141,54 @@ function podsEver({ object: job, view, kind, key }: WriteContext<Job>, test: (po
   return new Set(passed.map(({ metadata }) => metadata?.uid)).size;
 }
 
-const hasSucceeded = ({ status }: Pod): boolean => status?.phase === 'Succeeded';
 /** A Job counts a pod that is being deleted as one that has failed. */
 const mayHaveFailed = (pod: Pod): boolean => pod.status?.phase === 'Failed' || isBeingDeleted(pod);
 const countedPods = (job: Job | undefined): number => (job?.status?.succeeded ?? 0) + (job?.status?.failed ?? 0);
 
+function isRecorded(pod: Pod, job: Job): boolean {
+  const { completedIndexes, uncountedTerminatedPods: { succeeded = [], failed = [] } = {} } = job.status ?? {};
+  if ([...succeeded, ...failed].includes(pod.metadata?.uid ?? '')) return true;
+  return hasSucceeded(pod) && indexesIn(completedIndexes).includes(indexOf(pod));
+}
+
 export const jobStatusRules: readonly Rule[] = [
+  rule({
+    what: 'changes of the status of a Job',
+    author: 'job-controller',
+    resource: resources.jobs,
+    applies: ({ after }) => after !== undefined,
+    violation({ object: job, after = {}, plannedMs, process }) {
+      const had = tally(job, []);
+      const has = tally(after, []);
+      if (has.succeeded < had.succeeded || has.failed < had.failed || has.failedIndexes.size < had.failedIndexes.size)
+        return 'that forgets a pod that had ended';
+      const isSuspended = ({ status }: Job) => isConditionTrue(status?.conditions, 'Suspended');
+      if (!isSuspended(job) || isSuspended(after) || process.hadClockFault) return undefined;
+      // The API's times are cut to seconds.
+      return unless(
+        Date.parse(after.status?.startTime ?? '') + 1000 > plannedMs,
+        'a Job that resumes starts its time anew',
+      );
+    },
+  }),
+  rule({
+    what: 'Jobs that were ended early',
+    author: 'job-controller',
+    resource: resources.jobs,
+    applies: ({ before = {}, after = {} }) => isDecided(after) && !isDecided(before),
+    violation({ object: job, after = {}, view, sentMs, process }) {
+      const { conditions } = after.status ?? {};
+      const { reason } =
+        getCondition(conditions, 'FailureTarget') ?? getCondition(conditions, 'SuccessCriteriaMet') ?? {};
+      if (reason === undefined || reason === 'CompletionsReached') return undefined;
+      if (reason === 'DeadlineExceeded')
+        return unless(process.hadClockFault || isPastDeadline(after, sentMs), 'its deadline had not passed');
+      const holds = view.some(resources.pods, ({ objects }) =>
+        reasonsToEnd(job, ownedBy(job, objects)).includes(reason),
+      );
+      return unless(holds, `its pods gave no cause for ${reason}`);
+    },
+  }),
   rule({
     what: 'pods that a Job counted',
     author: 'job-controller',
@@ -187,20 +207,25 @@ export const jobStatusRules: readonly Rule[] = [
     applies: removesFinalizer(TRACKING),
     violation({ object: pod, view }) {
       const owner = controllerOf(pod.metadata);
-      // An Indexed Job records the index, and not the pod.
-      if (owner === undefined || !hasSucceeded(pod) || isBeingDeleted(pod) || indexOf(pod) !== undefined)
-        return undefined;
+      if (owner === undefined || !isPodTerminal(pod) || isBeingDeleted(pod)) return undefined;
       const key = keyBeside(pod, owner.name);
       const isCounting = (job: Job | undefined) =>
         job?.metadata?.uid === owner.uid &&
         !isBeingDeleted(job) &&
         !job.spec?.suspend &&
-        !job.status?.conditions?.length;
+        !job.status?.conditions?.length &&
+        (hasSucceeded(pod) || countsAsFailure(job, pod)) &&
+        (!isIndexed(job) || indexOf(pod) < Number(job.spec?.completions));
       if (!view.versions(resources.jobs, key).every(isCounting)) return undefined;
       // It also stops tracking a running pod that it is about to delete.
-      if (!view.existing(resources.pods, keyBeside(pod, pod.metadata?.name)).every(hasSucceeded)) return undefined;
-      const recorded = recordedSuccesses(view, key);
-      return unless(recorded.includes(pod.metadata?.uid ?? ''), 'its Job had not recorded its success');
+      if (!view.existing(resources.pods, keyBeside(pod, pod.metadata?.name)).every(isPodTerminal)) return undefined;
+      const writes = view.history
+        .writesOf<Job>('Job.batch', key)
+        .filter(({ revision }) => revision <= view.lastRevision);
+      return unless(
+        writes.some(({ after = {} }) => isRecorded(pod, after)),
+        `its Job had not recorded its ${hasSucceeded(pod) ? 'success' : 'failure'}`,
+      );
     },
   }),
   rule({

@@ -1,18 +1,21 @@
 import type { Finding } from '../../checks/invariants.ts';
 import { type Decision, isBinding } from '../history/process-follower.ts';
 import { kindOf } from '../history/store-history.ts';
+import { cronJobRules } from './cron-jobs.ts';
 import { deploymentRules, replicaSetRules } from './deployments.ts';
 import { jobRules, jobStatusRules } from './jobs.ts';
 import { lifetimeRules } from './lifetimes.ts';
 import { nodeAndPodRules } from './nodes.ts';
 import { type Circumstances, creates, deletes } from './rule.ts';
-import { daemonSetRules, statefulSetRules } from './stateful-and-daemon-sets.ts';
+import { daemonSetRules, revisionRules, statefulSetRules } from './stateful-and-daemon-sets.ts';
 
 const rules = [
   ...replicaSetRules,
   ...deploymentRules,
   ...statefulSetRules,
   ...daemonSetRules,
+  ...revisionRules,
+  ...cronJobRules,
   ...jobRules,
   ...jobStatusRules,
   ...lifetimeRules,

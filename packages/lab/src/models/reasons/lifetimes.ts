@@ -1,16 +1,17 @@
 // Why the garbage collector and the controllers of namespaces, claims and budgets may delete, or let a deletion go on.
 import {
   type ApiObject,
+  controllerOf,
   isBeingDeleted,
   isPodTerminal,
-  labelSelectorMatches,
   type OwnerReference,
   objectKey,
   type Pod,
+  type ReplicaSet,
   resources,
   resourceTable,
 } from '@wherry/api';
-import { claimsOf, isServing, keyBeside, refersTo } from '../history/objects.ts';
+import { claimsOf, isCoveredBy, isServing, keyBeside, refersTo } from '../history/objects.ts';
 import { kindOf } from '../history/store-history.ts';
 import { deletes, type Rule, removesFinalizer, rule, unless, type WriteContext } from './rule.ts';
 
@@ -148,19 +149,39 @@ const claimRules = [
 
 const budgetRules = [
   rule({
+    what: 'pods that a budget expected',
+    author: 'disruption-controller',
+    resource: resources.poddisruptionbudgets,
+    applies: ({ after }) =>
+      typeof after?.spec?.minAvailable !== 'number' && (after?.status?.disruptionsAllowed ?? 0) > 0,
+    violation({ object: budget, after, view }) {
+      // The fewest replicas that the controller of a pod, or the Deployment above that, can have asked for.
+      const leastScale = (object: ApiObject): number => {
+        const owner = controllerOf(object.metadata);
+        if (owner === undefined) return 0;
+        const versions = view.existing<ReplicaSet>(kindOf(owner), keyBeside(object, owner.name));
+        const scaleOf = (each: ReplicaSet) =>
+          controllerOf(each.metadata)?.kind === 'Deployment' ? leastScale(each) : (each.spec?.replicas ?? 0);
+        return versions.length === 0 ? 0 : Math.min(...versions.map(scaleOf));
+      };
+      const { expectedPods = 0 } = after?.status ?? {};
+      const isEnough = view.some(resources.pods, ({ objects }) =>
+        objects.every((pod) => !isCoveredBy(budget, pod) || leastScale(pod) <= expectedPods),
+      );
+      return unless(isEnough, `the controllers of its pods asked for more than ${expectedPods}`);
+    },
+  }),
+  rule({
     what: 'disruptions that a budget allowed',
     author: 'disruption-controller',
     resource: resources.poddisruptionbudgets,
     applies: ({ after }) => (after?.status?.disruptionsAllowed ?? 0) > 0,
     violation({ after: budget, view }) {
-      const { selector, minAvailable } = budget?.spec ?? {};
+      const { minAvailable } = budget?.spec ?? {};
       const { disruptionsAllowed = 0, desiredHealthy = 0, disruptedPods = {} } = budget?.status ?? {};
       const needed = disruptionsAllowed + (typeof minAvailable === 'number' ? minAvailable : desiredHealthy);
       const isHealthy = (pod: Pod) =>
-        pod.metadata?.namespace === budget?.metadata?.namespace &&
-        labelSelectorMatches(selector, pod.metadata?.labels) &&
-        isServing(pod) &&
-        !Object.hasOwn(disruptedPods, pod.metadata?.name ?? '');
+        isCoveredBy(budget, pod) && isServing(pod) && !Object.hasOwn(disruptedPods, pod.metadata?.name ?? '');
       const hasEnough = view.some(resources.pods, ({ objects }) => objects.filter(isHealthy).length >= needed);
       return unless(hasEnough, `fewer than ${needed} of its pods were healthy`);
     },

@@ -11,6 +11,7 @@ import {
 import { unfitReason } from '../../checks/placement.ts';
 import { claimsOf, isNodeReady, noExecuteTaints, priorityOf, toleratedMs } from '../history/objects.ts';
 import { isBinding } from '../history/process-follower.ts';
+import type { Write } from '../history/store-history.ts';
 import type { Snapshot, View } from '../history/view.ts';
 import { deletes, type Rule, rule, unless, type WriteContext } from './rule.ts';
 
@@ -100,12 +101,36 @@ const isUnknown = (node: Node | undefined): boolean =>
 const hasConditionTaint = (node: Node | undefined): boolean =>
   noExecuteTaints(node).some(({ key }) => /^node\.kubernetes\.io\/(unreachable|not-ready)$/.test(key));
 
-/** The earliest time at which a controller can have begun to count a toleration on a node. */
-function firstTaintedMs({ view, process }: WriteContext<Pod>, nodeName: string): number {
-  const writes = view.history.writesOf<Node>('Node', nodeName).filter(({ revision }) => revision <= view.lastRevision);
-  const first = writes.find(({ after }) => noExecuteTaints(after).length > 0);
-  const wasTaintedAtStart = first !== undefined && first.revision <= view.history.firstRevision;
-  return process.hadClockFault || wasTaintedAtStart ? 0 : (first?.atMs ?? 0);
+/**
+ * The earliest time at which a pod's toleration can have ended. As upstream, a timer that one taint has started runs on
+ * while any other is there. The end of all taints cancels it, but only if the controller has seen that.
+ */
+function tolerationEndMs({ object: pod, key, view, idleViews, process }: WriteContext<Pod>, nodeName: string): number {
+  const { history } = view;
+  const bound = history
+    .writesOf<Pod>('Pod', key)
+    .filter(({ after }) => after?.metadata?.uid === pod.metadata?.uid && after?.spec?.nodeName);
+  const [arrival] = bound;
+  if (arrival?.after === undefined || process.hadClockFault) return 0;
+
+  // An eviction that has begun is carried through.
+  const marking = bound.find(({ after }) => getCondition(after?.status?.conditions, 'DisruptionTarget'));
+  const decidedAt = Math.min(view.lastRevision, marking?.revision ?? view.lastRevision);
+  const isUntainted = (node: Node | undefined) => node !== undefined && noExecuteTaints(node).length === 0;
+  const cancelled = idleViews.findLast(
+    (idle) => idle.lastRevision < decidedAt && idle.versions(resources.nodes, nodeName).every(isUntainted),
+  );
+
+  const versions = [arrival.after, pod];
+  const timeOf = ({ revision, atMs }: Write) => (revision > history.firstRevision ? atMs : Number.NEGATIVE_INFINITY);
+  const ends = history
+    .writesOf<Node>('Node', nodeName)
+    .filter(({ revision }) => revision > (cancelled?.lastRevision ?? 0) && revision <= view.lastRevision)
+    .flatMap((write) => {
+      const allowedMs = Math.min(...versions.map((version) => toleratedMs(version, write.after)));
+      return Number.isFinite(allowedMs) ? Math.max(timeOf(write), timeOf(arrival)) + allowedMs : [];
+    });
+  return Math.min(...ends);
 }
 
 const nodeRules = [
@@ -141,11 +166,8 @@ const nodeRules = [
       const nodeName = pod.spec?.nodeName ?? '';
       const allowedMs = Math.min(...view.existing(resources.nodes, nodeName).map((node) => toleratedMs(pod, node)));
       if (!Number.isFinite(allowedMs)) return `no taint of ${nodeName} drove it away`;
-      const waitedMs = sentMs - firstTaintedMs(decision, nodeName);
-      return unless(
-        waitedMs + ROUNDING_MS >= allowedMs,
-        `only ${waitedMs} ms of its toleration of ${allowedMs} ms had passed`,
-      );
+      const leftMs = tolerationEndMs(decision, nodeName) - sentMs;
+      return unless(leftMs <= ROUNDING_MS, `${leftMs} ms of its toleration were left`);
     },
   }),
   rule({
@@ -195,6 +217,7 @@ const gracefulRules = [
   'replicaset-controller',
   'statefulset-controller',
   'daemon-set-controller',
+  'job-controller',
   'node-controller',
   'scheduler',
 ].map((author) =>

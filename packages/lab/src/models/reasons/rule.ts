@@ -1,4 +1,14 @@
-import { type ApiObject, controllerOf, isPodActive, type Pod, type Resource } from '@wherry/api';
+import {
+  type ApiObject,
+  controllerOf,
+  getCondition,
+  isBeingDeleted,
+  isPodActive,
+  isPodReady,
+  type Pod,
+  type Resource,
+  resources,
+} from '@wherry/api';
 import type { ContainerRun } from '../../checks/container-runs.ts';
 import { keyBeside, ownedBy } from '../history/objects.ts';
 import type { Decision } from '../history/process-follower.ts';
@@ -66,6 +76,38 @@ export function activePods(
   const deleted = unseen.filter(deletes).map(({ before }) => before?.metadata?.uid);
   const pods = ownedBy(owner, [...objects, ...created]);
   return pods.filter((pod) => isPodActive(pod) && !deleted.includes(pod.metadata?.uid));
+}
+
+/**
+ * Judges a write by each version of its owner, with each state of the pods, that its author could have seen.
+ * @returns the objection to the last of those, unless one of them has none
+ */
+export function objectionTo<T>(
+  { view }: Decision,
+  owners: readonly T[],
+  objection: (owner: T, pods: Snapshot<Pod>) => string | undefined,
+): string | undefined {
+  let last: string | undefined = 'its owner did not exist';
+  for (const snapshot of view.snapshots(resources.pods)) {
+    for (const owner of owners) {
+      last = objection(owner, snapshot);
+      if (last === undefined) return undefined;
+    }
+  }
+  return last;
+}
+
+/** Whether the author can have taken a pod for available. */
+export const mayBeAvailable = ({ sentMs, process }: Decision, pod: Pod, minReadySeconds = 0): boolean =>
+  !isBeingDeleted(pod) && hasBeenReady(pod, process.hadClockFault ? 0 : minReadySeconds, sentMs);
+
+/** Whether the author must have taken a pod for available. */
+export const mustBeAvailable = ({ plannedMs, process }: Decision, pod: Pod, minReadySeconds = 0): boolean =>
+  !isBeingDeleted(pod) && hasBeenReady(pod, minReadySeconds, process.hadClockFault ? 0 : plannedMs);
+
+function hasBeenReady(pod: Pod, seconds: number, nowMs: number): boolean {
+  const sinceMs = Date.parse(getCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime ?? '');
+  return isPodReady(pod) && (seconds === 0 || sinceMs + 1000 * seconds <= nowMs);
 }
 
 export const unless = (hasReason: boolean, violation: string): string | undefined =>
