@@ -120,4 +120,22 @@ export const plantedBugs = [
     from: '!entry.finished || this.#current(uid)',
     to: 'this.#current(uid)',
   },
+  {
+    name: 'a toleration is not counted anew after a second taint',
+    file: 'controller-manager/src/controllers/taint-eviction/controller.ts',
+    from: 'scheduled.delete(key) &&',
+    to: 'scheduled.has(key) &&',
+  },
+  {
+    name: 'an index of a Job runs again after its success',
+    file: 'controller-manager/src/controllers/job/manage.ts',
+    from: '[view.succeededIndexes, ',
+    to: '[',
+  },
+  {
+    name: 'an informer takes a new object of the same name for an update',
+    file: 'client/src/informer/informer.ts',
+    from: 'previous.metadata?.uid !== projected.metadata?.uid',
+    to: 'false',
+  },
 ];

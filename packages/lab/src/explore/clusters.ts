@@ -5,23 +5,27 @@ import type { Script } from './script.ts';
 export type Cluster = Experiment['cluster'];
 
 const storeSizes = { store: [3, 3, 3, 5], workloads: [1, 1, 3], users: [1] };
+const serverCounts = { store: [1, 2, 2, 2], workloads: [1, 2], users: [1] };
 
 /**
  * Draws a trial's cluster. Its logs and histories are short, so that snapshots, compactions and 410 are common, and its
  * nodes are given up soon, because virtual time costs CPU.
  * @param focus a trial about the store has several members and no nodes, and one about users has one of each daemon
  */
-export function drawCluster(script: Script, focus: 'store' | 'workloads' | 'users'): Cluster {
-  const isUpstream = script.happens(0.5);
+export function drawCluster(
+  script: Script,
+  focus: 'store' | 'workloads' | 'users',
+  isUpstream = script.happens(0.5),
+): Cluster {
   const mitigations = mitigationNames.filter(() => script.happens(0.3));
   const toleration = script.between(2, 12);
   const graceSeconds = script.pick(16, 20);
   return {
     stores: script.pick(...storeSizes[focus]),
-    apiservers: focus === 'users' ? 1 : script.pick(1, 2),
+    apiservers: script.pick(...serverCounts[focus]),
     schedulers: focus === 'workloads' ? script.pick(1, 1, 2) : 1,
     controllerManagers: focus === 'workloads' ? script.pick(1, 1, 2) : 1,
-    nodes: focus === 'store' ? 0 : script.pick(2, 3, 3, 4),
+    nodes: focus === 'store' ? 0 : script.pick(2, 3, 3, focus === 'users' ? 3 : 4),
     hollowNodes: 0,
     failures: isUpstream ? 'upstream' : 'mitigated',
     ...(isUpstream && script.happens(0.3) && { mitigations }),

@@ -3,7 +3,9 @@ import {
   controllerFaults,
   electionFaults,
   failedWrites,
+  missedChanges,
   nodeFaults,
+  reloadFaults,
   serverFaults,
   storeFaults,
 } from './faults.ts';
@@ -36,7 +38,7 @@ export class Coverage {
       ? [disruptions.moves]
       : [...Object.values(workloads).map(({ moves }) => moves), operations];
     const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, cacheSkews, nodeFaults];
-    if (!isAroundFile) faults.push(failedWrites);
+    if (!isAroundFile) faults.push(failedWrites, missedChanges, reloadFaults);
     this.exercised = {
       clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
       changes: zeros(changes.flatMap((moves) => Object.keys(moves))),

@@ -1,9 +1,9 @@
 // The faults of a generated experiment. Kinds, targets and times are drawn, but the moments are not uniform: a fault at a
 // random time would almost never meet an election, or the instant between two writes of one plan.
 import type { Cluster } from './clusters.ts';
-import { pod, server } from './objects.ts';
+import { HOSTNAME, needing, pod, server } from './objects.ts';
 import type { FaultFields, Moves, Script } from './script.ts';
-import { anyNode, type User, type Workload } from './user.ts';
+import { anyNode, apply, run, type User, type Workload } from './user.ts';
 
 export interface Target extends User {
   readonly cluster: Cluster;
@@ -82,11 +82,7 @@ export const storeFaults: Moves<Target> = {
 /** These need several members. */
 export const electionFaults: Moves<Target> = {
   'disturb a link between members': ({ script }) =>
-    script.fault(
-      link(script, script.pick('store-leader', 'store-follower'), script.pick('store-followers', 'store')),
-      500,
-      10_000,
-    ),
+    script.fault(link(script, 'store-leader', script.pick('store-follower', 'store-followers')), 500, 10_000),
   'leave the leader in a minority'(target) {
     const { script } = target;
     script.fault({ fault: 'partition', target: [anyServer(target), 'store-followers'] }, 3_000, 12_000);
@@ -136,6 +132,15 @@ export const electionFaults: Moves<Target> = {
       1_000,
     );
   },
+  'stop a member again while it catches up'({ script, cluster }) {
+    const member = numbered(script, 'store', cluster.stores);
+    const endCut = script.hold({ fault: 'partition', target: [member, 'store'] });
+    script.wait(2_000, 4_000);
+    script.fault(slowDisk(script, member), 1_000, 2_000);
+    endCut();
+    script.wait(100, 1_200);
+    script.fault({ fault: script.pick('kill', 'power-loss'), target: member }, 10, 1_000);
+  },
   'let a member that is behind campaign first'({ script }) {
     const endLag = script.hold({ fault: 'kill', target: 'store-follower' });
     script.wait(500, 3_000);
@@ -171,6 +176,52 @@ export const serverFaults: Moves<Target> = {
     );
     script.wait(2_000, 4_000);
     script.fault({ fault: script.pick('kill', 'drop-watches'), target: `apiserver-${other}` }, 2_000, 6_000);
+  },
+};
+
+/** These end the watch of an API server on the store, so that it must fill its caches again. They need several members. */
+export const reloadFaults: Moves<Target> = {
+  'leave the store without a leader'({ script }) {
+    const end = script.hold({ fault: 'kill', target: 'store-followers' });
+    script.wait(6_000, 8_000);
+    end();
+    script.wait(2_000, 3_000);
+  },
+  'compact what an API server has missed'(target) {
+    const { script } = target;
+    const endCut = script.hold({ fault: 'partition', target: [anyServer(target), 'store'] });
+    // A connection that survived would deliver the events late.
+    script.fault({ fault: 'kill', target: 'store' }, 10, 100);
+    script.wait(7_000, 9_000);
+    run(target, 'store compact');
+    endCut();
+    script.wait(2_000, 3_000);
+  },
+};
+
+/** The next list then has another object under a name that the cache knows, and lacks one that it has. */
+export const missedChanges: Moves<Target> = {
+  'reuse names while watches are down'(target) {
+    const { script } = target;
+    const name = `reused-${script.lines.length}`;
+    const node = anyNode(target);
+    const podOn = (podName: string, nodeName: string) =>
+      pod(podName, 'reused', 'ready', {
+        nodeSelector: { [HOSTNAME]: nodeName },
+        terminationGracePeriodSeconds: 1,
+        containers: [needing('500m')],
+      });
+    apply(target, podOn(name, node), podOn(`${name}-gone`, node));
+    script.wait(500, 1_500);
+
+    const watchers = 'user/system:kube-controller-manager,user/system:kube-scheduler';
+    const end = script.hold({ fault: 'stall-watch', target: watchers, resource: 'pods', expire: true });
+    run(target, `delete pod ${name} ${name}-gone --timeout=5s`);
+    apply(target, podOn(name, anyNode(target)));
+    target.change();
+    if (script.happens(0.5))
+      script.fault({ fault: 'refuse-requests', target: watchers, verb: 'list', times: 1 }, 3_000, 3_000);
+    end();
   },
 };
 
@@ -326,6 +377,18 @@ export const nodeFaults: Moves<NodeTarget> = {
     target.afterRound(target.script.hold(nodeFault(target, anyNode(target))));
     // By then its Lease is late, and the models wait for all that follows.
     target.script.wait(11_000, 12_000);
+  },
+  'lose the same node twice'(target) {
+    const { script } = target;
+    const node = anyNode(target);
+    for (let outage = 0; outage < 2; outage++) {
+      const end = script.hold(nodeFault(target, node));
+      script.attempt({ until: { node, ready: false }, within: '1m' });
+      script.wait(1_000, 8_000);
+      end();
+      script.attempt({ until: { node, ready: true }, within: '1m' });
+      script.wait(4_000, 8_000);
+    }
   },
   'delete a node that has lost power'(target) {
     const node = anyNode(target);

@@ -8,7 +8,9 @@ import {
   controllerFaults,
   electionFaults,
   failedWrites,
+  missedChanges,
   nodeFaults,
+  reloadFaults,
   serverFaults,
   storeFaults,
   type Target,
@@ -42,10 +44,14 @@ export const operations: Moves<Target> = {
     const member = `store-${script.between(1, cluster.stores)}`;
     const saveAs = script.variable();
     const until = (run: string, matches: string) => ({ until: { run, matches }, within: '2m' });
+    // A leader that is removed while it runs must hand over first.
+    const isLeader = script.happens(0.5);
+    if (isLeader) script.attempt({ run: `store move-leader ${member}` });
+    const kill = { run: `daemon kill ${member}` };
+    const removal = until(`store member remove ${member}`, 'voter');
     script.add(
       { run: 'store member list', matches: `${member} .*?(https://\\S+)`, saveAs },
-      { run: `daemon kill ${member}` },
-      until(`store member remove ${member}`, 'voter'),
+      ...(isLeader ? [removal, { ...kill, optional: true }] : [kill, removal]),
       until(`store member add {{${saveAs}}} --learner`, 'daemon start'),
       { run: `daemon start ${member}` },
       until(`store member promote ${member}`, `${member} +started +voter`),
@@ -63,6 +69,16 @@ export const operations: Moves<Target> = {
   },
 };
 
+function operationChances({ cluster, workloads: chosen }: Target): Readonly<Record<string, number>> {
+  const ofMembers = chosen.length === 0 ? 0.6 : 0.15;
+  return {
+    'send traffic during a rollout': chosen.includes(workloads.deployments) ? 0.3 : 0,
+    'transfer the leadership': cluster.stores > 1 ? ofMembers : 0,
+    'replace a member of the store': cluster.stores > 1 ? ofMembers : 0,
+    'restore the store from a backup': 0.15,
+  };
+}
+
 const WORKLOADS_PER_TRIAL = 4;
 /** One trial in this many is about the store alone. Such a trial is short, and has more elections. */
 const STORE_TRIAL_EVERY = 3;
@@ -74,19 +90,21 @@ export function generate(random: Random, number: number): Plan {
   const script = new Script(random);
   if (number % USERS_TRIAL_EVERY === 2) return generateWithoutFaults(script);
   const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
-  const cluster = drawCluster(script, focus);
+  // The modes take turns. By chance, all of a short search's trials about the store could have the same one.
+  const cluster = drawCluster(script, focus, number % 2 === 0);
   const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, WORKLOADS_PER_TRIAL);
   const rounds = new Rounds(script, cluster, chosen);
   for (const workload of chosen) script.addAlone({ apply: workload.objects(rounds) });
-  const count = script.between(2, 3);
-  const operationAt = script.happens(0.4) ? script.between(1, count) : 0;
-  for (let round = 1; round <= count; round++) {
-    if (round === operationAt) rounds.playOperation();
-    rounds.play();
-  }
+  rounds.play();
+  for (const [name, chance] of Object.entries(operationChances(rounds)))
+    if (script.happens(chance)) rounds.playOperation(name);
+  rounds.play();
+
+  // The last rounds play what would be drawn too seldom.
+  if (focus === 'workloads') rounds.playEach(missedChanges);
   if (focus === 'workloads') rounds.playFailedWrites();
   if (focus === 'store') rounds.playEach(electionFaults);
-  if (focus === 'store' && cluster.apiservers > 1) rounds.playEach(serverFaults);
+  if (focus === 'store' && cluster.apiservers > 1) rounds.playEach({ ...serverFaults, ...reloadFaults });
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
 }
 
@@ -169,6 +187,8 @@ export class Rounds implements Target {
       const deck = new Deck(script, [moves]);
       this.#branch(Object.keys(moves).length, () => deck.play(this), 7_000);
     }
+    // The second run of a CronJob shows its policy.
+    this.#branch(1, () => script.addAlone({ wait: '2m' }));
     this.#converge();
   }
 
@@ -182,17 +202,16 @@ export class Rounds implements Target {
   playEach(faults: Moves<Target>): void {
     this.script.scene++;
     const deck = new Deck(this.script, [faults]);
-    this.#branch(Object.keys(faults).length, () => deck.play(this));
+    this.#branch(Object.keys(faults).length, () => {
+      // Most are aimed at a leader or a follower, and the fault before may have left none.
+      if (this.nodes === 0) this.script.addAlone({ until: { leader: 'store' }, within: '10s', optional: true });
+      deck.play(this);
+    });
     this.#converge();
   }
 
-  playOperation(): void {
-    const { script, cluster } = this;
-    const possible = Object.keys(operations).filter((name) => {
-      if (name.includes('traffic')) return this.workloads.includes(workloads.deployments);
-      return name.includes('restore') || cluster.stores > 1;
-    });
-    const name = script.pick(...possible);
+  playOperation(name: string): void {
+    const { script } = this;
     script.scene++;
     this.#playUsers();
     this.#branch(1, () => script.play(operations, name, this));

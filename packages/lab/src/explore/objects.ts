@@ -53,8 +53,13 @@ export function workload(
   });
 }
 
-export const service = (name: string, type = 'ClusterIP'): ApiObject =>
-  apiObject('v1', 'Service', { name }, { spec: { type, selector: { app: name }, ports: [{ port: 8080 }] } });
+export const service = (name: string, type = 'ClusterIP', targetPort: number | string = 8080): ApiObject =>
+  apiObject(
+    'v1',
+    'Service',
+    { name },
+    { spec: { type, selector: { app: name }, ports: [{ port: 8080, targetPort }] } },
+  );
 
 export const widgetDefinition = apiObject(
   'apiextensions.k8s.io/v1',

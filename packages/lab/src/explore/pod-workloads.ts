@@ -51,6 +51,16 @@ export const fullNodes: Workload = {
     },
     'create a large pod of high priority': (user) =>
       barePods(user, 1, () => ({ priorityClassName: 'high', containers: [needing('3500m')] }), 'large'),
+    'preempt a pod'(user) {
+      const nodeSelector = { [HOSTNAME]: anyNode(user) };
+      const create = (priorityClassName: string, count: number) =>
+        barePods(user, count, () => ({ nodeSelector, priorityClassName, containers: [needing('1500m')] }), 'rival');
+      run(user, `delete pods -l 'app in (large,rival)' --grace-period=1 --wait=false`);
+      create('low', 2);
+      user.script.wait(3_000, 4_000);
+      create('high', 1);
+      create('low', 1);
+    },
     'create pods for one node'(user) {
       const nodeSelector = { [HOSTNAME]: anyNode(user) };
       // When this one ends, it makes room for one of the others.
@@ -63,6 +73,12 @@ export const fullNodes: Workload = {
       barePods(user, 1, () => ({ nodeSelector: { [label]: 'yes' }, containers: [server()] }));
       user.script.wait(0, 2_000);
       run(user, `label node ${anyNode(user)} ${label}=yes`);
+    },
+    'open the scheduling gate of a pod'(user) {
+      const name = `gated-${user.script.lines.length}`;
+      apply(user, pod(name, 'bare', 'ready', { schedulingGates: [{ name: 'wait' }], containers: [server()] }));
+      user.script.wait(0, 2_000);
+      run(user, `patch pod ${name} -p '{"spec":{"schedulingGates":null}}'`);
     },
     'create pods that must run apart': (user) =>
       barePods(user, user.nodes + 1, () => ({ affinity: apartFrom('apart'), containers: [server()] }), 'apart'),

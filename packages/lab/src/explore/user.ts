@@ -26,6 +26,15 @@ export function remove(user: User, what: string): void {
   run(user, `delete ${what} --cascade=${cascade} --ignore-not-found --wait=false`);
 }
 
+/** Deletes an object, and creates another of its name. One that is applied too early would go with the old one. */
+export function recreate(user: User, object: ApiObject): void {
+  const what = `${object.kind}/${object.metadata?.name}`;
+  remove(user, what);
+  run(user, `wait --for=delete ${what} --timeout=10s`);
+  user.script.wait(0, user.script.pick(0, 3_000));
+  apply(user, object);
+}
+
 /** Runs a command on the first pod of an app. */
 export function withPod({ script }: User, app: string, command: (name: string) => string): void {
   const saveAs = script.variable();
