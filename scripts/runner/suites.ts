@@ -157,6 +157,7 @@ const full: Queue = [
     what: 'the largest and deepest requests to both API servers',
     needsKubectl: true,
   },
+  { name: 'oracles/apiserver/families', what: 'Services of two IP families on both API servers', needsKubectl: true },
   { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
   {
     name: 'lab/browser',
@@ -229,7 +230,7 @@ const full: Queue = [
   {
     name: 'lab/explore',
     formerName: 'explore',
-    what: 'the search finds each `--bug` and twenty planted bugs, and nothing without one',
+    what: 'the search finds each `--bug` and each planted bug, and nothing without one',
   },
   {
     name: 'lab/simulated',
