@@ -93,7 +93,9 @@ function* stopProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generato
   if (wasDisturbed || outcomeOf(pod) !== 'ready') return;
   const marking = writes.find(({ after }) => after === undefined || isBeingDeleted(after));
   const removal = writes.find(({ after }) => after === undefined || after.metadata?.deletionGracePeriodSeconds === 0);
-  const graceMs = 1000 * Number(marking?.after?.metadata?.deletionGracePeriodSeconds ?? 0);
+  // A later deletion can shorten the grace period.
+  const shortest = writes.findLast(({ after }) => Number(after?.metadata?.deletionGracePeriodSeconds) > 0);
+  const graceMs = 1000 * Number(shortest?.after?.metadata?.deletionGracePeriodSeconds ?? 0);
   for (const { name } of pod.spec?.containers ?? []) {
     const { startedMs = 0, endedMs } = runs.get(name)?.at(-1) ?? {};
     if (endedMs === undefined || (removal !== undefined && removal.atMs < endedMs)) continue;

@@ -333,6 +333,19 @@ test.each([
 });
 
 test.each([
+  [[3], 'after 2000 ms of a grace period of 3000 ms'],
+  [[3, 1], undefined],
+])('a container ends 2 s after deletions with the grace periods %j', (periods, wanted) => {
+  const { write, clock, containerRuns, problems } = cluster('kubelet');
+  const metadata = { ...pod('a').metadata, annotations: { 'lab.wherry.io/outcome': 'ready' } };
+  const deletionTimestamp = new Date(clock.now()).toISOString();
+  for (const deletionGracePeriodSeconds of periods)
+    write({ ...pod('a'), metadata: { ...metadata, deletionTimestamp, deletionGracePeriodSeconds } });
+  containerRuns.push({ identity: 'default/a/app', podUid: 'uid-a', startedMs: 0, endedMs: clock.now() + 2_000 });
+  expect(problems('containers-follow-spec')).toEqual(onlyProblem(wanted));
+});
+
+test.each([
   [1, undefined],
   [2, 'stays at 2 new and 1 old replicas of 2'],
 ])('a rollout with %i of 2 new pods available keeps a broken old one', async (availableReplicas, wanted) => {
