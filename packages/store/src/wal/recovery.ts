@@ -211,8 +211,9 @@ class Replay {
 
   #entry(entry: Entry, file: string, offset: number): void {
     const first = this.#entries[0]?.index ?? entry.index;
-    const position = entry.index - first;
-    if (position < 0 || position > this.#entries.length) {
+    // An entry before the first one has replaced the end of a segment that a snapshot has since made unnecessary.
+    const position = Math.max(0, entry.index - first);
+    if (position > this.#entries.length) {
       throw new CorruptFile(file, offset, `entry ${entry.index} does not follow ${this.#entries.at(-1)?.index}`);
     }
     this.#entries.length = position;

@@ -82,6 +82,26 @@ describe.each(Object.entries(disks))('wal on a %s', (_name, make) => {
     expect(recovered.hardState).toEqual(state(5));
   });
 
+  it('opens after a new leader has replaced entries of a segment that is dropped later', async () => {
+    const disk = await make();
+    const wal = await openWal(disk);
+    await wal.append(batch([entry(1), entry(2), entry(3, 'x'.repeat(1 << 20))], state(1, 1)));
+    await wal.append(batch([entry(2, 'new2', 2), entry(3, 'new3', 2)], state(2, 3)));
+    await wal.snapshotTaken(2 as LogIndex);
+    await wal.close();
+    const recovered = await recover(disk, identity);
+    expect(recovered.segments.map((segment) => segment.sequence)).toEqual([2]);
+    expect(texts(recovered.entries)).toBe('new2 new3');
+  });
+
+  it('refuses a log that lacks an entry', async () => {
+    const disk = await make();
+    const wal = await openWal(disk);
+    await wal.append(batch([entry(1), entry(3)], state(1)));
+    await wal.close();
+    await expect(recover(disk, identity)).rejects.toThrow('entry 3 does not follow 1');
+  });
+
   it("refuses another member's directory", async () => {
     const disk = await make();
     await (await openWal(disk)).close();
