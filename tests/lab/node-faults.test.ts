@@ -30,7 +30,7 @@ test('one pod is paused, unplugged and slowed, and then is as before', async () 
   const [id] = /[\da-f]{64}/.exec(await machine.wherry('get', 'pod/witness', '-o', 'jsonpath={..containerID}'));
   const pid = (await machine.run('docker', 'inspect', '-f', '{{.State.Pid}}', id)).trim();
   const script = `grep -o '^State:.T' /proc/${pid}/status
-    nsenter --net=/proc/${pid}/ns/net nft list ruleset | grep -o 'iifname "eth0" drop'
+    nsenter --net=/proc/${pid}/ns/net nft list ruleset | grep -o 'iifname "eth0" meta nfproto @lasting drop'
     find /sys/fs/cgroup/ -path '*${id}*' -name cpu.max -exec cat {} + -o \\
       -path '*${id}*' -name cpu.cfs_quota_us -exec cat {} +; true`;
   const state = () => machine.run('sh', '-c', script);

@@ -178,7 +178,7 @@ it.each(['scheduler', 'controller-manager'])('the %s asks for credentials, excep
     administrator: '200',
     certificateWithoutRole: '403',
   });
-  await expect(curl(`http://${gateway}/metrics`)).rejects.toThrow();
+  expect(await curl(`http://${gateway}/metrics`)).toBe('Client sent an HTTP request to an HTTPS server.\n');
 });
 
 it('"up" drops the target of a removed daemon, and adds the port to the Service of an earlier release', async () => {
