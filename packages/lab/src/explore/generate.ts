@@ -15,6 +15,7 @@ import {
   storeFaults,
   type Target,
 } from './faults.ts';
+import { daemonRestarts, memberRestarts } from './restarts.ts';
 import { type Line, type Moves, Script } from './script.ts';
 import type { Workload } from './user.ts';
 import { workloads } from './workloads.ts';
@@ -101,10 +102,15 @@ export function generate(random: Random, number: number): Plan {
   rounds.play();
 
   // The last rounds play what would be drawn too seldom.
-  if (focus === 'workloads') rounds.playEach(missedChanges);
-  if (focus === 'workloads') rounds.playFailedWrites();
-  if (focus === 'store') rounds.playEach(electionFaults);
-  if (focus === 'store' && cluster.apiservers > 1) rounds.playEach({ ...serverFaults, ...reloadFaults });
+  if (focus === 'workloads') {
+    rounds.playEach(missedChanges);
+    rounds.playFailedWrites();
+    rounds.playEach(daemonRestarts);
+  } else {
+    rounds.playEach(electionFaults);
+    if (cluster.apiservers > 1) rounds.playEach({ ...serverFaults, ...reloadFaults });
+    rounds.playEach(memberRestarts);
+  }
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
 }
 

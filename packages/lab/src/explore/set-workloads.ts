@@ -55,6 +55,8 @@ export const statefulSets: Workload = {
     'roll out a StatefulSet, and lose a pod meanwhile'(user) {
       run(user, 'scale statefulset db queue --replicas=3');
       user.script.wait(2_000, 5_000);
+      const updateStrategy = { type: 'RollingUpdate', rollingUpdate: { partition: 1 } };
+      run(user, `patch statefulset queue -p '${JSON.stringify({ spec: { updateStrategy, ordinals: null } })}'`);
       run(user, 'rollout restart statefulset db queue');
       user.script.wait(0, 6_000);
       run(user, 'delete pod db-0 queue-0 --ignore-not-found --wait=false');

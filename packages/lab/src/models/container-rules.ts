@@ -18,9 +18,9 @@ interface PodRecord {
   readonly writes: readonly Write<Pod>[];
   /** By the container's name, in the order of their starts. */
   readonly runs: ReadonlyMap<string, readonly ContainerRun[]>;
-  /** Whether its node ever lost power, which ends containers. */
+  /** Whether its node lost power before the pod's end, which ends containers. */
   readonly lostPower: boolean;
-  /** Whether its kubelet was ever disturbed. A new kubelet knows no back-off, and sends SIGTERM again. */
+  /** Whether its kubelet was disturbed before then. A new kubelet knows no back-off, and sends SIGTERM again. */
   readonly wasDisturbed: boolean;
 }
 
@@ -46,7 +46,10 @@ export function judgeContainers(
     // What happened to a pod before the history began is not known.
     if (pod === undefined || (writes[0]?.revision ?? 0) <= history.firstRevision) continue;
     pods++;
-    const hits = disturbances.filter(({ members }) => members.includes(`kubelet-${pod.spec?.nodeName}`));
+    const lastMs = Math.max(writes.at(-1)?.atMs ?? 0, ...own.map(({ endedMs }) => endedMs ?? Number.POSITIVE_INFINITY));
+    const hits = disturbances.filter(
+      ({ members, fromMs }) => fromMs <= lastMs && members.includes(`kubelet-${pod.spec?.nodeName}`),
+    );
     const lostPower = hits.some(
       ({ kind, members }) => kind === 'power-loss' || members.includes(`proxy-${pod.spec?.nodeName}`),
     );

@@ -238,6 +238,19 @@ test.each([
 });
 
 test.each([
+  [ready, 'takes the ready pod a out of its Service'],
+  [{ phase: 'Failed' }, undefined],
+])('an EndpointSlice loses a pod that is $phase', async (status, wanted) => {
+  const service = object(resources.services, 'web', { spec: { selector: { app: 'web' } } });
+  const member = { ...pod('a', { nodeName: 'node' }, { labels: { app: 'web' } }), status };
+  const slice = (endpoints) => object(resources.endpointslices, 'web-1', { endpoints }, ownedBy(service));
+  const existing = [object(resources.nodes, 'node'), service, member, slice([{ targetRef: member.metadata }])];
+  expect(await violationsBy('endpointslice-controller', existing, 'PUT', 'endpointslices/web-1', slice([]))).toEqual(
+    onlyProblem(wanted),
+  );
+});
+
+test.each([
   [5, undefined],
   [6, 'fewer than 1 of its pods were available'],
 ])('a pod counts as available after 5 s of a minReadySeconds of %i', async (minReadySeconds, wanted) => {

@@ -3,6 +3,7 @@ import { type Decision, isBinding } from '../history/process-follower.ts';
 import { kindOf } from '../history/store-history.ts';
 import { cronJobRules } from './cron-jobs.ts';
 import { deploymentRules, replicaSetRules } from './deployments.ts';
+import { endpointRules } from './endpoints.ts';
 import { jobRules, jobStatusRules } from './jobs.ts';
 import { lifetimeRules } from './lifetimes.ts';
 import { nodeAndPodRules } from './nodes.ts';
@@ -18,6 +19,7 @@ const rules = [
   ...cronJobRules,
   ...jobRules,
   ...jobStatusRules,
+  ...endpointRules,
   ...lifetimeRules,
   ...nodeAndPodRules,
 ];
