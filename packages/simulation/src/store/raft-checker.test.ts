@@ -95,3 +95,14 @@ test.each([
   checker.sends(ack(2, 2, 3), withCommit(2, [1, 2, 2]));
   expect(checker.started(withCommit(2, terms))).toBe(problem);
 });
+
+test("a read that came before a leader's first heartbeat keeps its place when it is sent again", () => {
+  const checker = new RaftChecker();
+  const leader = member(1, 1, [1], { role: 'leader' });
+  const read = { kind: 'readIndex', from: 2, to: 1, term: 1, context: 5 };
+  checker.arrives(read, leader);
+  checker.sends({ ...heartbeat(1, 1), round: 1 }, leader);
+  checker.arrives(read, leader);
+  checker.arrives({ kind: 'heartbeatReply', from: 3, to: 1, term: 1, round: 1 }, leader);
+  expect(checker.sends({ ...read, kind: 'readIndexReply', from: 1, to: 2, index: 1 }, leader)).toBeUndefined();
+});

@@ -33,13 +33,12 @@ export class ReadChecker {
   /** Call before the member sees the message. */
   arrives(message: Message, { term, configuration }: MemberState): void {
     const rounds = this.#rounds.get(term);
-    if (rounds === undefined) return;
-    if (message.kind === 'heartbeatReply' && message.term === term) {
+    if (message.kind === 'heartbeatReply' && message.term === term && rounds !== undefined) {
       const before = rounds.answered.get(message.from) ?? 0;
       rounds.answered.set(message.from, Math.max(before, message.round));
     } else if (message.kind === 'readIndex') {
       const key = `${term} ${readKey(message.from, message)}`;
-      if (!this.#arrivals.has(key)) remember(this.#arrivals, key, { round: rounds.sent, configuration });
+      if (!this.#arrivals.has(key)) remember(this.#arrivals, key, { round: rounds?.sent ?? 0, configuration });
     }
   }
 
