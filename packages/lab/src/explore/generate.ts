@@ -16,7 +16,7 @@ import {
   type Target,
 } from './faults.ts';
 import { daemonRestarts, memberRestarts } from './restarts.ts';
-import { type Line, type Moves, Script } from './script.ts';
+import { type Line, type Moves, REQUIRED, Script } from './script.ts';
 import type { Workload } from './user.ts';
 import { workloads } from './workloads.ts';
 
@@ -54,7 +54,7 @@ export const operations: Moves<Target> = {
       { run: 'store member list', matches: `${member} .*?(https://\\S+)`, saveAs },
       ...(isLeader ? [removal, { ...kill, optional: true }] : [kill, removal]),
       until(`store member add {{${saveAs}}} --learner`, 'daemon start'),
-      { run: `daemon start ${member}` },
+      { run: `daemon start ${member}`, note: REQUIRED },
       until(`store member promote ${member}`, `${member} +started +voter`),
     );
   },
