@@ -10,6 +10,7 @@ import {
   storeFaults,
 } from './faults.ts';
 import { operations } from './generate.ts';
+import { podWriteFaults } from './pod-write-faults.ts';
 import { daemonRestarts, memberRestarts } from './restarts.ts';
 import type { Trial } from './trial.ts';
 import { disruptions, workloads } from './workloads.ts';
@@ -39,7 +40,8 @@ export class Coverage {
       ? [disruptions.moves]
       : [...Object.values(workloads).map(({ moves }) => moves), operations];
     const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, cacheSkews, nodeFaults];
-    if (!isAroundFile) faults.push(failedWrites, missedChanges, reloadFaults, daemonRestarts, memberRestarts);
+    if (!isAroundFile)
+      faults.push(failedWrites, missedChanges, reloadFaults, daemonRestarts, memberRestarts, podWriteFaults);
     this.exercised = {
       clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
       changes: zeros(changes.flatMap((moves) => Object.keys(moves))),

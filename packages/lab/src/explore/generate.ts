@@ -15,6 +15,7 @@ import {
   storeFaults,
   type Target,
 } from './faults.ts';
+import { podWriteFaults } from './pod-write-faults.ts';
 import { daemonRestarts, memberRestarts } from './restarts.ts';
 import { type Line, type Moves, REQUIRED, Script } from './script.ts';
 import type { Workload } from './user.ts';
@@ -83,13 +84,13 @@ function operationChances({ cluster, workloads: chosen }: Target): Readonly<Reco
 const WORKLOADS_PER_TRIAL = 4;
 /** One trial in this many is about the store alone. Such a trial is short, and has more elections. */
 const STORE_TRIAL_EVERY = 3;
-/** One trial in this many, beginning with the second, has no fault. Its time goes into what users do. */
+/** One trial in this many, beginning with the second, has no fault until its end. Its time goes into what users do. */
 const USERS_TRIAL_EVERY = 6;
 
 /** @param number counts the trials of a search from 1 */
 export function generate(random: Random, number: number): Plan {
   const script = new Script(random);
-  if (number % USERS_TRIAL_EVERY === 2) return generateWithoutFaults(script);
+  if (number % USERS_TRIAL_EVERY === 2) return generateForUsers(script);
   const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
   // The modes take turns. By chance, all of a short search's trials about the store could have the same one.
   const cluster = drawCluster(script, focus, number % 2 === 0);
@@ -114,11 +115,16 @@ export function generate(random: Random, number: number): Plan {
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
 }
 
-function generateWithoutFaults(script: Script): Plan {
+function generateForUsers(script: Script): Plan {
   const cluster = drawCluster(script, 'users');
   const rounds = new Rounds(script, cluster, Object.values(workloads));
   for (const workload of rounds.workloads) script.addAlone({ apply: workload.objects(rounds) });
   rounds.playAllChanges();
+  for (const name of Object.keys(podWriteFaults)) {
+    script.scene++;
+    script.play(podWriteFaults, name, rounds);
+    script.converge();
+  }
   return { head: { title: TITLE, cluster }, lines: script.lines };
 }
 
