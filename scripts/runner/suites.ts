@@ -200,6 +200,7 @@ const full: Queue = [
     name: 'processes/recovery',
     formerName: 'recovery',
     what: 'interrupted commands, damaged files, a full disk and copied folders',
+    minutesMax: 90,
   },
   { name: 'processes/mac', what: "the README's tour through the branches for macOS", packages: ['procps'] },
   {
@@ -231,6 +232,7 @@ const full: Queue = [
     name: 'lab/explore',
     formerName: 'explore',
     what: 'the search finds each `--bug` and each planted bug, and nothing without one',
+    minutesMax: 90,
   },
   {
     name: 'lab/simulated',

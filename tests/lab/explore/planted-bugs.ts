@@ -138,4 +138,28 @@ export const plantedBugs = [
     from: 'previous.metadata?.uid !== projected.metadata?.uid',
     to: 'false',
   },
+  {
+    name: 'an API server resumes a watch from before its start',
+    file: 'apiserver/src/cache/history.ts',
+    from: 'this.#droppedRevision = startRevision;',
+    to: 'this.#droppedRevision = 0;',
+  },
+  {
+    name: 'a new kubelet takes its pods for orphans',
+    file: 'kubelet/src/pods/pod-workers.ts',
+    from: 'found === undefined || !this.#hasPodList',
+    to: 'found === undefined',
+  },
+  {
+    name: 'a Job counts a pod that still has its finalizer',
+    file: 'controller-manager/src/controllers/job/tracking.ts',
+    from: ' - succeededLeft.length',
+    to: '',
+  },
+  {
+    name: "the kubelet deletes a pod's successor",
+    file: 'kubelet/src/pods/status-manager.ts',
+    from: ', preconditions: { uid }',
+    to: '',
+  },
 ];

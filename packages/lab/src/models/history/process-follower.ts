@@ -137,7 +137,11 @@ function causedBy({ method, path }: ApiRequest, response: ApiResponse, writes: r
   if (name === undefined) return writes.find((write) => write.revision === revision && write.before === undefined);
   const key = namespace === undefined ? name : `${namespace}/${name}`;
   const own = writes.filter((write) => write.key === key && isOfResource(write, plural));
-  if (method === 'DELETE') return own.find(isDeletion);
+  if (method === 'DELETE') {
+    // Meanwhile somebody else may have deleted another object of this name.
+    const deletions = own.filter(isDeletion);
+    return deletions.find(({ before }) => body.includes(`"${before?.metadata?.uid}"`)) ?? deletions[0];
+  }
   if (subresource === 'binding') return own.find(isBinding);
   // An update that removes the last finalizer removes the object.
   return own.find((write) => write.revision === revision) ?? own.find(({ after }) => after === undefined);
