@@ -5,6 +5,7 @@ import {
   failedWrites,
   missedChanges,
   nodeFaults,
+  nodeLoss,
   reloadFaults,
   serverFaults,
   storeFaults,
@@ -41,7 +42,7 @@ export class Coverage {
       : [...Object.values(workloads).map(({ moves }) => moves), operations];
     const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, cacheSkews, nodeFaults];
     if (!isAroundFile)
-      faults.push(failedWrites, missedChanges, reloadFaults, daemonRestarts, memberRestarts, podWriteFaults);
+      faults.push(failedWrites, missedChanges, reloadFaults, daemonRestarts, memberRestarts, podWriteFaults, nodeLoss);
     this.exercised = {
       clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
       changes: zeros(changes.flatMap((moves) => Object.keys(moves))),

@@ -348,6 +348,18 @@ function nodeFault(target: Target, node: string): FaultFields {
   );
 }
 
+/** A short search may never draw an outage that is long enough for evictions. */
+export const nodeLoss: Moves<Target> = {
+  'lose a node under all workloads'({ script }) {
+    const end = script.hold({ fault: 'kill-node', target: 'node-1' });
+    script.add({ wait: '12s' });
+    script.converge();
+    // The pod garbage collector looks every 20 s.
+    script.add({ wait: '25s' });
+    end();
+  },
+};
+
 export interface NodeTarget extends Target {
   /** The fault ends when the cluster has converged without the node. */
   afterRound(end: () => void): void;

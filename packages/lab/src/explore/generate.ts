@@ -10,6 +10,7 @@ import {
   failedWrites,
   missedChanges,
   nodeFaults,
+  nodeLoss,
   reloadFaults,
   serverFaults,
   storeFaults,
@@ -120,9 +121,10 @@ function generateForUsers(script: Script): Plan {
   const rounds = new Rounds(script, cluster, Object.values(workloads));
   for (const workload of rounds.workloads) script.addAlone({ apply: workload.objects(rounds) });
   rounds.playAllChanges();
-  for (const name of Object.keys(podWriteFaults)) {
+  const lastFaults = { ...podWriteFaults, ...nodeLoss };
+  for (const name of Object.keys(lastFaults)) {
     script.scene++;
-    script.play(podWriteFaults, name, rounds);
+    script.play(lastFaults, name, rounds);
     script.converge();
   }
   return { head: { title: TITLE, cluster }, lines: script.lines };
