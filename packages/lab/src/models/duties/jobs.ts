@@ -16,6 +16,8 @@ import { type Duty, duty, type Moment, mayCreatePods, PROMPTLY_MS, podsOf, statu
 
 /** The longest wait before the Job controller repeats a write that failed. */
 const JOB_RETRY_MS_MAX = 60_000;
+/** After a lost answer or a change of leader, an index may run twice. */
+const REPEATS_MAX = 10;
 
 export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const author = 'job-controller';
@@ -55,6 +57,10 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
     if (active > 0) yield duty(author, job, 'is suspended, and has active pods');
     return;
   }
+
+  // A Job that repeats its work without end always has a new duty, and so would never be late with one.
+  const repeats = pods.filter(hasSucceeded).length - Number(completions);
+  if (repeats > REPEATS_MAX && !isDecided(job)) yield duty(author, job, 'runs on after more successes than it needs');
 
   if (pods.some(isBeingDeleted) || !mayCreatePods(job, moment) || parallelism === 0) return;
   const { succeeded, failed: counted } = tally(job, pods);
