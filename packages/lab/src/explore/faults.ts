@@ -13,6 +13,8 @@ export interface Target extends User {
   change(): void;
 }
 
+export const LEADERS = 'user/system:kube-controller-manager,user/system:kube-scheduler';
+
 const numbered = (script: Script, kind: string, count: number): string => `${kind}-${script.between(1, count)}`;
 const anyMember = ({ script, cluster }: Target): string =>
   cluster.stores > 1 && script.happens(0.5)
@@ -214,13 +216,12 @@ export const missedChanges: Moves<Target> = {
     apply(target, podOn(name, node), podOn(`${name}-gone`, node));
     script.wait(500, 1_500);
 
-    const watchers = 'user/system:kube-controller-manager,user/system:kube-scheduler';
-    const end = script.hold({ fault: 'stall-watch', target: watchers, resource: 'pods', expire: true });
+    const end = script.hold({ fault: 'stall-watch', target: LEADERS, resource: 'pods', expire: true });
     run(target, `delete pod ${name} ${name}-gone --timeout=5s`);
     apply(target, podOn(name, anyNode(target)));
     target.change();
     if (script.happens(0.5))
-      script.fault({ fault: 'refuse-requests', target: watchers, verb: 'list', times: 1 }, 3_000, 3_000);
+      script.fault({ fault: 'refuse-requests', target: LEADERS, verb: 'list', times: 1 }, 3_000, 3_000);
     end();
   },
 };

@@ -1,5 +1,5 @@
 // Restarts after which a daemon knows less than its peers do. It must then wait, or make them list again.
-import type { Target } from './faults.ts';
+import { LEADERS, type Target } from './faults.ts';
 import { apiObject, pod, server } from './objects.ts';
 import type { Moves } from './script.ts';
 import { anyNode, apply } from './user.ts';
@@ -17,8 +17,6 @@ export const memberRestarts: Moves<Target> = {
     script.fault({ fault: script.pick('kill', 'power-loss'), target: 'store' }, 10, 1_000);
   },
 };
-
-const LEADERS = 'user/system:kube-controller-manager,user/system:kube-scheduler';
 
 export const daemonRestarts: Moves<Target> = {
   'restart the API servers while watches are behind'(target) {

@@ -118,7 +118,7 @@ export const daemonSets: Workload = {
   objects: (user) => [...agents(user), driver],
   moves: {
     'change a DaemonSet': (user) => apply(user, ...agents(user)),
-    'roll out a DaemonSet that never gets ready, and mend it'(user) {
+    'roll out a DaemonSet that never gets ready, and roll back'(user) {
       apply(user, ...agents(user, 'unready'));
       user.script.wait(4_000, 7_000);
       apply(user, ...agents(user));

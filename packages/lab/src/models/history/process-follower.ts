@@ -138,7 +138,7 @@ function causedBy({ method, path }: ApiRequest, response: ApiResponse, writes: r
   const key = namespace === undefined ? name : `${namespace}/${name}`;
   const own = writes.filter((write) => write.key === key && isOfResource(write, plural));
   if (method === 'DELETE') {
-    // Meanwhile somebody else may have deleted another object of this name.
+    // Meanwhile another client may have deleted another object of this name.
     const deletions = own.filter(isDeletion);
     return deletions.find(({ before }) => body.includes(`"${before?.metadata?.uid}"`)) ?? deletions[0];
   }
