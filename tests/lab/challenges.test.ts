@@ -109,18 +109,22 @@ test('list has every challenge, and the others say what is wrong with a name', a
     expect(await student.challenge(words)).toMatchObject({ code: 1, stderr: expect.stringContaining(error) });
 });
 
-test.each(plays)('$name fails its check until it is solved', async (play) => {
-  if (play === plays.at(-1)) reportLogs();
-  await student.start(`${play.name} --reuse`);
-  await student.failsCheck(play.symptom);
-  if (play.shortcut !== undefined) {
-    await student.types(play.shortcut[0]);
-    await student.failsCheck(play.shortcut[1]);
-  }
-  await play.after?.();
-  await student.pastesSolution();
-  await student.passesCheck();
-}, 480_000);
+test.each(plays)(
+  '$name fails its check until it is solved',
+  async (play) => {
+    if (play === plays.at(-1)) reportLogs();
+    await student.start(`${play.name} --reuse`);
+    await student.failsCheck(play.symptom);
+    if (play.shortcut !== undefined) {
+      await student.types(play.shortcut[0]);
+      await student.failsCheck(play.shortcut[1]);
+    }
+    await play.after?.();
+    await student.pastesSolution();
+    await student.passesCheck();
+  },
+  480_000,
+);
 
 test("stop removes the challenge's cluster, and the user's own was never touched", async () => {
   reportLogs();

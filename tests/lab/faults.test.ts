@@ -74,20 +74,20 @@ test.each([
   await eventually('writes are quick again', async () => expect(await tookMs(write)).toBeLessThan(DELAY_MS));
 });
 
-test.each([
-  ['cut'],
-  ['drop', '--percent', '100'],
-])('%s: nothing is written until the link is whole', async (...words) => {
-  const id = await begin(...words, 'apiserver', 'store');
-  const written = write().then(
-    () => 'written',
-    () => 'refused',
-  );
-  const waited = new Promise((resolve) => setTimeout(resolve, DELAY_MS, 'silence'));
-  expect(await Promise.race([written, waited])).not.toBe('written');
-  await end(id);
-  await eventually('writes go on', async () => expect((await write()).metadata?.uid).toBeDefined());
-});
+test.each([['cut'], ['drop', '--percent', '100']])(
+  '%s: nothing is written until the link is whole',
+  async (...words) => {
+    const id = await begin(...words, 'apiserver', 'store');
+    const written = write().then(
+      () => 'written',
+      () => 'refused',
+    );
+    const waited = new Promise((resolve) => setTimeout(resolve, DELAY_MS, 'silence'));
+    expect(await Promise.race([written, waited])).not.toBe('written');
+    await end(id);
+    await eventually('writes go on', async () => expect((await write()).metadata?.uid).toBeDefined());
+  },
+);
 
 test('one-way cut: the store accepts a write, and its response is delayed', async () => {
   const log = cluster.path('data');
@@ -165,20 +165,20 @@ test('corrupt-field: the stored value is corrupt until it is written again', asy
   expect(await change()).toEqual({ a: 'right' });
 });
 
-test.each([
-  'failing-disk',
-  'torn-write',
-])('%s ends a store, which has all that was acknowledged when it is back', async (kind) => {
-  const { metadata } = await write();
-  const id = await begin(kind, 'store');
-  await write().catch(() => undefined);
-  await eventually('the store has ended', async () => expect(await stateOf('store-1')).toBe('gone'));
-  await end(id);
-  await eventually('it answers again', async () => {
-    const found = await client.get(resources.configmaps, metadata?.name ?? '', { namespace });
-    expect(found.metadata?.uid).toBe(metadata?.uid);
-  });
-});
+test.each(['failing-disk', 'torn-write'])(
+  '%s ends a store, which has all that was acknowledged when it is back',
+  async (kind) => {
+    const { metadata } = await write();
+    const id = await begin(kind, 'store');
+    await write().catch(() => undefined);
+    await eventually('the store has ended', async () => expect(await stateOf('store-1')).toBe('gone'));
+    await end(id);
+    await eventually('it answers again', async () => {
+      const found = await client.get(resources.configmaps, metadata?.name ?? '', { namespace });
+      expect(found.metadata?.uid).toBe(metadata?.uid);
+    });
+  },
+);
 
 test('full-disk: the store raises its alarm, and accepts as much as before once space is freed', async () => {
   const fill = async (times: number) => {

@@ -130,16 +130,16 @@ describe.each([
   ['endpointslice-controller', { selector: labels }],
   ['endpointslice-mirroring-controller', {}],
 ])('%s', (controller, spec) => {
-  it.each([
-    'kubernetes.io/service-name',
-    'endpointslice.kubernetes.io/managed-by',
-  ])('replaces a slice that has lost the label %s', async (label) => {
-    world = new World(controller);
-    await create(resources.services, 'web', { spec });
-    await create(endpoints, 'web', { subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
-    await patch(endpointslices, firstName(endpointslices), { metadata: { labels: { [label]: null } } });
-    expect(all(endpointslices).filter(({ metadata }) => label in metadata.labels)).toHaveLength(1);
-  });
+  it.each(['kubernetes.io/service-name', 'endpointslice.kubernetes.io/managed-by'])(
+    'replaces a slice that has lost the label %s',
+    async (label) => {
+      world = new World(controller);
+      await create(resources.services, 'web', { spec });
+      await create(endpoints, 'web', { subsets: [{ addresses: [{ ip: '10.0.0.1' }] }] });
+      await patch(endpointslices, firstName(endpointslices), { metadata: { labels: { [label]: null } } });
+      expect(all(endpointslices).filter(({ metadata }) => label in metadata.labels)).toHaveLength(1);
+    },
+  );
 });
 
 it('a mirrored slice loses an annotation with its Endpoints', async () => {

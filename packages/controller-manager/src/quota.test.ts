@@ -44,24 +44,22 @@ it.each([
     change: { volumeAttributesClassName: 'silver' },
     scope: { scopeName: 'VolumeAttributesClass', operator: 'In', values: ['gold'] },
   },
-])('a quota is released when an update leaves its scope $scope.scopeName', async ({
-  resource,
-  spec,
-  change,
-  scope,
-}) => {
-  world = new World('resourcequota-controller');
-  const metadata = { name: 'a', namespace: 'ns' };
-  const object = { metadata, spec };
-  await world.client.create<ApiObject>(resource, object);
-  const limits = { hard: { [resource.resource]: '1' }, scopeSelector: { matchExpressions: [scope] } };
-  await world.client.create(resources.resourcequotas, { metadata, spec: limits });
-  await world.run(1_000);
-  expect(used()).toEqual({ [resource.resource]: '1' });
-  await world.client.patch<ApiObject>(resource, 'a', { spec: change }, { namespace: 'ns' });
-  await world.run(1_000);
-  expect(used()).toEqual({ [resource.resource]: '0' });
-});
+])(
+  'a quota is released when an update leaves its scope $scope.scopeName',
+  async ({ resource, spec, change, scope }) => {
+    world = new World('resourcequota-controller');
+    const metadata = { name: 'a', namespace: 'ns' };
+    const object = { metadata, spec };
+    await world.client.create<ApiObject>(resource, object);
+    const limits = { hard: { [resource.resource]: '1' }, scopeSelector: { matchExpressions: [scope] } };
+    await world.client.create(resources.resourcequotas, { metadata, spec: limits });
+    await world.run(1_000);
+    expect(used()).toEqual({ [resource.resource]: '1' });
+    await world.client.patch<ApiObject>(resource, 'a', { spec: change }, { namespace: 'ns' });
+    await world.run(1_000);
+    expect(used()).toEqual({ [resource.resource]: '0' });
+  },
+);
 
 it('a quota counts what it can while an aggregated API server is unavailable', async () => {
   world = new World('resourcequota-controller');

@@ -25,15 +25,16 @@ const invalidObjects = [
   ],
 ];
 
-test.each(
-  invalidObjects,
-)('stored %s that a create would refuse can lose a finalizer', (resource, apiVersion, kind, fields) => {
-  const strategy = strategyFor({ group: apiVersion === 'v1' ? '' : apiVersion.split('/')[0], resource });
-  const object = { apiVersion, kind, metadata, ...fields };
-  expect(createErrors(strategy, object)).not.toEqual([]);
-  const old = created(strategy, object);
-  expect(updateErrors(strategy, old, { ...old, metadata: { ...old.metadata, finalizers: [] } })).toEqual([]);
-});
+test.each(invalidObjects)(
+  'stored %s that a create would refuse can lose a finalizer',
+  (resource, apiVersion, kind, fields) => {
+    const strategy = strategyFor({ group: apiVersion === 'v1' ? '' : apiVersion.split('/')[0], resource });
+    const object = { apiVersion, kind, metadata, ...fields };
+    expect(createErrors(strategy, object)).not.toEqual([]);
+    const old = created(strategy, object);
+    expect(updateErrors(strategy, old, { ...old, metadata: { ...old.metadata, finalizers: [] } })).toEqual([]);
+  },
+);
 
 describe('a stored pod that a create would refuse', () => {
   const strategy = strategyFor({ group: '', resource: 'pods' });

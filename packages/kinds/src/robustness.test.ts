@@ -100,41 +100,42 @@ function receivedOf(resource: Resource, node: ObjectNode, random: Random): ApiOb
 
 const served = resourceTable.filter(({ verbs }) => verbs.includes('create') && verbs.includes('list'));
 
-describe.each(
-  served.map((resource) => [`${resource.group}/${resource.version}/${resource.resource}`, resource]),
-)('%s', (_name, resource) => {
-  const strategy = strategyFor(resource);
-  const node = facts.ofKind(resource.group, resource.version, resource.kind);
-  if (node === undefined) throw new Error(`No facts about ${resource.kind}`);
+describe.each(served.map((resource) => [`${resource.group}/${resource.version}/${resource.resource}`, resource]))(
+  '%s',
+  (_name, resource) => {
+    const strategy = strategyFor(resource);
+    const node = facts.ofKind(resource.group, resource.version, resource.kind);
+    if (node === undefined) throw new Error(`No facts about ${resource.kind}`);
 
-  it('neither throws nor mutates its arguments on any well-typed object', () => {
-    const random = randomFrom(resource.resource.length * 7919 * fc.readConfigureGlobal().seed);
-    let previous: ApiObject | undefined;
-    for (let count = 0; count < objectsPerKind; count++) {
-      const object = receivedOf(resource, node, random);
-      const before = JSON.stringify(object);
-      const ready = strategy.prepareForCreate(object, testContext);
-      const errors: FieldError[] = [...strategy.validate(ready, testContext)];
-      if (previous !== undefined) {
-        const next = strategy.prepareForUpdate(object, previous, testContext);
-        errors.push(...strategy.validateUpdate(next, previous, testContext));
-        for (const rules of Object.values(strategy.subresources ?? {})) {
-          const changed = rules.prepareForUpdate(object, previous, testContext);
-          errors.push(...rules.validateUpdate(changed, previous, testContext));
+    it('neither throws nor mutates its arguments on any well-typed object', () => {
+      const random = randomFrom(resource.resource.length * 7919 * fc.readConfigureGlobal().seed);
+      let previous: ApiObject | undefined;
+      for (let count = 0; count < objectsPerKind; count++) {
+        const object = receivedOf(resource, node, random);
+        const before = JSON.stringify(object);
+        const ready = strategy.prepareForCreate(object, testContext);
+        const errors: FieldError[] = [...strategy.validate(ready, testContext)];
+        if (previous !== undefined) {
+          const next = strategy.prepareForUpdate(object, previous, testContext);
+          errors.push(...strategy.validateUpdate(next, previous, testContext));
+          for (const rules of Object.values(strategy.subresources ?? {})) {
+            const changed = rules.prepareForUpdate(object, previous, testContext);
+            errors.push(...rules.validateUpdate(changed, previous, testContext));
+          }
         }
+        strategy.warnings?.(object, previous);
+        for (const value of Object.values(strategy.fieldSelectors ?? {})) expect(typeof value(object)).toBe('string');
+        for (const { cell } of strategy.columns ?? []) cell(object, testContext.nowMs);
+        strategy.rowConditions?.(object);
+        strategy.gracefulDeletion?.(object, undefined);
+        // Some of upstream's own messages contain "undefined".
+        const texts = errors.map((fieldError) =>
+          fieldErrorText(fieldError).replace(/must be (?:true or )?undefined/, ''),
+        );
+        for (const text of texts) expect(text).not.toContain('undefined');
+        expect(JSON.stringify(object)).toBe(before);
+        previous = object;
       }
-      strategy.warnings?.(object, previous);
-      for (const value of Object.values(strategy.fieldSelectors ?? {})) expect(typeof value(object)).toBe('string');
-      for (const { cell } of strategy.columns ?? []) cell(object, testContext.nowMs);
-      strategy.rowConditions?.(object);
-      strategy.gracefulDeletion?.(object, undefined);
-      // Some of upstream's own messages contain "undefined".
-      const texts = errors.map((fieldError) =>
-        fieldErrorText(fieldError).replace(/must be (?:true or )?undefined/, ''),
-      );
-      for (const text of texts) expect(text).not.toContain('undefined');
-      expect(JSON.stringify(object)).toBe(before);
-      previous = object;
-    }
-  });
-});
+    });
+  },
+);

@@ -231,19 +231,20 @@ describe('a container has', () => {
 
 describe('a pod that requests', () => {
   // Only Docker has a minimum for memory limits.
-  it.each(
-    refused.filter(({ words }) => onDocker || words !== 'memory limit'),
-  )('$name waits with the reason', async (one) => {
-    const name = nameOf(refused, one, 'refused');
-    const waiting = () => containerOf(test.api, name)?.state?.waiting?.reason;
-    await until(`it waits for ${one.waiting}`, () => waiting() === one.waiting, 60_000);
-    const events = () =>
-      test.api
-        .list('events')
-        .filter((event) => (event['involvedObject'] as { readonly name?: string }).name === name)
-        .map(({ reason, message }) => `${String(reason)}: ${String(message)}`);
-    await expect.poll(events).toContainEqual(expect.stringMatching(new RegExp(`^${one.event}: .*${one.words}`)));
-  });
+  it.each(refused.filter(({ words }) => onDocker || words !== 'memory limit'))(
+    '$name waits with the reason',
+    async (one) => {
+      const name = nameOf(refused, one, 'refused');
+      const waiting = () => containerOf(test.api, name)?.state?.waiting?.reason;
+      await until(`it waits for ${one.waiting}`, () => waiting() === one.waiting, 60_000);
+      const events = () =>
+        test.api
+          .list('events')
+          .filter((event) => (event['involvedObject'] as { readonly name?: string }).name === name)
+          .map(({ reason, message }) => `${String(reason)}: ${String(message)}`);
+      await expect.poll(events).toContainEqual(expect.stringMatching(new RegExp(`^${one.event}: .*${one.words}`)));
+    },
+  );
 });
 
 it.each([

@@ -11,22 +11,18 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
   beforeAll(() => cluster.start());
   afterAll(() => cluster.close());
 
-  it.each([
-    'store-1',
-    'apiserver-1',
-    'balancer',
-    'scheduler-1',
-    'controller-manager-2',
-    'dns',
-  ])('lets %s be nobody, who may do nothing and write nowhere but to its volume', async (service) => {
-    const status = await cluster.inside(service, 'cat /proc/1/status');
-    expect(status).toMatch(/^Uid:\t65532\t/m);
-    for (const set of ['CapEff', 'CapPrm', 'CapBnd']) expect(status).toContain(`${set}:\t0000000000000000`);
-    expect(status).toContain('NoNewPrivs:\t1');
-    expect(await cluster.inside(service, 'busybox touch /x /tmp/x /credentials/x 2>&1 || :')).toMatch(
-      /(Read-only file system[\s\S]*){3}/,
-    );
-  });
+  it.each(['store-1', 'apiserver-1', 'balancer', 'scheduler-1', 'controller-manager-2', 'dns'])(
+    'lets %s be nobody, who may do nothing and write nowhere but to its volume',
+    async (service) => {
+      const status = await cluster.inside(service, 'cat /proc/1/status');
+      expect(status).toMatch(/^Uid:\t65532\t/m);
+      for (const set of ['CapEff', 'CapPrm', 'CapBnd']) expect(status).toContain(`${set}:\t0000000000000000`);
+      expect(status).toContain('NoNewPrivs:\t1');
+      expect(await cluster.inside(service, 'busybox touch /x /tmp/x /credentials/x 2>&1 || :')).toMatch(
+        /(Read-only file system[\s\S]*){3}/,
+      );
+    },
+  );
 
   it('gives each service the credentials of its own role only', async () => {
     const files = async (service: string) =>

@@ -32,13 +32,14 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
   beforeAll(() => experiment.setUp());
   afterAll(() => experiment.tearDown());
 
-  it.each(
-    sequentialPlan({ targets: faultTargets, killMs: KILL_MS, pauseMs: PAUSE_MS }),
-  )('gets over it: $action $target', async (fault) => {
-    const { victim, convergedMs } = await experiment.runOne(fault);
-    expect(victim).toBeDefined();
-    expect(convergedMs).toBeLessThan(60_000);
-  });
+  it.each(sequentialPlan({ targets: faultTargets, killMs: KILL_MS, pauseMs: PAUSE_MS }))(
+    'gets over it: $action $target',
+    async (fault) => {
+      const { victim, convergedMs } = await experiment.runOne(fault);
+      expect(victim).toBeDefined();
+      expect(convergedMs).toBeLessThan(60_000);
+    },
+  );
 
   it('without a quorum, writes and reads fail with a reason, and everything else keeps running', async () => {
     const { daemons, supervisor, admin } = experiment;

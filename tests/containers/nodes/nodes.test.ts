@@ -158,7 +158,8 @@ test.each(Object.entries(checks))('no request fails and no container restarts wh
     await cluster.allHealthy();
     await works?.();
     expect((await pods()).map((pod) => containerOf(pod).containerID)).toEqual(expect.arrayContaining(before));
-  }));
+  }),
+);
 
 test('the pods of a killed node are replaced elsewhere, and the node serves again when it is started', async () => {
   const before = await pods();

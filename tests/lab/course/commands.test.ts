@@ -124,21 +124,20 @@ const exercises = {
   ],
 };
 
-test.each(lessons)('the exercises of "$title" show what it says', async ({
-  isWarmUp,
-  experiment,
-  exercises: prose,
-}) => {
-  const lines = prose.filter(({ tag }) => tag === 'command').map(({ children }) => children[0]);
-  expect(lines).toHaveLength(exercises[experiment].length);
-  const { cluster, type } = await start(withFlagsAtStart(builtInExperiment(experiment)).cluster);
-  // The exercises of the first steps use what their experiments leave.
-  if (isWarmUp) await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
-  for (const [index, [afterS, shows]] of exercises[experiment].entries()) {
-    await cluster.advance(afterS * 1000);
-    expect((await type(lines[index])).output, lines[index]).toMatch(shows);
-  }
-});
+test.each(lessons)(
+  'the exercises of "$title" show what it says',
+  async ({ isWarmUp, experiment, exercises: prose }) => {
+    const lines = prose.filter(({ tag }) => tag === 'command').map(({ children }) => children[0]);
+    expect(lines).toHaveLength(exercises[experiment].length);
+    const { cluster, type } = await start(withFlagsAtStart(builtInExperiment(experiment)).cluster);
+    // The exercises of the first steps use what their experiments leave.
+    if (isWarmUp) await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
+    for (const [index, [afterS, shows]] of exercises[experiment].entries()) {
+      await cluster.advance(afterS * 1000);
+      expect((await type(lines[index])).output, lines[index]).toMatch(shows);
+    }
+  },
+);
 
 const playable = challengeCatalog.filter(({ whyNot }) => whyNot === undefined);
 

@@ -124,7 +124,8 @@ beforeAll(async () => {
 });
 
 test.each(pods)('the pod %s', async (name, _container, _spec, row) =>
-  expect(await type(`get pod ${name}`)).toMatch(row));
+  expect(await type(`get pod ${name}`)).toMatch(row),
+);
 
 test.each([
   ['get job fails', /Failed +0\/1/],

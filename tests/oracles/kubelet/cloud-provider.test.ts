@@ -54,21 +54,21 @@ describe.skipIf(!canRun)('kubelets with --cloud-provider=external (cgroup v1 onl
     expect(await balancerOf()).toBeUndefined();
   });
 
-  it.each([
-    'node-1',
-    'node-2',
-  ])('%s keeps the addresses of a controller, and fills in its own if there are none', async (name) => {
-    const own = (await node(name)).status.addresses;
-    const addresses = [own[0], { type: 'ExternalIP', address: '198.51.100.7' }];
-    // The wrong condition makes the kubelet report.
-    await patchStatus(name, { addresses, conditions: [{ type: 'Ready', status: 'Unknown' }] });
-    await eventually('the kubelet has reported', async () =>
-      expect(getCondition((await node(name)).status.conditions, 'Ready').status).toBe('True'),
-    );
-    expect((await node(name)).status.addresses).toEqual(addresses);
-    await patchStatus(name, { addresses: null });
-    await eventually('its own are back', async () => expect((await node(name)).status.addresses).toEqual(own));
-  });
+  it.each(['node-1', 'node-2'])(
+    '%s keeps the addresses of a controller, and fills in its own if there are none',
+    async (name) => {
+      const own = (await node(name)).status.addresses;
+      const addresses = [own[0], { type: 'ExternalIP', address: '198.51.100.7' }];
+      // The wrong condition makes the kubelet report.
+      await patchStatus(name, { addresses, conditions: [{ type: 'Ready', status: 'Unknown' }] });
+      await eventually('the kubelet has reported', async () =>
+        expect(getCondition((await node(name)).status.conditions, 'Ready').status).toBe('True'),
+      );
+      expect((await node(name)).status.addresses).toEqual(addresses);
+      await patchStatus(name, { addresses: null });
+      await eventually('its own are back', async () => expect((await node(name)).status.addresses).toEqual(own));
+    },
+  );
 
   it('are initialized once the local provider is on, if they are its own', async () => {
     await cluster.wherryOk(['up', '--kube-controller-manager-arg=cloud-provider-']);

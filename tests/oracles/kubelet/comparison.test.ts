@@ -79,10 +79,13 @@ it.each([
   ['b', 'Failed', [difference]],
   ['a', 'Running', [`no longer occurs: ${difference}`]],
   ['a', 'Pending', [difference.replace('Failed', 'Pending'), `no longer occurs: ${difference}`]],
-])('with a difference accepted for the case a, the case %s in the phase %s has the problems %j', (name, phase, problems) => {
-  const list = parseAccepted(`# A reason\n[a]\n${difference}\n`);
-  expect(problemsWith(({ status }) => Object.assign(status, { phase }), name, list)).toEqual(problems);
-});
+])(
+  'with a difference accepted for the case a, the case %s in the phase %s has the problems %j',
+  (name, phase, problems) => {
+    const list = parseAccepted(`# A reason\n[a]\n${difference}\n`);
+    expect(problemsWith(({ status }) => Object.assign(status, { phase }), name, list)).toEqual(problems);
+  },
+);
 
 it('reports a translation that its witness no longer needs', () => {
   expect(problemsWith(() => undefined, 'node-logs')).toEqual([

@@ -34,23 +34,23 @@ describe.each(["this machine's npm", NPM_12])('%s', { timeout: 900_000 }, (npm) 
   const expectCommand = async (user, program, ...args) =>
     expect(await succeed(program, [...args, '--version'], user)).toContain(`(commit ${commit.slice(0, 12)}`);
 
-  test.each([
-    'the tarball',
-    'a git URL',
-  ])('installs %s globally, with Node.js and without a warning', async (source) => {
-    const user = await newUser();
-    const pack = async () => {
-      const name = await succeed('npm', ['pack', `--pack-destination=${user.cwd}`], { ...user, cwd: repository });
-      return join(user.cwd, name.trim().split('\n').at(-1));
-    };
-    const args = source === 'a git URL' ? [`--allow-scripts=${url}`, url] : [await pack()];
-    const { code, stderr } = await run('npm', ['install', '--global', `--prefix=${user.cwd}`, ...args], user);
-    expect(code, stderr).toBe(0);
-    // npm also warns of this machine's own settings.
-    expect(stderr.match(/^npm warn (?!Unknown \w+ config).*/gm)).toBeNull();
-    expect(globSync('lib/node_modules/wherry/node_modules/node-*/bin/node', { cwd: user.cwd })).toHaveLength(1);
-    await expectCommand(user, join(user.cwd, 'bin/wherry'));
-  });
+  test.each(['the tarball', 'a git URL'])(
+    'installs %s globally, with Node.js and without a warning',
+    async (source) => {
+      const user = await newUser();
+      const pack = async () => {
+        const name = await succeed('npm', ['pack', `--pack-destination=${user.cwd}`], { ...user, cwd: repository });
+        return join(user.cwd, name.trim().split('\n').at(-1));
+      };
+      const args = source === 'a git URL' ? [`--allow-scripts=${url}`, url] : [await pack()];
+      const { code, stderr } = await run('npm', ['install', '--global', `--prefix=${user.cwd}`, ...args], user);
+      expect(code, stderr).toBe(0);
+      // npm also warns of this machine's own settings.
+      expect(stderr.match(/^npm warn (?!Unknown \w+ config).*/gm)).toBeNull();
+      expect(globSync('lib/node_modules/wherry/node_modules/node-*/bin/node', { cwd: user.cwd })).toHaveLength(1);
+      await expectCommand(user, join(user.cwd, 'bin/wherry'));
+    },
+  );
 
   test('installs a git URL into a project', async () => {
     const user = await newUser();

@@ -14,10 +14,11 @@ it('passes a user as UTF-8', () => {
   expect(callerHeaders(user)['X-Remote-Group']).toEqual(['\xc3\xa9']);
 });
 
-it.each([
-  'system:masters ',
-  '\tsystem:masters',
-  'a\r\nX-Remote-Group: system:masters',
-])('refuses the group %j, which would arrive as another', (group) => {
-  expect(() => callerHeaders({ ...user, groups: [group] })).toThrow('invalid header field value for "X-Remote-Group"');
-});
+it.each(['system:masters ', '\tsystem:masters', 'a\r\nX-Remote-Group: system:masters'])(
+  'refuses the group %j, which would arrive as another',
+  (group) => {
+    expect(() => callerHeaders({ ...user, groups: [group] })).toThrow(
+      'invalid header field value for "X-Remote-Group"',
+    );
+  },
+);

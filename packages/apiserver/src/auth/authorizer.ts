@@ -71,14 +71,7 @@ export function attributesOf(user: UserInfo, info: RequestInfo): AuthorizationAt
 }
 
 type ResourceNames =
-  | 'group'
-  | 'version'
-  | 'resource'
-  | 'subresource'
-  | 'namespace'
-  | 'name'
-  | 'fields'
-  | 'labelSelector';
+  'group' | 'version' | 'resource' | 'subresource' | 'namespace' | 'name' | 'fields' | 'labelSelector';
 
 /** Attributes for a check on a resource that is not the request's own. Omitted fields are '', the version `*`. */
 export function forResource(

@@ -31,29 +31,28 @@ async function create(name) {
 const stored = async (name) => (await plain.storage.get(`/registry/secrets/default/${name}`)).value.toString('latin1');
 const remove = (name) => keyed.request('DELETE', `${secrets('default')}/${name}`);
 
-test.each([
-  'aescbc',
-  'aesgcm',
-  'secretbox',
-])('%s: an update that changes nothing moves to the first key', async (kind) => {
-  providers = [identity];
-  let body = await create(kind);
-  const replace = async () => {
-    body = (await keyed.request('PUT', `${secrets('default')}/${kind}`, { body })).json;
-    expect(body.data).toEqual({ a: btoa('very secret') });
-    return stored(kind);
-  };
-  providers = [provider(kind, 'a'), identity];
-  const first = await replace();
-  expect(first).toMatch(new RegExp(`^k8s:enc:${kind}:v1:a:`));
-  expect(first).not.toContain(btoa('very secret'));
-  expect(await replace()).toBe(first);
-  providers = [provider(kind, 'b', 'a')];
-  expect(await replace()).toMatch(new RegExp(`^k8s:enc:${kind}:v1:b:`));
-  providers = [identity, provider(kind, 'b')];
-  expect(await replace()).toContain(btoa('very secret'));
-  await remove(kind);
-});
+test.each(['aescbc', 'aesgcm', 'secretbox'])(
+  '%s: an update that changes nothing moves to the first key',
+  async (kind) => {
+    providers = [identity];
+    let body = await create(kind);
+    const replace = async () => {
+      body = (await keyed.request('PUT', `${secrets('default')}/${kind}`, { body })).json;
+      expect(body.data).toEqual({ a: btoa('very secret') });
+      return stored(kind);
+    };
+    providers = [provider(kind, 'a'), identity];
+    const first = await replace();
+    expect(first).toMatch(new RegExp(`^k8s:enc:${kind}:v1:a:`));
+    expect(first).not.toContain(btoa('very secret'));
+    expect(await replace()).toBe(first);
+    providers = [provider(kind, 'b', 'a')];
+    expect(await replace()).toMatch(new RegExp(`^k8s:enc:${kind}:v1:b:`));
+    providers = [identity, provider(kind, 'b')];
+    expect(await replace()).toContain(btoa('very secret'));
+    await remove(kind);
+  },
+);
 
 test('a server without the key fails what needs the object, and changes nothing', async () => {
   providers = [provider('secretbox', 'a')];

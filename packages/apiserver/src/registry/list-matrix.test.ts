@@ -62,10 +62,13 @@ describe('list', () => {
       'invalid resource version: resourceVersion: Invalid value: "x": strconv.ParseUint: parsing "x": invalid syntax',
     ],
     ['', '', 'x', '', 400, 'strconv.ParseInt: parsing "x": invalid syntax'],
-  ])('resourceVersion=%s match=%s limit=%s continue=%s is refused', async (revision, match, limit, token, status, text) => {
-    const { status: answered, json } = await ask(revision, match, limit, token);
-    expect([answered, json.message]).toEqual([status, expect.stringContaining(text)]);
-  });
+  ])(
+    'resourceVersion=%s match=%s limit=%s continue=%s is refused',
+    async (revision, match, limit, token, status, text) => {
+      const { status: answered, json } = await ask(revision, match, limit, token);
+      expect([answered, json.message]).toEqual([status, expect.stringContaining(text)]);
+    },
+  );
 
   it('sets remainingItemCount only without selectors', async () => {
     const remaining = async (query: string) =>

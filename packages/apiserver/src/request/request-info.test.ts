@@ -30,21 +30,15 @@ describe('parseRequestInfo', () => {
     expect(info).toMatchObject({ isResourceRequest: true, verb, ...expected });
   });
 
-  it.each([
-    '/',
-    '/api',
-    '/api/v1',
-    '/apis',
-    '/apis/apps',
-    '/apis/apps/v1',
-    '/healthz',
-    '/openapi/v2',
-  ])('%s is not a resource request', (path) => {
-    expect(parseRequestInfo('GET', path, new URLSearchParams())).toMatchObject({
-      isResourceRequest: false,
-      verb: 'get',
-    });
-  });
+  it.each(['/', '/api', '/api/v1', '/apis', '/apis/apps', '/apis/apps/v1', '/healthz', '/openapi/v2'])(
+    '%s is not a resource request',
+    (path) => {
+      expect(parseRequestInfo('GET', path, new URLSearchParams())).toMatchObject({
+        isResourceRequest: false,
+        verb: 'get',
+      });
+    },
+  );
 
   it('refuses an escape that cannot be decoded', () => {
     expect(() => parseRequestInfo('GET', '/api/v1/pods/%zz', new URLSearchParams())).toThrow(MalformedPath);

@@ -82,8 +82,7 @@ export interface StoredList {
 
 /** On a failed comparison, `current` is the key's value; it is absent when the key does not exist. */
 export type WriteOutcome =
-  | { readonly done: true; readonly revision: number }
-  | { readonly done: false; readonly current?: StoredValue };
+  { readonly done: true; readonly revision: number } | { readonly done: false; readonly current?: StoredValue };
 
 export interface StorageWatch extends AsyncIterable<StorageBatch> {
   /** Requests a batch, possibly empty, that reports the stream's revision. */

@@ -34,20 +34,20 @@ test('clients of an unresponsive backend are sent to another', () => {
   expect(ended()).toEqual([true, false]);
 });
 
-test.each([
-  silent,
-  { kind: 'refused', why: 'nobody listens' } as const,
-])('the last backend keeps its clients when it times out and the other is $kind', (other) => {
-  const { pool, backends, ended } = world();
-  pool.observe(backends[1], other);
-  pool.observe(backends[0], silent);
-  expect(ended()).toEqual([false, true]);
-  expect(pool.choose(new Set())).toBe(backends[0]);
-  expect(pool.problem).toContain('127.0.0.1:1 is unready: no answer');
-  pool.observe(backends[1], { kind: 'ready' });
-  pool.observe(backends[0], silent);
-  expect(ended()).toEqual([true, true]);
-});
+test.each([silent, { kind: 'refused', why: 'nobody listens' } as const])(
+  'the last backend keeps its clients when it times out and the other is $kind',
+  (other) => {
+    const { pool, backends, ended } = world();
+    pool.observe(backends[1], other);
+    pool.observe(backends[0], silent);
+    expect(ended()).toEqual([false, true]);
+    expect(pool.choose(new Set())).toBe(backends[0]);
+    expect(pool.problem).toContain('127.0.0.1:1 is unready: no answer');
+    pool.observe(backends[1], { kind: 'ready' });
+    pool.observe(backends[0], silent);
+    expect(ended()).toEqual([true, true]);
+  },
+);
 
 test('a backend that refuses connections is down, whatever the state of the others', () => {
   const { pool, backends, ended } = world();

@@ -225,24 +225,24 @@ describe('the balancer', { timeout: 120_000 }, () => {
     expect(await ask('/whoami')).toBe('a nobody');
   });
 
-  it.each([
-    'kill',
-    'pause',
-  ])('keeps the old and new clients of a paused backend after a %s of the other', async (fault) => {
-    const { pool, pass, states } = await startOnVirtualClock();
-    const all = of(await watches(4), a);
-    await b[fault]();
-    a.pause();
-    await pass(120_000, fault === 'kill' ? /^a/ : /^[ab]/);
-    expect(states()).toEqual(['unready', fault === 'kill' ? 'down' : 'unready']);
-    const late = ask('/whoami');
-    await expect.poll(() => pool.backends[0].streams.size).toBe(3);
-    await pass(60_000, /^[ab]/);
-    a.resume();
-    b.resume();
-    expect(await late).toMatch(/^[ab] nobody$/);
-    expect(running(all)).toBe(2);
-  });
+  it.each(['kill', 'pause'])(
+    'keeps the old and new clients of a paused backend after a %s of the other',
+    async (fault) => {
+      const { pool, pass, states } = await startOnVirtualClock();
+      const all = of(await watches(4), a);
+      await b[fault]();
+      a.pause();
+      await pass(120_000, fault === 'kill' ? /^a/ : /^[ab]/);
+      expect(states()).toEqual(['unready', fault === 'kill' ? 'down' : 'unready']);
+      const late = ask('/whoami');
+      await expect.poll(() => pool.backends[0].streams.size).toBe(3);
+      await pass(60_000, /^[ab]/);
+      a.resume();
+      b.resume();
+      expect(await late).toMatch(/^[ab] nobody$/);
+      expect(running(all)).toBe(2);
+    },
+  );
 
   it('applies --connect-timeout only while another backend is left', async () => {
     const { clock } = await startOnVirtualClock();

@@ -9,16 +9,13 @@ function evaluate(source: string, text = ''): Outcome {
   return compiled.program.evaluate({ text });
 }
 
-it.each([
-  'text.charAt(0)',
-  'text.size()',
-  'isURL(text)',
-  'double(text)',
-  'format.uuid().validate(text)',
-])('%s costs the same up to 10,000 characters, and by length beyond', (source) => {
-  const [short, long, longer] = [10, 10_000, 40_000].map((length) => evaluate(source, '1'.repeat(length)).cost);
-  expect([long, longer]).toEqual([short, short + 1_000]);
-});
+it.each(['text.charAt(0)', 'text.size()', 'isURL(text)', 'double(text)', 'format.uuid().validate(text)'])(
+  '%s costs the same up to 10,000 characters, and by length beyond',
+  (source) => {
+    const [short, long, longer] = [10, 10_000, 40_000].map((length) => evaluate(source, '1'.repeat(length)).cost);
+    expect([long, longer]).toEqual([short, short + 1_000]);
+  },
+);
 
 it('charges for the digits that a format’s precision asks for, before they are written', () => {
   expect(evaluate("'%.100000000f'.format([1.5])")).toMatchObject({ costExceeded: true });

@@ -2,14 +2,7 @@ import type { Value } from '../values/value.ts';
 
 /** The syntax tree after macro expansion, in the shape of cel-go's. `offset` is a position in the source. */
 export type Expression =
-  | Literal
-  | Identifier
-  | Select
-  | Call
-  | ListLiteral
-  | MapLiteral
-  | ObjectLiteral
-  | Comprehension;
+  Literal | Identifier | Select | Call | ListLiteral | MapLiteral | ObjectLiteral | Comprehension;
 
 export interface Literal {
   readonly kind: 'literal';

@@ -9,18 +9,7 @@ export type Type =
   | { readonly kind: 'parameter'; readonly name: string };
 
 export type SimpleKind =
-  | 'bool'
-  | 'int'
-  | 'uint'
-  | 'double'
-  | 'string'
-  | 'bytes'
-  | 'null'
-  | 'timestamp'
-  | 'duration'
-  | 'dyn'
-  | 'any'
-  | 'error';
+  'bool' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'null' | 'timestamp' | 'duration' | 'dyn' | 'any' | 'error';
 
 export const BOOL: Type = { kind: 'bool' };
 export const INT: Type = { kind: 'int' };

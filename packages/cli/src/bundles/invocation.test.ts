@@ -26,4 +26,5 @@ test.each([
   ['/app2/wherry', '/app', '/app2/wherry/docs/operate/etcd.md'],
   ["/it's here", '/app', "'/it'\\''s here/docs/operate/etcd.md'"],
 ])('a file of %s, seen from %s', (root, cwd, path) =>
-  expect(shippedPath({ root }, 'docs/operate/etcd.md', cwd)).toBe(path));
+  expect(shippedPath({ root }, 'docs/operate/etcd.md', cwd)).toBe(path),
+);

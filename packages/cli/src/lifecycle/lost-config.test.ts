@@ -43,16 +43,14 @@ test("Wherry's store is not started on etcd's data", () => {
   expect(() => flagsFor({})).toThrow('add --official etcd');
 });
 
-test.each([
-  'data/store-1/member/0.wal',
-  'pki/ca.key',
-  'cluster.json.copy',
-  'container.json',
-])('reset leaves a folder with %s alone', async (file) => {
-  create(file);
-  await expect(reset({ home }, 'x', true)).rejects.toThrow('holds a cluster of this machine');
-  expect(existsSync(join(layout.folder, file))).toBe(true);
-});
+test.each(['data/store-1/member/0.wal', 'pki/ca.key', 'cluster.json.copy', 'container.json'])(
+  'reset leaves a folder with %s alone',
+  async (file) => {
+    create(file);
+    await expect(reset({ home }, 'x', true)).rejects.toThrow('holds a cluster of this machine');
+    expect(existsSync(join(layout.folder, file))).toBe(true);
+  },
+);
 
 test("lab run leaves a user's cluster with the name of its own alone", async () => {
   layout = clusterLayout(home, 'lab-quorum-lost');

@@ -312,18 +312,18 @@ describe('a replicated control plane', () => {
     expect(balancer?.addresses).toEqual(['127.0.0.1:7443', '172.30.4.1:7443']);
   });
 
-  test.each([
-    'upstream',
-    'fast',
-  ] as const)('only --balancer-arg sets the balancer’s timers in the profile %s', (profile) => {
-    const large = { ...several, ports: { ...several.ports, hollowProcess: 2500 }, profile, hollowNodes: 1_000 };
-    const timers = (balancerArg) =>
-      specsOf({ ...large, extraFlags: changeExtraFlags(undefined, { balancerArg }, (path) => path) })
-        .find(({ kind }) => kind === 'balancer')
-        ?.flags.filter((text) => /interval|timeout|threshold/.test(text));
-    expect(timers([])).toEqual([]);
-    expect(timers(['health-check-timeout=1s'])).toEqual(['--health-check-timeout=1s']);
-  });
+  test.each(['upstream', 'fast'] as const)(
+    'only --balancer-arg sets the balancer’s timers in the profile %s',
+    (profile) => {
+      const large = { ...several, ports: { ...several.ports, hollowProcess: 2500 }, profile, hollowNodes: 1_000 };
+      const timers = (balancerArg) =>
+        specsOf({ ...large, extraFlags: changeExtraFlags(undefined, { balancerArg }, (path) => path) })
+          .find(({ kind }) => kind === 'balancer')
+          ?.flags.filter((text) => /interval|timeout|threshold/.test(text));
+      expect(timers([])).toEqual([]);
+      expect(timers(['health-check-timeout=1s'])).toEqual(['--health-check-timeout=1s']);
+    },
+  );
 
   test.each([
     [{}, []],

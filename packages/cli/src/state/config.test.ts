@@ -136,14 +136,9 @@ test('nodeNames counts from one', () => {
   expect(nodeNames({ nodes: 2 })).toEqual(['node-1', 'node-2']);
 });
 
-test.each([
-  '',
-  'Default',
-  'a_b',
-  '-a',
-  'a'.repeat(31),
-  'engine',
-  '../x',
-])('clusterLayout refuses the name "%s"', (name) => {
-  expect(() => clusterLayout('/home', name)).toThrow(/Cannot name a cluster/);
-});
+test.each(['', 'Default', 'a_b', '-a', 'a'.repeat(31), 'engine', '../x'])(
+  'clusterLayout refuses the name "%s"',
+  (name) => {
+    expect(() => clusterLayout('/home', name)).toThrow(/Cannot name a cluster/);
+  },
+);

@@ -63,21 +63,16 @@ describe.each([
     expect(read(layout())).toEqual(fields);
   });
 
-  it.each([
-    '',
-    '{"name": "x',
-    '\0\0\0',
-    'null',
-    '[]',
-    '{}',
-    '{"name": 1}',
-  ])('that is %j is read from its copy', async (text) => {
-    await write(layout(), fields);
-    writeFileSync(file(), text);
-    expect(read(layout())).toEqual(fields);
-    rmSync(`${file()}.copy`);
-    expect(() => read(layout())).toThrow(/it is damaged\. .*"wherry (up|join).* writes (it|the file) anew/);
-  });
+  it.each(['', '{"name": "x', '\0\0\0', 'null', '[]', '{}', '{"name": 1}'])(
+    'that is %j is read from its copy',
+    async (text) => {
+      await write(layout(), fields);
+      writeFileSync(file(), text);
+      expect(read(layout())).toEqual(fields);
+      rmSync(`${file()}.copy`);
+      expect(() => read(layout())).toThrow(/it is damaged\. .*"wherry (up|join).* writes (it|the file) anew/);
+    },
+  );
 
   it('that is missing is read from its copy', async () => {
     await write(layout(), fields);

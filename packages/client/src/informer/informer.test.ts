@@ -78,16 +78,23 @@ describe('Informer', () => {
   it.each([
     [true, ['added default/a 5', 'added default/b 6']],
     [false, []],
-  ])('with incremental %s, a first list that breaks off reports %j, and the next one replaces it', async (incremental, early) => {
-    lists = [() => firstPage('10', pod('a', '5'), pod('b', '6')), () => undefined, () => podList('12', pod('a', '5'))];
-    watches = [new FedStream()];
-    start({ incremental });
-    await clock.advance(1);
-    expect([changes, informer.hasSynced, informer.resourceVersion]).toEqual([early, false, 0n]);
-    await clock.advance(500);
-    expect(changes).toEqual(incremental ? [...early, 'deleted default/b 6'] : ['added default/a 5']);
-    expect([informer.size, informer.hasSynced, informer.resourceVersion]).toEqual([1, true, 12n]);
-  });
+  ])(
+    'with incremental %s, a first list that breaks off reports %j, and the next one replaces it',
+    async (incremental, early) => {
+      lists = [
+        () => firstPage('10', pod('a', '5'), pod('b', '6')),
+        () => undefined,
+        () => podList('12', pod('a', '5')),
+      ];
+      watches = [new FedStream()];
+      start({ incremental });
+      await clock.advance(1);
+      expect([changes, informer.hasSynced, informer.resourceVersion]).toEqual([early, false, 0n]);
+      await clock.advance(500);
+      expect(changes).toEqual(incremental ? [...early, 'deleted default/b 6'] : ['added default/a 5']);
+      expect([informer.size, informer.hasSynced, informer.resourceVersion]).toEqual([1, true, 12n]);
+    },
+  );
 
   it('applies a later list only when it is complete, even if incremental', async () => {
     lists = [() => podList('10', pod('a', '5')), () => firstPage('20', pod('b', '15'))];

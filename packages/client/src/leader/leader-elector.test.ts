@@ -185,16 +185,16 @@ describe('LeaderElector', () => {
 
   const upstream = { mitigations: new Set() };
 
-  it.each([
-    'down',
-    'silent',
-  ])('without step-down-at-once too, gives up after 12 s when the server is %s', async (state) => {
-    candidate('a', silentLogger, upstream);
-    await clock.advance(1_000);
-    server[state] = true;
-    await clock.advance(30_000);
-    expect(log).toEqual(['a leads at 0', 'a lost at 12']);
-  });
+  it.each(['down', 'silent'])(
+    'without step-down-at-once too, gives up after 12 s when the server is %s',
+    async (state) => {
+      candidate('a', silentLogger, upstream);
+      await clock.advance(1_000);
+      server[state] = true;
+      await clock.advance(30_000);
+      expect(log).toEqual(['a leads at 0', 'a lost at 12']);
+    },
+  );
 
   it('without step-down-at-once, leads on beside another holder until the deadline, and leaves its lease alone', async () => {
     candidate('a', silentLogger, upstream);

@@ -23,15 +23,14 @@ function setUp() {
   return { cluster, send };
 }
 
-test.each([
-  {},
-  { origin: `http://${host}` },
-  { host: 'localhost:9', origin: 'http://localhost:9' },
-])('makes a fault for a request with the token and %j', async (headers) => {
-  const { cluster, send } = setUp();
-  expect((await send('/secret/api/fault', headers, kill)).statusCode).toBe(200);
-  expect(cluster.beginFault).toHaveBeenCalledWith(kill);
-});
+test.each([{}, { origin: `http://${host}` }, { host: 'localhost:9', origin: 'http://localhost:9' }])(
+  'makes a fault for a request with the token and %j',
+  async (headers) => {
+    const { cluster, send } = setUp();
+    expect((await send('/secret/api/fault', headers, kill)).statusCode).toBe(200);
+    expect(cluster.beginFault).toHaveBeenCalledWith(kill);
+  },
+);
 
 test.each([
   ['no token', '', {}],

@@ -16,17 +16,10 @@ test.each([
   expect(isIpv6(text)).toBe(canonical.includes(':'));
 });
 
-test.each([
-  '',
-  '256.0.0.1',
-  '1.2.3',
-  '0x1.2.3.4',
-  '1:2:3:4:5:6:7',
-  '1::2::3',
-  'fe80::g',
-  'fe80::1%eth0',
-  '1.2.3.4::',
-])('"%s" is not an address', (text) => expect(parseIp(text)).toBeUndefined());
+test.each(['', '256.0.0.1', '1.2.3', '0x1.2.3.4', '1:2:3:4:5:6:7', '1::2::3', 'fe80::g', 'fe80::1%eth0', '1.2.3.4::'])(
+  '"%s" is not an address',
+  (text) => expect(parseIp(text)).toBeUndefined(),
+);
 
 test.each(['10.0.0.0', '10.0.0.0/33', '10.0.0.0/', '::/129', '10.0.0.0/8/8'])('"%s" is not a CIDR', (text) => {
   expect(parseCidr(text)).toBeUndefined();

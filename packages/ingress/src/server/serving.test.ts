@@ -160,18 +160,18 @@ describe('requests', () => {
     expect((await ask('/', { host })).status).toBe(status);
   });
 
-  it.each([
-    'GET',
-    'POST',
-  ])('%s gets a 504 when its route’s timeout expires before the response starts', async (method) => {
-    const origin = await backend((incoming) => void incoming.resume());
-    destination = { kind: 'endpoints', origins: [origin, origin] };
-    const body = method === 'POST' ? 'hello' : undefined;
-    const answer = ask('/', { host: 'limited.test', method, ...(body !== undefined && { body }) });
-    await once(backends[0], 'request');
-    await clock.advance(300);
-    expect(await answer).toMatchObject({ status: 504 });
-  });
+  it.each(['GET', 'POST'])(
+    '%s gets a 504 when its route’s timeout expires before the response starts',
+    async (method) => {
+      const origin = await backend((incoming) => void incoming.resume());
+      destination = { kind: 'endpoints', origins: [origin, origin] };
+      const body = method === 'POST' ? 'hello' : undefined;
+      const answer = ask('/', { host: 'limited.test', method, ...(body !== undefined && { body }) });
+      await once(backends[0], 'request');
+      await clock.advance(300);
+      expect(await answer).toMatchObject({ status: 504 });
+    },
+  );
 
   it('a response that exceeds its route’s timeout is aborted', async () => {
     destination = { kind: 'endpoints', origins: [await backend((_, response) => void response.write('half'))] };

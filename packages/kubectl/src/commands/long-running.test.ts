@@ -224,17 +224,14 @@ it('get -w does not watch one object from its own version, which may have been c
   expect(await result()).toMatchObject({ code: 0, stdout: 'pod/a\npod/a\n' });
 });
 
-it.each([
-  'get pods -w -o name',
-  'events -w',
-  'logs -f a',
-  'wait pod/a --for=delete',
-  'rollout status deployment/a',
-])('%s exits with 1 at a signal', async (line) => {
-  const { interrupt, result } = await start(line);
-  interrupt();
-  expect(await result()).toMatchObject({ code: 1, stderr: '' });
-});
+it.each(['get pods -w -o name', 'events -w', 'logs -f a', 'wait pod/a --for=delete', 'rollout status deployment/a'])(
+  '%s exits with 1 at a signal',
+  async (line) => {
+    const { interrupt, result } = await start(line);
+    interrupt();
+    expect(await result()).toMatchObject({ code: 1, stderr: '' });
+  },
+);
 
 it('a signal ends a request that the server does not answer', async () => {
   const server = new Server();

@@ -163,26 +163,29 @@ describe('a certificate', () => {
 it.each([
   ['refuses', unauthorized(), true],
   ['is down', new Error('connection refused'), false],
-])('after five minutes in which the API server %s, being locked out is reported or not', async (_, error, isReported) => {
-  const clock = new VirtualClock();
-  const stop = new AbortController();
-  let isLockedOut = false;
-  const manager = new CertificateManager({
-    template,
-    withClient: () => Promise.reject(error),
-    onLockedOut() {
-      isLockedOut = true;
-    },
-    metrics: { renewalFailed() {} },
-    clock,
-    random: seededRandom(1),
-    logger: silentLogger,
-  });
-  const running = manager.obtain(stop.signal);
-  await clock.advance(290_000);
-  expect(isLockedOut).toBe(false);
-  await clock.advance(60_000);
-  stop.abort();
-  await running;
-  expect(isLockedOut).toBe(isReported);
-});
+])(
+  'after five minutes in which the API server %s, being locked out is reported or not',
+  async (_, error, isReported) => {
+    const clock = new VirtualClock();
+    const stop = new AbortController();
+    let isLockedOut = false;
+    const manager = new CertificateManager({
+      template,
+      withClient: () => Promise.reject(error),
+      onLockedOut() {
+        isLockedOut = true;
+      },
+      metrics: { renewalFailed() {} },
+      clock,
+      random: seededRandom(1),
+      logger: silentLogger,
+    });
+    const running = manager.obtain(stop.signal);
+    await clock.advance(290_000);
+    expect(isLockedOut).toBe(false);
+    await clock.advance(60_000);
+    stop.abort();
+    await running;
+    expect(isLockedOut).toBe(isReported);
+  },
+);

@@ -170,21 +170,20 @@ devices:
     );
   }
 
-  it.each([
-    'docker://20.10.24+dfsg1',
-    'docker://27.5.1',
-    'containerd://1.6.20~ds1',
-  ])('stands in for %s', async (runtime) => {
-    expect(await resolve(runtime, 'a', 'b')).toEqual({
-      environment: new Map([['A', 'x=y']]),
-      mounts: [{ hostPath: '/node/lib', containerPath: '/lib/gpu', readOnly: true, propagation: 'private' }],
-      devices: [
-        { hostPath: '/dev/zero', containerPath: '/dev/a', readOnly: false },
-        { hostPath: '/dev/b', containerPath: '/dev/b', readOnly: true },
-      ],
-      cdiDevices: [],
-    });
-  });
+  it.each(['docker://20.10.24+dfsg1', 'docker://27.5.1', 'containerd://1.6.20~ds1'])(
+    'stands in for %s',
+    async (runtime) => {
+      expect(await resolve(runtime, 'a', 'b')).toEqual({
+        environment: new Map([['A', 'x=y']]),
+        mounts: [{ hostPath: '/node/lib', containerPath: '/lib/gpu', readOnly: true, propagation: 'private' }],
+        devices: [
+          { hostPath: '/dev/zero', containerPath: '/dev/a', readOnly: false },
+          { hostPath: '/dev/b', containerPath: '/dev/b', readOnly: true },
+        ],
+        cdiDevices: [],
+      });
+    },
+  );
 
   it.each([
     ['docker://28.2.2', 'a'],

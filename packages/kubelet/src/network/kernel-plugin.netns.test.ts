@@ -139,21 +139,20 @@ it('reattaches only the running pod that lost its link with the node’s former 
   for (const address of kept.ips) expect(knock(address)).toBe('ECONNREFUSED');
 });
 
-it.each(families)("$name: leaves an add-on's route alone, and can remove all of its own", async ({
-  name,
-  one,
-  two,
-}) => {
-  const plugin = new KernelNetworkPlugin(runIn('one'));
-  const own = podRange(one.cidr);
-  const routes = [{ cidr: two.cidr, via: two.address }];
-  const shown = (cidr: string) => inside('one', 'ip', name === 'IPv4' ? '-4' : '-6', 'route', 'show', cidr);
-  await plugin.setRoutes(routes, own);
-  await plugin.removeRoutes(own);
-  expect(shown(one.cidr) + shown(two.cidr)).toBe('');
-  inside('one', 'ip', 'route', 'add', two.cidr, 'via', one.gateway);
-  const ofAddOn = shown(two.cidr);
-  await plugin.setRoutes(routes, own);
-  await plugin.removeRoutes(own);
-  expect(shown(two.cidr)).toBe(ofAddOn);
-});
+it.each(families)(
+  "$name: leaves an add-on's route alone, and can remove all of its own",
+  async ({ name, one, two }) => {
+    const plugin = new KernelNetworkPlugin(runIn('one'));
+    const own = podRange(one.cidr);
+    const routes = [{ cidr: two.cidr, via: two.address }];
+    const shown = (cidr: string) => inside('one', 'ip', name === 'IPv4' ? '-4' : '-6', 'route', 'show', cidr);
+    await plugin.setRoutes(routes, own);
+    await plugin.removeRoutes(own);
+    expect(shown(one.cidr) + shown(two.cidr)).toBe('');
+    inside('one', 'ip', 'route', 'add', two.cidr, 'via', one.gateway);
+    const ofAddOn = shown(two.cidr);
+    await plugin.setRoutes(routes, own);
+    await plugin.removeRoutes(own);
+    expect(shown(two.cidr)).toBe(ofAddOn);
+  },
+);

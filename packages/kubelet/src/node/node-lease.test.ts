@@ -31,26 +31,29 @@ it.each([
 it.each([
   [40, [10_000, 21_000]],
   [4, [1_000, 6_000]],
-])('with a lease of %i s, gives up a renewal that gets no answer and sends the next: %j', async (durationSeconds, expected) => {
-  const api = new FakeApi();
-  const clock = new VirtualClock();
-  const stop = new AbortController();
-  const sentAtMs: number[] = [];
-  const client = new ApiClient({
-    close: () => api.close(),
-    async request(request) {
-      if (request.method === 'PUT' && sentAtMs.push(clock.monotonicMs()) === 1)
-        await clock.sleep(65_000, request.signal);
-      return api.request(request);
-    },
-  });
-  const lease = { nodeName: 'a', durationSeconds, node: () => undefined };
-  const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
-  await clock.advance(80_000);
-  stop.abort();
-  await running;
-  expect(sentAtMs.slice(0, 2)).toEqual(expected);
-});
+])(
+  'with a lease of %i s, gives up a renewal that gets no answer and sends the next: %j',
+  async (durationSeconds, expected) => {
+    const api = new FakeApi();
+    const clock = new VirtualClock();
+    const stop = new AbortController();
+    const sentAtMs: number[] = [];
+    const client = new ApiClient({
+      close: () => api.close(),
+      async request(request) {
+        if (request.method === 'PUT' && sentAtMs.push(clock.monotonicMs()) === 1)
+          await clock.sleep(65_000, request.signal);
+        return api.request(request);
+      },
+    });
+    const lease = { nodeName: 'a', durationSeconds, node: () => undefined };
+    const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
+    await clock.advance(80_000);
+    stop.abort();
+    await running;
+    expect(sentAtMs.slice(0, 2)).toEqual(expected);
+  },
+);
 
 it('as upstream, tries five times at once, then backs off, and reports each failure after the first', async () => {
   const clock = new VirtualClock();

@@ -5,8 +5,7 @@ import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
 export type ImageVolumesOutcome =
-  | { readonly kind: 'ready'; readonly volumes: HostVolumes }
-  | Extract<ImageOutcome, { kind: 'failed' }>;
+  { readonly kind: 'ready'; readonly volumes: HostVolumes } | Extract<ImageOutcome, { kind: 'failed' }>;
 
 /**
  * Adds the image volumes that the container mounts to `others`. Once mounted, a volume stays the same for the pod's

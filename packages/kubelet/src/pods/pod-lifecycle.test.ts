@@ -206,20 +206,23 @@ it('an engine that goes down while a pod terminates causes warnings, not errors'
 it.each([
   ['True', true],
   ['False', false],
-])('after a restart of the kubelet with Ready %s, a container with a readiness probe is ready: %s', async (status, ready) => {
-  const readinessProbe = { exec: { command: ['x'] } };
-  const { api, clock, runtime, kubelet, advanceUntil } = await run({ container: { readinessProbe } });
-  await advanceUntil(() => containerOf(api, 'a')?.ready);
-  await Promise.all([kubelet.stop(), clock.advance(1_000)]);
-  const pod = podOf(api, 'a');
-  const conditions = pod.status.conditions.map((one) => (one.type === 'Ready' ? { ...one, status } : one));
-  api.put('pods', { ...pod, metadata: { ...pod.metadata, generation: 2 }, status: { ...pod.status, conditions } });
-  const prober = (_probe, _target, signal) => clock.sleep(3_600_000, signal);
-  const second = await startTestKubelet({ runtime, api, adapters: { clock, prober } });
-  await advanceUntil(() => statusOf(api, 'a').observedGeneration === 2);
-  expect(containerOf(api, 'a').ready).toBe(ready);
-  await Promise.all([second[Symbol.asyncDispose](), clock.advance(1_000)]);
-});
+])(
+  'after a restart of the kubelet with Ready %s, a container with a readiness probe is ready: %s',
+  async (status, ready) => {
+    const readinessProbe = { exec: { command: ['x'] } };
+    const { api, clock, runtime, kubelet, advanceUntil } = await run({ container: { readinessProbe } });
+    await advanceUntil(() => containerOf(api, 'a')?.ready);
+    await Promise.all([kubelet.stop(), clock.advance(1_000)]);
+    const pod = podOf(api, 'a');
+    const conditions = pod.status.conditions.map((one) => (one.type === 'Ready' ? { ...one, status } : one));
+    api.put('pods', { ...pod, metadata: { ...pod.metadata, generation: 2 }, status: { ...pod.status, conditions } });
+    const prober = (_probe, _target, signal) => clock.sleep(3_600_000, signal);
+    const second = await startTestKubelet({ runtime, api, adapters: { clock, prober } });
+    await advanceUntil(() => statusOf(api, 'a').observedGeneration === 2);
+    expect(containerOf(api, 'a').ready).toBe(ready);
+    await Promise.all([second[Symbol.asyncDispose](), clock.advance(1_000)]);
+  },
+);
 
 it('a pod fails if its node has no room to attach its volume', async () => {
   const failures = [setUpFailure({ name: 'data' }, new AttachLimitExceeded('full'))];

@@ -24,15 +24,7 @@ export interface FaultRequest extends ClientOptions {
 }
 
 export type FaultOption =
-  | 'delayMs'
-  | 'jitterMs'
-  | 'percent'
-  | 'skewMs'
-  | 'rate'
-  | 'oneWay'
-  | 'field'
-  | 'memory'
-  | keyof ClientOptions;
+  'delayMs' | 'jitterMs' | 'percent' | 'skewMs' | 'rate' | 'oneWay' | 'field' | 'memory' | keyof ClientOptions;
 
 interface FaultDescription {
   readonly what: string;

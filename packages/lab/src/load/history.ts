@@ -12,8 +12,7 @@ export interface Version {
 export const ABSENT: Version = { number: -1, revision: '' };
 
 export type Request =
-  | { readonly kind: 'read' }
-  | { readonly kind: 'write'; readonly number: number; readonly ifRevision: string };
+  { readonly kind: 'read' } | { readonly kind: 'write'; readonly number: number; readonly ifRevision: string };
 
 export type CounterOperation = Operation<Request, Version>;
 

@@ -155,15 +155,18 @@ test('a pod whose binding has not been stored yet can be preempted', () => {
 test.each([
   [true, []],
   [false, [expect.stringContaining('although it had a living owner')]],
-])('the garbage collector deletes a dependent whose owner its cache lacks (the owner is gone: %s)', (isGone, wanted) => {
-  const { cache, write, request, problems } = cluster('controller-manager', 'generic-garbage-collector');
-  cache(resources.configmaps);
-  const owner = write(object(resources.configmaps, 'owner'));
-  const dependent = write(pod('a', {}, ownedBy(owner)));
-  if (isGone) write(owner, true);
-  request('DELETE', 'pods/a', dependent, true);
-  expect(problems('writes-have-reasons')).toEqual(wanted);
-});
+])(
+  'the garbage collector deletes a dependent whose owner its cache lacks (the owner is gone: %s)',
+  (isGone, wanted) => {
+    const { cache, write, request, problems } = cluster('controller-manager', 'generic-garbage-collector');
+    cache(resources.configmaps);
+    const owner = write(object(resources.configmaps, 'owner'));
+    const dependent = write(pod('a', {}, ownedBy(owner)));
+    if (isGone) write(owner, true);
+    request('DELETE', 'pods/a', dependent, true);
+    expect(problems('writes-have-reasons')).toEqual(wanted);
+  },
+);
 
 test('the pod garbage collector gets no reason from failing a pod itself', async () => {
   const { write, request, clock, problems } = cluster('controller-manager', 'pod-garbage-collector');

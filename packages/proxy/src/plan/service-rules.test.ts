@@ -119,7 +119,8 @@ describe('planService', () => {
     ['another proxy’s', service({}, { 'service.kubernetes.io/service-proxy-name': 'other' })],
     ['one that is to have no proxy', service({}, { 'service.kubernetes.io/headless': '' })],
   ])('has no rule for %s', (_, subject) =>
-    expect(planService(subject, [slice([{ ip: '10.0.0.1' }])], node)).toEqual([]));
+    expect(planService(subject, [slice([{ ip: '10.0.0.1' }])], node)).toEqual([]),
+  );
 
   it('has a rule for each family and port, with that family’s endpoints and addresses', () => {
     const spec = { clusterIPs: ['fd00:0::5', '10.96.0.5'], externalIPs: ['2001:DB8::1', '192.0.2.1'] };

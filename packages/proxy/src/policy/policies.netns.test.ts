@@ -208,19 +208,20 @@ it('a new policy cuts the connections that it forbids, and keeps those that it a
   expect(await Promise.race([forbidden.heard(), silence])).toBe('silence');
 });
 
-it.each(
-  IP_FAMILIES,
-)('a pod whose %s address is not known yet is blocked, unless no policy selects it', async (family) => {
-  const isOpen = async (policies: Specs, known: readonly PolicyPod[], waitMs: number) => {
-    await tables.apply(planPolicies({ ...view(...policies), pods: known }));
-    return (await reached('outside', waitMs, `tcp/${ADDRESSES[family].pod1}/8080`)).length === 1;
-  };
-  const awaited = pods.map((pod) => ({ ...pod, ips: {} }));
-  const forOthers = [{ podSelector: { matchLabels: { pod: 'none' } } }];
-  expect(await isOpen([{ podSelector: {} }], awaited, 250)).toBe(false);
-  expect(await isOpen(forOthers, [], 250)).toBe(false);
-  expect(await isOpen(forOthers, awaited, 5_000)).toBe(true);
-});
+it.each(IP_FAMILIES)(
+  'a pod whose %s address is not known yet is blocked, unless no policy selects it',
+  async (family) => {
+    const isOpen = async (policies: Specs, known: readonly PolicyPod[], waitMs: number) => {
+      await tables.apply(planPolicies({ ...view(...policies), pods: known }));
+      return (await reached('outside', waitMs, `tcp/${ADDRESSES[family].pod1}/8080`)).length === 1;
+    };
+    const awaited = pods.map((pod) => ({ ...pod, ips: {} }));
+    const forOthers = [{ podSelector: { matchLabels: { pod: 'none' } } }];
+    expect(await isOpen([{ podSelector: {} }], awaited, 250)).toBe(false);
+    expect(await isOpen(forOthers, [], 250)).toBe(false);
+    expect(await isOpen(forOthers, awaited, 5_000)).toBe(true);
+  },
+);
 
 it('blocks nothing without policies, detects a deleted table, and removes its table on request', async () => {
   for (const name of Object.values(POLICY_TABLES)) {

@@ -29,19 +29,19 @@ async function play(failures, skipsIdleTime) {
   return { revision: Number(metadata.resourceVersion), leaseAgeMs, job: items[0].status, ready, events };
 }
 
-test.each([
-  'upstream',
-  'mitigated',
-])('cheap idle time has the same objects and times, and fewer writes: %s', async (failures) => {
-  const plain = await play(failures, false);
-  const cheap = await play(failures, true);
-  expect(cheap.job.startTime).toBe('2025-01-01T00:05:00Z');
-  // The kubelet polls its runtime once a second.
-  expect(Math.abs(Date.parse(cheap.job.completionTime) - Date.parse(plain.job.completionTime))).toBeLessThanOrEqual(
-    1_000,
-  );
-  expect(cheap.leaseAgeMs).toBeLessThanOrEqual(10_000);
-  expect(cheap.ready).toBe('Unknown');
-  expect(cheap.events).toEqual(plain.events);
-  expect(cheap.revision).toBeLessThan(plain.revision - 400);
-});
+test.each(['upstream', 'mitigated'])(
+  'cheap idle time has the same objects and times, and fewer writes: %s',
+  async (failures) => {
+    const plain = await play(failures, false);
+    const cheap = await play(failures, true);
+    expect(cheap.job.startTime).toBe('2025-01-01T00:05:00Z');
+    // The kubelet polls its runtime once a second.
+    expect(Math.abs(Date.parse(cheap.job.completionTime) - Date.parse(plain.job.completionTime))).toBeLessThanOrEqual(
+      1_000,
+    );
+    expect(cheap.leaseAgeMs).toBeLessThanOrEqual(10_000);
+    expect(cheap.ready).toBe('Unknown');
+    expect(cheap.events).toEqual(plain.events);
+    expect(cheap.revision).toBeLessThan(plain.revision - 400);
+  },
+);

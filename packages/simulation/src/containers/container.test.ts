@@ -45,7 +45,8 @@ it.each([
   ['sleep 90; date; hostname', {}, 'Wed Jan  1 00:01:30 UTC 2025\nweb\n=0'],
   ['echo a; fi', {}, 'sh: syntax error: a command is missing before "fi"\n=2'],
 ])('runs %s with %j', async (script, options, expected) =>
-  expect(await start(script, options).result()).toBe(expected));
+  expect(await start(script, options).result()).toBe(expected),
+);
 
 it.each([
   ['awk 1', 'the program "awk"'],

@@ -169,19 +169,18 @@ describe('runLine', () => {
     ['curl 10.0.0.1:2379', 56, /reset by peer/],
     ['lab run --help', 2, /^run\|--help$/],
   ])('fails %s', async (line, code, text) =>
-    expect(await type(line)).toEqual({ code, output: expect.stringMatching(text) }));
+    expect(await type(line)).toEqual({ code, output: expect.stringMatching(text) }),
+  );
 
-  it.each([
-    'get pods -w',
-    'logs -f web',
-    'daemon logs scheduler -f --tail 1',
-    'echo a; sleep 1h',
-  ])('writes the output of %s until it is interrupted, and runs nothing after it', async (line) => {
-    const fromMs = cluster.world.clock.now();
-    const { code, output } = await type(`${line}; create namespace never`, 500);
-    expect([code, output === '', output.includes('never')]).toEqual([130, false, false]);
-    expect(cluster.world.clock.now() - fromMs).toBe(500);
-  });
+  it.each(['get pods -w', 'logs -f web', 'daemon logs scheduler -f --tail 1', 'echo a; sleep 1h'])(
+    'writes the output of %s until it is interrupted, and runs nothing after it',
+    async (line) => {
+      const fromMs = cluster.world.clock.now();
+      const { code, output } = await type(`${line}; create namespace never`, 500);
+      expect([code, output === '', output.includes('never')]).toEqual([130, false, false]);
+      expect(cluster.world.clock.now() - fromMs).toBe(500);
+    },
+  );
 
   it('interrupts a request that gets no answer', async () => {
     cluster.process('apiserver').pause();

@@ -75,20 +75,21 @@ describe('a log of which a part is missing', () => {
     );
   });
 
-  it.each([
-    1, 4, 12, 14, 19,
-  ])('at its end, beyond %i bytes of the last write, is truncated and reported', async (kept) => {
-    const disk = await writtenLog();
-    const bytes = await disk.read(segmentName(1));
-    const start = bytes.indexOf('third') - 15;
-    const file = await disk.open(segmentName(1));
-    await file.write(Buffer.alloc(100), start + kept);
-    const recovered = await recover(disk, identity);
-    expect(recovered.entries.map(({ data }) => String(data))).toEqual(['first', 'second']);
-    // The leading zero bytes of a length look like unwritten space.
-    if (kept > 3) expect(recovered.torn).toMatchObject({ file: `simulated/${segmentName(1)}`, offset: start });
-    expect((await recover(disk, identity)).torn).toBeUndefined();
-  });
+  it.each([1, 4, 12, 14, 19])(
+    'at its end, beyond %i bytes of the last write, is truncated and reported',
+    async (kept) => {
+      const disk = await writtenLog();
+      const bytes = await disk.read(segmentName(1));
+      const start = bytes.indexOf('third') - 15;
+      const file = await disk.open(segmentName(1));
+      await file.write(Buffer.alloc(100), start + kept);
+      const recovered = await recover(disk, identity);
+      expect(recovered.entries.map(({ data }) => String(data))).toEqual(['first', 'second']);
+      // The leading zero bytes of a length look like unwritten space.
+      if (kept > 3) expect(recovered.torn).toMatchObject({ file: `simulated/${segmentName(1)}`, offset: start });
+      expect((await recover(disk, identity)).torn).toBeUndefined();
+    },
+  );
 
   it('in a sector of the last write is truncated and reported', async () => {
     const disk = await writtenLog([entry(4, 'y'.repeat(4000))]);

@@ -8,15 +8,14 @@ const refused = (image) => ({
   output: expect.stringContaining(`image "${image}" needs a tag other than latest`),
 });
 
-test.each([
-  'nginx',
-  'nginx:latest',
-  'registry.example:5000/nginx',
-])('a pod with the image %s is forbidden', async (image) => {
-  const result = await cluster.attempt(`kubectl run web --image ${image} --dry-run=server`);
-  expect(result).toEqual(refused(image));
-  expect(result.output).toContain('(Forbidden)');
-});
+test.each(['nginx', 'nginx:latest', 'registry.example:5000/nginx'])(
+  'a pod with the image %s is forbidden',
+  async (image) => {
+    const result = await cluster.attempt(`kubectl run web --image ${image} --dry-run=server`);
+    expect(result).toEqual(refused(image));
+    expect(result.output).toContain('(Forbidden)');
+  },
+);
 
 test.each([
   'nginx:1.27',

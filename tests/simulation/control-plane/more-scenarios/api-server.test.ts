@@ -161,34 +161,40 @@ describe('a starting API server', () => {
   it.each([
     ['startup-gate', [403, 200]],
     ['nothing', [200, 200]],
-  ])('without %s, answers the scheduler and an administrator with %j before it has loaded', async (missing, expected) => {
-    const { cluster, kill, start, pause, resume, advance, send } = await without(missing);
-    kill('apiserver');
-    pause('store');
-    start('apiserver');
-    await advance(1);
-    const scheduler = { name: 'system:kube-scheduler', groups: [] };
-    const responses = Promise.all([send('/api/v1/pods', scheduler), send('/api/v1/pods')]);
-    await advance(1);
-    resume('store');
-    expect((await cluster.run(responses)).map(({ status }) => status)).toEqual(expected);
-  });
+  ])(
+    'without %s, answers the scheduler and an administrator with %j before it has loaded',
+    async (missing, expected) => {
+      const { cluster, kill, start, pause, resume, advance, send } = await without(missing);
+      kill('apiserver');
+      pause('store');
+      start('apiserver');
+      await advance(1);
+      const scheduler = { name: 'system:kube-scheduler', groups: [] };
+      const responses = Promise.all([send('/api/v1/pods', scheduler), send('/api/v1/pods')]);
+      await advance(1);
+      resume('store');
+      expect((await cluster.run(responses)).map(({ status }) => status)).toEqual(expected);
+    },
+  );
 
   // kube-apiserver 1.34.3 answered 403 to the first request of each such client, after every restart.
   it.each([
     [[], 403],
     [['startup-gate'], 200],
     [['history-at-start'], 200],
-  ])('with the mitigations %j, a client that comes back a second after a restart gets %i', async (mitigations, status) => {
-    const { cluster, kill, start, advance, send } = await without('nothing', { mitigations });
-    const list = () => cluster.run(send('/api/v1/pods', { name: 'system:kube-scheduler', groups: [] }));
-    kill('apiserver');
-    start('apiserver');
-    await advance(1);
-    expect((await list()).status).toBe(status);
-    await advance(2);
-    expect((await list()).status).toBe(200);
-  });
+  ])(
+    'with the mitigations %j, a client that comes back a second after a restart gets %i',
+    async (mitigations, status) => {
+      const { cluster, kill, start, advance, send } = await without('nothing', { mitigations });
+      const list = () => cluster.run(send('/api/v1/pods', { name: 'system:kube-scheduler', groups: [] }));
+      kill('apiserver');
+      start('apiserver');
+      await advance(1);
+      expect((await list()).status).toBe(status);
+      await advance(2);
+      expect((await list()).status).toBe(200);
+    },
+  );
 });
 
 it('reads from the store while the watch cache lags', async () => {

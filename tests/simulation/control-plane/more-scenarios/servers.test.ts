@@ -31,26 +31,27 @@ it.each([
   expect(seen).toEqual(['ADDED']);
 });
 
-it.each([
-  2, 3,
-])('without %i of three store members writes fail; then all is there, and no pod restarted', async (count) => {
-  const { cluster, client, kill, advance, deploy, ready } = await scenario({ stores: 3, hollowNodes: 1 });
-  await deploy('web', 1);
-  await client.create(resources.configmaps, configMap('before'));
-  const before = ready('web').map(identityOf);
-  const followersFirst = STORES.toSorted((one, other) => cluster.store.leads(one) - cluster.store.leads(other));
-  for (const name of followersFirst.slice(0, count)) kill(name);
-  // A request that is sent before the API server notices has an unknown outcome, and times out.
-  await advance(1);
-  await expect(client.create(resources.configmaps, configMap('refused'))).rejects.toThrow(
-    /no leader|no endpoint is reachable|request timed out|leader changed/,
-  );
-  await cluster.run(cluster.up());
-  await advance(5);
-  await client.create(resources.configmaps, configMap('after'));
-  await client.get(resources.configmaps, 'before', inDefault);
-  expect(ready('web').map(identityOf)).toEqual(before);
-});
+it.each([2, 3])(
+  'without %i of three store members writes fail; then all is there, and no pod restarted',
+  async (count) => {
+    const { cluster, client, kill, advance, deploy, ready } = await scenario({ stores: 3, hollowNodes: 1 });
+    await deploy('web', 1);
+    await client.create(resources.configmaps, configMap('before'));
+    const before = ready('web').map(identityOf);
+    const followersFirst = STORES.toSorted((one, other) => cluster.store.leads(one) - cluster.store.leads(other));
+    for (const name of followersFirst.slice(0, count)) kill(name);
+    // A request that is sent before the API server notices has an unknown outcome, and times out.
+    await advance(1);
+    await expect(client.create(resources.configmaps, configMap('refused'))).rejects.toThrow(
+      /no leader|no endpoint is reachable|request timed out|leader changed/,
+    );
+    await cluster.run(cluster.up());
+    await advance(5);
+    await client.create(resources.configmaps, configMap('after'));
+    await client.get(resources.configmaps, 'before', inDefault);
+    expect(ready('web').map(identityOf)).toEqual(before);
+  },
+);
 
 it('a dead API server leaves the endpoints when its lease of 15 s ends, which is checked every 10 s', async () => {
   const { client, stored, until, kill, start } = await scenario({ apiservers: 2 });

@@ -118,35 +118,35 @@ describe('pods', () => {
     expect(spent.json).toMatchObject({ status: { disruptionsAllowed: 0 } });
   });
 
-  it.each([
-    'Pending',
-    'Running',
-  ])('that become ready during their eviction count against the budget (%s)', async (phase) => {
-    const name = `late-${phase.toLowerCase()}`;
-    const patch = (target: string, status: object) =>
-      api.request('PATCH', `${target}/status`, { body: { status }, contentType: 'application/merge-patch+json' });
-    await createPod(name);
-    await patch(`${core}/pods/${name}`, { phase });
-    const counts = {
-      observedGeneration: 1,
-      disruptionsAllowed: 0,
-      currentHealthy: 1,
-      desiredHealthy: 1,
-      expectedPods: 1,
-    };
-    await patch('/apis/policy/v1/namespaces/default/poddisruptionbudgets/b', counts);
-    const { objects } = api.server.registry;
-    const { current } = objects;
-    objects.current = async (...about) => {
-      objects.current = current;
-      const judged = await objects.current(...about);
-      await patch(`${core}/pods/${name}`, { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] });
-      return judged;
-    };
-    const evicted = await api.request('POST', `${core}/pods/${name}/eviction`, { body: { metadata: { name } } });
-    expect([evicted.status, evicted.json.reason]).toEqual([429, 'TooManyRequests']);
-    expect((await api.request('GET', `${core}/pods/${name}`)).json.metadata?.deletionTimestamp).toBeUndefined();
-  });
+  it.each(['Pending', 'Running'])(
+    'that become ready during their eviction count against the budget (%s)',
+    async (phase) => {
+      const name = `late-${phase.toLowerCase()}`;
+      const patch = (target: string, status: object) =>
+        api.request('PATCH', `${target}/status`, { body: { status }, contentType: 'application/merge-patch+json' });
+      await createPod(name);
+      await patch(`${core}/pods/${name}`, { phase });
+      const counts = {
+        observedGeneration: 1,
+        disruptionsAllowed: 0,
+        currentHealthy: 1,
+        desiredHealthy: 1,
+        expectedPods: 1,
+      };
+      await patch('/apis/policy/v1/namespaces/default/poddisruptionbudgets/b', counts);
+      const { objects } = api.server.registry;
+      const { current } = objects;
+      objects.current = async (...about) => {
+        objects.current = current;
+        const judged = await objects.current(...about);
+        await patch(`${core}/pods/${name}`, { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] });
+        return judged;
+      };
+      const evicted = await api.request('POST', `${core}/pods/${name}/eviction`, { body: { metadata: { name } } });
+      expect([evicted.status, evicted.json.reason]).toEqual([429, 'TooManyRequests']);
+      expect((await api.request('GET', `${core}/pods/${name}`)).json.metadata?.deletionTimestamp).toBeUndefined();
+    },
+  );
 });
 
 describe('scale', () => {

@@ -82,33 +82,26 @@ beforeEach(async () => {
 });
 afterEach(() => world.close());
 
-it.each([
-  'no',
-  0,
-  1,
-  2,
-  3,
-  4,
-  5,
-  6,
-  7,
-])('a disk follows its pod to another node, with a new leader after step %s', async (restartAt) => {
-  const steps: readonly [() => Promise<void>, string][] = [
-    [() => addPod('first', 'a'), 'attach a'],
-    [() => addPod('second', 'b'), 'attach a'],
-    [() => answer('a', { attached: true }), 'attach a, listed a'],
-    [() => report([DISK]), 'attach a, listed a'],
-    [() => removePod('first'), 'attach a, listed a'],
-    [() => report([]), 'detach a'],
-    [() => detach('a'), 'attach b'],
-    [() => answer('b', { attached: true }), 'attach b, listed b'],
-  ];
-  for (const [index, [step, expected]] of steps.entries()) {
-    await step();
-    if (index === restartAt) await settled(world.restart());
-    expect(seen()).toBe(expected);
-  }
-});
+it.each(['no', 0, 1, 2, 3, 4, 5, 6, 7])(
+  'a disk follows its pod to another node, with a new leader after step %s',
+  async (restartAt) => {
+    const steps: readonly [() => Promise<void>, string][] = [
+      [() => addPod('first', 'a'), 'attach a'],
+      [() => addPod('second', 'b'), 'attach a'],
+      [() => answer('a', { attached: true }), 'attach a, listed a'],
+      [() => report([DISK]), 'attach a, listed a'],
+      [() => removePod('first'), 'attach a, listed a'],
+      [() => report([]), 'detach a'],
+      [() => detach('a'), 'attach b'],
+      [() => answer('b', { attached: true }), 'attach b, listed b'],
+    ];
+    for (const [index, [step, expected]] of steps.entries()) {
+      await step();
+      if (index === restartAt) await settled(world.restart());
+      expect(seen()).toBe(expected);
+    }
+  },
+);
 
 describe('an exclusive disk', () => {
   it('goes to one of two nodes that ask at the same moment', async () => {
@@ -214,16 +207,16 @@ it('a disk is not detached if the kubelet has reported it in use at the last mom
   expect(seen()).toBe('attach a, listed a');
 });
 
-it.each([
-  'PATCH nodes',
-  'DELETE volumeattachments',
-])('a disk is given to the next pod after a refused %s', async (write) => {
-  await attachToA();
-  world.api.fail = (request) => (request.startsWith(write) ? forbidden(nodes, 'a', 'no') : undefined);
-  await removePod('first');
-  await addPod('second', 'a');
-  expect(seen()).toBe('attach a, listed a');
-});
+it.each(['PATCH nodes', 'DELETE volumeattachments'])(
+  'a disk is given to the next pod after a refused %s',
+  async (write) => {
+    await attachToA();
+    world.api.fail = (request) => (request.startsWith(write) ? forbidden(nodes, 'a', 'no') : undefined);
+    await removePod('first');
+    await addPod('second', 'a');
+    expect(seen()).toBe('attach a, listed a');
+  },
+);
 
 it.each([
   ['has succeeded', { phase: 'Succeeded' }, 'detach a'],

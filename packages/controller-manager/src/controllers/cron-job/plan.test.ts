@@ -78,14 +78,14 @@ describe('planCronJob', () => {
     ]);
     expect([result.replace.length, result.create !== undefined]).toEqual([1, true]);
   });
-  it.each([
-    'Replace',
-    'Forbid',
-  ])('with %s, neither deletes nor waits for a manually created Job', (concurrencyPolicy) => {
-    const result = plan(cronJobOf({ concurrencyPolicy }), '2025-01-01T00:05:00Z', [jobOf('by-hand')]);
-    expect(result).toMatchObject({ replace: [], create: { kind: 'Job' } });
-    expect([result.status, reasons(result)]).toEqual([{}, ['UnexpectedJob']]);
-  });
+  it.each(['Replace', 'Forbid'])(
+    'with %s, neither deletes nor waits for a manually created Job',
+    (concurrencyPolicy) => {
+      const result = plan(cronJobOf({ concurrencyPolicy }), '2025-01-01T00:05:00Z', [jobOf('by-hand')]);
+      expect(result).toMatchObject({ replace: [], create: { kind: 'Job' } });
+      expect([result.status, reasons(result)]).toEqual([{}, ['UnexpectedJob']]);
+    },
+  );
   it('repeats a start that the status does not record', () => {
     const name = `c-${at('2025-01-01T00:05:00Z') / 60_000}`;
     expect(plan(cronJobOf(), '2025-01-01T00:05:10Z', [jobOf(name)]).create?.metadata?.name).toBe(name);

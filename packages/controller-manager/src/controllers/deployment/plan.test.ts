@@ -349,12 +349,11 @@ describe('planDeployment, conditions', () => {
   });
 });
 
-it.each([
-  'a'.repeat(253),
-  `${'a.'.repeat(126)}a`,
-  `a${'a.'.repeat(125)}a`,
-])('cuts a long name to fit the hash %#', (name) => {
-  const { metadata } = buildReplicaSet(deploymentOf(), { ...owner, name }, []);
-  expect(metadata?.name).toMatch(new RegExp(`^[a.]{240,}a-${metadata?.labels?.['pod-template-hash']}$`));
-  expect(metadata?.name?.length).toBeLessThanOrEqual(253);
-});
+it.each(['a'.repeat(253), `${'a.'.repeat(126)}a`, `a${'a.'.repeat(125)}a`])(
+  'cuts a long name to fit the hash %#',
+  (name) => {
+    const { metadata } = buildReplicaSet(deploymentOf(), { ...owner, name }, []);
+    expect(metadata?.name).toMatch(new RegExp(`^[a.]{240,}a-${metadata?.labels?.['pod-template-hash']}$`));
+    expect(metadata?.name?.length).toBeLessThanOrEqual(253);
+  },
+);

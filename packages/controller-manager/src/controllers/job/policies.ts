@@ -4,8 +4,7 @@ import { parseIndexes } from './indexes.ts';
 
 /** The outcome of the pod failure policy for one failed pod. */
 export type FailureAction =
-  | { readonly action: 'Count' | 'Ignore' | 'FailIndex' }
-  | { readonly action: 'FailJob'; readonly message: string };
+  { readonly action: 'Count' | 'Ignore' | 'FailIndex' } | { readonly action: 'FailJob'; readonly message: string };
 
 /** The first rule that matches decides; without one the failure counts. */
 export function matchFailurePolicy(job: Job, pod: Pod): FailureAction {

@@ -58,7 +58,7 @@ export function resolveIpFamilies(
 function isUnchangedPreferDualStack(spec: ServiceSpec, oldSpec: ServiceSpec): boolean {
   return (
     spec.ipFamilyPolicy === 'PreferDualStack' &&
-    [spec.ipFamilyPolicy, undefined].includes(oldSpec.ipFamilyPolicy) &&
+    (oldSpec.ipFamilyPolicy === undefined || oldSpec.ipFamilyPolicy === 'PreferDualStack') &&
     spec.type === oldSpec.type &&
     addressesSchema.equal(spec.clusterIPs, oldSpec.clusterIPs) &&
     familiesSchema.equal(spec.ipFamilies, oldSpec.ipFamilies)

@@ -240,13 +240,13 @@ describe("a claim's data source that is dropped", () => {
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...sources },
   });
 
-  it.each([
-    { dataSource: source },
-    { dataSourceRef: { ...source, namespace: 'other' } },
-  ])('is dropped again when %j is applied a second time', (sources) => {
-    const stored = created(persistentVolumeClaimStrategy, claimWith(sources));
-    expect(updateErrors(persistentVolumeClaimStrategy, stored, claimWith(sources))).toEqual([]);
-  });
+  it.each([{ dataSource: source }, { dataSourceRef: { ...source, namespace: 'other' } }])(
+    'is dropped again when %j is applied a second time',
+    (sources) => {
+      const stored = created(persistentVolumeClaimStrategy, claimWith(sources));
+      expect(updateErrors(persistentVolumeClaimStrategy, stored, claimWith(sources))).toEqual([]);
+    },
+  );
 
   it('is not one beside a dataSourceRef, which it must match', () => {
     const claim = claimWith({ dataSource: source, dataSourceRef: { ...source, name: 'other' } });

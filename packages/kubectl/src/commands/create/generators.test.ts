@@ -42,7 +42,8 @@ describe('create', () => {
     [{ fromLiteral: ['a=1', 'a=2'] }, 'cannot add key a, another key by that name already exists'],
     [{ fromFile: ['/nowhere'] }, 'error reading /nowhere: no such file or directory'],
   ])('refuses a secret of %j', (flags, message) =>
-    expect(() => secret('s', { ...flags, commandContext })).toThrow(message));
+    expect(() => secret('s', { ...flags, commandContext })).toThrow(message),
+  );
 
   it('a registry secret', () => {
     const object = registrySecret('r', { dockerServer: 's', dockerUsername: 'u', dockerPassword: 'p' });

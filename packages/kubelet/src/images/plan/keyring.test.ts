@@ -75,11 +75,7 @@ it.each([
   });
 });
 
-it.each([
-  'hunter2',
-  '[]',
-  '{"auths":1}',
-  '{"a":{"auth":"%"}}',
-  '{"a":{"auth":"eA=="}}',
-  '{"a":{"password":1}}',
-])('finds %s malformed', (text) => expect(credentialsIn(base64(text))).toEqual({ credentials: [], isMalformed: true }));
+it.each(['hunter2', '[]', '{"auths":1}', '{"a":{"auth":"%"}}', '{"a":{"auth":"eA=="}}', '{"a":{"password":1}}'])(
+  'finds %s malformed',
+  (text) => expect(credentialsIn(base64(text))).toEqual({ credentials: [], isMalformed: true }),
+);

@@ -60,15 +60,15 @@ it('routeChanges change only what differs', () => {
   expect(parseRoutes('')).toEqual([]);
 });
 
-it.each([
-  '10.244.1.0/24',
-  'fd00:10:244:1::/64',
-])('ownRange makes addresses of %s without a pod unreachable, once', (cidr) => {
-  const other = { dst: '10.244.2.0/24', gateway: '1.2.3.4', protocol: '87' };
-  expect(ownRange(range(cidr), JSON.stringify([other]))).toBe(`route replace unreachable ${cidr} proto 87`);
-  const own = { type: 'unreachable', dst: cidr, dev: 'lo', protocol: '87', flags: [] };
-  expect(ownRange(range(cidr), JSON.stringify([other, own]))).toBe('');
-});
+it.each(['10.244.1.0/24', 'fd00:10:244:1::/64'])(
+  'ownRange makes addresses of %s without a pod unreachable, once',
+  (cidr) => {
+    const other = { dst: '10.244.2.0/24', gateway: '1.2.3.4', protocol: '87' };
+    expect(ownRange(range(cidr), JSON.stringify([other]))).toBe(`route replace unreachable ${cidr} proto 87`);
+    const own = { type: 'unreachable', dst: cidr, dev: 'lo', protocol: '87', flags: [] };
+    expect(ownRange(range(cidr), JSON.stringify([other, own]))).toBe('');
+  },
+);
 
 describe('overlay', () => {
   const routes = [

@@ -24,10 +24,10 @@ it.each([
   expect(startErrorOfRefusal(refusal, '/etc/passwd')).toEqual(cause && expect.stringContaining(cause));
 });
 
-it.each([
-  '',
-  'failed to create task for container: ',
-])('an error of runc after "%s" has containerd’s words', (start) => {
-  const message = `${start}failed to create shim task: OCI runtime create failed: runc create failed: x`;
-  expect(cleanStartError(message)).toBe(`${prefix}x`);
-});
+it.each(['', 'failed to create task for container: '])(
+  'an error of runc after "%s" has containerd’s words',
+  (start) => {
+    const message = `${start}failed to create shim task: OCI runtime create failed: runc create failed: x`;
+    expect(cleanStartError(message)).toBe(`${prefix}x`);
+  },
+);

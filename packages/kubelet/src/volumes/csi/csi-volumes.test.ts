@@ -102,17 +102,17 @@ it.each([
   expect(world.isClean).toBe(true);
 });
 
-it.each([
-  'stage',
-  'publish',
-])('a final error of %s after a restart does not mean that nothing is mounted', async (call) => {
-  await start('p');
-  fail(call, { code: 13 });
-  world.kill();
-  await world.run(5_000);
-  await stop('p');
-  expect(world.isClean).toBe(true);
-});
+it.each(['stage', 'publish'])(
+  'a final error of %s after a restart does not mean that nothing is mounted',
+  async (call) => {
+    await start('p');
+    fail(call, { code: 13 });
+    world.kill();
+    await world.run(5_000);
+    await stop('p');
+    expect(world.isClean).toBe(true);
+  },
+);
 
 it('a pod does not wait for its volume to be unstaged, which is retried with a back-off', async () => {
   await start('p');
