@@ -24,7 +24,13 @@ export { applyJsonPatch, FailedTest, unknownOperationFields } from './patch/json
 export { isNestedTooDeeply, NESTING_MAX } from './patch/nesting.ts';
 export { PatchError } from './patch/patch-error.ts';
 export { patchMeta } from './patch/patch-meta.ts';
-export { applyStrategicMerge, type MergeField, type PatchMeta } from './patch/strategic-merge.ts';
+export { itemKind, keyOf } from './patch/strategic-lists.ts';
+export {
+  applyStrategicMerge,
+  combineStrategicPatches,
+  type MergeField,
+  type PatchMeta,
+} from './patch/strategic-merge.ts';
 export * from './patterns/pattern-size.ts';
 export * from './pods/effective-resources.ts';
 export * from './pods/requests.ts';
@@ -36,9 +42,9 @@ export * from './quota/evaluators.ts';
 export { scopeRequirements } from './quota/scopes.ts';
 export { resources, resourceTable } from './resources/generated/table.ts';
 export * from './schema/decode.ts';
-export { emptyValue, jsonKind } from './schema/go-values.ts';
+export { addNullFields, emptyValue, jsonKind } from './schema/go-values.ts';
 export type * from './schema/nodes.ts';
-export { holdsSentEmpty, sentEmptyFields, wasSent } from './schema/sent-empty.ts';
+export { holdsSentEmpty, noteSentEmpty, sentEmptyFields, wasSent, withoutSentEmpty } from './schema/sent-empty.ts';
 export { strictJsonProblems } from './schema/strict-json.ts';
 export { facts } from './schema/table.ts';
 export { canonicalTime, TimeFormatError } from './schema/time.ts';

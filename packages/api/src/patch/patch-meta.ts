@@ -29,6 +29,7 @@ function mergeField(field: Field): MergeField {
     merge: field.patchStrategy.includes('merge'),
     replace: field.patchStrategy.includes('replace'),
     retainKeys: field.patchStrategy.includes('retainKeys'),
+    isNullIfEmpty: field.writesNull === true,
   };
 }
 
@@ -38,11 +39,11 @@ function nestedMeta(node: SchemaNode): PatchMeta | undefined {
       return patchMeta(node);
     case 'array':
       return nestedMeta(node.items);
-    case 'map': {
-      const values = nestedMeta(node.values);
-      return values === undefined
-        ? undefined
-        : { field: () => ({ meta: values, mergeKey: undefined, merge: false, replace: false, retainKeys: false }) };
+    case 'map':
+      return withoutFields(() => 'merging an object in json but data type is not struct, instead is: map');
+    case 'any': {
+      const struct = node.definition?.split('.').at(-1) ?? 'RawExtension';
+      return withoutFields((name) => `unable to find api field in struct ${struct} for the json field "${name}"`);
     }
     case 'string':
     case 'bytes':
@@ -53,7 +54,11 @@ function nestedMeta(node: SchemaNode): PatchMeta | undefined {
     case 'quantity':
     case 'time':
     case 'microTime':
-    case 'any':
       return undefined;
   }
+}
+
+/** Upstream looks strategies up in Go's structs, so it can merge only the top level of a map or of free-form JSON. */
+function withoutFields(refusal: (name: string) => string): PatchMeta {
+  return { field: () => undefined, refusal };
 }

@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apimachinery/pkg/util/strategicpatch/patch.go, normalizeElementOrder.
-import { isObject, type Json, type JsonObject } from '@wherry/formats';
-import { PatchError } from './patch-error.ts';
+import { goText, isList, isObject, type Json } from '@wherry/formats';
+import { goTypeOf, PatchError, unknownDirective, wrongType } from './patch-error.ts';
 
 /**
  * Orders a merged list. Items in the patch follow the patch's order, and server-only items keep theirs. The two
@@ -12,6 +12,9 @@ export function orderList(
   serverOrder: readonly Json[],
   mergeKey: string | undefined,
 ): readonly Json[] {
+  if (mergeKey !== undefined) {
+    for (const list of [merged, patchOrder]) for (const item of list) keyOf(item, mergeKey);
+  }
   if (merged.length < 2) return merged;
   const inPatch = new Positions(patchOrder, mergeKey);
   const onServer = new Positions(serverOrder, mergeKey);
@@ -19,8 +22,11 @@ export function orderList(
   return interleave(sorted(server, onServer), sorted(patch, inPatch), onServer);
 }
 
+/** Deletions come last. They are among the items when two patches are combined. */
 function sorted(items: readonly Json[], order: Positions): readonly Json[] {
-  const ranked = items.map((item) => ({ item, rank: order.of(item) }));
+  const rankOf = (item: Json): number =>
+    isObject(item) && item['$patch'] === 'delete' ? Number.MAX_SAFE_INTEGER : order.of(item);
+  const ranked = items.map((item) => ({ item, rank: rankOf(item) }));
   return ranked.sort((left, right) => left.rank - right.rank).map(({ item }) => item);
 }
 
@@ -98,14 +104,14 @@ export function takeSpecialElements(
     if (directive === undefined) {
       rest.push(item);
     } else if (directive === 'delete') {
-      keyOf(item as JsonObject, mergeKey);
+      keyOf(item, mergeKey);
       deleted.add(item, 0);
     } else if (directive === 'replace') {
       replaced = true;
     } else if (directive === 'merge') {
-      throw new PatchError('malformed', 'merging lists cannot yet be specified in the patch');
+      throw new PatchError('unmergeable', 'merging lists cannot yet be specified in the patch');
     } else {
-      throw new PatchError('malformed', `unknown patch type found: ${String(directive)}`);
+      throw unknownDirective(directive, item);
     }
   }
   return { original: original.filter((item) => deleted.of(item) < 0), patch: rest, replaced };
@@ -128,10 +134,42 @@ export function serverOrderAfter(original: readonly Json[], patch: readonly Json
   return order;
 }
 
-export function keyOf(item: JsonObject, mergeKey: string): Json {
+/** @throws PatchError unless the item is an object that has the key. A null counts as a value. */
+export function keyOf(item: Json, mergeKey: string): Json {
+  if (!isObject(item)) throw wrongType({}, item);
   const value = item[mergeKey];
   if (value === undefined) {
-    throw new PatchError('malformed', `map: ${JSON.stringify(item)} does not contain declared merge key: ${mergeKey}`);
+    throw new PatchError('unmergeable', `map: ${goText(item)} does not contain declared merge key: ${mergeKey}`);
   }
   return value;
+}
+
+/** @throws PatchError unless the lists have items, all of one type, which is neither a list nor null */
+export function itemKind(left: readonly Json[], right: readonly Json[]): 'object' | 'scalar' {
+  const first = left.length > 0 ? left[0] : right[0];
+  if (first === undefined) throw new PatchError('unmergeable', 'no elements in any of the given slices');
+  if (isList(first)) throw new PatchError('unprocessable', 'lists of lists are not supported');
+  const type = goTypeOf(first);
+  const isAlike = (item: Json): boolean => item !== null && goTypeOf(item) === type;
+  if (!left.every(isAlike) || !right.every(isAlike)) {
+    throw new PatchError('unmergeable', `list element types are not identical: ${goText([left, right])}`);
+  }
+  return isObject(first) ? 'object' : 'scalar';
+}
+
+/** The order list must name the items of the patch in their order, and a repeated merge key as often as they have it. */
+export function checkOrder(items: readonly Json[], order: readonly Json[], mergeKey: string | undefined): void {
+  if (order.length === 0) return;
+  const positions = new Positions(order, mergeKey);
+  const named = items.filter((item) => !isObject(item) || item['$patch'] === undefined);
+  if (mergeKey !== undefined) for (const item of named) keyOf(item, mergeKey);
+  const wanted = named.map((item) => positions.of(item));
+  let foundCount = 0;
+  for (const entry of order) {
+    if (positions.of(entry) === wanted[foundCount]) foundCount += 1;
+  }
+  if (foundCount < wanted.length) {
+    const message = `The order in patch list:\n${goText(items)}\n doesn't match $setElementOrder list:\n${goText(order)}\n`;
+    throw new PatchError('unmergeable', message);
+  }
 }

@@ -115,11 +115,36 @@ describe('applyStrategicMerge', () => {
       { spec: { volumes: [{ name: 'v', $retainKeys: ['name', 'hostPath'], hostPath: { path: '/x' } }] } },
       { spec: { volumes: [{ name: 'v', hostPath: { path: '/x' } }] } },
     ],
+    ['drops the nulls of a new field', {}, { spec: { a: null, b: [{ c: null }, null] } }, { spec: { b: [{}, null] } }],
     [
-      'stores new parts without directives and nulls',
-      {},
-      { spec: { $retainKeys: ['b'], a: null, b: 1 } },
-      { spec: { b: 1 } },
+      'keeps the nulls of a list that replaces another',
+      { spec: { tolerations: [{ key: 'a' }] } },
+      { spec: { tolerations: [{ key: null }] } },
+      { spec: { tolerations: [{ key: null }] } },
+    ],
+    [
+      'keeps the nulls of a map that is replaced by directive',
+      { spec: { nodeSelector: { a: '1' } } },
+      { spec: { nodeSelector: { $patch: 'replace', a: null } } },
+      { spec: { nodeSelector: { a: null } } },
+    ],
+    [
+      'drops the nulls of a list that upstream has as null',
+      containers(),
+      containers({ name: 'a', image: null }, {}),
+      containers({ name: 'a' }, {}),
+    ],
+    [
+      'keeps the nulls of a new item',
+      containers({ name: 'a' }),
+      containers({ name: 'b', resources: { limits: { cpu: null } } }),
+      containers({ name: 'b', resources: { limits: { cpu: null } } }, { name: 'a' }),
+    ],
+    [
+      'keeps the nulls of a new list that has an order',
+      { spec: {} },
+      ordered(['a'], { name: 'a', image: null }),
+      containers({ name: 'a', image: null }),
     ],
   ])('%s', (_name, original, patch, expected) => {
     const before = JSON.stringify(original);
@@ -140,9 +165,24 @@ describe('applyStrategicMerge', () => {
       },
     ],
     ['a key more often than the order has it', ordered(['a'], { name: 'a' }, { name: 'a' })],
-    ['fields outside $retainKeys', { spec: { $retainKeys: ['a'], b: 1 } }],
-  ])('refuses %s', (_name, patch) => {
+    ['a null key that another item deletes', containers({ name: null }, { name: null })],
+    ['a null item', { spec: { containers: [null] } }],
+    ['null for a list that has an order', { spec: { '$setElementOrder/containers': [], containers: null } }],
+    ['an order without keys', { spec: { '$setElementOrder/containers': [{}] } }],
+  ])('cannot merge %s', (_name, patch) => {
+    expect(() => merge(containers({ name: 'a' }), patch)).toThrow(expect.objectContaining({ kind: 'unmergeable' }));
+  });
+
+  it('refuses fields outside $retainKeys', () => {
+    const patch = { spec: { $retainKeys: ['a'], b: 1 } };
     expect(() => merge(containers({ name: 'a' }), patch)).toThrow(expect.objectContaining({ kind: 'malformed' }));
+  });
+
+  it('merges only the top level of free-form JSON', () => {
+    const meta = patchMeta(facts.ofKind('apps', 'v1', 'ControllerRevision'));
+    const original = { data: { a: 1, deep: { b: 1 } } };
+    expect(applyStrategicMerge(original, { data: { a: 2 } }, meta)).toEqual({ data: { a: 2, deep: { b: 1 } } });
+    expect(() => applyStrategicMerge(original, { data: { deep: { b: 2 } } }, meta)).toThrow('struct RawExtension');
   });
 });
 
@@ -150,7 +190,11 @@ it.each([
   [{}, { probe: { $patch: 'delete' } }, {}],
   [{}, { probe: { $patch: 'replace', port: 1 } }, {}],
   [{}, { pod: { name: 'a', probe: { $patch: 'delete' } } }, { pod: { name: 'a' } }],
-  [{ atomic: [{ key: 'a' }] }, { atomic: [{ key: 'b', $patch: 'delete' }] }, { atomic: [{ key: 'b' }] }],
+  [
+    { atomic: [{ key: 'a' }] },
+    { atomic: [{ key: 'b', $patch: 'delete' }] },
+    { atomic: [{ key: 'b', $patch: 'delete' }] },
+  ],
 ])('where %j has nothing to merge with, the directive in %j gives %j', (original, patch, expected) => {
   expect(applyStrategicMerge(original, patch, undefined)).toEqual(expected);
 });

@@ -169,6 +169,10 @@ class Decoder {
   }
 
   #map(values: SchemaNode, value: JsonObject): JsonObject {
+    if (this.#notesEmpty && values.type === 'bytes') {
+      const nullKeys = Object.keys(value).filter((key) => value[key] === null);
+      noteSentEmpty(value, nullKeys.length === 0 ? undefined : nullKeys);
+    }
     for (const key in value) {
       const input = value[key];
       if (input === null) {

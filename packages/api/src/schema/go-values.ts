@@ -1,4 +1,5 @@
 // Go's zero values, and the type names in its error messages.
+import { isObject } from '@wherry/formats';
 import type { SchemaNode } from './nodes.ts';
 
 /** The zero value of a type. It replaces a null in a list or map, and fills a missing field that has no `omitempty`. */
@@ -28,6 +29,19 @@ export function emptyValue(node: SchemaNode): unknown {
     case 'microTime':
     case 'any':
       return null;
+  }
+}
+
+/** Adds the nulls that Go writes for unset times and pointers, which a JSON patch can name. It mutates the value. */
+export function addNullFields(node: SchemaNode, value: unknown): void {
+  if (node.type === 'array' && Array.isArray(value)) {
+    for (const item of value) addNullFields(node.items, item);
+  } else if (node.type === 'object' && isObject(value)) {
+    const struct: Record<string, unknown> = value;
+    for (const field of node.fields.values()) {
+      if (struct[field.name] !== undefined) addNullFields(field.node, struct[field.name]);
+      else if (field.writesNull === true) struct[field.name] = null;
+    }
   }
 }
 

@@ -14,7 +14,7 @@ export function noteSentEmpty(struct: object, fields: readonly string[] | undefi
   if (noted[SENT_EMPTY] !== fields) noted[SENT_EMPTY] = fields;
 }
 
-/** The lists and maps of a struct that the request had as `[]` or `{}`. */
+/** The lists and maps of a struct that the request had as `[]` or `{}`; of a map of bytes, the keys that had null. */
 export function sentEmptyFields(struct: object | undefined): readonly string[] {
   return (struct as Noted | undefined)?.[SENT_EMPTY] ?? [];
 }
@@ -24,8 +24,15 @@ export function wasSent<T extends object>(struct: T | undefined, field: keyof T 
   return struct?.[field] !== undefined || sentEmptyFields(struct).includes(field);
 }
 
-/** Whether the request had an empty list or map anywhere in the value. */
+/** Whether the request had an empty list or map anywhere in the value, which is stored as none. */
 export function holdsSentEmpty(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return sentEmptyFields(value).length > 0 || Object.values(value).some(holdsSentEmpty);
+  return sentEmptyFields(value).some((field) => !(field in value)) || Object.values(value).some(holdsSentEmpty);
+}
+
+/** A copy without notes, as the value would be read from the store. */
+export function withoutSentEmpty<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map(withoutSentEmpty) as T;
+  return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, withoutSentEmpty(child)])) as T;
 }

@@ -1,6 +1,7 @@
 // Server-side apply: merges a configuration into an object, and removes the fields that its manager no longer applies.
 // Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, Apply.
 
+import { withoutSentEmpty } from '@wherry/api';
 import { jsonEqual } from '@wherry/formats';
 import { ApplyConflicts } from './conflicts.ts';
 import { fieldSetOf } from './extract.ts';
@@ -53,7 +54,7 @@ type Prepared = ApplyRequest & { readonly managers: readonly Manager[] };
 function managersBefore({ kind, live, managed, writer }: ApplyRequest): readonly Manager[] {
   const managers = managersOf(managed);
   if (managers.length > 0 || live === undefined) return managers;
-  return managersOf(trackCreate(kind, live, undefined, { ...writer, manager: BEFORE_FIRST_APPLY }));
+  return managersOf(trackCreate(kind, withoutSentEmpty(live), undefined, { ...writer, manager: BEFORE_FIRST_APPLY }));
 }
 
 /** Ignores conflicts on fields that still have the value of the last client-side apply. */

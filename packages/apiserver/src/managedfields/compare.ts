@@ -1,5 +1,6 @@
 // The fields that were added, modified and removed between two states of an object.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go.
+import { holdsSentEmpty, sentEmptyFields } from '@wherry/api';
 import { jsonEqual, ownValue } from '@wherry/formats';
 import { subtreeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
@@ -98,10 +99,17 @@ function compareValues(shape: Shape, before: unknown, after: unknown): Change | 
       }
       return compareWhole(before, after);
     case 'scalar':
+      return compareWhole(before, after);
     case 'atomic':
     case 'array':
-      return compareWhole(before, after);
+      return compareWhole(before, after) ?? (hasListWithSentEmpty(after) ? modified : undefined);
   }
+}
+
+/** Upstream compares the lists of an atomic value with `reflect.DeepEqual`, for which an empty field differs from none. */
+function hasListWithSentEmpty(value: unknown): boolean {
+  if (Array.isArray(value)) return holdsSentEmpty(value);
+  return isFields(value) && Object.values(value).some(hasListWithSentEmpty);
 }
 
 function compareWhole(before: unknown, after: unknown): Change | undefined {
@@ -172,6 +180,12 @@ function compareEntries(values: Shape, before: Fields, after: Fields): Change | 
     changes ??= new Changes();
     if (old === undefined) changes.added(fieldElement(name), subtreeOf(values, next));
     else changes.below(fieldElement(name), compareValues(values, old, next));
+  }
+  // Null bytes are stored as empty ones, but differ from them until then.
+  for (const name of sentEmptyFields(after)) {
+    if (ownValue(before, name) !== '' || after[name] !== '') continue;
+    changes ??= new Changes();
+    changes.below(fieldElement(name), modified);
   }
   for (const name in before) {
     if (Object.hasOwn(after, name)) continue;

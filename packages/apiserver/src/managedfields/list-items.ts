@@ -1,7 +1,7 @@
 import { ownValue } from '@wherry/formats';
 import type { EncodedElement } from './element-cache.ts';
 import { compareElements, keyElement, valueElement } from './path-element.ts';
-import type { ListKey, ListShape, SetShape } from './shape.ts';
+import type { ListKey, ListShape, SetShape, StructShape } from './shape.ts';
 import { type Fields, isFields } from './values.ts';
 
 /** The path element of a list item, or upstream's message if it has none. */
@@ -43,6 +43,19 @@ function memberElement({ elements }: SetShape, item: unknown): ItemElement {
   if (Array.isArray(item)) return { problem: 'not supported: associative list with lists as elements' };
   if (isFields(item)) return { problem: "associative list without keys has an element that's a map type" };
   return elements.get([item], () => valueElement(item));
+}
+
+/**
+ * Whether an item of a top-level list lacks its key, as validation allows in a ServiceAccount's `secrets`. Upstream
+ * cannot track such an object: it forgets all managers, and refuses to apply to it.
+ */
+export function hasItemWithoutKey({ fields }: StructShape, object: Fields): boolean {
+  return Object.entries(object).some(([name, value]) => {
+    const shape = fields.get(name)?.shape;
+    return (
+      shape?.kind === 'list' && Array.isArray(value) && value.some((item) => 'problem' in itemElement(shape, item))
+    );
+  });
 }
 
 /** Whether two items have the same keys. This is the common check, and it avoids building their path elements. */

@@ -1,7 +1,8 @@
 // Merges an applied configuration into the live object.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/merge.go.
 
-import { jsonEqual, ownValue, setOwn } from '@wherry/formats';
+import { noteSentEmpty } from '@wherry/api';
+import { jsonEqual, omit, ownValue, setOwn } from '@wherry/formats';
 import { itemElement } from './list-items.ts';
 import { any, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
@@ -22,7 +23,7 @@ function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
     case 'struct':
       return hasNoFields(live) && hasNoFields(config)
         ? config
-        : mergeFields((name) => shape.fields.get(name)?.shape ?? any, live, config);
+        : mergeFields((name) => shape.fields.get(name)?.shape ?? any, live, withoutStoredNulls(shape, live, config));
     case 'map':
       return hasNoFields(live) && hasNoFields(config) ? config : mergeFields(() => shape.values, live, config);
     case 'any':
@@ -39,6 +40,14 @@ function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
   }
 }
 
+/** Leaves out the nulls that change nothing, because upstream's live object has null for such a field too. */
+function withoutStoredNulls({ nullFields }: StructShape, live: unknown, config: unknown): unknown {
+  if (!isFields(live) || !isFields(config)) return config;
+  const isUnset = (value: unknown): boolean => value === undefined || jsonEqual(value, []);
+  const same = nullFields.filter((name) => config[name] === null && isUnset(live[name]));
+  return same.length === 0 ? config : omit(config, ...same);
+}
+
 function mergeFields(shapeOf: (name: string) => Shape, live: unknown, config: unknown): Fields {
   const fromLive: Fields = isFields(live) ? live : {};
   const fromConfig: Fields = isFields(config) ? config : {};
@@ -50,6 +59,8 @@ function mergeFields(shapeOf: (name: string) => Shape, live: unknown, config: un
     merged ??= { ...fromLive };
     setOwn(merged, name, value);
   }
+  // The note is of an earlier request.
+  if (merged !== undefined) noteSentEmpty(merged, undefined);
   return merged ?? fromLive;
 }
 

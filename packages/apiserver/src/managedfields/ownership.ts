@@ -1,4 +1,5 @@
 // Updates the ownership of fields after a change.
+import { holdsSentEmpty, withoutSentEmpty } from '@wherry/api';
 import { type Comparison, compareObjects, isSame } from './compare.ts';
 import { difference, type FieldSet, intersection, isEmpty, union } from './field-set.ts';
 import { type Manager, type ManagerIdentity, mayOwn, sameManager, withFields } from './managers.ts';
@@ -40,7 +41,10 @@ export class ObjectChange {
     if (other === undefined) return undefined;
     const { shape } = other.kind;
     const before = withBlanks(other.kind, other.convert(this.#before));
-    return this.#filtered(compareObjects(shape, before, other.convert(this.#after), skipped));
+    // Upstream's conversion loses the difference between an empty field and none.
+    const converted = other.convert(this.#after);
+    const after = holdsSentEmpty(converted) ? withoutSentEmpty(converted) : converted;
+    return this.#filtered(compareObjects(shape, before, after, skipped));
   }
 
   #filtered(comparison: Comparison): Comparison {

@@ -2,8 +2,9 @@
 // Upstream: sigs.k8s.io/structured-merge-diff/merge/update.go, Update.
 import type { ManagedFieldsEntry } from '@wherry/api';
 import { isSame } from './compare.ts';
-import { difference, isEmpty, union } from './field-set.ts';
+import { isEmpty, union } from './field-set.ts';
 import { FieldsV1 } from './fields-v1.ts';
+import { hasItemWithoutKey } from './list-items.ts';
 import {
   capUpdaters,
   entriesOf,
@@ -35,6 +36,7 @@ export interface Writer {
 
 /** The managedFields of a new object. */
 export function trackCreate(kind: TrackedKind, object: Fields, sent: Entries, writer: Writer): Entries {
+  if (hasItemWithoutKey(kind.shape, object)) return undefined;
   const managers = resetsManagerList(sent) ? [] : (readable(sent ?? []) ?? []);
   const blank = blankFor(kind.blank, object);
   if (managers.length > 0 || !writer.filter.skipsOnly) {
@@ -60,6 +62,7 @@ export function trackUpdate(
   const replacements = managersSent(live, sent, writer.subresource !== '');
   if (replacements === undefined && (live === undefined || live.length === 0)) return undefined;
   if (replacements?.length === 0) return undefined;
+  if (hasItemWithoutKey(kind.shape, before) || hasItemWithoutKey(kind.shape, after)) return undefined;
   const change = new ObjectChange(kind, before, after, writer.filter);
   if (replacements === undefined && isSame(change.own) && !hasOtherVersions(kind, live)) return live;
   return entriesAfterChange(kind, change, replacements ?? managersOf(live), writer);
@@ -94,8 +97,8 @@ function entriesAfterChange(
 ): Entries {
   const identity = identityOf(kind, writer, 'Update');
   const remaining = afterChange(managers, change, identity);
-  const { added, modified, removed } = change.own;
-  const acquired = isSame(change.own) ? added : difference(union(modified, added), removed);
+  const { added, modified } = change.own;
+  const acquired = union(modified, added);
   if (isEmpty(acquired)) return entriesOf(capUpdaters(remaining));
   const existing = remaining.find((manager) => sameManager(manager, identity));
   const fields = existing === undefined ? acquired : union(existing.fields, acquired);

@@ -38,12 +38,13 @@ export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
   prepareForCreate: withoutTopology,
   validateCreate: (errors, slice) => validateSlice(errors, slice),
   warnings: sliceWarnings,
-  // A label names the slice's Service, so a change of labels increments the generation too.
+  // A label names the slice's Service, so a change of labels increments the generation too. As upstream, so does a
+  // topology that is dropped.
   prepareForUpdate: (updated, old) => {
-    const next = sliceSchema.field('endpoints').equal(updated.endpoints, old.endpoints)
-      ? updated
-      : withoutTopology(updated);
-    if (metadataSchema.field('labels').equal(next.metadata?.labels, old.metadata?.labels)) return next;
+    const keepsEndpoints = sliceSchema.field('endpoints').equal(updated.endpoints, old.endpoints);
+    const next = keepsEndpoints ? updated : withoutTopology(updated);
+    if (keepsEndpoints && metadataSchema.field('labels').equal(next.metadata?.labels, old.metadata?.labels))
+      return next;
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   validateChange: (errors, next, old) => {

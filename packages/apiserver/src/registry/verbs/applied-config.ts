@@ -1,27 +1,19 @@
 // Reads the body of a server-side apply.
-import {
-  type ApiObject,
-  badRequest,
-  groupVersion,
-  jsonKind,
-  parseGroupVersion,
-  StatusError,
-  strictJsonProblems,
-} from '@wherry/api';
+import { badRequest, groupVersion, jsonKind, parseGroupVersion, StatusError, strictJsonProblems } from '@wherry/api';
 import { readYaml, yamlProblem } from '@wherry/client';
 import { isObject, type Json } from '@wherry/formats';
 import { BODY_BYTES_MAX, checkNesting } from '../../codecs/body.ts';
 import type { TrackedKind } from '../../managedfields/tracked-kind.ts';
 import { problemsOf } from '../../managedfields/validate.ts';
 import type { Fields } from '../../managedfields/values.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { type ExpectedKind, warningsOf, withoutEmptyGroup } from '../../resources/decode.ts';
 import type { RequestContext } from '../context.ts';
 import type { WriteOptions } from '../options.ts';
 
 /**
  * Parses the applied configuration and checks it against the schema.
- * @throws StatusError BadRequest. Upstream answers 500 to a schema mismatch (until 1.36), although it is a client
- * error.
+ * @throws StatusError BadRequest; as upstream, 500 if it does not fit the schema
  */
 export async function readConfig(
   context: RequestContext,
@@ -37,14 +29,12 @@ export async function readConfig(
     throw badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${reason}`);
   }
   checkType(value, expected);
-  const config = value as ApiObject & Fields;
   if (isObject(value['metadata']) && (value['metadata']['managedFields'] ?? null) !== null) {
     throw badRequest('metadata.managedFields must be nil');
   }
   const problems = problemsOf(tracked.shape, value);
   if (problems !== undefined) {
-    const { name = '', namespace = '' } = isObject(value['metadata']) ? (config.metadata ?? {}) : {};
-    throw badRequest(`failed to create typed patch object (${namespace}/${name}; ${typeText(expected)}): ${problems}`);
+    throw genericError(`failed to create typed patch object (${objectText(value, expected)}): ${problems}`);
   }
   if (duplicates !== undefined && options.fieldValidation !== 'Ignore') {
     if (options.fieldValidation === 'Strict') {
@@ -110,6 +100,12 @@ function checkType(value: { readonly [key: string]: Json }, expected: ExpectedKi
   throw badRequest(`invalid object type: ${typeText({ group, version, kind })}`);
 }
 
-function typeText({ group, version, kind }: Pick<ExpectedKind, 'group' | 'version' | 'kind'>): string {
+/** How upstream's field manager names an object in its errors. */
+export function objectText({ metadata }: Fields, expected: ExpectedKind): string {
+  const { name = '', namespace = '' } = isObject(metadata) ? metadata : {};
+  return `${namespace}/${name}; ${typeText(expected)}`;
+}
+
+export function typeText({ group, version, kind }: Pick<ExpectedKind, 'group' | 'version' | 'kind'>): string {
   return `${group}/${version}, Kind=${kind}`;
 }

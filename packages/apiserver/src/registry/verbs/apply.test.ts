@@ -109,10 +109,10 @@ describe('managedFields after writes other than apply', () => {
     ]);
   });
 
-  it('list items without keys have no manager', async () => {
+  it('an object with a list item without its key has no manager', async () => {
     const body = { metadata: { name: 'keyless' }, secrets: [{}] };
     const { json } = await api.request('POST', `${core}/serviceaccounts?fieldManager=m`, { body });
-    expect(owners(json)).toEqual([['m Update', '{"f:secrets":{".":{}}}']]);
+    expect(owners(json)).toEqual([]);
   });
 
   it('status and object have separate managers', async () => {
@@ -444,14 +444,14 @@ describe('server-side apply', () => {
       'a field that is not known',
       { ...configMap('c', {}), spec: 1 },
       '',
-      400,
+      500,
       'failed to create typed patch object (/c; /v1, Kind=ConfigMap): .spec: field not declared in schema',
     ],
     [
       'a value of the wrong type',
       configMap('c', { a: 1 as unknown as string }, { namespace: 'default' }),
       '',
-      400,
+      500,
       'failed to create typed patch object (default/c; /v1, Kind=ConfigMap): .data.a: expected string, got &value.valueUnstructured{Value:1}',
     ],
     ['keys that stand twice, strictly', yaml, 'fieldValidation=Strict', 400, 'error strict decoding YAML: '],

@@ -1,12 +1,15 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go, applyPatcher.
-import { type ApiObject, applyConflict, badRequest, conflict } from '@wherry/api';
+import { type ApiObject, applyConflict, conflict, type StatusError } from '@wherry/api';
 import { type Json, privateCopy } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaType } from '../../codecs/body.ts';
 import { type Applied, type ApplyRequest, applyConfiguration } from '../../managedfields/apply.ts';
 import { ApplyConflicts } from '../../managedfields/conflicts.ts';
+import { hasItemWithoutKey } from '../../managedfields/list-items.ts';
+import { problemsOf } from '../../managedfields/validate.ts';
 import type { Fields } from '../../managedfields/values.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
 import { servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
@@ -14,7 +17,7 @@ import { fieldManagerOf, trackedKind, writerOf } from '../field-tracking.ts';
 import { checkName } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { entryResponse } from '../responses/object-response.ts';
-import { readConfig } from './applied-config.ts';
+import { objectText, readConfig, typeText } from './applied-config.ts';
 import { type DesiredObject, writeUpdate } from './update.ts';
 
 export const APPLY_TYPE = 'application/apply-patch+yaml';
@@ -49,6 +52,11 @@ function applyToExisting(
 ): DesiredObject {
   const live = servedObject(context.kind, current) as Fields;
   const managed = current.object().metadata?.managedFields;
+  const { shape } = applyRequest.kind;
+  if (hasItemWithoutKey(shape, live)) {
+    const problems = problemsOf(shape, live);
+    throw genericError(`failed to create typed live object (${objectText(live, expected)}): ${problems}`);
+  }
   const applied = applyOrConflict({ ...applyRequest, live, managed });
   return { object: checkName(context, decodedObject(applied, expected)), managed: { entries: applied.managed } };
 }
@@ -89,6 +97,10 @@ export function decodedObject({ object }: Applied, expected: ExpectedKind): ApiO
   const { metadata, ...rest } = object as ApiObject & Fields;
   const { managedFields: _managed, ...meta } = metadata ?? {};
   const copy = privateCopy({ ...rest, metadata: meta } as unknown as Json);
+  const toError = (reason: string, convertersReason = reason): StatusError => {
+    const cause = `unable to convert unstructured object to ${typeText(expected)}: ${convertersReason}`;
+    return genericError(`failed to convert new object (${objectText(object, expected)}) to proper version: ${cause}`);
+  };
   // Upstream does not prune the result of an apply, so validation refuses a null in a custom resource.
-  return decodeValue(copy, { ...expected, nulls: 'keep' }, 'Ignore', (reason) => badRequest(reason)).object;
+  return decodeValue(copy, { ...expected, nulls: 'keep' }, 'Ignore', toError).object;
 }

@@ -48,3 +48,88 @@ it('the second apply of a port whose protocol is null repeats the port', async (
   expect((await api.request('PATCH', path, patch)).status).toBe(201);
   expect((await api.request('PATCH', path, patch)).json.message).toContain('spec.ports[1]: Duplicate value');
 });
+
+const ownersOf = ({ metadata }) => metadata.managedFields?.map(({ manager }) => manager).sort();
+
+it.each([
+  ['networking.k8s.io/v1', 'networkpolicies', (podSelector) => ({ ingress: [{ from: [{ podSelector }] }] })],
+  ['policy/v1', 'poddisruptionbudgets', (selector) => ({ selector })],
+])('a blank label in a replaced selector of %s %s becomes the empty string', async (version, resource, specOf) => {
+  await using api = await startTestServer();
+  const path = `/apis/${version}/namespaces/default/${resource}`;
+  const withLabel = (app) => specOf({ matchLabels: { app } });
+  await api.request('POST', path, { body: { metadata, spec: withLabel('web') } });
+  const patch = patchOf('strategic-merge-patch+json', { spec: withLabel(null) });
+  expect((await api.request('PATCH', `${path}/one`, patch)).json.spec).toMatchObject(withLabel(''));
+});
+
+it.each([
+  [[{ name: null }], 422],
+  [[{ name: null }, { name: null }], 500],
+  [[{}], 500],
+  [[null], 500],
+])('a strategic merge patch with the containers %j gets %i', async (containers, status) => {
+  await using api = await startTestServer();
+  const path = '/api/v1/namespaces/default/podtemplates';
+  const template = { spec: { containers: [{ name: 'a', image: 'a' }] } };
+  await api.request('POST', path, { body: { metadata, template } });
+  const patch = patchOf('strategic-merge-patch+json', { template: { spec: { containers } } });
+  expect((await api.request('PATCH', `${path}/one`, patch)).status).toBe(status);
+});
+
+it('an update takes an atomic list in which it sends an empty field, and a later apply takes nothing', async () => {
+  await using api = await startTestServer();
+  const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
+  const type = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole' };
+  const rule = { apiGroups: [''], resources: ['pods'], verbs: ['get'] };
+  await api.request('POST', `${path}?fieldManager=first`, { body: { metadata, rules: [rule] } });
+  const body = { metadata, rules: [{ ...rule, resourceNames: [] }] };
+  expect(ownersOf((await api.request('PUT', `${path}/one?fieldManager=second`, { body })).json)).toEqual(['second']);
+  const patch = patchOf('apply-patch+yaml', { ...type, metadata, rules: [rule] });
+  const applied = await api.request('PATCH', `${path}/one?fieldManager=third`, patch);
+  expect(ownersOf(applied.json)).toEqual(['second', 'third']);
+});
+
+it('an update takes an empty value of a Secret that it sends as null, and a later apply does not', async () => {
+  await using api = await startTestServer();
+  const path = '/api/v1/namespaces/default/secrets/one';
+  const apply = (manager, data) => {
+    const patch = patchOf('apply-patch+yaml', { apiVersion: 'v1', kind: 'Secret', metadata, data });
+    return api.request('PATCH', `${path}?fieldManager=${manager}`, patch);
+  };
+  await apply('first', { a: '' });
+  const updated = await api.request('PUT', `${path}?fieldManager=second`, { body: { metadata, data: { a: null } } });
+  expect(ownersOf(updated.json)).toEqual(['second']);
+  expect(ownersOf((await apply('third', { b: '' })).json)).toEqual(['second', 'third']);
+});
+
+it('a ServiceAccount with a secret without a name has no managers, and cannot be applied', async () => {
+  await using api = await startTestServer();
+  const path = '/api/v1/namespaces/default/serviceaccounts';
+  await api.request('POST', path, { body: { metadata, secrets: [{ name: 'a' }] } });
+  const updated = await api.request('PUT', `${path}/one`, { body: { metadata, secrets: [{ name: '' }] } });
+  expect(ownersOf(updated.json)).toBeUndefined();
+  const patch = patchOf('apply-patch+yaml', { apiVersion: 'v1', kind: 'ServiceAccount', metadata });
+  expect((await api.request('PATCH', `${path}/one?fieldManager=chart`, patch)).json).toMatchObject({
+    code: 500,
+    message: expect.stringContaining('failed to create typed live object'),
+  });
+});
+
+it('an applied quantity that is empty gets 500', async () => {
+  await using api = await startTestServer();
+  const body = { apiVersion: 'v1', kind: 'ResourceQuota', metadata, spec: { hard: { pods: '' } } };
+  const path = '/api/v1/namespaces/default/resourcequotas/one?fieldManager=chart';
+  expect((await api.request('PATCH', path, patchOf('apply-patch+yaml', body))).json).toMatchObject({
+    code: 500,
+    message: expect.stringContaining('to proper version: unable to convert unstructured object to /v1, Kind=Resource'),
+  });
+});
+
+it('a JSON patch can remove a time that upstream has as null', async () => {
+  await using api = await startTestServer();
+  const path = '/api/v1/namespaces/default/events';
+  await api.request('POST', path, { body: { metadata, involvedObject: { namespace: 'default' } } });
+  const patch = patchOf('json-patch+json', [{ op: 'remove', path: '/firstTimestamp' }]);
+  expect((await api.request('PATCH', `${path}/one`, patch)).status).toBe(200);
+});

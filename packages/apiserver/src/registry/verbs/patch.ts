@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go.
 import {
   type ApiObject,
+  addNullFields,
   applyJsonPatch,
   applyStrategicMerge,
   badRequest,
@@ -29,6 +30,7 @@ import {
 import type { Entry } from '../../cache/entry.ts';
 import { BODY_BYTES_MAX, checkNesting, mediaType } from '../../codecs/body.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { unknownBodyType, unprocessable } from '../../request/router-errors.ts';
 import { type DecodedBody, decodeValue, type ExpectedKind, expectedOf } from '../../resources/decode.ts';
 import type { ServedKind } from '../../resources/served-kind.ts';
@@ -165,7 +167,7 @@ export function patchedObject(
   ]);
 }
 
-/** @throws StatusError BadRequest, Invalid, RequestEntityTooLarge */
+/** @throws StatusError BadRequest, Invalid, RequestEntityTooLarge, or 500 */
 function applyPatch(
   document: Json,
   { type, value }: Pick<ParsedPatch, 'type' | 'value'>,
@@ -174,6 +176,7 @@ function applyPatch(
   try {
     switch (type) {
       case 'json':
+        addNullFields(expected.node, document);
         return applyJsonPatch(document, value);
       case 'merge':
         return applyMergePatch(document, value);
@@ -195,5 +198,7 @@ function toStatusError(error: PatchError): StatusError {
       return requestEntityTooLarge(error.message);
     case 'unprocessable':
       return unprocessable(error);
+    case 'unmergeable':
+      return genericError(error.message, error);
   }
 }

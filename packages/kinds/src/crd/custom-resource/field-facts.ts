@@ -89,7 +89,9 @@ function structNode(schema: JSONSchemaProps, name: string): SchemaNode {
     const implicit = ['apiVersion', 'kind'].map((field) => [field, plainField(field, { type: 'string' })] as const);
     return objectNode(schema, name, new Map([...implicit, ['metadata', plainField('metadata', metadataNode)]]));
   }
-  if (properties === undefined && schema['x-kubernetes-preserve-unknown-fields'] === true) return { type: 'any' };
+  if (properties === undefined && schema['x-kubernetes-preserve-unknown-fields'] === true) {
+    return { type: 'map', values: { type: 'any' } };
+  }
   // As upstream, an object without properties takes any field in an applied configuration. It is pruned later.
   const isOpen = Object.keys(properties ?? {}).length === 0 || additionalProperties === true;
   const node = objectNode(schema, name, new Map());

@@ -162,7 +162,7 @@ export class SchemaCoercer {
     }
     const current = object['metadata'];
     if (current === undefined) return;
-    const { object: metadata, strictProblems, error } = decodeMetadata(privateCopy(current));
+    const { object: metadata, strictProblems, error } = decodeMetadata(privateCopy(current ?? {}));
     if (error !== undefined) {
       this.error ??= `${this.#pathTo('metadata')}: Invalid value: ${JSON.stringify(current)}: ${error}`;
       return;
