@@ -1,5 +1,5 @@
 // Computing and applying patches on the client.
-import type { ApiObject, ObjectNode } from '@wherry/api';
+import type { ApiObject, ObjectNode, PatchMeta } from '@wherry/api';
 import {
   applyJsonPatch,
   applyStrategicMerge,
@@ -15,7 +15,7 @@ import type { Json, JsonObject } from '@wherry/formats';
 import { applyMergePatch, privateCopy } from '@wherry/formats';
 import type { OverrideFlags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
-import { threeWayPatch } from './three-way.ts';
+import { threeWayPatch, twoWayPatch } from './three-way.ts';
 
 /** A patch, and the type to send it as. */
 export interface Patch {
@@ -29,19 +29,35 @@ function schemaOf({ apiVersion = '', kind = '' }: ApiObject): ObjectNode | undef
   return facts.ofKind(group, version, kind);
 }
 
+/** kubectl has no Go types for these groups. Only its apply learns their strategies, from OpenAPI. */
+const UNTYPED_GROUPS = /^(?:apiextensions|apiregistration)\.k8s\.io\//;
+
+/** The patch that makes `live` as `desired`; undefined if it already is. */
+export function patchBetween(live: ApiObject, desired: ApiObject): Patch | undefined {
+  const schema = UNTYPED_GROUPS.test(desired.apiVersion ?? '') ? undefined : schemaOf(desired);
+  return computed(schema, (meta) => twoWayPatch(live as JsonObject, desired as JsonObject, meta));
+}
+
 /**
- * The patch that makes `live` as `desired`; undefined if it already is.
+ * The patch of a client-side apply; undefined if there is nothing to send.
  * @param last has the fields that are removed if `desired` lacks them
  */
-export function patchBetween(live: ApiObject, desired: ApiObject, last: object = live): Patch | undefined {
-  const schema = schemaOf(live);
-  const body = threeWayPatch(
-    last as JsonObject,
-    desired as JsonObject,
-    live as JsonObject,
-    schema && patchMeta(schema),
+export function applyPatchOf(live: ApiObject, desired: ApiObject, last: object): Patch | undefined {
+  return computed(schemaOf(live), (meta) =>
+    threeWayPatch(last as JsonObject, desired as JsonObject, live as JsonObject, meta),
   );
-  return Object.keys(body).length === 0 ? undefined : { type: schema === undefined ? 'merge' : 'strategic', body };
+}
+
+function computed(
+  schema: ObjectNode | undefined,
+  compute: (meta: PatchMeta | undefined) => JsonObject,
+): Patch | undefined {
+  try {
+    const body = compute(schema && patchMeta(schema));
+    return Object.keys(body).length === 0 ? undefined : { type: schema === undefined ? 'merge' : 'strategic', body };
+  } catch (cause) {
+    throw cause instanceof PatchError ? new CommandError(cause.message, { cause }) : cause;
+  }
 }
 
 /** What the server would make of the patch, without defaults and validation. */

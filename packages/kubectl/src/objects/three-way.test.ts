@@ -77,10 +77,15 @@ describe('threeWayPatch', () => {
     expect(threeWayPatch(live, manifest, live, budget)).toEqual(manifest);
   });
 
-  it('keeps the TCP port when the UDP port of the same number is removed', () => {
-    const [tcp, udp] = ['TCP', 'UDP'].map((protocol) => ({ containerPort: 53, protocol }));
-    const [live, manifest] = [[tcp, udp], [tcp]].map((ports) => deployment(pod({ name: 'a', ports })));
-    expect(applyStrategicMerge(live, threeWayPatch(live, manifest, live, schema), schema)).toEqual(manifest);
+  // A deletion names only the number. kubectl sends the TCP port again only if it lacks a field of the UDP port.
+  it.each([
+    [{ containerPort: 53 }, [{ containerPort: 53, protocol: null }]],
+    [{ containerPort: 53, protocol: 'TCP' }, []],
+  ])('removing the UDP port beside %j leaves %j', (tcp, left) => {
+    const withPorts = (ports: readonly object[]) => deployment(pod({ name: 'a', ports }));
+    const live = withPorts([tcp, { containerPort: 53, protocol: 'UDP' }]);
+    const patch = threeWayPatch(live, withPorts([tcp]), live, schema);
+    expect(applyStrategicMerge(live, patch, schema)).toEqual(withPorts(left));
   });
 
   it('refuses an item without its merge key', () => {
@@ -108,6 +113,39 @@ describe('threeWayPatch', () => {
         '$setElementOrder/finalizers': ['b', 'c'],
       },
     });
+  });
+
+  it('sets the order of a set that the manifest does not have sorted', () => {
+    const manifest = { metadata: { finalizers: ['b', 'a'] } };
+    expect(threeWayPatch(manifest, manifest, manifest, schema)).toEqual({
+      metadata: { '$setElementOrder/finalizers': ['b', 'a'] },
+    });
+  });
+
+  it('deletes what the last apply had, although the live object lacks its parent', () => {
+    const [last, manifest] = [{ a: '1', b: '2' }, { a: '1' }].map((labels) => ({ metadata: { labels } }));
+    expect(threeWayPatch(last, manifest, { metadata: {} }, schema)).toEqual({
+      metadata: { labels: { a: '1', b: null } },
+    });
+  });
+
+  it('sends the null of a built-in kind each time', () => {
+    const manifest = deployment({ replicas: null });
+    expect(threeWayPatch(manifest, manifest, deployment({ replicas: 5 }), schema)).toEqual({
+      spec: { replicas: null },
+    });
+  });
+
+  it.each([
+    [{ replicas: null }, { replicas: null }, { replicas: 5 }, {}],
+    [{ replicas: 1 }, { replicas: null }, { replicas: 5 }, { spec: { replicas: null } }],
+    [{}, { replicas: null }, {}, { spec: { replicas: null } }],
+    [{ a: { b: null } }, { a: { b: null } }, {}, {}],
+    [{}, { a: {} }, {}, { spec: { a: {} } }],
+    [{}, { a: {} }, { a: { b: 1 } }, {}],
+    [{}, { list: [{ a: null }] }, { list: [{}] }, { spec: { list: [{}] } }],
+  ])('of a custom resource after %j, with the manifest %j and the live %j, is %j', (last, manifest, live, patch) => {
+    expect(threeWayPatch({ spec: last }, { spec: manifest }, { spec: live }, undefined)).toEqual(patch);
   });
 
   it('replaces lists of custom resources whole', () => {

@@ -33,7 +33,7 @@ import {
   selectManifests,
   withoutVersion,
 } from '../../objects/manifest-mapping.ts';
-import { patchBetween, patchLocally } from '../../objects/patches.ts';
+import { applyPatchOf, patchBetween, patchLocally } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { recorded, writeOptions } from '../../objects/write.ts';
 import { type PrintedObject, parseOutput, printObjects } from '../../printers/printer.ts';
@@ -141,11 +141,10 @@ async function applyOne(
   const object = withLastApplied(recorded(mapped.object, flags));
   const options = writeOptions(flags, namespace, FIELD_MANAGER);
   const live = await unlessNotFound(session.client.get(resource, name, scopeOf(namespace)));
-  const create = () => session.client.create(resource, withoutNullFields(object), options);
   if (live === undefined) {
     if (flags.dryRun === 'client') return { object, done: 'created' };
     setStage('creating');
-    return { object: await create(), done: 'created' };
+    return { object: await session.client.create(resource, withoutNullFields(object), options), done: 'created' };
   }
 
   const last = lastAppliedOf(live);
@@ -156,7 +155,7 @@ async function applyOne(
   }
 
   setStage('patching');
-  const patch = patchBetween(live, object, last ?? {});
+  const patch = applyPatchOf(live, object, last ?? {});
   if (patch === undefined) return { object: live, done: 'unchanged' };
   if (!flags.overwrite) refuseOverwrite(patch.body, patchBetween(last ?? {}, live)?.body, '');
   if (flags.dryRun === 'client') return { object: patchLocally(live, patch), done: 'configured' };
@@ -173,7 +172,8 @@ async function applyOne(
   const deleted = await deleteTarget(session, { resource, namespace, name }, deleteOptions(flags));
   await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
   try {
-    return { object: await create(), done: 'configured' };
+    // As with kubectl, the nulls stay here, so a blank label becomes the empty string.
+    return { object: await session.client.create(resource, object, options), done: 'configured' };
   } catch (error) {
     // The manifest itself is invalid, so the object is put back.
     await session.client.create(resource, withoutVersion(live), options);

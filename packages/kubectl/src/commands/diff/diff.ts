@@ -6,9 +6,9 @@ import { structuredPatch } from 'diff';
 import { type Context, outcomeOf } from '../../command-line/context.ts';
 import type { Comparison } from '../../command-line/machine.ts';
 import { errorText } from '../../errors/error-text.ts';
-import { LAST_APPLIED, lastAppliedOf, withLastApplied, withoutNullFields } from '../../objects/last-applied.ts';
+import { LAST_APPLIED, lastAppliedOf, withLastApplied } from '../../objects/last-applied.ts';
 import { type MappedObject, mapManifest, nameOf, scopeOf, selectManifests } from '../../objects/manifest-mapping.ts';
-import { patchBetween } from '../../objects/patches.ts';
+import { applyPatchOf } from '../../objects/patches.ts';
 import { writeOptions } from '../../objects/write.ts';
 import { toYaml } from '../../printers/printer.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -84,10 +84,10 @@ function dryRun(
   const writeFlags = { ...flags, dryRun: 'server' } as const;
   if (flags.serverSide === true) return applyServerSide(session, mapped, writeFlags);
   const options = writeOptions(writeFlags, namespace, FIELD_MANAGER);
-  if (live === undefined) return session.client.create(resource, withoutNullFields(object), options);
+  if (live === undefined) return session.client.create(resource, object, options);
   const { [LAST_APPLIED]: _, ...annotations } = withLastApplied(object).metadata?.annotations ?? {};
   const wanted = { ...object, metadata: { ...object.metadata, annotations } };
-  const { type, body } = patchBetween(live, wanted, lastAppliedOf(live) ?? {}) ?? { type: 'merge', body: {} };
+  const { type, body } = applyPatchOf(live, wanted, lastAppliedOf(live) ?? {}) ?? { type: 'merge', body: {} };
   return session.client.patch(resource, nameOf(object), body, { ...options, type });
 }
 
