@@ -28,6 +28,16 @@ export function differencesOf(official: PlainAnswer, wherry: PlainAnswer): reado
   return [...new Map(all.map((difference) => [keyOf(difference), difference])).values()];
 }
 
+/**
+ * The differences of the status and the stored object, and a refusal that has an event. Where the official server
+ * panics, which is status 0, any refusal will do.
+ */
+export function outcomeDifferencesOf(official: PlainAnswer, wherry: PlainAnswer): readonly Difference[] {
+  const isRefusedAlike = wherry.status >= 400 && (official.status === wherry.status || official.status === 0);
+  if (isRefusedAlike) return compareEvents(official, wherry);
+  return differencesOf({ ...official, headers: {}, events: [] }, { ...wherry, headers: {}, events: [] });
+}
+
 /** The same text for equal differences, whatever the order of their keys. */
 export function keyOf({ at, official, wherry }: Difference): string {
   return `${at}: official ${textOf(official)} | wherry ${textOf(wherry)}`;

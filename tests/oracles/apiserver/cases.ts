@@ -26,6 +26,13 @@ export interface Case {
   /** Requests that remove the leftovers of an earlier run. Their responses are not compared. */
   readonly before?: readonly ApiRequest[];
   readonly steps: readonly Step[];
+  /** Requests that remove what the case has made. Their responses are not compared. */
+  readonly after?: readonly ApiRequest[];
+  /**
+   * The case is drawn at random, so no accepted difference can name it. Only outcomes are compared, and only the
+   * first step that differs is reported, since the later ones start from different objects.
+   */
+  readonly isRandom?: boolean;
   /** Times and IDs in this text are not masked in any response, so that it shows whether a sent one was stored. */
   readonly literals?: string;
   /** Removes what the case is not about from the body of a response, and from the object of an event. */

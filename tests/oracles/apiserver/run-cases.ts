@@ -1,4 +1,4 @@
-import { type Difference, differencesOf } from './answer-differences.ts';
+import { type Difference, differencesOf, outcomeDifferencesOf } from './answer-differences.ts';
 import type { ApiAnswer } from './api-client.ts';
 import type { Case } from './cases.ts';
 import { Conversation } from './conversation.ts';
@@ -13,6 +13,8 @@ export interface Finding {
   /** The first step is 1. */
   readonly step: number;
   readonly request: string;
+  /** The body of the request. */
+  readonly sent?: unknown;
   readonly differences: readonly Difference[];
   readonly official: PlainAnswer;
   readonly wherry: PlainAnswer;
@@ -60,14 +62,16 @@ export class CaseRunner {
         const answer = `${official.status} ${JSON.stringify(official.body)}`;
         throw new Error(`${each.name}: ${title} expects ${expects}, but the official server answers ${answer}`);
       }
-      const differences = differencesOf(official, wherry);
+      const differences = (each.isRandom ? outcomeDifferencesOf : differencesOf)(official, wherry);
       if (differences.length === 0) continue;
-      this.findings.push({ case: each.name, step: index + 1, request: title, differences, official, wherry });
+      const sent = request.body;
+      this.findings.push({ case: each.name, step: index + 1, request: title, sent, differences, official, wherry });
+      if (each.isRandom) return;
     }
   }
 
   /** Sends all requests of a case to one server. */
-  async #play({ before = [], literals, steps, view }: Case, side: keyof Servers) {
+  async #play({ after = [], before = [], literals, steps, view }: Case, side: keyof Servers) {
     const server = this.#servers[side];
     const conversation = new Conversation(server, this.#watches[side]);
     for (const request of before) await conversation.exchange(request);
@@ -82,6 +86,7 @@ export class CaseRunner {
       const plain = normalise(request, { answer: worded, events }, { isOwn, literals, view, port: server.port });
       played.push({ request, plain });
     }
+    for (const request of after) await conversation.exchange(request);
     return played;
   }
 }

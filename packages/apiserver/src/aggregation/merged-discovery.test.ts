@@ -11,7 +11,12 @@ it('prefers the newest stable version among APIServices of equal priority', () =
       ({ name: `${version}.${group}`, group, version, groupPriority: 50, versionPriority: 5 }) as ExtensionServer,
   );
   merged.setRemote(servers.map((server) => ({ server, resources: [], isStale: false, openApiUrl: undefined })));
-  const local = buildDiscovery([], { serverAddress: '', storedAs: () => undefined, isCustomGroup: () => false });
+  const local = buildDiscovery([], {
+    serverAddress: '',
+    serviceAddress: { clientCIDR: '', serverAddress: '' },
+    storedAs: () => undefined,
+    isCustomGroup: () => false,
+  });
   const { versions } = JSON.parse(String(merged.with(local).group.get(group)?.bytes));
   expect(versions).toMatchObject([{ version: 'v3' }, { version: 'v1' }, { version: 'v4beta1' }]);
 });

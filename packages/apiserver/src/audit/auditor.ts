@@ -2,12 +2,13 @@
 
 import { dns1123SubdomainProblems, type Status } from '@wherry/api';
 import type { Clock } from '@wherry/daemon';
-import { isObject, omit, parseIp, rfc3339Micro, textOfHeader } from '@wherry/formats';
+import { isObject, omit, rfc3339Micro, textOfHeader } from '@wherry/formats';
 import type { Decision } from '../auth/authorizer.ts';
 import { apiUserInfo, nobody, type UserInfo } from '../auth/user.ts';
 import { mediaTypes } from '../codecs/negotiate.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
+import { sourceIps } from '../request/source-ips.ts';
 import {
   type AuditDecision,
   type AuditLevel,
@@ -188,13 +189,6 @@ function objectRef({ group, version, resource, subresource, namespace, name }: R
     apiVersion: version,
     ...(subresource === '' ? {} : { subresource }),
   };
-}
-
-/** Only the last is certain: a client can write the headers. */
-function sourceIps(request: ApiRequest): readonly string[] {
-  const claimed = [...(request.header('x-forwarded-for')?.split(',') ?? []), request.header('x-real-ip') ?? ''];
-  const valid = [...new Set(claimed.map((text) => text.trim()))].filter((text) => parseIp(text) !== undefined);
-  return valid.at(-1) === request.peer.address ? valid : [...valid, request.peer.address];
 }
 
 function withoutManagedFields(object: unknown): unknown {

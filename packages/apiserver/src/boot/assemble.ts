@@ -155,7 +155,6 @@ export function assemble(options: ApiserverOptions): Apiserver {
     clock,
     logger,
     conversion,
-    needsStoredVersion: parts.needsWholeCache,
   });
   const quotas = kinds.storedKind('', 'resourcequotas');
   const admission = new AdmissionChain(
@@ -163,11 +162,12 @@ export function assemble(options: ApiserverOptions): Apiserver {
     new AdmissionMetrics(metrics, clock),
   );
   const addresses = kinds.storedKind('networking.k8s.io', 'ipaddresses');
+  const serviceRanges = parseServiceRanges(options.serviceRange);
   const allocation = new ServiceAllocation({
     objects,
     reader,
     nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange)),
-    ranges: parseServiceRanges(options.serviceRange),
+    ranges: serviceRanges,
     addresses,
     clock,
     random,
@@ -194,6 +194,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     consistency: { ...consistencyRules, ...options.bugs },
     watchMetrics: new WatchMetrics(metrics),
     watchSecondsMin: options.watchSecondsMin || WATCH_SECONDS_MIN,
+    deniesPrivileged: options.admission.deniesPrivileged === true,
     disabledGates: options.disabledGates,
   };
   const bookmarks = new Bookmarks(watchCache, clock);
@@ -227,6 +228,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     tokens,
     version,
     serverAddress: options.serverAddress,
+    serviceRange: serviceRanges[0],
     mergedDiscovery: aggregation.discovery,
     jwksUri: options.jwksUri ?? `https://${options.serverAddress}/openid/v1/jwks`,
   });

@@ -27,6 +27,8 @@ export function documentOf(bytes: Buffer): Document {
 /** The discovery documents in both of upstream's formats: per group and version, and aggregated. */
 export interface Discovery {
   readonly core: Document;
+  /** `core` for a client in the range of Services. */
+  readonly coreForServiceRange: Document;
   readonly groups: Document;
   readonly aggregatedCore: Document;
   readonly aggregatedGroups: Document;
@@ -39,25 +41,35 @@ export interface Discovery {
 /** A resource's storage version; undefined if it is not stored. */
 type StoredAs = (resource: ServedResource) => string | undefined;
 
+interface ServerAddress {
+  readonly clientCIDR: string;
+  readonly serverAddress: string;
+}
+
 export interface DiscoveryOptions {
   readonly serverAddress: string;
+  /** The range of Services, and the `host:port` of the Service `kubernetes`. */
+  readonly serviceAddress: ServerAddress;
   readonly storedAs: StoredAs;
   isCustomGroup(group: string): boolean;
 }
 
 export function buildDiscovery(
   table: readonly ServedResource[],
-  { serverAddress, storedAs, isCustomGroup }: DiscoveryOptions,
+  { serverAddress, serviceAddress, storedAs, isCustomGroup }: DiscoveryOptions,
 ): Discovery {
   const byGroup = grouped(table);
   const core = [...byGroup].filter(([name]) => name === '');
   const named = [...byGroup].filter(([name]) => name !== '');
-  return {
-    core: document({
+  const coreWith = (further: readonly ServerAddress[]): Document =>
+    document({
       kind: 'APIVersions',
       versions: [...(byGroup.get('')?.keys() ?? [])],
-      serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress }],
-    }),
+      serverAddressByClientCIDRs: [{ clientCIDR: '0.0.0.0/0', serverAddress }, ...further],
+    });
+  return {
+    core: coreWith([]),
+    coreForServiceRange: coreWith([serviceAddress]),
     groups: document({
       kind: 'APIGroupList',
       apiVersion: 'v1',

@@ -1,5 +1,6 @@
 import { groupVersion } from '@wherry/api';
 import type { Health, Loaded, Metrics, VersionInfo } from '@wherry/daemon';
+import { formatHostPort, isInCidr } from '@wherry/formats';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { ServiceAccountTokens } from '../auth/service-account-tokens.ts';
 import { isPretty, mediaTypes, negotiate, plainJson, ranges } from '../codecs/negotiate.ts';
@@ -8,10 +9,15 @@ import { bytesResponse, jsonBytesResponse, textResponse, valueResponse } from '.
 import { buildDiscovery, type Discovery, type Document } from '../discovery/discovery.ts';
 import { OpenApi } from '../discovery/open-api.ts';
 import type { FlowControl } from '../flowcontrol/flow-control.ts';
+import { addressAt, type IpRange } from '../registry/allocation/ip-range.ts';
 import type { ApiRequest, ApiResponse, Headers } from '../request/exchange.ts';
 import { isTrue } from '../request/request-info.ts';
 import { notAllowed, pageNotFound } from '../request/router-errors.ts';
+import { sourceIps } from '../request/source-ips.ts';
 import type { KindTable } from '../resources/served-kind.ts';
+
+/** The port of the Service `kubernetes`. */
+const SERVICE_PORT = 443;
 
 export interface RouteOptions {
   readonly kinds: KindTable;
@@ -22,6 +28,8 @@ export interface RouteOptions {
   readonly version: VersionInfo;
   /** The `host:port` that discovery advertises. */
   readonly serverAddress: string;
+  /** The first range of Services. A client in it is also told the address of the Service `kubernetes`. */
+  readonly serviceRange: IpRange;
   /** The jwks_uri of OIDC discovery. */
   readonly jwksUri: string;
   /** Undefined with --enable-priority-and-fairness=false. */
@@ -45,9 +53,13 @@ export class Routes {
   }
 
   get #discovery(): Discovery {
-    const { kinds, serverAddress, mergedDiscovery } = this.#options;
+    const { kinds, serverAddress, serviceRange, mergedDiscovery } = this.#options;
     this.#local ??= buildDiscovery(kinds.resources(), {
       serverAddress,
+      serviceAddress: {
+        clientCIDR: `${addressAt(serviceRange, 0)}/${serviceRange.cidr.split('/')[1]}`,
+        serverAddress: formatHostPort(addressAt(serviceRange, 1), SERVICE_PORT),
+      },
       storedAs: ({ group, version, resource }) => kinds.find(group, version, resource)?.storedKind?.apiVersion,
       isCustomGroup: (group) => kinds.isCustomGroup(group),
     });
@@ -72,7 +84,9 @@ export class Routes {
     const [, first = '', second, third, ...rest] = path.split('/');
     switch (first) {
       case '':
-        return valueResponse(200, { paths: this.#paths() }, plainJson);
+        return this.#index();
+      case 'index.html':
+        return request.path === '/index.html' ? this.#index() : undefined;
       case 'version':
         return second === undefined
           ? valueResponse(200, this.#options.version, negotiate(undefined, true, ['object']))
@@ -109,7 +123,7 @@ export class Routes {
       const { aggregatedCore, aggregatedGroups } = this.#discovery;
       return this.#aggregated(request, group === '' ? aggregatedCore : aggregatedGroups, encoding);
     }
-    const found = this.#document(group, version);
+    const found = this.#document(request, group, version);
     if (found === undefined) return undefined;
     return jsonBytesResponse(
       200,
@@ -119,14 +133,20 @@ export class Routes {
   }
 
   /** @throws StatusError NotFound for a version that a known group does not have */
-  #document(group: string | undefined, version: string | undefined): Document | undefined {
+  #document(request: ApiRequest, group: string | undefined, version: string | undefined): Document | undefined {
     const discovery = this.#discovery;
     if (group === undefined) return discovery.groups;
-    const ofGroup = group === '' ? discovery.core : discovery.group.get(group);
+    const ofGroup = group === '' ? this.#core(request) : discovery.group.get(group);
     if (ofGroup === undefined || version === undefined) return ofGroup;
     const found = discovery.resources.get(groupVersion({ group, version }));
     if (found === undefined) throw pageNotFound();
     return found;
+  }
+
+  #core(request: ApiRequest): Document {
+    const [client = ''] = sourceIps(request);
+    const { core, coreForServiceRange } = this.#discovery;
+    return isInCidr(client, this.#options.serviceRange.cidr) ? coreForServiceRange : core;
   }
 
   #aggregated(request: ApiRequest, found: Document, encoding: 'json' | 'protobuf'): ApiResponse {
@@ -189,14 +209,15 @@ export class Routes {
     });
   }
 
-  #paths(): readonly string[] {
+  #index(): ApiResponse {
     const { resources, group } = this.#discovery;
     const groups = [...group.keys()].map((name) => `/apis/${name}`);
     const versions = [...resources.keys()].map((name) => (name === 'v1' ? '/api/v1' : `/apis/${name}`));
     const documents = ['/api', '/apis', '/openapi/v2', '/openapi/v3', '/version'];
     const operations = ['/healthz', '/livez', '/readyz', '/metrics'];
     const openId = ['/.well-known/openid-configuration', '/openid/v1/jwks'];
-    return [...documents, ...operations, ...openId, ...groups, ...versions].sort();
+    const paths = [...documents, ...operations, ...openId, ...groups, ...versions].sort();
+    return valueResponse(200, { paths }, plainJson);
   }
 }
 

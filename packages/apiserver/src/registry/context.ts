@@ -42,6 +42,8 @@ export interface Registry {
   readonly watchSecondsMin: number;
   /** Whether one object that cannot be read or converted keeps its whole resource's cache from serving. */
   readonly needsWholeCache: boolean;
+  /** --allow-privileged=false */
+  readonly deniesPrivileged: boolean;
   readonly disabledGates: ReadonlySet<string> | undefined;
 }
 

@@ -3,6 +3,7 @@
     - suite: requests
       cases:
         - GET /
+        - GET /index.html
       differences:
         - at: body.paths (items that the other lacks)
           official: '"/apis/", "/healthz/autoregister-completion", "/healthz/etcd", "/healthz/log", "/healthz/ping", "/healthz/poststarthook/… <sha256 0c4dfbb1c6c4>'
@@ -79,52 +80,6 @@
         - at: body.columnDefinitions[]
           official: <absent>
           wherry: {name: Age, type: string, format: '', description: <description>, priority: 0}
-
-- reason: Upstream counts each topology that it drops as a change, although nothing has changed.
-  entries:
-    - suite: lifecycle
-      cases:
-        - EndpointSlice full
-      differences:
-        - at: body.metadata.generation
-          official: 11
-          wherry: 10
-        - at: events[0].metadata.generation
-          official: 11
-          wherry: 10
-    - suite: invalid-updates
-      cases:
-        - 'EndpointSlice full-standing: addressType = "IPv4"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology = {"a":"b","":"x"}'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology = {"a":"b","bad key!":"x"}'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = ""'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "-dash"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "../up"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "0"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "10.0.0.300"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "Bad Value!"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "a/b"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = "é"'
-        - 'EndpointSlice full-standing: endpoints.0.deprecatedTopology.a = null'
-        - 'EndpointSlice full-standing: metadata.annotations = {"x":"x"}'
-        - 'EndpointSlice full-standing: metadata.annotations = {}'
-        - 'EndpointSlice full-standing: metadata.creationTimestamp = "2026-01-01T00:00:00Z"'
-        - 'EndpointSlice full-standing: metadata.finalizers = []'
-        - 'EndpointSlice full-standing: metadata.generateName = "x"'
-        - 'EndpointSlice full-standing: metadata.generation = 1'
-        - 'EndpointSlice full-standing: metadata.managedFields = []'
-        - 'EndpointSlice full-standing: metadata.managedFields = [{"apiVersion":"x","fieldsType":"x","fieldsV1":{},"manager":"x","operation":"…'
-        - 'EndpointSlice full-standing: metadata.ownerReferences = []'
-        - 'EndpointSlice full-standing: metadata.ownerReferences = [{"apiVersion":"x","blockOwnerDeletion":true,"controller":true,"kind":"x","na…'
-        - 'EndpointSlice full-standing: metadata.selfLink = "x"'
-        - 'EndpointSlice full-standing: ports.0.protocol = "TCP"'
-        - 'EndpointSlice full-standing: ports.0.protocol = absent'
-        - 'EndpointSlice full-standing: ports.0.protocol = null'
-      differences:
-        - at: body.metadata.generation
-          official: 2
-          wherry: 1
 
 - reason: What autoscaling/v1 has no field for is JSON in annotations. Wherry's has another order and the names of the API, and is in a Table's metadata too.
   entries:
@@ -283,45 +238,6 @@
           official: {f:annotations: {.: {}, f:autoscaling.alpha.kubernetes.io/current-metrics: {}}}
           wherry: <absent>
 
-- reason: Upstream forgets all field managers once a list has an item without a key.
-  entries:
-    - suite: invalid-objects
-      cases:
-        - 'ServiceAccount full: secrets = [null]'
-        - 'ServiceAccount full: secrets.0 = null'
-        - 'ServiceAccount full: secrets.0.name = ""'
-        - 'ServiceAccount full: secrets.0.name = absent'
-        - 'ServiceAccount full: secrets.0.name = null'
-      differences:
-        - at: body.metadata.managedFields
-          official: <absent>
-          wherry: [{manager: unknown, operation: Update, apiVersion: v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:automountServiceAccountToken: {}, f:imagePullSecrets: {}, f:metadata: {f:annotations: {.: {}, f:kubernetes.io/enforce-mountable-secrets: {}}}, f:secrets: {.: {}}}}]
-    - suite: invalid-objects
-      cases:
-        - 'ServiceAccount full: secrets = [{"name":"s"},{}]'
-      differences:
-        - at: body.metadata.managedFields
-          official: <absent>
-          wherry: [{manager: unknown, operation: Update, apiVersion: v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:automountServiceAccountToken: {}, f:imagePullSecrets: {}, f:metadata: {f:annotations: {.: {}, f:kubernetes.io/enforce-mountable-secrets: {}}}, f:secrets: {.: {}, 'k:{"name":"s"}': {}}}}]
-    - suite: invalid-updates
-      cases:
-        - 'ServiceAccount full-standing: secrets = [null]'
-        - 'ServiceAccount full-standing: secrets.0 = null'
-        - 'ServiceAccount full-standing: secrets.0.name = ""'
-        - 'ServiceAccount full-standing: secrets.0.name = absent'
-        - 'ServiceAccount full-standing: secrets.0.name = null'
-      differences:
-        - at: body.metadata.managedFields
-          official: <absent>
-          wherry: [{manager: unknown, operation: Update, apiVersion: v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:automountServiceAccountToken: {}, f:imagePullSecrets: {}, f:metadata: {f:annotations: {.: {}, f:kubernetes.io/enforce-mountable-secrets: {}}}, f:secrets: {}}}]
-    - suite: invalid-updates
-      cases:
-        - 'ServiceAccount full-standing: secrets = [{"name":"s"},{}]'
-      differences:
-        - at: body.metadata.managedFields
-          official: <absent>
-          wherry: [{manager: unknown, operation: Update, apiVersion: v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:automountServiceAccountToken: {}, f:imagePullSecrets: {}, f:metadata: {f:annotations: {.: {}, f:kubernetes.io/enforce-mountable-secrets: {}}}, f:secrets: {.: {}, 'k:{"name":"s"}': {}}}}]
-
 - reason: Upstream keeps the QoS class that a client sends for a new pod.
   entries:
     - suite: invalid-objects
@@ -447,37 +363,4 @@
       differences:
         - at: body.metadata.selfLink
           official: x
-          wherry: <absent>
-
-- reason: When an update repeats an item of a list, upstream leaves the item and the list with their earlier manager too.
-  entries:
-    - suite: invalid-updates
-      cases:
-        - 'ServiceAccount full-standing: secrets = [{"name":"s"},{"name":"s"}]'
-      differences:
-        - at: body.metadata.managedFields[].fieldsV1.f:secrets..
-          official: {}
-          wherry: <absent>
-        - at: body.metadata.managedFields[].fieldsV1.f:secrets.k:{"name":"s"}
-          official: {}
-          wherry: <absent>
-    - suite: invalid-updates
-      cases:
-        - 'ValidatingAdmissionPolicy oracle-full-standing: spec.variables = [{"name":"size","expression":"object.spec.size"},{"name":"size","expression":…'
-      differences:
-        - at: body.metadata.managedFields[].fieldsV1.f:spec.f:variables..
-          official: {}
-          wherry: <absent>
-        - at: body.metadata.managedFields[].fieldsV1.f:spec.f:variables.k:{"name":"size"}
-          official: {}
-          wherry: <absent>
-    - suite: invalid-updates
-      cases:
-        - 'VolumeAttributesClass oracle-full-standing: metadata.finalizers = ["kubernetes.io/vac-protection","kubernetes.io/vac-protection"]'
-      differences:
-        - at: body.metadata.managedFields[].fieldsV1.f:metadata.f:finalizers..
-          official: {}
-          wherry: <absent>
-        - at: body.metadata.managedFields[].fieldsV1.f:metadata.f:finalizers.v:"kubernetes.io/vac-protection"
-          official: {}
           wherry: <absent>

@@ -151,6 +151,10 @@ const plain: readonly PatientRequest[] = [
       `/api/v1/watch/namespaces/${namespace}/configmaps?timeoutSeconds=1`,
     ].map((path) => ({ method, path })),
   ),
+  ...['10.96.0.7', '192.0.2.1, 10.96.0.7'].map((client) => get('/api', { 'x-forwarded-for': client })),
+  get('/api', { 'x-real-ip': '10.96.0.7' }),
+  get('/index.html'),
+  get('/index.html/'),
   get('/api', { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' }),
   // The history of a custom resource begins with its CRD, so both servers must send 410.
   { ...get(`${boxes}?watch=true&resourceVersion=1&timeoutSeconds=1`), until: 200 },

@@ -1,6 +1,7 @@
 import type { ApiAnswer, ApiRequest } from '../api-client.ts';
 import { type Case, namespace, type Step, type Suite } from '../cases.ts';
 import { appliers } from './appliers.ts';
+import { droppedVersion } from './dropped-version.ts';
 
 const core = `/api/v1/namespaces/${namespace}`;
 const maps = `${core}/configmaps`;
@@ -193,6 +194,6 @@ const pod: Case = {
 /** Scenarios of dependent requests. */
 export const stories: Suite = {
   *cases(): Iterable<Case> {
-    yield* [pages, rights, tokens, pod, appliers];
+    yield* [pages, rights, tokens, pod, appliers, droppedVersion];
   },
 };

@@ -40,7 +40,7 @@ beforeAll(async () => {
   ];
   const configuration = { ...defaultConfiguration, optional };
   api = await startTestServer({
-    admission: { enable, disable: ['ServiceAccount'], configuration, imagePolicyWebhook, deniesPrivileged: true },
+    admission: { enable, disable: ['ServiceAccount'], configuration, imagePolicyWebhook },
   });
 });
 afterAll(async () => {
@@ -56,7 +56,6 @@ const create = async (resource, fields, namespace = 'default') =>
     })
   ).json;
 const pod = (spec, container) => ({ spec: { containers: [{ name: 'c', image: 'web:1', ...container }], ...spec } });
-const privileged = pod({}, { securityContext: { privileged: true } });
 const byZone = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone' }] } };
 
 test('a pod gets the pull policy and the node selector', async () => {
@@ -72,8 +71,6 @@ test.each([
   ['pods', 403, 'denied one or more images: unsigned', pod({}, { image: 'unsigned' })],
   ['pods', 403, 'is forbidden', pod({}, { image: 'unknown' })],
   ['pods', 403, 'has TopologyKey zone', pod({ affinity: byZone })],
-  ['pods', 422, 'spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy', privileged],
-  ['podtemplates', 422, 'template.spec.containers[0].securityContext.privileged', { template: privileged }],
   ['services', 403, 'Use of external IPs is denied', { spec: { ports: [{ port: 1 }], externalIPs: ['192.0.2.1'] } }],
 ])('%s get %d: %s', async (resource, code, message, fields) => {
   expect(await create(resource, fields)).toMatchObject({ code, message: expect.stringContaining(message) });

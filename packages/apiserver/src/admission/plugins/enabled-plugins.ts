@@ -11,7 +11,6 @@ import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import type { AdmissionPlugin, PluginHooks } from '../chain.ts';
 import { MatchConditions } from '../matching/conditions.ts';
 import { alwaysPullImages } from '../optional/always-pull-images.ts';
-import { denyPrivileged } from '../optional/deny-privileged.ts';
 import { eventRateLimit } from '../optional/event-rate-limit.ts';
 import { podNodeSelector } from '../optional/pod-node-selector.ts';
 import {
@@ -96,13 +95,7 @@ export interface AdmissionDependencies {
 /** Upstream's plugins that can only be disabled. */
 const notImplemented = new Set(['NamespaceAutoProvision', 'NodeDeclaredFeatureValidator', 'PodTolerationRestriction']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
-const alwaysOn = new Set([
-  'DenyPrivileged',
-  'DeviceAdminAccess',
-  'ParameterAccess',
-  'PodCertificateSigning',
-  'RBACEscalation',
-]);
+const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificateSigning', 'RBACEscalation']);
 
 /**
  * The enabled plugins, in upstream's order.
@@ -146,7 +139,7 @@ function withoutImagePolicy(): never {
 }
 
 function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlugin | Optional)[] {
-  const { imagePolicyWebhook = withoutImagePolicy, deniesPrivileged } = dependencies.admission;
+  const { imagePolicyWebhook = withoutImagePolicy } = dependencies.admission;
   const { reader, objects, quotas, rbac, authorizer, clock, random, metrics } = dependencies;
   const { podSecurity: podSecurityOptions, limitedResources, credentials } = dependencies.admission.configuration;
   const caller = new WebhookCaller({
@@ -165,7 +158,6 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     parameters: new Parameters(dependencies.kinds, reader),
   };
   return [
-    ...(deniesPrivileged ? [denyPrivileged] : []),
     { name: 'AlwaysAdmit', create: () => ({}) },
     namespaceLifecycle(reader),
     { name: 'NamespaceExists', create: () => namespaceExists(reader) },

@@ -236,13 +236,27 @@ it('with upstream failures, one object that cannot be converted stops the lists 
   expect((await api.request('GET', empty)).status).toBe(200);
 });
 
-it('with upstream failures, an object is unreadable if its stored version has left the definition', async () => {
+it('an object is unreadable while the definition lacks its stored version', async () => {
   const stored = { ...place('old', 'v0', {}), metadata: { name: 'old', namespace: 'default', uid: 'u' } };
   await api.storage.create('/registry/net.example/places/default/old', Buffer.from(JSON.stringify(stored)));
-  await using other = await startTestServer({ storage: api.storage, mitigations: new Set() });
-  await other.server.customKinds.settled();
-  expect((await other.request('GET', `${path('v2')}/old`)).json).toMatchObject({
-    code: 500,
-    message: expect.stringContaining('request to convert CR from an invalid group/version: net.example/v0'),
-  });
+  await api.server.registry.objects.fresh();
+  const old = `${path('v1')}/old`;
+  const patch = { body: {}, contentType: 'application/merge-patch+json' };
+  const answers = [
+    await api.request('GET', old),
+    await api.request('GET', path('v1')),
+    await api.request('GET', `${path('v1')}?watch=true`),
+    await api.request('PATCH', old, patch),
+    await api.request('DELETE', old),
+  ];
+  const message = expect.stringContaining('request to convert CR from an invalid group/version: net.example/v0');
+  for (const { json } of answers) expect(json).toMatchObject({ code: 500, message });
+
+  // A write migrates it, once the version is back.
+  const conversion = { strategy: 'None', webhook: null };
+  await api.request('PATCH', `${definitions}/places.net.example`, { ...patch, body: { spec: { conversion } } });
+  await store([v1(true), v2(false), { ...version('v0', {}, false), served: false }]);
+  expect((await api.request('PATCH', old, patch)).status).toBe(200);
+  await store([v1(true), v2(false)]);
+  expect((await api.request('GET', old)).status).toBe(200);
 });

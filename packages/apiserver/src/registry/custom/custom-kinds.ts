@@ -30,8 +30,6 @@ export interface CustomKindsOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly conversion: ConversionOptions;
-  /** See `servedDefinition`. */
-  readonly needsStoredVersion: boolean;
 }
 
 export class CustomKinds {
@@ -138,11 +136,7 @@ export class CustomKinds {
     const fingerprint = fingerprintOf(definition);
     const isTerminating = isCrdConditionTrue(definition, 'Terminating');
     if (old?.fingerprint === fingerprint && old.isTerminating === isTerminating) return;
-    const served = servedDefinition(
-      definition,
-      conversionOf(definition, this.#options.conversion),
-      this.#options.needsStoredVersion,
-    );
+    const served = servedDefinition(definition, conversionOf(definition, this.#options.conversion));
     const isCacheValid = old?.served.cacheFingerprint === served.cacheFingerprint;
     const cache = isCacheValid ? old.storedKind.cache : await watchCache.fill(served.cached, signal);
     // An open watch has the former versions, conversion and columns. As upstream, its client must open it again.

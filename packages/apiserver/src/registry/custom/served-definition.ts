@@ -45,14 +45,10 @@ const objectVerbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'crea
 const subresourceVerbs = ['get', 'patch', 'update'];
 
 /**
+ * As upstream, an object is unreadable if the definition has lost the version in which it is stored.
  * @param convert undefined for conversion strategy None
- * @param needsStoredVersion as upstream, an object is unreadable if the definition has lost its version
  */
-export function servedDefinition(
-  definition: CustomResourceDefinition,
-  convert: Convert | undefined,
-  needsStoredVersion = false,
-): ServedDefinition {
+export function servedDefinition(definition: CustomResourceDefinition, convert: Convert | undefined): ServedDefinition {
   const { spec, status } = definition;
   const { group } = spec;
   const names = status?.acceptedNames ?? spec.names;
@@ -79,7 +75,7 @@ export function servedDefinition(
     attributesOf: attributeExtractor({ fieldSelectors }),
     decode(stored) {
       const object = decodeCustom(stored);
-      if (!needsStoredVersion || versionOf(object) !== undefined) return object;
+      if (versionOf(object) !== undefined) return object;
       throw new Error(`request to convert CR from an invalid group/version: ${object.apiVersion}`);
     },
     ...(convert === undefined
@@ -100,7 +96,7 @@ export function servedDefinition(
       storage.version.name,
       (convert === undefined ? [storage] : all).map(({ version }) => version.schema),
       Object.keys(fieldSelectors),
-      needsStoredVersion && all.map(({ version }) => version.name),
+      all.map(({ version }) => version.name),
       convert === undefined,
     ]),
     storedKind: (cache) => {

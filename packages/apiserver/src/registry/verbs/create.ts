@@ -45,6 +45,7 @@ import { clientMetadata, generatedName, metadataErrors } from '../metadata.ts';
 import { inNamespace } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
+import { privilegeErrors } from '../privileges.ts';
 import { entryResponse } from '../responses/object-response.ts';
 
 /** Upstream's number of attempts to find a free name for `generateName`. */
@@ -212,6 +213,7 @@ async function prepareAndValidate(
   const errors = [
     ...metadataErrors({ ...storedKind, strategy }, candidate.metadata ?? {}),
     ...withErrorLimit(() => strategy.validate(candidate, strategyInput)),
+    ...(registry.deniesPrivileged ? privilegeErrors(storedKind, candidate) : []),
   ];
   if (errors.length > 0) {
     throw invalid(storedKind, name, errors);

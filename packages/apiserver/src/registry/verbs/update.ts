@@ -32,6 +32,7 @@ import { checkName } from '../name-checks.ts';
 import { parseWriteOptions } from '../options.ts';
 import { withoutRepeatedOwners } from '../owner-references.ts';
 import { checkStoredUid, preconditionFailed } from '../preconditions.ts';
+import { privilegeUpdateErrors } from '../privileges.ts';
 import { entryResponse } from '../responses/object-response.ts';
 import { afterRemoval } from './after-removal.ts';
 import { createObject, type KnownManagers } from './create.ts';
@@ -179,6 +180,7 @@ async function planUpdate(
   const errors: readonly FieldError[] = [
     ...metadataUpdateErrors(kind, candidate.metadata ?? {}, old.metadata ?? {}),
     ...withErrorLimit(() => rules?.validateUpdate(candidate, old, strategyInput) ?? []),
+    ...(registry.deniesPrivileged ? privilegeUpdateErrors(storedKind, info.subresource, candidate, old) : []),
   ];
   if (errors.length > 0) {
     throw invalid(storedKind, info.name, errors);
