@@ -18,7 +18,10 @@ export class PatchError extends Error {
 }
 
 export function unknownDirective(directive: Json, object: Json): PatchError {
-  return new PatchError('unmergeable', `unknown patch type: ${goText(directive)} in map: ${goText(object)}`);
+  return new PatchError(
+    'unmergeable',
+    `unknown patch type: ${directive === null ? '%!s(<nil>)' : goText(directive)} in map: ${goText(object)}`,
+  );
 }
 
 /** @param expected any value of the right type */

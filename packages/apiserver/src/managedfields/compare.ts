@@ -6,7 +6,7 @@ import { subtreeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
 import { itemsByElement, sameKeys } from './list-items.ts';
 import { fieldElement } from './path-element.ts';
-import { fieldOf, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
+import { any, fieldOf, type ListShape, type SetShape, type Shape, type StructShape } from './shape.ts';
 import { type Fields, hasNoFields, isEmptyList, isFields } from './values.ts';
 
 export interface Comparison {
@@ -94,10 +94,7 @@ function compareValues(shape: Shape, before: unknown, after: unknown): Change | 
       if (isEmptyList(before) && isEmptyList(after)) return compareWhole(before, after);
       return compareItems(shape, before, after);
     case 'any':
-      if (isFields(before) && isFields(after) && !(hasNoFields(before) && hasNoFields(after))) {
-        return compareEntries(shape, before, after);
-      }
-      return compareWhole(before, after);
+      return compareSchemaless(before, after);
     case 'scalar':
       return compareWhole(before, after);
     case 'atomic':
@@ -110,6 +107,14 @@ function compareValues(shape: Shape, before: unknown, after: unknown): Change | 
 function hasListWithSentEmpty(value: unknown): boolean {
   if (Array.isArray(value)) return holdsSentEmpty(value);
   return isFields(value) && Object.values(value).some(hasListWithSentEmpty);
+}
+
+/** A null counts as an object without fields. Any other value in the place of an object is a modification too. */
+function compareSchemaless(before: unknown, after: unknown): Change | undefined {
+  if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);
+  const change = compareEntries(any, asFields(before), asFields(after));
+  const areObjects = [before, after].every((value) => value === null || isFields(value));
+  return areObjects ? change : { added: change?.added, modified: leaf, removed: change?.removed };
 }
 
 function compareWhole(before: unknown, after: unknown): Change | undefined {

@@ -27,7 +27,8 @@ function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
     case 'map':
       return hasNoFields(live) && hasNoFields(config) ? config : mergeFields(() => shape.values, live, config);
     case 'any':
-      return isFields(live) && isFields(config) && !(hasNoFields(live) && hasNoFields(config))
+      // Without a schema, a null counts as an object without fields.
+      return !hasNoFields(live) && (config === null || isFields(config))
         ? mergeFields(() => any, live, config)
         : config;
     case 'list':

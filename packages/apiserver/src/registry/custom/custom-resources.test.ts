@@ -432,3 +432,36 @@ it('a custom resource with the name of a review needs its namespace', async () =
   const { json } = await api.request('POST', target, { body: object('Localsubjectaccessreview', 'a') });
   expect(json.message).toBe('namespaces "absent" not found');
 });
+
+describe('blanks in an applied custom resource', () => {
+  const open = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+  const properties = {
+    free: open,
+    port: { 'x-kubernetes-int-or-string': true },
+    inner: { ...open, 'x-kubernetes-embedded-resource': true },
+  };
+  const path = '/apis/shop.example/v1/namespaces/default/blanks';
+  const inner = { apiVersion: 'v1', kind: 'ConfigMap' };
+  const apply = (name: string, manager: string, fields: object) =>
+    api.request('PATCH', `${path}/${name}?fieldManager=${manager}`, {
+      body: { apiVersion: 'shop.example/v1', kind: 'Blank', metadata: { name }, spec: fields },
+      contentType: 'application/apply-patch+yaml',
+    });
+  beforeAll(() =>
+    define(definition('blanks', { schema: { openAPIV3Schema: schemaOf({ type: 'object', properties }) } })),
+  );
+
+  it.each([
+    ['free', [], 500],
+    ['port', {}, 422],
+    ['inner', { ...inner, apiVersion: null }, 422],
+    ['inner', { ...inner, metadata: null }, 201],
+  ])('%s as %j gets %i', async (field, value, status) => {
+    expect((await apply('single', 'chart', { [field]: value })).status).toBe(status);
+  });
+
+  it('a null leaves the free-form object of another manager', async () => {
+    await apply('shared', 'first', { free: { deep: { a: 1 } } });
+    expect((await apply('shared', 'second', { free: { deep: null } })).json.spec).toEqual({ free: { deep: { a: 1 } } });
+  });
+});

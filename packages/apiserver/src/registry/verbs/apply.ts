@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/patch.go, applyPatcher.
-import { type ApiObject, applyConflict, conflict, type StatusError } from '@wherry/api';
+import { type ApiObject, applyConflict, conflict, invalid, type StatusError } from '@wherry/api';
 import { type Json, privateCopy } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { mediaType } from '../../codecs/body.ts';
@@ -98,9 +98,19 @@ export function decodedObject({ object }: Applied, expected: ExpectedKind): ApiO
   const { managedFields: _managed, ...meta } = metadata ?? {};
   const copy = privateCopy({ ...rest, metadata: meta } as unknown as Json);
   const toError = (reason: string, convertersReason = reason): StatusError => {
+    if (expected.decoder !== undefined) return invalidCustomObject(expected, metadata?.name ?? '', reason);
     const cause = `unable to convert unstructured object to ${typeText(expected)}: ${convertersReason}`;
     return genericError(`failed to convert new object (${objectText(object, expected)}) to proper version: ${cause}`);
   };
   // Upstream does not prune the result of an apply, so validation refuses a null in a custom resource.
   return decodeValue(copy, { ...expected, nulls: 'keep' }, 'Ignore', toError).object;
+}
+
+/**
+ * Upstream leaves what is wrong with an applied embedded resource to validation.
+ * @param reason a field's path and its error
+ */
+function invalidCustomObject(expected: ExpectedKind, name: string, reason: string): StatusError {
+  const [field = '', ...rest] = reason.split(': ');
+  return invalid(expected, name, [{ type: 'FieldValueInvalid', field, message: rest.join(': ') }]);
 }

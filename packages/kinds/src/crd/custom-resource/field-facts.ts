@@ -60,7 +60,7 @@ function mapType(schema: JSONSchemaProps): { readonly mapType?: 'atomic' | 'gran
 }
 
 function schemaNode(schema: JSONSchemaProps, name: string): SchemaNode {
-  if (schema['x-kubernetes-int-or-string'] === true) return { type: 'intOrString' };
+  if (schema['x-kubernetes-int-or-string'] === true) return { type: 'any' };
   switch (schema.type) {
     case 'string':
     case 'boolean':
