@@ -1,3 +1,6 @@
 import { testComparisons } from './comparison-tests.ts';
 
-testComparisons([['extremes', {}]]);
+testComparisons([
+  ['extremes', {}],
+  ['random-blanks', {}],
+]);

@@ -5,6 +5,18 @@ import { startTestServer } from '../testing/test-server.ts';
 
 const RUNS = 1_500;
 
+/** The mistakes of a client that upstream answers with 500. */
+const UPSTREAM_500 = [
+  'resourceVersion should not be set',
+  'failed to create typed patch object',
+  'failed to create typed live object',
+  'unable to convert unstructured object',
+  'unknown patch type',
+  'does not contain declared merge key',
+  'list element types are not identical',
+  ', but received a ',
+];
+
 /** A bug shows as a 500, a missing response, or a JSON response that does not parse. */
 it('no generated request causes an internal error', async () => {
   await using api = await startTestServer();
@@ -17,8 +29,7 @@ it('no generated request causes an internal error', async () => {
         return;
       }
       const text = response.kind === 'bytes' ? Buffer.from(response.body).toString() : '';
-      // Upstream's code for this mistake of a client.
-      if (!text.includes('resourceVersion should not be set')) expect(response.status, text).not.toBe(500);
+      if (!UPSTREAM_500.some((words) => text.includes(words))) expect(response.status, text).not.toBe(500);
       if (response.kind === 'bytes' && response.headers['content-type'] === 'application/json') {
         JSON.parse(text);
       }

@@ -10,6 +10,7 @@ import { invalidUpdates } from './invalid-updates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { namespaceLimits } from './limits.ts';
 import { permissions } from './permissions.ts';
+import { randomBlanks } from './random-blanks.ts';
 import { requests } from './requests.ts';
 import { stories } from './stories.ts';
 import { subresourcePatches, subresourceWrites } from './subresource-writes.ts';
@@ -21,6 +22,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   stories,
   extremes,
   'empty-values': emptyValues,
+  'random-blanks': randomBlanks,
   collections,
   admission,
   permissions,

@@ -1,6 +1,7 @@
 import type { ApiAnswer, ApiRequest } from '../api-client.ts';
 import { type Case, namespace, type Step, type Suite } from '../cases.ts';
 import { appliers } from './appliers.ts';
+import { directives } from './directives.ts';
 import { droppedVersion } from './dropped-version.ts';
 
 const core = `/api/v1/namespaces/${namespace}`;
@@ -194,6 +195,6 @@ const pod: Case = {
 /** Scenarios of dependent requests. */
 export const stories: Suite = {
   *cases(): Iterable<Case> {
-    yield* [pages, rights, tokens, pod, appliers, droppedVersion];
+    yield* [pages, rights, tokens, pod, appliers, directives, droppedVersion];
   },
 };
