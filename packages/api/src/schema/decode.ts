@@ -194,6 +194,8 @@ class Decoder {
         if (typeof value === 'string' || isInteger(value, 'int32')) return value;
         return this.#mismatch({ type: 'integer', format: 'int32' }, value);
       case 'bytes':
+        // Go also reads bytes from a list of numbers.
+        if (Array.isArray(value) && value.every(isByte)) return Buffer.from(value).toString('base64');
         return typeof value === 'string' ? this.#bytes(value) : this.#mismatch({ type }, value);
       case 'quantity':
         return this.#parsed(() => canonicalQuantity(quantityText(value)));
@@ -256,6 +258,10 @@ function needsNoDecoding(type: SchemaNode['type'], value: unknown): boolean {
 function quantityText(value: unknown): string {
   if (typeof value !== 'string') return JSON.stringify(value);
   return /[\t-\r]/.test(value) ? value : value.trim();
+}
+
+function isByte(value: unknown): boolean {
+  return value === null || (typeof value === 'number' && value === (value & 0xff));
 }
 
 function isInteger(value: unknown, format: 'int32' | 'int64'): boolean {

@@ -13,9 +13,10 @@ import { mergeObjects } from './merge.ts';
 import { afterChange, ObjectChange, takenFields } from './ownership.ts';
 import { fieldElement } from './path-element.ts';
 import { removeFields, unionOf, withNamedFields } from './remove.ts';
+import type { StructShape } from './shape.ts';
 import { type Entries, identityOf, trackCreate, type Writer } from './track-update.ts';
 import { type TrackedKind, withBlanks } from './tracked-kind.ts';
-import type { Fields } from './values.ts';
+import { type Fields, isFields } from './values.ts';
 
 export interface ApplyRequest {
   readonly kind: TrackedKind;
@@ -74,7 +75,7 @@ function applyAsKubectl(applyRequest: Prepared): Applied {
 }
 
 function applyOnce({ kind, live, managers, config, writer, force }: Prepared): Applied {
-  const before = live === undefined ? kind.blank : withBlanks(kind, live);
+  const before = live === undefined ? kind.blank : withNullLists(kind.shape, withBlanks(kind, live), config);
   const identity = identityOf(kind, writer, 'Apply');
   const last = managers.find((manager) => sameManager(manager, identity));
   const others = managers.filter((manager) => manager !== last);
@@ -96,6 +97,22 @@ function applyOnce({ kind, live, managers, config, writer, force }: Prepared): A
     object: unchanged ? before : after,
     managed: entriesOf(isEmpty(appliedFields) ? remaining : [...remaining, owner]),
   };
+}
+
+/** Upstream stores an empty list as null, so applying `[]` changes it each time. This puts those nulls into `live`. */
+function withNullLists(shape: StructShape, live: Fields, config: Fields): Fields {
+  let result = live;
+  for (const [name, applied] of Object.entries(config)) {
+    const field = shape.fields.get(name);
+    const stored = live[name];
+    if (field?.shape.kind === 'struct' && isFields(stored) && isFields(applied)) {
+      const inner = withNullLists(field.shape, stored, applied);
+      if (inner !== stored) result = { ...result, [name]: inner };
+    } else if (field?.writesNull && jsonEqual(stored, []) && jsonEqual(applied, [])) {
+      result = { ...result, [name]: null };
+    }
+  }
+  return result;
 }
 
 /** Whether the manager applies the same fields as last time, as it nearly always does. Then nothing is pruned. */

@@ -10,8 +10,8 @@ export type Shape = ScalarShape | AtomicShape | StructShape | MapShape | SetShap
 
 export interface ScalarShape {
   readonly kind: 'scalar';
-  /** `untyped` accepts any scalar, as for Quantity, Time and IntOrString. */
-  readonly scalar: 'string' | 'numeric' | 'boolean' | 'untyped';
+  /** `untyped` accepts any scalar, as for Quantity and Time. Upstream does not check an IntOrString. */
+  readonly scalar: 'string' | 'numeric' | 'boolean' | 'untyped' | 'unchecked';
 }
 
 /** A list, map or struct that is owned as a whole. `inner` is used only for validation. */
@@ -125,6 +125,7 @@ const scalars = {
   numeric: { kind: 'scalar', scalar: 'numeric' },
   boolean: { kind: 'scalar', scalar: 'boolean' },
   untyped: { kind: 'scalar', scalar: 'untyped' },
+  unchecked: { kind: 'scalar', scalar: 'unchecked' },
 } as const satisfies Record<string, ScalarShape>;
 
 const RAW_EXTENSION = 'io.k8s.apimachinery.pkg.runtime.RawExtension';
@@ -269,7 +270,8 @@ function shapeOf(node: SchemaNode): Shape {
     case 'quantity':
     case 'time':
     case 'microTime':
-    case 'intOrString':
       return scalars.untyped;
+    case 'intOrString':
+      return scalars.unchecked;
   }
 }

@@ -117,6 +117,9 @@ function checkScalar({ scalar }: ScalarShape, value: unknown, path: Path, proble
       return;
     case 'untyped':
       if (type === 'object') problems.push({ path, text: `expected any scalar, got ${goPointer(value)}` });
+      return;
+    case 'unchecked':
+      return;
   }
 }
 

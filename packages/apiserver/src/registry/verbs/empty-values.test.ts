@@ -133,3 +133,19 @@ it('a JSON patch can remove a time that upstream has as null', async () => {
   const patch = patchOf('json-patch+json', [{ op: 'remove', path: '/firstTimestamp' }]);
   expect((await api.request('PATCH', `${path}/one`, patch)).status).toBe(200);
 });
+
+it('an applied empty list conflicts with the manager that has emptied it', async () => {
+  await using api = await startTestServer();
+  const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles';
+  const body = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata, rules: [] };
+  await api.request('POST', path, { body });
+  const applied = await api.request('PATCH', `${path}/one?fieldManager=chart`, patchOf('apply-patch+yaml', body));
+  expect(applied.status).toBe(409);
+});
+
+it('bytes may be a list of numbers', async () => {
+  await using api = await startTestServer();
+  const body = { metadata, data: { empty: [], text: [104, 105] } };
+  const { json } = await api.request('POST', '/api/v1/namespaces/default/secrets', { body });
+  expect(json.data).toEqual({ empty: '', text: 'aGk=' });
+});
