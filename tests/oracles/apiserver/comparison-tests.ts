@@ -10,7 +10,7 @@ const program = await officialApiServerProgram();
 const accepted = readAccepted();
 
 /** One test for each suite of cases, with its selection. */
-export function testComparisons(selections): void {
+export function testComparisons(selections, options: { timeout?: number } = {}): void {
   describe.skipIf(program === undefined)('the official kube-apiserver responds as Wherry does', () => {
     let servers: Servers;
     let material: Material;
@@ -23,7 +23,7 @@ export function testComparisons(selections): void {
       await stopServers();
     });
 
-    test.each(selections)('%s', async (suite, selection) => {
+    test.each(selections)('%s', options, async (suite, selection) => {
       const outcome = await compareServers(servers, material, suite, selection);
       expect(verdictText(suite, verdictOn(outcome, accepted))).toBe('');
     });

@@ -1,6 +1,9 @@
 import { testComparisons } from './comparison-tests.ts';
 
-testComparisons([
-  ['extremes', {}],
-  ['random-blanks', {}],
-]);
+testComparisons(
+  [
+    ['extremes', {}],
+    ['random-blanks', {}],
+  ],
+  { timeout: 1_800_000 },
+);

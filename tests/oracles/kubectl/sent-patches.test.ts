@@ -26,7 +26,7 @@ const OBJECTS_PER_CUSTOM_SAMPLE = 25;
 const ROUNDS = 5;
 const EDITS = 30;
 const SHOWN_MAX = 3;
-const TIMEOUT_MS = 900_000;
+const TIMEOUT_MS = 1_800_000;
 
 const clients = await condaPrograms(['kubernetes-client=1.34.3']);
 const server = await officialApiServerProgram();

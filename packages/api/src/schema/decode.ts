@@ -140,7 +140,8 @@ class Decoder {
         const decoded = this.decode(field.node, input);
         if (decoded !== input) value[key] = decoded;
         this.#path.pop();
-        if (isEmptyCollection(field, decoded)) empty = [...(empty ?? []), key];
+        const isEmptyBytes = field.node.type === 'bytes' && decoded === '';
+        if (isEmptyBytes || isEmptyCollection(field, decoded)) empty = [...(empty ?? []), key];
         if (isOmitted(field, decoded)) dropped = (dropped ?? new Set()).add(key);
       }
     }

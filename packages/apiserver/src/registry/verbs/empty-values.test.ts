@@ -149,3 +149,10 @@ it('bytes may be a list of numbers', async () => {
   const { json } = await api.request('POST', '/api/v1/namespaces/default/secrets', { body });
   expect(json.data).toEqual({ empty: '', text: 'aGk=' });
 });
+
+it('an ExternalName Service with an empty internalTrafficPolicy is refused', async () => {
+  await using api = await startTestServer();
+  const spec = { type: 'ExternalName', externalName: 'example.com', internalTrafficPolicy: '' };
+  const { json } = await api.request('POST', '/api/v1/namespaces/default/services', { body: { metadata, spec } });
+  expect(json.message).toContain('spec.internalTrafficPolicy: Unsupported value: ""');
+});

@@ -117,8 +117,9 @@ function withFamilies(
   clusterFamilies: readonly IpFamily[],
 ): ServiceSpec {
   if (!needsClusterIp(spec)) {
-    const { internalTrafficPolicy: _policy, ...rest } = spec;
-    return rest;
+    // An invalid policy stays, for validation to refuse it.
+    const { internalTrafficPolicy: policy, ...rest } = spec;
+    return policy === 'Cluster' || policy === 'Local' ? rest : spec;
   }
   const resolution = resolveIpFamilies(spec, oldSpec, clusterFamilies);
   return resolution.kind === 'resolved' ? resolution.spec : spec;

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
 import type { ApiObject } from '@wherry/api';
 import { readYaml, withoutManagedFields, yamlProblem } from '@wherry/client';
-import { goJson, withoutUndefined } from '@wherry/formats';
+import { goJson, jsonEqual, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { parseFieldValidation } from '../../command-line/validation.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -105,7 +105,8 @@ async function save(
 ): Promise<boolean> {
   if (edited?.metadata?.name !== name || edited.kind !== original.kind || edited.apiVersion !== original.apiVersion)
     throw new CommandError('At least one of apiVersion, kind and name was changed');
-  if (patchBetween(original, edited) === undefined) return false;
+  // The patch of equal objects is not empty if a field has the strategy replace.
+  if (jsonEqual(original, edited) || patchBetween(original, edited) === undefined) return false;
   const patch = patchBetween(original, recorded(flags.saveConfig === true ? withLastApplied(edited) : edited, flags));
   if (patch === undefined) return false;
   await session.client.patch<ApiObject>(resource, name, patch.body, {
