@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import type { TLSSocket } from 'node:tls';
+
+export interface Call {
+  readonly path: string;
+  /** Who the caller said it is: its certificate's name, its Authorization header, and whom it impersonates. */
+  readonly credentials: string;
+  readonly body: string;
+}
+
+/** A JSON body, or a status code. Undefined stands for 404. */
+export type Answer = (call: Call) => object | number | undefined;
+
+export interface Mock extends Disposable {
+  readonly url: string;
+  readonly calls: Call[];
+  /** Whether a client has left without a request, as one does that does not trust the certificate. */
+  readonly wasLeft: () => boolean;
+}
+
+/** An HTTPS server on loopback, in the role of a webhook, an issuer, an extender or an API server. */
+export async function startMock(pkiFolder: string, answer: Answer): Promise<Mock> {
+  const read = (name: string) => readFileSync(join(pkiFolder, name));
+  const tls = { cert: read('apiserver.crt'), key: read('apiserver.key'), requestCert: true, rejectUnauthorized: false };
+  const calls: Call[] = [];
+  let wasLeft = false;
+  const server = createServer({ ...tls, keepAliveTimeout: 0 }, async (request, response) => {
+    // A daemon may be killed while it sends.
+    const body = await text(request).catch(() => undefined);
+    if (body === undefined) return;
+    const call = { path: request.url?.split('?')[0] ?? '', credentials: credentialsOf(request), body };
+    calls.push(call);
+    const result = answer(call) ?? 404;
+    response.writeHead(typeof result === 'number' ? result : 200, { 'content-type': 'application/json' });
+    response.end(typeof result === 'number' ? '' : JSON.stringify(result));
+  });
+  server.on('connection', (socket) =>
+    socket.on('close', () => {
+      wasLeft ||= calls.length === 0;
+    }),
+  );
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  return {
+    url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    calls,
+    wasLeft: () => wasLeft,
+    [Symbol.dispose]: () => server.close().closeAllConnections(),
+  };
+}
+
+function credentialsOf({ socket, headers }: IncomingMessage): string {
+  const name = (socket as TLSSocket).getPeerCertificate()?.subject?.CN;
+  const impersonated = [headers['impersonate-user'], headers['impersonate-group']].filter(Boolean).join(' in ');
+  return [name, headers.authorization, impersonated && `as ${impersonated}`].filter(Boolean).join(', ') || 'none';
+}

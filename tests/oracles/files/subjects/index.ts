@@ -1,0 +1,14 @@
+import type { Subject } from '../subject.ts';
+import { admissionSubjects } from './admission.ts';
+import { auditPolicy } from './audit-policy.ts';
+import { authenticationSubjects } from './authentication.ts';
+import { authorization } from './authorization.ts';
+import { encryption } from './encryption.ts';
+
+export const subjects: readonly Subject[] = [
+  ...admissionSubjects,
+  auditPolicy,
+  ...authenticationSubjects,
+  authorization,
+  encryption,
+];
