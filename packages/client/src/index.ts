@@ -41,6 +41,7 @@ export {
 export { OwnWrites } from './informer/own-writes.ts';
 export { BackedOffReconnect, type Ending } from './informer/reconnect.ts';
 export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';
+export { decodeKubeconfig, type KubeconfigUser } from './kubeconfig/kubeconfig-file.ts';
 export { readConnection } from './kubeconfig/read-connection.ts';
 export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
@@ -77,5 +78,14 @@ export {
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';
+export {
+  checkKind,
+  decodeFields,
+  decodeStrictFile,
+  decodeTypedFile,
+  parseTypedFile,
+  type Warn,
+  WrongKindError,
+} from './yaml/typed-file.ts';
 export { toYaml } from './yaml/writer.ts';
 export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

@@ -1,4 +1,5 @@
 import {
+  type ApiClient,
   ClientThrottle,
   DelegatedAccess,
   EventRecorder,
@@ -13,10 +14,10 @@ import {
   serveSecurePort,
 } from '@wherry/client';
 import { failsAsUpstream, Health, type Host, type Loaded } from '@wherry/daemon';
-import { parseDuration } from '@wherry/formats';
+import { messageOf, parseDuration } from '@wherry/formats';
 import type { ExtenderConfiguration } from './configuration/configuration.ts';
 import { defaultProfile, makeProfile } from './configuration/profiles.ts';
-import type { readConfiguration } from './configuration/read.ts';
+import type { ReadConfiguration } from './configuration/read.ts';
 import { attemptsJson } from './explanation/attempt-json.ts';
 import { AttemptLog } from './explanation/attempt-log.ts';
 import type { Flags } from './flags.ts';
@@ -44,7 +45,13 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   const { clock, random, logger, metrics, scope } = host;
   const settings = await readSettings(flags, host, platform);
   const connections = leaderConnections(host, platform, settings.kubeconfig);
-  const connection = connections.connect({ userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
+  let connection: ApiClient;
+  try {
+    connection = connections.connect({ userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
+  } catch (cause) {
+    if (flags.config === undefined || settings.kubeconfig === flags.kubeconfig) throw cause;
+    throw new Error(`${flags.config}: clientConnection.kubeconfig: ${messageOf(cause)}`, { cause });
+  }
   const throttle = new ClientThrottle(host);
   const client = throttle.limited(connection, settings.limit);
   // Events have a limit of their own, as upstream, so they take nothing from the bindings.
@@ -122,19 +129,36 @@ function checkLease({ leaseDurationMs = 0, renewDeadlineMs = 0, retryPeriodMs = 
     throw refusal('renewDeadline must be greater than retryPeriod*JitterFactor');
 }
 
+/** @throws Error that names the file of --config, if there is one */
 async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<Settings> {
-  const { disabledGates } = host;
-  let read: ReturnType<typeof readConfiguration> | undefined;
-  if (flags.config !== undefined) {
-    // Most schedulers have no configuration file, so its parser is loaded on demand.
-    const parser = await platform.loaded(import('./configuration/read.ts'));
-    read = parser.readConfiguration(platform.readFile(flags.config), disabledGates);
+  const { config: path } = flags;
+  if (path === undefined) return settingsOf(flags, undefined, host, platform);
+  // Most schedulers have no configuration file, so its parser is loaded on demand.
+  const parser = await platform.loaded(import('./configuration/read.ts'));
+  const source = platform.readFile(path);
+  try {
+    const read = parser.readConfiguration(source, host.disabledGates);
+    for (const warning of read.warnings) host.logger.warn({}, `${path}: ${warning}`);
+    const settings = await settingsOf(flags, read, host, platform);
+    if (settings.election.enabled && read.configuration.leaderElection) checkLease(settings.election.lease);
+    return settings;
+  } catch (cause) {
+    throw new Error(`${path}: ${messageOf(cause)}`, { cause });
   }
+}
+
+async function settingsOf(
+  flags: Flags,
+  read: ReadConfiguration | undefined,
+  host: Host,
+  platform: SchedulerPlatform,
+): Promise<Settings> {
+  const { disabledGates } = host;
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   // kube-scheduler ignores --kubeconfig if it has --config.
   const kubeconfig = clientConnection?.kubeconfig || (read && host.standsIn ? '' : flags.kubeconfig);
   if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
-  const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') ?? given;
+  const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') || given;
   return {
     kubeconfig,
     limit: schedulerLimit(flags, read?.configuration, host),
@@ -144,8 +168,8 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
     election: {
       enabled: leaderElection.leaderElect ?? flags['leader-elect'],
       lease: {
-        namespace: leaderElection.resourceNamespace ?? flags['leader-elect-resource-namespace'],
-        name: leaderElection.resourceName ?? flags['leader-elect-resource-name'],
+        namespace: leaderElection.resourceNamespace || flags['leader-elect-resource-namespace'],
+        name: leaderElection.resourceName || flags['leader-elect-resource-name'],
         leaseDurationMs: duration(leaderElection.leaseDuration, flags['leader-elect-lease-duration']),
         renewDeadlineMs: duration(leaderElection.renewDeadline, flags['leader-elect-renew-deadline']),
         retryPeriodMs: duration(leaderElection.retryPeriod, flags['leader-elect-retry-period']),

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
-import type { IncomingMessage } from 'node:http';
-import { createServer } from 'node:https';
-import type { AddressInfo } from 'node:net';
+import { createSecureServer, type Http2ServerRequest } from 'node:http2';
+import type { AddressInfo, Socket } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
@@ -29,7 +28,7 @@ export async function startMock(pkiFolder: string, answer: Answer): Promise<Mock
   const tls = { cert: read('apiserver.crt'), key: read('apiserver.key'), requestCert: true, rejectUnauthorized: false };
   const calls: Call[] = [];
   let wasLeft = false;
-  const server = createServer({ ...tls, keepAliveTimeout: 0 }, async (request, response) => {
+  const server = createSecureServer({ ...tls, allowHTTP1: true }, async (request, response) => {
     // A daemon may be killed while it sends.
     const body = await text(request).catch(() => undefined);
     if (body === undefined) return;
@@ -39,21 +38,29 @@ export async function startMock(pkiFolder: string, answer: Answer): Promise<Mock
     response.writeHead(typeof result === 'number' ? result : 200, { 'content-type': 'application/json' });
     response.end(typeof result === 'number' ? '' : JSON.stringify(result));
   });
-  server.on('connection', (socket) =>
+  // Without an idle timeout, which could close a connection just as it is reused after a stall.
+  Object.assign(server, { keepAliveTimeout: 0 });
+  const sockets = new Set<Socket>();
+  server.on('connection', (socket) => {
+    sockets.add(socket);
     socket.on('close', () => {
+      sockets.delete(socket);
       wasLeft ||= calls.length === 0;
-    }),
-  );
+    });
+  });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
     calls,
     wasLeft: () => wasLeft,
-    [Symbol.dispose]: () => server.close().closeAllConnections(),
+    [Symbol.dispose]() {
+      server.close();
+      for (const socket of sockets) socket.destroy();
+    },
   };
 }
 
-function credentialsOf({ socket, headers }: IncomingMessage): string {
+function credentialsOf({ socket, headers }: Http2ServerRequest): string {
   const name = (socket as TLSSocket).getPeerCertificate()?.subject?.CN;
   const impersonated = [headers['impersonate-user'], headers['impersonate-group']].filter(Boolean).join(' in ');
   return [name, headers.authorization, impersonated && `as ${impersonated}`].filter(Boolean).join(', ') || 'none';

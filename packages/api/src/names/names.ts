@@ -73,6 +73,12 @@ export function qualifiedNameProblems(value: string): string[] {
   return problems;
 }
 
+/** An extended resource has a domain outside kubernetes.io, and a name that a quota can prefix with `requests.`. */
+export function isExtendedResourceName(name: string): boolean {
+  if (!name.includes('/') || name.includes('kubernetes.io/') || name.startsWith('requests.')) return false;
+  return qualifiedNameProblems(`requests.${name}`).length === 0;
+}
+
 export function labelValueProblems(value: string): string[] {
   const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
   if (labelValue.test(value)) return problems;

@@ -1,9 +1,9 @@
 // Matches nodes against node selectors and required node affinity.
 // Upstream: k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go.
 
-import { ownValue } from '@wherry/formats';
+import { messageOf, ownValue } from '@wherry/formats';
 import type { Node, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../generated/types.ts';
-import { type LabelOperator, type Labels, requirementMatches } from '../selectors/label-selector.ts';
+import { checkRequirement, type LabelOperator, type Labels, requirementMatches } from '../selectors/label-selector.ts';
 
 const operators: Readonly<Record<string, LabelOperator>> = {
   In: 'in',
@@ -28,6 +28,26 @@ export function nodeSelectorTermMatches(term: NodeSelectorTerm, node: Node): boo
     expressions.every((requirement) => matches(requirement, node.metadata?.labels)) &&
     fields.every((requirement) => matches(requirement, fieldValues))
   );
+}
+
+/** What keeps upstream from parsing a term. The API server refuses the same in a pod. */
+export function nodeSelectorTermProblems({ matchExpressions = [], matchFields = [] }: NodeSelectorTerm): string[] {
+  const problems: string[] = [];
+  for (const [index, { key, operator, values = [] }] of matchExpressions.entries()) {
+    const labelOperator = ownValue(operators, operator);
+    try {
+      if (labelOperator === undefined) throw new Error(`operator: Unsupported value: "${operator}"`);
+      checkRequirement({ key, operator: labelOperator, values });
+    } catch (error) {
+      problems.push(`matchExpressions[${index}].${messageOf(error)}`);
+    }
+  }
+  for (const [index, { operator, values = [] }] of matchFields.entries()) {
+    const path = `matchFields[${index}]`;
+    if (operator !== 'In' && operator !== 'NotIn') problems.push(`${path}.operator: Unsupported value: "${operator}"`);
+    else if (values.length !== 1) problems.push(`${path}.values: must have one element`);
+  }
+  return problems;
 }
 
 /** Whether the node satisfies both the pod's nodeSelector and its required node affinity. */

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 import { AuditLog } from './audit-log.ts';
 import { Auditor } from './auditor.ts';
-import { type AuditRule, evaluatePolicy, parseAuditPolicy } from './policy.ts';
+import { type AuditRule, evaluatePolicy } from './policy.ts';
 
 const user = { name: 'ann', uid: '', groups: ['staff'], extra: {} };
 const request = {
@@ -40,16 +40,6 @@ test.each<[string, Omit<AuditRule, 'level'>, boolean, boolean]>([
   const policy = { rules: [{ level: 'Metadata', ...rule } as const] };
   expect(evaluatePolicy(policy, user, request).level === 'Metadata').toBe(ofPods);
   expect(evaluatePolicy(policy, user, page).level === 'Metadata').toBe(ofPage);
-});
-
-test('parseAuditPolicy reports all errors', () => {
-  const head = 'apiVersion: audit.k8s.io/v1\nkind: Policy\n';
-  expect(parseAuditPolicy(`${head}rules: [{level: Metadata}]`).rules).toEqual([{ level: 'Metadata' }]);
-  expect(() =>
-    parseAuditPolicy(`${head}omitStages: [Never]\nrules: [{level: All, namespaces: [a], nonResourceURLs: [/a]}]`),
-  ).toThrow(
-    'Bad audit policy: omitStages: "Never" is no stage; rules[0].level: Unsupported value: "All": supported values: "None", "Metadata", "Request", "RequestResponse"; rules[0].nonResourceURLs: rules cannot apply to both',
-  );
 });
 
 test('an event records the user, verb, object and resulting revision', async () => {

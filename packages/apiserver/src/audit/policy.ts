@@ -1,5 +1,4 @@
 // Upstream: k8s.io/apiserver/pkg/audit/policy/checker.go.
-import { readYaml, type Source } from '@wherry/client';
 import type { UserInfo } from '../auth/user.ts';
 import type { RequestInfo } from '../request/request-info.ts';
 
@@ -90,38 +89,3 @@ function matchesResource({ resources }: AuditRule, info: RequestInfo): boolean {
 
 const matchesPath = (pattern: string, path: string): boolean =>
   pattern.endsWith('*') ? path.startsWith(pattern.slice(0, -1)) : pattern === path;
-
-/**
- * Parses a policy file.
- * @throws Error that lists all problems
- */
-export function parseAuditPolicy(source: Source): AuditPolicy {
-  const policy = readYaml(source).value as (AuditPolicy & { apiVersion?: string; kind?: string }) | null;
-  const problems: string[] = [];
-  if (policy?.kind !== 'Policy' || policy.apiVersion !== 'audit.k8s.io/v1') {
-    problems.push(
-      `failed decoding: no kind "${policy?.kind ?? ''}" is registered for version "${policy?.apiVersion ?? ''}": it must be a Policy of audit.k8s.io/v1`,
-    );
-  }
-  const rules = Array.isArray(policy?.rules) ? policy.rules : [];
-  if (rules.length === 0) problems.push('loaded illegal policy with 0 rules');
-  const checkStages = (stages: readonly string[] = [], path: string) => {
-    for (const stage of stages) {
-      if (!auditStages.some((each) => each === stage)) problems.push(`${path}omitStages: "${stage}" is no stage`);
-    }
-  };
-  checkStages(policy?.omitStages, '');
-  for (const [index, { level, nonResourceURLs, resources, namespaces, omitStages }] of rules.entries()) {
-    const path = `rules[${index}].`;
-    if (!auditLevels.includes(level))
-      problems.push(
-        `${path}level: Unsupported value: ${JSON.stringify(level)}: supported values: "${auditLevels.join('", "')}"`,
-      );
-    if (nonResourceURLs?.length && (resources?.length || namespaces?.length)) {
-      problems.push(`${path}nonResourceURLs: rules cannot apply to both regular resources and non-resource URLs`);
-    }
-    checkStages(omitStages, path);
-  }
-  if (problems.length > 0) throw new Error(`Bad audit policy: ${problems.join('; ')}`);
-  return policy as AuditPolicy;
-}

@@ -22,7 +22,7 @@ export function startAuditWebhook(
     batchBytesMax: flags['audit-webhook-truncate-max-batch-size'],
   };
   const webhook = new AuditWebhook({
-    endpoint: Endpoint.ofKubeconfig(kubeconfig, clock),
+    endpoint: Endpoint.ofKubeconfig(kubeconfig, clock, logger, '--audit-webhook-config-file'),
     mode: flags['audit-webhook-mode'],
     bufferEventsMax: flags['audit-webhook-batch-buffer-size'],
     batchEventsMax: flags['audit-webhook-batch-max-size'],

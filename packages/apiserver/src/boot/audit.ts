@@ -1,5 +1,5 @@
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
-import { parseAuditPolicy } from '../audit/policy.ts';
+import { parseAuditPolicy } from '../audit/policy-file.ts';
 import { explained } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';
@@ -20,7 +20,12 @@ export async function startAudit(
   if (file === undefined && path)
     logger.warn({}, 'No audit policy file provided, no events will be recorded for log backend');
   if (file === undefined) return undefined;
-  const policy = await platform.readFile(file).then(parseAuditPolicy).catch(explained('loading audit policy file'));
+  const warn = (problem: string): void =>
+    logger.warn({}, `Audit policy contains errors, falling back to lenient decoding: ${file}: ${problem}`);
+  const policy = await platform
+    .readFile(file)
+    .then((source) => parseAuditPolicy(source, warn))
+    .catch(explained(`loading audit policy file: ${file}`));
   if (path === undefined && !kubeconfig) return undefined;
   const events = metrics.counter(
     'apiserver_audit_event_total',

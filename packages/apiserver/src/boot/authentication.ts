@@ -2,6 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import { quote } from '@wherry/api';
+import type { Source } from '@wherry/client';
 import { aggregated } from '../auth/authorizer.ts';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
 import { invalidToken } from '../auth/service-account-tokens.ts';
@@ -28,12 +29,12 @@ export async function startAuthentication(
   const algorithms = path ? SIGNING_ALGORITHMS : flags['oidc-signing-algs'];
   const unknown = algorithms.find((algorithm) => !SIGNING_ALGORITHMS.includes(algorithm));
   if (unknown !== undefined) throw new Error(`oidc: unsupported signing alg: ${quote(unknown)}`);
-  const read = (document: unknown) => readAuthenticationConfiguration(document, ownIssuers);
+  const read = (source: Source) => readAuthenticationConfiguration(source, ownIssuers);
   const file = path ? await openConfiguration('authentication', path, read, host) : undefined;
   const anonymous = file?.initial.anonymous;
   if (anonymous !== undefined && flags['anonymous-auth'] !== undefined)
     throw new Error(
-      '--anonymous-auth flag cannot be set when anonymous field is configured in authentication configuration file',
+      `--anonymous-auth flag cannot be set when anonymous field is configured in authentication configuration file ${path}`,
     );
   const jwt = new JwtTokens(algorithms, apiAudiences, host);
   const sources: ExternalTokens[] = [(token, audiences) => jwt.authenticate(token, audiences)];
@@ -42,7 +43,7 @@ export async function startAuthentication(
     const { 'authentication-token-webhook-version': version, 'authentication-token-webhook-cache-ttl': ttlMs } = flags;
     sources.push(
       tokenWebhook({
-        endpoint: Endpoint.ofKubeconfig(kubeconfig, clock),
+        endpoint: Endpoint.ofKubeconfig(kubeconfig, clock, host.logger, '--authentication-token-webhook-config-file'),
         version,
         ttlMs,
         apiAudiences,

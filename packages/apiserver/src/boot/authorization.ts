@@ -1,5 +1,6 @@
 // Loaded only with --authorization-config or the mode Webhook. Upstream: pkg/kubeapiserver/authorizer/reload.go.
 
+import type { Source } from '@wherry/client';
 import { getOrInsert } from '@wherry/formats';
 import type { Authorizer } from '../auth/authorizer.ts';
 import { type AuthorizerEntry, readAuthorizationConfiguration } from '../login/authorization-configuration.ts';
@@ -12,7 +13,8 @@ import type { Login, LoginHost } from './login-flags.ts';
 /** @throws Error for an invalid file */
 export async function startAuthorization(flags: ApiserverFlags, host: LoginHost): Promise<Login> {
   const path = flags['authorization-config'];
-  const file = path ? await openConfiguration('authorization', path, readAuthorizationConfiguration, host) : undefined;
+  const read = (source: Source) => readAuthorizationConfiguration(source, path ?? '');
+  const file = path ? await openConfiguration('authorization', path, read, host) : undefined;
   const entries = file?.initial ?? flags['authorization-mode'].map((mode) => entryOfMode(mode, flags));
   const builtInModes = (all: readonly AuthorizerEntry[]) => all.filter((entry) => typeof entry === 'string').sort();
   const modes = builtInModes(entries);
@@ -41,6 +43,7 @@ function entryOfMode(mode: string, flags: ApiserverFlags): AuthorizerEntry {
   if (mode !== 'Webhook') return mode;
   return {
     kubeconfig: flags['authorization-webhook-config-file'] ?? '',
+    namedBy: '--authorization-webhook-config-file',
     version: flags['authorization-webhook-version'],
     timeoutMs: WEBHOOK_TIMEOUT_MS,
     authorizedTtlMs: flags['authorization-webhook-cache-authorized-ttl'],

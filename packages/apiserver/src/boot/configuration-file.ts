@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { readYaml } from '@wherry/client';
+import type { Source } from '@wherry/client';
 import { pause } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import { explained } from './files.ts';
@@ -29,12 +29,12 @@ export interface ConfigurationFile<T> {
 export async function openConfiguration<T>(
   what: 'authentication' | 'authorization' | 'encryption',
   path: string,
-  read: (document: unknown) => T,
+  read: (source: Source) => T,
   { clock, logger, metrics, scope }: LoginHost,
 ): Promise<ConfigurationFile<T>> {
   const parse = (bytes: Buffer): T => {
     try {
-      return read(readYaml(bytes).value);
+      return read(bytes);
     } catch (cause) {
       throw new Error(`Cannot use the ${what} configuration ${path}: ${messageOf(cause)}`);
     }

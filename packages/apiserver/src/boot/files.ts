@@ -1,10 +1,10 @@
-import { type FrontProxy, readYaml } from '@wherry/client';
+import type { FrontProxy, Warn } from '@wherry/client';
 import { decodePem, encodePem, messageOf } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
-  readAdmissionConfiguration,
-} from '../admission/plugins/configuration.ts';
+  readAdmissionFile,
+} from '../admission/configuration/admission-file.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
@@ -45,7 +45,7 @@ export function explained(words: string): (cause: unknown) => never {
   };
 }
 
-export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Promise<Files> {
+export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn: Warn): Promise<Files> {
   const read = async (path: string): Promise<string> => String(await readFile(path));
   const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
   const readPair = async (certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> => {
@@ -62,7 +62,7 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
   const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
   const tokenPath = flags['token-auth-file'];
   const tokenFile = tokenPath === undefined ? new Map() : readTokenFile(await read(tokenPath));
-  const admission = await admissionConfiguration(flags['admission-control-config-file'], readFile).catch(
+  const admission = await admissionConfiguration(flags, readFile, warn).catch(
     explained('failed to apply admission: failed to read plugin config'),
   );
   return {
@@ -84,18 +84,15 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
   };
 }
 
-/** As upstream, relative paths in the file are resolved against its directory. */
-async function admissionConfiguration(path: string | undefined, readFile: ReadFile): Promise<AdmissionConfiguration> {
-  if (path === undefined) {
-    return defaultConfiguration;
-  }
-  const folder = path.slice(0, path.lastIndexOf('/') + 1);
-  const read = (file: string): Promise<Buffer> => readFile(file.startsWith('/') ? file : folder + file);
-  return readAdmissionConfiguration(
-    readYaml(await readFile(path)).value,
-    async (file) => readYaml(await read(file)).value,
-    async (file) => String(await read(file)),
-  );
+async function admissionConfiguration(
+  flags: ApiserverFlags,
+  readFile: ReadFile,
+  warn: Warn,
+): Promise<AdmissionConfiguration> {
+  const path = flags['admission-control-config-file'];
+  if (!path) return defaultConfiguration;
+  const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
+  return readAdmissionFile(path, { enable, disable, readFile, warn });
 }
 
 /**

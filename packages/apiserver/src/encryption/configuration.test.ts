@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { providersOf, readEncryptionConfiguration } from './configuration.ts';
 
 const read = (resources) =>
-  readEncryptionConfiguration({ apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration', resources });
+  readEncryptionConfiguration(
+    JSON.stringify({ apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration', resources }),
+  );
 const identity = [{ identity: {} }];
 const keys = [{ name: 'a', secret: btoa('x'.repeat(32)) }];
 

@@ -1,7 +1,8 @@
 // Upstream: k8s.io/apiserver/pkg/apis/apiserver/validation/validation_encryption.go, and
 // pkg/server/options/encryptionconfig/config.go.
 import { aggregateText, type FieldError, type GroupResource, invalidValue, quote, required } from '@wherry/api';
-import { checkKind, type Decoded, decode } from '../codecs/go-struct.ts';
+import { decodeStrictFile, type Source } from '@wherry/client';
+import { type Decoded, isBase64 } from '@wherry/formats';
 import { ciphers } from './ciphers.ts';
 
 export type Provider =
@@ -17,15 +18,22 @@ export type EncryptionRules = ReadonlyMap<string, readonly Provider[]>;
 const keyShape = { name: 'string', secret: 'string' } as const;
 const keys = { keys: [keyShape] } as const;
 /** The settings of `kms` are read only to refuse it by name. */
-const kms = { apiVersion: 'string', name: 'string', endpoint: 'string', timeout: 'string' } as const;
-const providerShape = { identity: {}, aescbc: keys, aesgcm: keys, secretbox: keys, kms } as const;
-const fileShape = {
+const kms = {
   apiVersion: 'string',
-  kind: 'string',
+  name: 'string',
+  cachesize: 'int32',
+  endpoint: 'string',
+  timeout: 'string',
+} as const;
+const providerShape = { identity: {}, aescbc: keys, aesgcm: keys, secretbox: keys, kms } as const;
+const forms = [
+  { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration' },
+  { apiVersion: 'v1', kind: 'EncryptionConfig' },
+] as const;
+const fileShape = {
   resources: [{ resources: ['string'], providers: [providerShape] }],
 } as const;
 
-const BASE64 = /^([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 const WITHOUT_REST_API = ['apiserveripinfo', 'serviceipallocations', 'servicenodeportallocations'];
 
 /** @returns undefined for a resource that is not encrypted */
@@ -41,9 +49,8 @@ export function providersOf(
  * Reads an EncryptionConfiguration.
  * @throws Error that names each wrong field, and never a secret
  */
-export function readEncryptionConfiguration(document: unknown): EncryptionRules {
-  checkKind(document, 'EncryptionConfiguration');
-  const { resources } = decode(document, fileShape, 'refuse');
+export function readEncryptionConfiguration(source: Source): EncryptionRules {
+  const { resources } = decodeStrictFile(source, forms, fileShape);
   const errors: FieldError[] = [];
   const entries = atLeastOne(resources, 'resources', errors).map(([entry, path]) => {
     const names = atLeastOne(entry.resources, `${path}.resources`, errors).map(([name]) => name);
@@ -119,7 +126,7 @@ function readKey(key: Decoded<typeof keyShape>, path: string, sizes: readonly nu
   const refuse = (problem: string) => errors.push(invalidValue(`${path}.secret`, 'REDACTED', problem));
   if (name === '') errors.push(required(`${path}.name`, 'name is a mandatory field for a key'));
   if (encoded === '') errors.push(required(`${path}.secret`, 'secret is a mandatory field for a key'));
-  else if (!BASE64.test(encoded)) refuse('secrets must be base64 encoded');
+  else if (!isBase64(encoded)) refuse('secrets must be base64 encoded');
   else if (!sizes.includes(secret.length))
     refuse(`secret is not of the expected length, got ${secret.length}, expected one of [${sizes.join(' ')}]`);
   return { name, secret };

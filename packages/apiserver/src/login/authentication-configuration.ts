@@ -1,9 +1,9 @@
 // Upstream: k8s.io/apiserver/pkg/apis/apiserver/validation/validation.go, ValidateAuthenticationConfiguration.
 import { aggregateText, type FieldError, forbiddenField, invalidValue, required, tooMany } from '@wherry/api';
 import { BOOL, DYN, type Expression, kubernetesEnvironment, listOf, mapOf, objectType, STRING } from '@wherry/cel';
-import { messageOf, parseCertificates } from '@wherry/formats';
+import { decodeStrictFile, type Source } from '@wherry/client';
+import { type Decoded, messageOf, parseCertificates } from '@wherry/formats';
 import { validateDomainPath } from '@wherry/kinds';
-import { checkKind, type Decoded, decode } from '../codecs/go-struct.ts';
 import { compileField, duplicates } from './field-checks.ts';
 
 const ISSUERS_MAX = 64;
@@ -26,9 +26,12 @@ const jwtShape = {
   },
   userValidationRules: [{ expression: 'string', message: 'string' }],
 } as const;
+const forms = [
+  { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'AuthenticationConfiguration' },
+  { apiVersion: 'apiserver.config.k8s.io/v1beta1', kind: 'AuthenticationConfiguration' },
+  { apiVersion: 'apiserver.config.k8s.io/v1alpha1', kind: 'AuthenticationConfiguration' },
+] as const;
 const fileShape = {
-  apiVersion: 'string',
-  kind: 'string',
   jwt: [jwtShape],
   anonymous: { enabled: 'boolean', conditions: [{ path: 'string' }] },
 } as const;
@@ -61,9 +64,8 @@ const userEnvironment = kubernetesEnvironment({ user: objectType('kubernetes.Use
  * @param disallowed the issuers of service account tokens.
  * @throws Error that names each wrong field
  */
-export function readAuthenticationConfiguration(document: unknown, disallowed: readonly string[]) {
-  checkKind(document, 'AuthenticationConfiguration');
-  const { jwt = [], anonymous } = decode(document, fileShape, 'refuse');
+export function readAuthenticationConfiguration(source: Source, disallowed: readonly string[]) {
+  const { jwt = [], anonymous } = decodeStrictFile(source, forms, fileShape);
   const { enabled = false, conditions = [] } = anonymous ?? {};
   const detail = 'enabled should be set to true when conditions are defined';
   const errors = !enabled && conditions.length > 0 ? [invalidValue('anonymous.conditions', conditions, detail)] : [];

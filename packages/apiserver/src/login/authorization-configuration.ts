@@ -2,17 +2,17 @@
 import { isAbsolute } from 'node:path';
 import { aggregateText, type FieldError, invalidValue, notSupported, required, tooMany } from '@wherry/api';
 import { BOOL, type Condition, kubernetesEnvironment, listOf, mapOf, objectType, STRING } from '@wherry/cel';
-import { formatDuration, parseDuration } from '@wherry/formats';
+import { decodeStrictFile, type Source } from '@wherry/client';
+import { type Decoded, formatDuration, parseDuration } from '@wherry/formats';
 import { dns1123Subdomain } from '@wherry/kinds';
-import { checkKind, type Decoded, decode } from '../codecs/go-struct.ts';
 import { compileField, duplicates } from './field-checks.ts';
 
 const CONDITIONS_MAX = 64;
 const TIMEOUT_MS_MAX = 30_000;
 const webhookShape = {
-  timeout: 'string',
-  authorizedTTL: 'string',
-  unauthorizedTTL: 'string',
+  timeout: 'duration',
+  authorizedTTL: 'duration',
+  unauthorizedTTL: 'duration',
   cacheAuthorizedRequests: 'boolean',
   cacheUnauthorizedRequests: 'boolean',
   subjectAccessReviewVersion: 'string',
@@ -21,14 +21,19 @@ const webhookShape = {
   connectionInfo: { type: 'string', kubeConfigFile: 'string' },
   matchConditions: [{ expression: 'string' }],
 } as const;
+const forms = [
+  { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'AuthorizationConfiguration' },
+  { apiVersion: 'apiserver.config.k8s.io/v1beta1', kind: 'AuthorizationConfiguration' },
+  { apiVersion: 'apiserver.config.k8s.io/v1alpha1', kind: 'AuthorizationConfiguration' },
+] as const;
 const fileShape = {
-  apiVersion: 'string',
-  kind: 'string',
   authorizers: [{ type: 'string', name: 'string', webhook: webhookShape }],
 } as const;
 
 export interface WebhookSettings {
   readonly kubeconfig: string;
+  /** The flag or the field that names the kubeconfig, for messages. */
+  readonly namedBy: string;
   readonly version: string;
   readonly timeoutMs: number;
   /** 0: not cached. */
@@ -38,7 +43,7 @@ export interface WebhookSettings {
   readonly conditions: readonly Condition[];
 }
 
-/** `Node`, `RBAC` or a webhook. */
+/** The name of a built-in authorizer, or a webhook. */
 export type AuthorizerEntry = string | WebhookSettings;
 
 const strings = (...names: readonly string[]) => Object.fromEntries(names.map((name) => [name, STRING]));
@@ -62,18 +67,17 @@ const environment = kubernetesEnvironment({
 });
 
 /** @throws Error that names each wrong field */
-export function readAuthorizationConfiguration(document: unknown): readonly AuthorizerEntry[] {
-  checkKind(document, 'AuthorizationConfiguration');
-  const { authorizers = [] } = decode(document, fileShape, 'refuse');
+export function readAuthorizationConfiguration(source: Source, file: string): readonly AuthorizerEntry[] {
+  const { authorizers = [] } = decodeStrictFile(source, forms, fileShape);
   const errors: FieldError[] = [];
   if (authorizers.length === 0) errors.push(required('authorizers', 'at least one authorization mode must be defined'));
   const entries = authorizers.map(({ type = '', name = '', webhook }, index) => {
     const path = `authorizers[${index}]`;
-    checkChoice(type, ['Node', 'RBAC', 'Webhook'], `${path}.type`, errors);
+    checkChoice(type, ['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC', 'Webhook'], `${path}.type`, errors);
     const problems = dns1123Subdomain(name).join(', ');
     if (name === '') errors.push(required(`${path}.name`));
     else if (problems) errors.push(invalidValue(`${path}.name`, name, `authorizer name is invalid: ${problems}`));
-    if (type === 'Webhook' && webhook !== undefined) return readWebhook(webhook, path, errors);
+    if (type === 'Webhook' && webhook !== undefined) return readWebhook(webhook, file, path, errors);
     if (type === 'Webhook') errors.push(required(`${path}.webhook`, 'required when type=Webhook'));
     else if (webhook)
       errors.push(invalidValue(`${path}.webhook`, 'non-null', 'may only be specified when type=Webhook'));
@@ -91,7 +95,12 @@ export function readAuthorizationConfiguration(document: unknown): readonly Auth
   return entries;
 }
 
-function readWebhook(webhook: Decoded<typeof webhookShape>, path: string, errors: FieldError[]): WebhookSettings {
+function readWebhook(
+  webhook: Decoded<typeof webhookShape>,
+  file: string,
+  path: string,
+  errors: FieldError[],
+): WebhookSettings {
   const { subjectAccessReviewVersion: version = '', connectionInfo = {}, matchConditions = [] } = webhook;
   const duration = (field: 'timeout' | 'authorizedTTL' | 'unauthorizedTTL', defaultMs: number): number => {
     const text = webhook[field] ?? '0';
@@ -124,6 +133,7 @@ function readWebhook(webhook: Decoded<typeof webhookShape>, path: string, errors
   errors.push(...duplicates(sources, at));
   return {
     kubeconfig,
+    namedBy: `${file}: ${filePath}`,
     version,
     timeoutMs,
     authorizedTtlMs: webhook.cacheAuthorizedRequests === false ? 0 : authorizedMs,

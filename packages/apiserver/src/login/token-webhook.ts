@@ -1,10 +1,9 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go.
 import { authenticated } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { decodeStruct, messageOf } from '@wherry/formats';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
 import { invalidToken, type TokenResult } from '../auth/service-account-tokens.ts';
-import { decode } from '../codecs/go-struct.ts';
 import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
@@ -37,7 +36,7 @@ export function tokenWebhook({
 
   async function ask(body: string, wanted: readonly string[]): Promise<TokenResult> {
     const type = { group: 'authentication.k8s.io', version, kind: 'TokenReview' };
-    const { status = {} } = decode(reviewOf(await endpoint.post(body), type), reviewShape, 'skip');
+    const { status = {} } = decodeStruct(reviewOf(await endpoint.post(body), type), reviewShape);
     const validFor = status.audiences?.length ? status.audiences : apiAudiences;
     const audiences = wanted.filter((audience) => validFor.includes(audience));
     if (audiences.length === 0) return { kind: 'foreign' };

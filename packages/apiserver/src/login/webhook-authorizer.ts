@@ -2,9 +2,8 @@
 import { type LabelOperator, parseLabelSelector, SelectorError } from '@wherry/api';
 import { fromJson, matchAll } from '@wherry/cel';
 import type { Clock, Logger } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { decodeStruct, messageOf } from '@wherry/formats';
 import type { AuthorizationAttributes, Decision } from '../auth/authorizer.ts';
-import { decode } from '../codecs/go-struct.ts';
 import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
@@ -29,13 +28,13 @@ export type AskWebhook = (attributes: AuthorizationAttributes) => Decision | Pro
 /** @throws Error for an unusable kubeconfig */
 export function webhookAuthorizer(settings: WebhookSettings, clock: Clock, logger: Logger): AskWebhook {
   const { version, timeoutMs, conditions, authorizedTtlMs, unauthorizedTtlMs } = settings;
-  const endpoint = Endpoint.ofKubeconfig(settings.kubeconfig, clock);
+  const endpoint = Endpoint.ofKubeconfig(settings.kubeconfig, clock, logger, settings.namedBy);
   const cache = new AnswerCache<Decision>(clock);
   const failed = (error: string): Decision => ({ kind: settings.onFailure, reason: '', error });
 
   async function ask(body: string): Promise<Decision> {
     const type = { group: 'authorization.k8s.io', version, kind: 'SubjectAccessReview' };
-    const { status = {} } = decode(reviewOf(await endpoint.post(body, { timeoutMs }), type), reviewShape, 'skip');
+    const { status = {} } = decodeStruct(reviewOf(await endpoint.post(body, { timeoutMs }), type), reviewShape);
     const { allowed, denied, reason = '' } = status;
     if (allowed && denied)
       return { kind: 'deny', reason, error: 'webhook subject access review returned both allow and deny response' };

@@ -5,7 +5,7 @@ import type { ClientCertificate, FaultRegistry, Logger, Mitigation } from '@wher
 import { createMetrics, Health, Scope, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
 import { createMemoryStore } from '@wherry/store/client';
-import { defaultConfiguration } from '../admission/plugins/configuration.ts';
+import { defaultConfiguration } from '../admission/configuration/admission-file.ts';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import type { Auditor } from '../audit/auditor.ts';

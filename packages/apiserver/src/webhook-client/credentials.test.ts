@@ -22,7 +22,7 @@ it('reads the credentials of a kubeconfig’s users', async () => {
     { name: 'b', user: { tokenFile: 'token' } },
     { name: 'c', user: { username: 'u', password: 'p' } },
   ];
-  const read = await readCredentials({ users }, async (path) => `<${path}>\n`);
+  const read = await readCredentials(JSON.stringify({ users }), async (path) => `<${path}>\n`, expect.unreachable);
   expect(Object.fromEntries(read)).toEqual({
     a: { certificate: 'C', key: '<key.pem>\n' },
     b: { authorization: 'Bearer <token>' },

@@ -1,11 +1,10 @@
 // HTTP calls to servers that the administrator configured: OIDC issuers, and webhooks that a kubeconfig describes.
 // Upstream: k8s.io/apiserver/pkg/util/webhook/webhook.go.
 
-import { readFileSync } from 'node:fs';
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { readConnection, readYaml, type ServerConnection } from '@wherry/client';
-import { type Clock, pause, TlsAgent, TlsClient } from '@wherry/daemon';
+import { readConnection, type ServerConnection } from '@wherry/client';
+import { type Clock, type Logger, pause, TlsAgent, TlsClient } from '@wherry/daemon';
 import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
 import { cleanPath } from './address.ts';
 import { goErrorText } from './go-error-text.ts';
@@ -17,7 +16,6 @@ const CONNECTIONS_MAX = 1_000;
 const IDLE_MS_MAX = 90_000;
 const ATTEMPTS_MAX = 5;
 export const WEBHOOK_TIMEOUT_MS = 30_000;
-const UNSUPPORTED_FIELDS = ['exec', 'auth-provider', 'username', 'password', 'as', 'proxy-url'];
 
 export interface PostOptions {
   /** For all attempts together. */
@@ -49,23 +47,21 @@ export class Endpoint {
     this.#options =
       url.protocol === 'http:'
         ? { agent: new HttpAgent(pool), headers }
-        : { agent: agent(), headers: { ...headers, ...(token && { authorization: `Bearer ${token}` }) } };
+        : {
+            agent: agent(),
+            headers: { ...headers, ...connection.headers, ...(token && { authorization: `Bearer ${token}` }) },
+          };
   }
 
-  /** @throws Error that names the file */
-  static ofKubeconfig(path: string, clock: Clock): Endpoint {
+  /**
+   * @param namedBy the flag or the field that has the path
+   * @throws Error that names the file
+   */
+  static ofKubeconfig(path: string, clock: Clock, logger: Logger, namedBy: string): Endpoint {
     try {
-      const { users, clusters } = (readYaml(readFileSync(path)).value ?? {}) as Record<
-        string,
-        Record<string, object>[] | null
-      >;
-      const entries = [...(users ?? []), ...(clusters ?? [])];
-      const given = entries.flatMap(({ user, cluster }) => Object.entries(user ?? cluster ?? {}));
-      const [name] = given.find(([field, value]) => value && UNSUPPORTED_FIELDS.includes(field)) ?? [];
-      if (name !== undefined) throw new Error(`the field "${name}" is not supported`);
-      return new Endpoint(readConnection(path), clock);
+      return new Endpoint(readConnection(path, logger), clock);
     } catch (error) {
-      throw new Error(`Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
+      throw new Error(`${namedBy}: Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
     }
   }
 

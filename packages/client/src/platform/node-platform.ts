@@ -8,6 +8,7 @@ import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-co
 import type { Platform } from './platform.ts';
 
 export function nodePlatform({ scope, faults, logger, clock, random }: Host, source: ConnectionSource = {}): Platform {
+  let hasConnected = false;
   return {
     hostname: hostname(),
     callerOf,
@@ -16,7 +17,9 @@ export function nodePlatform({ scope, faults, logger, clock, random }: Host, sou
     selfSign: (hosts) => selfSignedPair(hosts, clock.now(), random),
     readFile: (path) => readFileSync(path),
     connect(kubeconfig, { metrics, isAnonymous, ...options }) {
-      const read = daemonConnection(kubeconfig, source);
+      // A daemon has several connections, and the warnings about its kubeconfig are logged once.
+      const read = daemonConnection(kubeconfig, hasConnected ? source : { ...source, logger });
+      hasConnected = true;
       const connection = isAnonymous === true ? omit(read, 'cert', 'key', 'token', 'headers') : read;
       const client = createClient({ ...connection, faults, ...options }, metrics);
       scope.onClose(() => client.close());

@@ -24,6 +24,7 @@ export interface LeaderElectionConfiguration {
   readonly leaseDuration?: string;
   readonly renewDeadline?: string;
   readonly retryPeriod?: string;
+  readonly resourceLock?: string;
   readonly resourceName?: string;
   readonly resourceNamespace?: string;
 }

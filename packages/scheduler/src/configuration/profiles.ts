@@ -10,6 +10,7 @@ import {
   type PluginSet,
   type ProfileConfiguration,
 } from './configuration.ts';
+import { extendsPoint } from './extension-points.ts';
 import { validateArguments } from './validate-arguments.ts';
 
 interface Enabled {
@@ -120,9 +121,11 @@ function validatePlugins({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
   for (const point of ['multiPoint', ...EXTENSION_POINTS] as const) {
     const { enabled = [], disabled = [] } = plugins[point] ?? {};
     const seen = new Set<string>();
-    for (const { name } of enabled) {
-      if (!registry.has(name)) problems.push(`plugins.${point}: plugin "${name}" does not exist`);
-      if (seen.has(name)) problems.push(`plugins.${point}: plugin "${name}" already registered`);
+    for (const [index, { name }] of enabled.entries()) {
+      const plugin = `plugins.${point}.enabled[${index}].name: plugin "${name}"`;
+      if (!registry.has(name)) problems.push(`${plugin} does not exist`);
+      else if (!extendsPoint(name, point)) problems.push(`${plugin} does not extend ${point}`);
+      if (seen.has(name)) problems.push(`${plugin} already registered`);
       seen.add(name);
     }
     for (const { name } of disabled) {
@@ -131,10 +134,17 @@ function validatePlugins({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
       }
     }
   }
+  for (const [point, what] of [
+    ['queueSort', 'queue sort'],
+    ['bind', 'bind'],
+  ] as const) {
+    const enabled = enabledAt(mergeDefaults(plugins.multiPoint), plugins[point]);
+    if (enabled.some(({ name }) => extendsPoint(name, point))) continue;
+    problems.push(`plugins.${point}: at least one ${what} plugin is needed`);
+  }
   const names = pluginConfig.map(({ name }) => name);
   names.forEach((name, index) => {
     if (names.indexOf(name) !== index) problems.push(`pluginConfig: repeated config for plugin ${name}`);
-    if (!registry.has(name)) problems.push(`pluginConfig: plugin "${name}" does not exist`);
   });
   return problems;
 }

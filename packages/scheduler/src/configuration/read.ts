@@ -1,15 +1,18 @@
-import { readYaml, type Source } from '@wherry/client';
-import { Ajv } from 'ajv';
+import { isExtendedResourceName } from '@wherry/api';
+import type { Source } from '@wherry/client';
 import type { Profile } from '../framework/plugin.ts';
 import type { QueueLimits } from '../queue/scheduling-queue.ts';
 import { ConfigurationError, type SchedulerConfiguration } from './configuration.ts';
+import { decodeConfiguration } from './decode.ts';
 import { makeProfile } from './profiles.ts';
-import { configurationSchema } from './schema.ts';
+import { configurationWarnings } from './warnings.ts';
 
 export interface ReadConfiguration {
   readonly configuration: SchedulerConfiguration;
   readonly profiles: readonly Profile[];
   readonly limits: Pick<QueueLimits, 'backoffMsMin' | 'backoffMsMax'>;
+  /** Entries that have no effect. Upstream starts with them, and says nothing. */
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -17,33 +20,17 @@ export interface ReadConfiguration {
  * @throws ConfigurationError with all problems
  */
 export function readConfiguration(source: Source, disabledGates?: ReadonlySet<string>): ReadConfiguration {
-  const read = readYaml(source).value;
-  const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, strictTypes: false });
-  if (!ajv.validate(configurationSchema, read)) {
-    const relevant = (ajv.errors ?? []).filter(({ keyword }) => keyword !== 'if');
-    throw new ConfigurationError(
-      relevant.map(({ instancePath, message, params }) => {
-        if (instancePath === '/apiVersion') {
-          const { apiVersion } = read as { readonly apiVersion: unknown };
-          return `apiVersion: no kind "KubeSchedulerConfiguration" is registered for version "${apiVersion}"`;
-        }
-        const unknown = (params as { additionalProperty?: string }).additionalProperty;
-        const path = instancePath === '' ? 'the file' : instancePath.slice(1).replaceAll('/', '.');
-        return unknown === undefined
-          ? `${path} ${message}`
-          : `${path}: strict decoding error: unknown field "${unknown}"`;
-      }),
-    );
-  }
-  const configuration = read as SchedulerConfiguration;
+  const configuration = decodeConfiguration(source);
   const { podInitialBackoffSeconds: initial = 1, podMaxBackoffSeconds: max = 10 } = configuration;
   const problems = [
     ...(max < initial ? ['podMaxBackoffSeconds must be at least podInitialBackoffSeconds'] : []),
+    ...validateLock(configuration),
     ...validateExtenders(configuration),
   ];
   const profiles = buildProfiles(configuration, problems, disabledGates);
   if (problems.length > 0) throw new ConfigurationError(problems);
-  return { configuration, profiles, limits: { backoffMsMin: initial * 1000, backoffMsMax: max * 1000 } };
+  const limits = { backoffMsMin: initial * 1000, backoffMsMax: max * 1000 };
+  return { configuration, profiles, limits, warnings: configurationWarnings(configuration) };
 }
 
 function buildProfiles(
@@ -51,13 +38,17 @@ function buildProfiles(
   problems: string[],
   disabledGates: ReadonlySet<string> | undefined,
 ): readonly Profile[] {
-  const { profiles = [{}], extenders = [], percentageOfNodesToScore } = configuration;
+  const profiles = configuration.profiles?.length ? configuration.profiles : [{}];
+  const { extenders = [], percentageOfNodesToScore } = configuration;
   // NodeResourcesFit ignores the resources that extenders mark ignoredByScheduler.
   const ignored = extenders.flatMap(({ managedResources = [] }) =>
     managedResources.filter(({ ignoredByScheduler }) => ignoredByScheduler === true).map(({ name }) => name),
   );
   const built: Profile[] = [];
   profiles.forEach((profile, index) => {
+    if (profiles.length > 1 && profile.schedulerName === undefined) {
+      problems.push(`profiles[${index}].schedulerName: Required value`);
+    }
     try {
       built.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored, disabledGates }));
     } catch (error) {
@@ -72,9 +63,22 @@ function buildProfiles(
   return built;
 }
 
+function validateLock({ leaderElection = {} }: SchedulerConfiguration): readonly string[] {
+  const { leaderElect = true, resourceLock } = leaderElection;
+  if (!leaderElect || !resourceLock || resourceLock === 'leases') return [];
+  return [`leaderElection.resourceLock: Invalid value: "${resourceLock}": resourceLock value must be "leases"`];
+}
+
 function validateExtenders({ extenders = [] }: SchedulerConfiguration): readonly string[] {
   const problems: string[] = [];
-  extenders.forEach(({ prioritizeVerb = '', weight = 0 }, index) => {
+  const managed = new Set<string>();
+  extenders.forEach(({ prioritizeVerb = '', weight = 0, managedResources = [] }, index) => {
+    for (const { name } of managedResources) {
+      const invalid = `extenders[${index}].managedResources: Invalid value: "${name}"`;
+      if (!isExtendedResourceName(name)) problems.push(`${invalid}: is an invalid extended resource name`);
+      if (managed.has(name)) problems.push(`${invalid}: duplicate extender managed resource name`);
+      managed.add(name);
+    }
     if (prioritizeVerb !== '' && weight <= 0) {
       problems.push(`extenders[${index}].weight must have a positive weight applied to it`);
     }

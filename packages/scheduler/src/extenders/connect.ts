@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { TlsClient, type TlsSettings } from '@wherry/daemon';
-import { parseDuration } from '@wherry/formats';
+import { messageOf, parseDuration } from '@wherry/formats';
 import { Agent, buildConnector } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
 import { Extender } from './extender.ts';
@@ -34,15 +34,26 @@ export function connectExtender(configuration: ExtenderConfiguration): { extende
 }
 
 function tlsSettings({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration): TlsSettings {
-  const pem = (data: string | undefined, file: string | undefined): string | undefined => {
-    if (data !== undefined) return Buffer.from(data, 'base64').toString('utf8');
-    return file === undefined ? undefined : readFileSync(file, 'utf8');
+  const pem = (what: 'ca' | 'cert' | 'key'): string | undefined => {
+    const data = tlsConfig[`${what}Data`];
+    const file = tlsConfig[`${what}File`];
+    if (data) return Buffer.from(data, 'base64').toString('utf8');
+    try {
+      return file ? readFileSync(file, 'utf8') : undefined;
+    } catch (cause) {
+      throw new Error(`couldn't build extenders: tlsConfig.${what}File: ${messageOf(cause)}`, { cause });
+    }
   };
-  const ca = pem(tlsConfig.caData, tlsConfig.caFile);
+  const ca = pem('ca');
+  if (ca !== undefined && tlsConfig.insecure) {
+    throw new Error(
+      "couldn't build extenders: tlsConfig: specifying a root certificates file with the insecure flag is not allowed",
+    );
+  }
   return {
     ca,
-    cert: pem(tlsConfig.certData, tlsConfig.certFile),
-    key: pem(tlsConfig.keyData, tlsConfig.keyFile),
+    cert: pem('cert'),
+    key: pem('key'),
     tlsServerName: tlsConfig.serverName,
     // As upstream, enableHTTPS without a CA skips certificate verification.
     insecureSkipTlsVerify: tlsConfig.insecure === true || (enableHTTPS === true && ca === undefined),

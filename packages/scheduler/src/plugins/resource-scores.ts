@@ -116,7 +116,9 @@ function columnsOf(
   useDefaultRequests: boolean,
 ): readonly Column[] {
   const { allocatable, requested } = table;
-  return resources.flatMap(({ name, weight = 1 }): Column[] => {
+  return resources.flatMap(({ name, weight: given }): Column[] => {
+    // A missing or zero weight counts as 1.
+    const weight = given || 1;
     const column = (totals: Float64Array, used: Float64Array, own: number): Column => ({
       weight,
       total: (row) => totals[row] ?? 0,

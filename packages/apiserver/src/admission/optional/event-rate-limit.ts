@@ -3,19 +3,18 @@ import { type ObjectReference, tooManyRequests } from '@wherry/api';
 import { type Clock, TokenBucket } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 import { aggregated } from '../../auth/authorizer.ts';
-import { decode } from '../../codecs/go-struct.ts';
 import type { AdmissionAttributes, PluginHooks } from '../chain.ts';
+import type { EventLimit } from '../configuration/event-rate-limit.ts';
 
 const KEYS_MAX_DEFAULT = 4096;
-const shape = { limits: [{ type: 'string', qps: 'number', burst: 'number', cacheSize: 'number' }] } as const;
 
 /** By the type of a limit: which events share a bucket. */
-const keyFunctions = new Map<string, (attributes: AdmissionAttributes) => string>([
-  ['Server', () => ''],
-  ['Namespace', ({ namespace }) => namespace],
-  ['User', ({ user }) => user.name],
-  ['SourceAndObject', ({ object }) => sourceAndObject(object as EventOrigin)],
-]);
+const keyFunctions: Readonly<Record<EventLimit['type'], (attributes: AdmissionAttributes) => string>> = {
+  Server: () => '',
+  Namespace: ({ namespace }) => namespace,
+  User: ({ user }) => user.name,
+  SourceAndObject: ({ object }) => sourceAndObject(object as EventOrigin),
+};
 
 interface EventOrigin {
   readonly source?: { readonly component?: string; readonly host?: string };
@@ -27,15 +26,11 @@ function sourceAndObject({ source, involvedObject = {} }: EventOrigin): string {
   return [source?.component, source?.host, kind, namespace, name, uid, apiVersion].join('');
 }
 
-/** @throws Error for an invalid configuration */
-export function eventRateLimit(configuration: unknown, clock: Clock): PluginHooks {
-  const { limits = [] } = decode(configuration ?? {}, shape, 'skip');
-  if (limits.length === 0) throw new Error('limits: Invalid value: null: must not be empty');
-  const checks = limits.map(({ type = '', qps = 0, burst = 0, cacheSize = 0 }, index) => {
-    const keyOf = keyFunctions.get(type);
-    if (keyOf === undefined) throw new Error(`limits[${index}].type: Unsupported value: ${JSON.stringify(type)}`);
-    if (qps <= 0 || burst <= 0 || cacheSize < 0)
-      throw new Error(`limits[${index}]: qps, burst and cacheSize must be positive`);
+/** @throws Error without limits */
+export function eventRateLimit(limits: readonly EventLimit[] | undefined, clock: Clock): PluginHooks {
+  if (limits === undefined) throw new Error('limits: Invalid value: null: must not be empty');
+  const checks = limits.map(({ type, qps, burst, cacheSize }) => {
+    const keyOf = keyFunctions[type];
     const buckets = new Map<string, TokenBucket>();
     return (attributes: AdmissionAttributes): string => {
       const key = keyOf(attributes);

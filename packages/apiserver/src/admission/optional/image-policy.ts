@@ -1,40 +1,30 @@
 // Loaded only if ImagePolicyWebhook is enabled. Upstream: plugin/pkg/admission/imagepolicy.
 import { forbidden, type Pod } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
-import { type Decoded, decode } from '../../codecs/go-struct.ts';
+import type { Clock, Logger } from '@wherry/daemon';
+import { type Decoded, decodeStruct, messageOf } from '@wherry/formats';
 import { AnswerCache } from '../../webhook-client/answer-cache.ts';
 import { Endpoint } from '../../webhook-client/endpoint.ts';
 import { type AdmissionAttributes, displayName, type PluginHooks } from '../chain.ts';
+import type { ImagePolicy } from '../configuration/image-policy.ts';
 
 const AUDIT_PREFIX = 'imagepolicywebhook.image-policy.k8s.io/';
-const configurationShape = {
-  imagePolicy: {
-    kubeConfigFile: 'string',
-    allowTTL: 'number',
-    denyTTL: 'number',
-    retryBackoff: 'number',
-    defaultAllow: 'boolean',
-  },
-} as const;
 const reviewShape = { status: { allowed: 'boolean', reason: 'string', auditAnnotations: { '*': 'string' } } } as const;
 
 type Verdict = Decoded<typeof reviewShape.status>;
 
 /**
  * Asks a webhook about the images of each pod.
- * @throws Error for an invalid configuration
+ * @throws Error without a policy, or for an unusable kubeconfig
  */
-export function imagePolicyWebhook(configuration: unknown, clock: Clock): PluginHooks {
-  if (configuration === undefined) throw new Error('no config specified');
-  const { imagePolicy = {} } = decode(configuration, configurationShape, 'skip');
-  const { kubeConfigFile = '', allowTTL, denyTTL, retryBackoff, defaultAllow } = imagePolicy;
-  const endpoint = Endpoint.ofKubeconfig(kubeConfigFile, clock);
+export function imagePolicyWebhook(policy: ImagePolicy | undefined, clock: Clock, logger: Logger): PluginHooks {
+  if (policy === undefined) throw new Error('no config specified');
+  const { place, kubeconfig, allowTtlMs, denyTtlMs, backoffMs, defaultAllow } = policy;
+  const endpoint = Endpoint.ofKubeconfig(kubeconfig, clock, logger, `${place}: imagePolicy.kubeConfigFile`);
   const cache = new AnswerCache<Verdict>(clock);
-  const ttlMsOf = ({ allowed }: Verdict): number => 1000 * (allowed ? allowTTL || 300 : denyTTL || 30);
+  const ttlMsOf = ({ allowed }: Verdict): number => (allowed ? allowTtlMs : denyTtlMs);
   const ask = async (review: string): Promise<Verdict> => {
-    const answer = await endpoint.post(review, { backoffMs: Math.max(0, retryBackoff || 500) });
-    return decode(answer, reviewShape, 'skip').status ?? {};
+    const answer = await endpoint.post(review, { backoffMs });
+    return decodeStruct(answer, reviewShape).status ?? {};
   };
   return {
     resources: ['/pods'],

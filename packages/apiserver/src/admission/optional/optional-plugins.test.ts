@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
-import { defaultConfiguration } from '../plugins/configuration.ts';
+import { defaultConfiguration } from '../configuration/admission-file.ts';
+import { readImagePolicy } from '../configuration/image-policy.ts';
 import { imagePolicyWebhook } from './image-policy.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-image-policy-'));
@@ -25,20 +26,24 @@ beforeAll(async () => {
     kubeConfigFile,
     JSON.stringify({ clusters, contexts: [{ name: 'a', context: { cluster: 'a' } }], 'current-context': 'a' }),
   );
-  const optional = {
-    EventRateLimit: { limits: [{ type: 'Namespace', qps: 0.0001, burst: 1 }] },
-    ImagePolicyWebhook: { imagePolicy: { kubeConfigFile } },
-    PodNodeSelector: {
-      podNodeSelectorPluginConfig: { clusterDefaultNodeSelector: 'pool=a', default: 'pool=a,disk=ssd' },
-    },
+  const configuration = {
+    ...defaultConfiguration,
+    eventLimits: [{ type: 'Namespace', qps: 0.0001, burst: 1 }],
+    imagePolicy: readImagePolicy(
+      JSON.stringify({ imagePolicy: { kubeConfigFile } }),
+      'images.json',
+      expect.unreachable,
+    ),
+    nodeSelectors: { clusterDefaultNodeSelector: 'pool=a', default: 'pool=a,disk=ssd' },
   };
   const enable = [
-    ...Object.keys(optional),
+    'EventRateLimit',
+    'ImagePolicyWebhook',
+    'PodNodeSelector',
     'AlwaysPullImages',
     'DenyServiceExternalIPs',
     'LimitPodHardAntiAffinityTopology',
   ];
-  const configuration = { ...defaultConfiguration, optional };
   api = await startTestServer({
     admission: { enable, disable: ['ServiceAccount'], configuration, imagePolicyWebhook, deniesPrivileged: true },
   });

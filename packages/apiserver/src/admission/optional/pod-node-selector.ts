@@ -1,17 +1,13 @@
 // Upstream: plugin/pkg/admission/podnodeselector.
-import { forbidden, internalError, type Pod, resources } from '@wherry/api';
+import { forbidden, internalError, labelValueProblems, type Pod, qualifiedNameProblems, resources } from '@wherry/api';
 import type { ObjectReader } from '../../cache/object-reader.ts';
-import { decode } from '../../codecs/go-struct.ts';
 import { type AdmissionAttributes, displayName, isCreate, type PluginHooks } from '../chain.ts';
 
 const ANNOTATION = 'scheduler.alpha.kubernetes.io/node-selector';
-const shape = { podNodeSelectorPluginConfig: { '*': 'string' } } as const;
 
 /** Adds its namespace's node selector to a new pod. The configuration has a default, and what each namespace may select. */
-export function podNodeSelector(configuration: unknown, reader: ObjectReader): PluginHooks {
-  const configured = new Map(
-    Object.entries(decode(configuration ?? {}, shape, 'skip').podNodeSelectorPluginConfig ?? {}),
-  );
+export function podNodeSelector(selectors: Readonly<Record<string, string>>, reader: ObjectReader): PluginHooks {
+  const configured = new Map(Object.entries(selectors));
 
   /** @throws StatusError Forbidden */
   async function mergedSelector(attributes: AdmissionAttributes, pod: Pod): Promise<ReadonlyMap<string, string>> {
@@ -51,6 +47,8 @@ function labelsOf(text = ''): Map<string, string> {
   for (const pair of text === '' ? [] : text.split(',')) {
     const [key = '', value, ...more] = pair.split('=');
     if (value === undefined || more.length > 0) throw internalError(`invalid selector: [${pair}]`);
+    const [problem] = [...qualifiedNameProblems(key.trim()), ...labelValueProblems(value.trim())];
+    if (problem !== undefined) throw internalError(`invalid selector: [${pair}]: ${problem}`);
     labels.set(key.trim(), value.trim());
   }
   return labels;

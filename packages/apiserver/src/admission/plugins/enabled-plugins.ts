@@ -9,6 +9,7 @@ import type { ObjectStore } from '../../resources/object-store.ts';
 import type { KindTable, StoredKind } from '../../resources/served-kind.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import type { AdmissionPlugin, PluginHooks } from '../chain.ts';
+import type { AdmissionConfiguration } from '../configuration/admission-file.ts';
 import { MatchConditions } from '../matching/conditions.ts';
 import { alwaysPullImages } from '../optional/always-pull-images.ts';
 import { denyPrivileged } from '../optional/deny-privileged.ts';
@@ -40,7 +41,6 @@ import {
   clusterTrustBundleAttest,
   podCertificateSigning,
 } from './certificates.ts';
-import type { AdmissionConfiguration } from './configuration.ts';
 import { deviceAdminAccess } from './device-admin-access.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
@@ -123,19 +123,19 @@ export function admissionPlugins(dependencies: AdmissionDependencies): readonly 
     .filter(({ name }) => !disable.includes(name))
     .flatMap((entry) => {
       if (!('create' in entry)) return [entry];
-      return enable.includes(entry.name) ? [initialized(entry, dependencies.admission.configuration)] : [];
+      return enable.includes(entry.name) ? [initialized(entry)] : [];
     });
 }
 
 /** A plugin that is off by default. */
 interface Optional {
   readonly name: string;
-  create(configuration: unknown): PluginHooks;
+  create(): PluginHooks;
 }
 
-function initialized({ name, create }: Optional, { optional }: AdmissionConfiguration): AdmissionPlugin {
+function initialized({ name, create }: Optional): AdmissionPlugin {
   try {
-    return { ...create(optional?.[name]), name };
+    return { ...create(), name };
   } catch (cause) {
     throw new Error(`couldn't init admission plugin "${name}": ${messageOf(cause)}`, { cause });
   }
@@ -148,7 +148,8 @@ function withoutImagePolicy(): never {
 function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlugin | Optional)[] {
   const { imagePolicyWebhook = withoutImagePolicy, deniesPrivileged } = dependencies.admission;
   const { reader, objects, quotas, rbac, authorizer, clock, random, metrics } = dependencies;
-  const { podSecurity: podSecurityOptions, limitedResources, credentials } = dependencies.admission.configuration;
+  const { configuration } = dependencies.admission;
+  const { limitedResources, credentials, eventLimits, imagePolicy, nodeSelectors = {} } = configuration;
   const caller = new WebhookCaller({
     ...dependencies,
     client: dependencies.webhooks,
@@ -175,12 +176,12 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     nodeRestriction(reader, authorizer),
     taintNodesByCondition,
     { name: 'AlwaysPullImages', create: () => alwaysPullImages },
-    { name: 'ImagePolicyWebhook', create: (configuration) => imagePolicyWebhook(configuration, clock) },
-    podSecurity(reader, clock, podSecurityOptions, evaluationCounter(metrics)),
-    { name: 'PodNodeSelector', create: (configuration) => podNodeSelector(configuration, reader) },
+    { name: 'ImagePolicyWebhook', create: () => imagePolicyWebhook(imagePolicy, clock, dependencies.logger) },
+    podSecurity(reader, clock, configuration.podSecurity, evaluationCounter(metrics)),
+    { name: 'PodNodeSelector', create: () => podNodeSelector(nodeSelectors, reader) },
     priority(reader),
     defaultTolerationSeconds(dependencies.tolerations),
-    { name: 'EventRateLimit', create: (configuration) => eventRateLimit(configuration, clock) },
+    { name: 'EventRateLimit', create: () => eventRateLimit(eventLimits, clock) },
     { name: 'ExtendedResourceToleration', create: () => extendedResourceToleration },
     defaultStorageClass(reader),
     storageObjectInUseProtection,

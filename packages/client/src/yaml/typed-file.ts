@@ -1,0 +1,104 @@
+// Reads a configuration file that has an apiVersion and a kind.
+// Upstream: the universal decoder of k8s.io/apimachinery/pkg/runtime/serializer.
+import { type Decoded, decodeStruct, jsonSyntaxProblem, parseJson, type Shape } from '@wherry/formats';
+import { decodeText, type Source } from './encoding.ts';
+import { readYaml, YAML_STRICT_ERRORS, type YamlDocument } from './yaml.ts';
+
+export interface TypeMeta {
+  readonly apiVersion: string;
+  readonly kind: string;
+}
+
+export interface FileFormat<S extends Shape> {
+  /** Today's form first, then the older ones that upstream still reads. */
+  readonly forms: readonly [TypeMeta, ...TypeMeta[]];
+  /** Stands for what the file leaves out. */
+  readonly assumed?: Partial<TypeMeta>;
+  /** Without `apiVersion` and `kind`. */
+  readonly shape: S;
+}
+
+export type Warn = (problem: string) => void;
+
+/** The file has no kind or no apiVersion, or not those of its format. */
+export class WrongKindError extends Error {
+  override readonly name = 'WrongKindError';
+}
+
+const typeMetaShape = { apiVersion: 'string', kind: 'string' } as const;
+
+/**
+ * The first document of a file. As upstream, one that begins with `{` must be JSON.
+ * @throws Error
+ */
+export function parseTypedFile(source: Source): YamlDocument {
+  const text = decodeText(source, 'refused');
+  if (!text.trimStart().startsWith('{')) return readYaml(text);
+  try {
+    parseJson(text);
+  } catch (cause) {
+    throw new Error(`json parse error: ${jsonSyntaxProblem(text)} (a file that begins with "{" must be JSON)`, {
+      cause,
+    });
+  }
+  // The YAML reader also finds repeated keys.
+  return readYaml(text);
+}
+
+/**
+ * @param warn gets a problem for each unknown or repeated key
+ * @throws WrongKindError; Error that names the field
+ */
+export function decodeTypedFile<const S extends { readonly [field: string]: Shape }>(
+  document: YamlDocument,
+  format: FileFormat<S>,
+  warn: Warn,
+): Decoded<S> {
+  checkKind(document.value, format);
+  const { fields, problems } = decodeFields(document, { ...format.shape, ...typeMetaShape });
+  for (const problem of problems) warn(problem);
+  return fields as Decoded<S>;
+}
+
+/** Parses and decodes a file whose unknown and repeated keys are errors. */
+export function decodeStrictFile<const S extends { readonly [field: string]: Shape }>(
+  source: Source,
+  forms: FileFormat<S>['forms'],
+  shape: S,
+): Decoded<S> {
+  const problems: string[] = [];
+  const fields = decodeTypedFile(parseTypedFile(source), { forms, shape }, (problem) => problems.push(problem));
+  if (problems.length > 0) throw new Error(`strict decoding error: ${problems.join(', ')}`);
+  return fields;
+}
+
+/**
+ * @returns the fields of the shape, and a problem for each unknown or repeated key
+ * @throws Error for a value of a wrong type
+ */
+export function decodeFields<const S extends Shape>(
+  { value, repeatedKeys }: YamlDocument,
+  shape: S,
+  ignoresCase = false,
+): { readonly fields: Decoded<S>; readonly problems: readonly string[] } {
+  const repeated = repeatedKeys?.slice(YAML_STRICT_ERRORS.length).split('\n') ?? [];
+  const problems = repeated.map((line) => line.trim());
+  const onUnknownField = (path: string): void => {
+    problems.push(`unknown field ${JSON.stringify(path)}`);
+  };
+  return { fields: decodeStruct(value, shape, { onUnknownField, ignoresCase }), problems };
+}
+
+/** @throws WrongKindError; Error if the document is no object */
+export function checkKind(value: unknown, { forms, assumed }: Pick<FileFormat<Shape>, 'forms' | 'assumed'>): void {
+  const given = decodeStruct(value, typeMetaShape, { ignoresCase: true });
+  const apiVersion = given.apiVersion || assumed?.apiVersion;
+  const kind = given.kind || assumed?.kind;
+  if (forms.some((form) => form.apiVersion === apiVersion && form.kind === kind)) return;
+  const advice = `write apiVersion: ${forms[0].apiVersion} and kind: ${forms[0].kind}`;
+  if (!kind) throw new WrongKindError(`Object 'Kind' is missing: ${advice}`);
+  if (!apiVersion) throw new WrongKindError(`Object 'apiVersion' is missing: ${advice}`);
+  throw new WrongKindError(
+    `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}: ${advice}`,
+  );
+}

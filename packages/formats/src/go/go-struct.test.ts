@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { decodeStruct } from './go-struct.ts';
+
+const shape = {
+  name: 'string',
+  count: 'int32',
+  data: 'bytes',
+  timeout: 'duration',
+  names: ['string'],
+  items: [{ name: 'string' }],
+  labels: { '*': 'string' },
+} as const;
+
+it('leaves out a field that is null, and gives null in a list or a map its zero value', () => {
+  const value = { name: null, names: ['a', null], items: [null], labels: { app: null } };
+  expect(decodeStruct(value, shape)).toStrictEqual({ names: ['a', ''], items: [{}], labels: { app: '' } });
+});
+
+it.each([
+  [{ count: 1.5 }, 'count must be a whole number of 32 bits'],
+  [{ count: 2 ** 31 }, 'count must be a whole number of 32 bits'],
+  [{ data: 'abc' }, 'data must be base64'],
+  [{ timeout: null }, 'timeout must be a duration such as 10s'],
+  [{ names: 'a' }, 'names must be a list'],
+  [{ items: [{ name: 7 }] }, 'items[0].name must be a string'],
+  [[], 'the document must be an object'],
+])('refuses %j', (value, message) => {
+  expect(() => decodeStruct(value, shape)).toThrow(new Error(message));
+});
+
+it('reports unknown fields, and matches names in any case only if asked to', () => {
+  const unknown: string[] = [];
+  const value = { Name: 'a', items: [{ constructor: 1 }] };
+  expect(decodeStruct(value, shape, { onUnknownField: (path) => unknown.push(path) })).toStrictEqual({ items: [{}] });
+  expect(unknown).toEqual(['Name', 'items[0].constructor']);
+  expect(decodeStruct(value, shape, { ignoresCase: true }).name).toBe('a');
+});
