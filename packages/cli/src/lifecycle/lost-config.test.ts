@@ -43,6 +43,11 @@ test("Wherry's store is not started on etcd's data", () => {
   expect(() => flagsFor({})).toThrow('add --official etcd');
 });
 
+test("etcd is not started on the store's data, although it has left a database there", () => {
+  create('data/store-1/member/snap/db', 'data/store-1/member/0.wal');
+  expect(() => flagsFor({ official: 'etcd' })).toThrow("the data is not etcd's");
+});
+
 test.each(['data/store-1/member/0.wal', 'pki/ca.key', 'cluster.json.copy', 'container.json'])(
   'reset leaves a folder with %s alone',
   async (file) => {

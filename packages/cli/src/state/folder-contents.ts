@@ -69,10 +69,15 @@ export function readRemains(layout: ClusterLayout): Remains {
     stores,
     // Empty members must not start: a majority of them would form a new, empty store.
     storeMembers: stores === undefined || members.length === stores ? undefined : members,
-    isEtcdData: members.some((name) => existsSync(join(layout.data, name, 'member', 'snap', 'db'))),
+    isEtcdData: members.some((name) => holdsEtcdData(join(layout.data, name, 'member'))),
     nodes: highest(join(layout.pki, 'nodes'), /^node-(\d+)$/),
     port: port === undefined ? undefined : Number(port),
   };
+}
+
+/** An etcd that refused a directory of the store may have left an empty database beside the store's log. */
+function holdsEtcdData(member: string): boolean {
+  return existsSync(join(member, 'snap', 'db')) && !namesIn(member).some((name) => name.endsWith('.wal'));
 }
 
 const roundUpToOdd = (count: number): number => (count % 2 === 0 ? count + 1 : count);

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { hasCode } from '@wherry/formats';
 import { ForeignData, isSegmentName } from '../wal/recovery.ts';
 import { isSnapshotName, isTemporaryName } from '../wal/snapshot-file.ts';
+import { ETCD_GUARD, isGuarded, isWithoutData } from './etcd-guard.ts';
 
 /** As in etcd, it has all of a member's files. Without it the data directory is empty, which etcdutl requires. */
 export const MEMBER = 'member';
@@ -15,6 +16,7 @@ export const ETCD_WAL = 'wal';
 /** The first group is the holder's pid. */
 export const lockName = /^lock-(\d+)-[0-9a-f]+$/;
 
+const ETCD_WAL_DRAFT = 'wal.tmp';
 const LOST_AND_FOUND = 'lost+found';
 const NAMES_SHOWN_MAX = 5;
 /** What releases up to 0.3 kept beside `member`. */
@@ -25,6 +27,8 @@ export interface Contents {
   readonly kind: 'empty' | 'own' | 'etcd' | 'imported';
   /** Paths within the data directory that the store neither reads nor changes. */
   readonly unknown: readonly string[];
+  /** The same for what etcd has created before it refused the directory. They hold no data. */
+  readonly leftByEtcd: readonly string[];
 }
 
 /**
@@ -34,7 +38,9 @@ export interface Contents {
  */
 export async function readContents(dataDir: string, ignoresOthers = false): Promise<Contents> {
   const outer = await listWithoutSystemFiles(dataDir);
-  const inner = await listWithoutSystemFiles(join(dataDir, MEMBER));
+  const inMember = await listWithoutSystemFiles(join(dataDir, MEMBER));
+  const leftByEtcd = await namesLeftByEtcd(join(dataDir, MEMBER), inMember);
+  const inner = inMember.filter((name) => !leftByEtcd.includes(name));
   const unknown = [
     ...outer.filter((name) => name !== MEMBER && !formerName.test(name)),
     ...inner.filter((name) => !isKnownInMember(name)).map((name) => join(MEMBER, name)),
@@ -48,7 +54,14 @@ export async function readContents(dataDir: string, ignoresOthers = false): Prom
         'Correct --data-dir, or empty the directory to start a new store',
     );
   }
-  return { kind, unknown };
+  return { kind, unknown, leftByEtcd: leftByEtcd.map((name) => join(MEMBER, name)) };
+}
+
+/** Without the guard etcd may have served, so that its WAL may have writes that its database lacks. */
+async function namesLeftByEtcd(member: string, names: readonly string[]): Promise<readonly string[]> {
+  const isRefused = names.includes(ETCD_SNAP) && (await isGuarded(member));
+  if (!isRefused || !(await isWithoutData(join(member, ETCD_SNAP)))) return [];
+  return names.filter((name) => [ETCD_SNAP, ETCD_WAL, ETCD_WAL_DRAFT].includes(name));
 }
 
 function kindOfMember(dataDir: string, names: readonly string[]): Contents['kind'] {
@@ -78,7 +91,7 @@ export function isOwnFile(name: string): boolean {
 }
 
 function isKnownInMember(name: string): boolean {
-  return isOwnFile(name) || lockName.test(name) || [SLABS, IMPORT, ETCD_SNAP, ETCD_WAL].includes(name);
+  return isOwnFile(name) || lockName.test(name) || [SLABS, IMPORT, ETCD_GUARD, ETCD_SNAP, ETCD_WAL].includes(name);
 }
 
 export function refusal(dataDir: string, problem: string): ForeignData {

@@ -5,6 +5,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Logger } from '@wherry/daemon';
 import { ETCD_SNAP, ETCD_WAL, IMPORT, isOwnFile } from '../directory/contents.ts';
+import { ETCD_GUARD, guardAgainstEtcd } from '../directory/etcd-guard.ts';
 import { readMemberData } from '../operator/member-data.ts';
 import { restoreMember } from '../operator/restore.ts';
 import type { ClusterFlags } from '../replica/identity.ts';
@@ -25,6 +26,8 @@ export async function importRestored(disk: Disk, flags: ClusterFlags, logger: Lo
     await restoreMember(restored.mvcc, disk, restored);
     // etcd's files go only once the new ones have been read back.
     await readMemberData({ openDataDir: async () => disk }, flags.dataDir);
+    // After the commit etcd would find no data.
+    await guardAgainstEtcd(disk);
   } catch (cause) {
     await undoImport(disk);
     throw new Error(`Cannot import etcd's data in ${flags.dataDir}, which is unchanged`, { cause });
@@ -44,6 +47,7 @@ export async function finishImport(disk: Disk): Promise<void> {
 
 /** No client has seen these files: a member serves only once `etcd-import` is gone. */
 async function undoImport(disk: Disk): Promise<void> {
+  await removeDurably(disk, ETCD_GUARD);
   for (const name of await disk.list()) if (isOwnFile(name)) await removeDurably(disk, name);
   await removeDurably(disk, IMPORT);
 }

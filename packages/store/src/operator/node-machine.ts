@@ -6,6 +6,7 @@ import { networkConnector, type StoreTls } from '../client/connector.ts';
 import { createStoreClient } from '../client/store-client.ts';
 import { listWithoutSystemFiles, MEMBER, readContents, refusal } from '../directory/contents.ts';
 import { lockDirectory } from '../directory/data-lock.ts';
+import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
 import { GrpcChannel } from '../etcd/client/channel.ts';
 import type { Disk } from '../wal/disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
@@ -70,7 +71,9 @@ async function createDataDir(dataDir: string, fill: (disk: Disk) => Promise<void
   const draft = `${target}.restoring`;
   await removeDataDir(draft);
   try {
-    await fill(await openRealDisk(exists ? draft : join(draft, MEMBER)));
+    const disk = await openRealDisk(exists ? draft : join(draft, MEMBER));
+    await fill(disk);
+    await guardAgainstEtcd(disk);
     await renameDurably(draft, target);
   } catch (error) {
     // On a full disk, what was written would keep it full.

@@ -3,6 +3,7 @@
 //   used           the same, after etcd has run in it
 //   alarm, auth    etcdutl, of backups with the NOSPACE alarm and with authentication
 //   three-members  etcdctl 3.4, for member b. It leaves the backup's members in the database
+// `refused` is the database that etcd 3.4.23 leaves in a directory of the store.
 // The expected revisions, IDs and alarms are those that etcd reports for them.
 import {
   cpSync,
@@ -70,6 +71,7 @@ afterEach(() => {
 
 const at = (path) => join(dataDir, path);
 const remove = (path) => rmSync(at(path), { recursive: true });
+const isGuarded = () => statSync(at('member/.touch'), { throwIfNoEntry: false })?.isDirectory() === true;
 const testdata = (name) => join(import.meta.dirname, '../import/testdata', name);
 const restore = (name, to = 'member') => cpSync(testdata(name), at(to), { recursive: true });
 
@@ -142,7 +144,7 @@ describe('a directory that etcdutl restored', () => {
   it('is served with its keys, leases and bumped revision, under the name in the flags', async () => {
     restore('bumped');
     expect(await start()).toEqual(bumped);
-    expect(readdirSync(at('member')).sort()).toEqual(['0000000000000001.snap', '0000000000000001.wal']);
+    expect(readdirSync(at('member')).sort()).toEqual(['.touch', '0000000000000001.snap', '0000000000000001.wal']);
     expect(await start()).toEqual(bumped);
   });
 
@@ -227,8 +229,10 @@ describe('a directory that etcdutl restored', () => {
     // The last state before the commit has the most to undo.
     dataDir = first.findLast((path) => existsSync(join(path, 'member/snap')));
     for (dataDir of [...first, ...(await statesDuringStart())]) {
+      // etcd either finds its data or refuses.
+      expect(existsSync(at('member/snap/db')) || isGuarded(), dataDir).toBe(true);
       expect(await start(), dataDir).toEqual(bumped);
-      expect(readdirSync(at('member')), dataDir).toHaveLength(2);
+      expect(readdirSync(at('member')), dataDir).toHaveLength(3);
     }
   }, 120_000);
 
@@ -284,6 +288,7 @@ describe('a directory without a log', () => {
       initialClusterToken: 'another',
     });
     expect(result).toMatchObject({ revision: 1004 });
+    expect(isGuarded()).toBe(true);
     expect(await start()).toMatchObject({ revision: 1004, keys });
   });
 });
@@ -299,6 +304,52 @@ describe('a directory with the store’s data', () => {
     for (const path of paths) write(path);
     expect(await start()).toEqual(bumped);
     expect(paths.filter((path) => existsSync(at(path)))).toEqual(paths);
+  });
+
+  it.each([
+    ['of an earlier release', () => undefined],
+    ['in which etcd was killed during its test for write access', () => write('member/.touch')],
+  ])('%s is guarded against etcd by a start', async (_, change) => {
+    remove('member/.touch');
+    change();
+    expect(await start()).toEqual(bumped);
+    expect(isGuarded()).toBe(true);
+  });
+
+  it('is served on a disk that is too full for the guard', async () => {
+    remove('member/.touch');
+    const { mkdir } = promises;
+    vi.spyOn(promises, 'mkdir').mockImplementation(async (path, options) => {
+      if (path === at('member/.touch')) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+      return mkdir(path, options);
+    });
+    syncBuiltinESMExports();
+    expect(await start()).toEqual(bumped);
+    expect(isGuarded()).toBe(false);
+  });
+
+  it.each([
+    ['that has refused it', () => write(etcdWal)],
+    ['that was killed while it made its WAL', () => write('member/wal.tmp/0.wal')],
+    ['that was killed while it made its database', () => truncateSync(at('member/snap/db'), 0)],
+    ['that was killed before it made its database', () => remove('member/snap/db')],
+  ])('is served beside the files of an etcd %s, which stay', async (_, change) => {
+    restore('refused');
+    change();
+    const names = readdirSync(at('member'));
+    expect(await operate(nodeMachine, { kind: 'inspect', dataDir })).toMatchObject({ revision: 1004 });
+    expect(await start()).toEqual(bumped);
+    expect(readdirSync(at('member'))).toEqual(names);
+  });
+
+  it.each([
+    ['has keys', () => cpSync(testdata('used/snap/db'), at('member/snap/db'))],
+    ['is damaged', () => write('member/snap/db')],
+    ['may have served, since there was no guard', () => remove('member/.touch')],
+  ])('is refused beside a database of etcd that %s', async (_, change) => {
+    restore('refused');
+    change();
+    await expectRefusal('has both');
   });
 
   it('is not repaired by a start that is refused', async () => {

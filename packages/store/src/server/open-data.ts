@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
 import { listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
 import { lockDirectory, waitForDirectory } from '../directory/data-lock.ts';
+import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
 import type { ClusterFlags } from '../replica/identity.ts';
+import { type Disk, isDiskFull } from '../wal/disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
 import { RealSlabFiles } from '../wal/slab-files.ts';
 import { withoutSync } from '../wal/without-sync.ts';
@@ -30,12 +32,17 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
   const lockParts = { pid, logger, platform: process.platform, clock: systemClock, random: systemRandom };
   const unlock = await (parts.waitsForLock ? waitForDirectory : lockDirectory)(dataDir, lockParts);
   try {
-    const { kind, unknown } = await readContents(dataDir, startsAsEtcd);
+    const { kind, unknown, leftByEtcd } = await readContents(dataDir, startsAsEtcd);
     const real = await openRealDisk(join(dataDir, MEMBER));
     if (kind === 'etcd' || kind === 'imported') {
       const { importRestored, finishImport } = await import('../import/import.ts');
       if (kind === 'etcd') await importRestored(real, flags, logger);
       else await finishImport(real);
+    }
+    await guardUnlessFull(real, logger);
+    if (leftByEtcd.length > 0) {
+      const fields = { dataDir, files: listed(leftByEtcd) };
+      logger.warn(fields, 'etcd was started in this data directory; ignoring its empty files, which can be removed');
     }
     if (unknown.length > 0) logger.warn({ dataDir, files: listed(unknown) }, 'ignoring unknown files');
     // Releases up to 0.3 had the slabs there.
@@ -46,5 +53,15 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
   } catch (error) {
     await unlock();
     throw error;
+  }
+}
+
+/** A member must start on a full disk, so that keys can be deleted. */
+async function guardUnlessFull(disk: Disk, logger: Logger): Promise<void> {
+  try {
+    await guardAgainstEtcd(disk);
+  } catch (error) {
+    if (!isDiskFull(error)) throw error;
+    logger.warn({ err: error }, 'until the next start, nothing keeps etcd from starting empty in this data directory');
   }
 }
