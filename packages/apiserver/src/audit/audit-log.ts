@@ -1,29 +1,16 @@
-import {
-  closeSync,
-  fstatSync,
-  mkdirSync,
-  openSync,
-  readdirSync,
-  renameSync,
-  statSync,
-  unlinkSync,
-  writeSync,
-} from 'node:fs';
+import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, renameSync, unlinkSync, writeSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Clock, Logger } from '@wherry/daemon';
 import type { AuditSink } from './auditor.ts';
+import { backupName, expiredBackups, type Retention } from './backups.ts';
 
-const DAY_MS = 86_400_000;
 const STANDARD_OUTPUT = 1;
 
-export interface AuditLogOptions {
+export interface AuditLogOptions extends Retention {
   /** `-` for standard output. */
   readonly path: string;
   /** The file is rotated when it exceeds this size. */
   readonly maxBytes: number;
-  /** Limits on the number and age of rotated files; 0 for no limit. */
-  readonly maxBackups: number;
-  readonly maxAgeDays: number;
   readonly clock: Clock;
   readonly logger: Logger;
   /** Called for each event that could not be written. */
@@ -80,7 +67,7 @@ export class AuditLog implements AuditSink {
 
   #rotate(): void {
     const { path, clock } = this.#options;
-    const rotated = `${path}.${new Date(clock.now()).toISOString().replace(/:/g, '-')}`;
+    const rotated = join(dirname(path), backupName(basename(path), clock.now()));
     renameSync(path, rotated);
     let next: number;
     try {
@@ -98,13 +85,17 @@ export class AuditLog implements AuditSink {
   }
 
   #deleteOldBackups(): void {
-    const { path, clock, maxBackups, maxAgeDays } = this.#options;
+    const { path, clock, logger } = this.#options;
     const folder = dirname(path);
-    const backups = readdirSync(folder).filter((name) => name.startsWith(`${basename(path)}.`));
-    for (const [index, name] of backups.sort().reverse().entries()) {
-      const file = join(folder, name);
-      const isOld = maxAgeDays > 0 && clock.now() - statSync(file).mtimeMs > maxAgeDays * DAY_MS;
-      if (isOld || (maxBackups > 0 && index >= maxBackups)) unlinkSync(file);
+    try {
+      const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => !entry.isDirectory());
+      const names = files.map(({ name }) => name);
+      for (const name of expiredBackups(basename(path), names, this.#options, clock.now())) {
+        unlinkSync(join(folder, name));
+      }
+    } catch (error) {
+      // No event is lost.
+      logger.warn({ err: error, folder }, 'cannot delete old audit logs');
     }
   }
 }

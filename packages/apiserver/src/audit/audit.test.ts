@@ -134,7 +134,7 @@ test('a full log is rotated, and only the configured number of backups is kept',
   }
   log.write({ count: 3 });
   log.close();
-  const [last = '', aside = '', ...more] = (await readdir(folder)).sort();
+  const [aside = '', last = '', ...more] = (await readdir(folder)).sort();
   const countIn = async (name: string) => JSON.parse(await readFile(join(folder, name), 'utf8')).count;
   expect([await countIn(last), await countIn(aside), more]).toEqual([3, 2, []]);
   await rm(folder, { recursive: true });

@@ -1,0 +1,62 @@
+// The names of rotated audit logs. Upstream: the library lumberjack, backupName and millRunOnce.
+
+const DAY_MS = 86_400_000;
+const COMPRESSED = '.gz';
+const timestamp = /^(\d{4}-\d\d-\d\d)T(\d\d)-(\d\d)-(\d\d\.\d{3})$/;
+
+export interface Retention {
+  /** Limits on the number and age of rotated files; 0 for no limit. */
+  readonly maxBackups: number;
+  readonly maxAgeDays: number;
+}
+
+/** `audit-2026-01-02T15-04-05.000.log` for `audit.log`, in UTC. */
+export function backupName(logName: string, nowMs: number): string {
+  const [stem, extension] = splitName(logName);
+  return `${stem}-${timestampOf(nowMs)}${extension}`;
+}
+
+/** Those of a folder's files that are backups of the log, and too old or too many. A name tells a backup's age. */
+export function expiredBackups(
+  logName: string,
+  fileNames: readonly string[],
+  { maxBackups, maxAgeDays }: Retention,
+  nowMs: number,
+): readonly string[] {
+  const backups = fileNames.flatMap((name) => {
+    const timeMs = rotationTimeMs(logName, name);
+    return timeMs === undefined ? [] : [{ name, timeMs }];
+  });
+  // A backup and its compressed copy count once.
+  const newestFirst = [...new Set(backups.map(({ timeMs }) => timeMs))].sort((a, b) => b - a);
+  const kept = new Set(maxBackups > 0 ? newestFirst.slice(0, maxBackups) : newestFirst);
+  const isTooOld = (timeMs: number): boolean => maxAgeDays > 0 && nowMs - timeMs > maxAgeDays * DAY_MS;
+  return backups.filter(({ timeMs }) => !kept.has(timeMs) || isTooOld(timeMs)).map(({ name }) => name);
+}
+
+function rotationTimeMs(logName: string, name: string): number | undefined {
+  const [stem, extension] = splitName(logName);
+  const forms = [
+    [`${stem}-`, extension],
+    [`${stem}-`, extension + COMPRESSED],
+    // Releases up to 0.4 appended the time.
+    [`${logName}.`, 'Z'],
+  ] as const;
+  for (const [prefix, suffix] of forms) {
+    if (!name.startsWith(prefix) || !name.endsWith(suffix)) continue;
+    const text = name.slice(prefix.length, name.length - suffix.length);
+    const timeMs = timestamp.test(text) ? Date.parse(text.replace(timestamp, '$1T$2:$3:$4Z')) : Number.NaN;
+    // JavaScript takes February 30 for a day in March.
+    if (!Number.isNaN(timeMs) && timestampOf(timeMs) === text) return timeMs;
+  }
+  return undefined;
+}
+
+function timestampOf(timeMs: number): string {
+  return new Date(timeMs).toISOString().replaceAll(':', '-').replace('Z', '');
+}
+
+function splitName(name: string): readonly [stem: string, extension: string] {
+  const dot = name.lastIndexOf('.');
+  return dot < 0 ? [name, ''] : [name.slice(0, dot), name.slice(dot)];
+}
