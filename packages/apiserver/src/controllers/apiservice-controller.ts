@@ -1,21 +1,20 @@
 // Registers the APIServices of local group versions, and maintains the Available condition of all APIServices.
 
-import { type APIService, type ApiObject, getCondition, removeCondition, resources, type Stored } from '@wherry/api';
+import { type APIService, getCondition, removeCondition, resources, type Stored } from '@wherry/api';
 import type { Clock, Logger } from '@wherry/daemon';
 import { rfc3339, withoutUndefined } from '@wherry/formats';
 import { type Availability, locallyAvailable } from '../aggregation/availability.ts';
 import { checkExtension } from '../aggregation/discovery-check.ts';
-import { AUTOMANAGED, localServices } from '../aggregation/local-services.ts';
 import type { RemoteVersion } from '../aggregation/merged-discovery.ts';
+import { AutoRegistration } from './auto-registration.ts';
 import type { ControllerContext } from './context.ts';
-import { changeExisting, changeIfPresent, createIfMissing } from './loopback-writes.ts';
+import { changeIfPresent } from './loopback-writes.ts';
 import { Wakeups } from './wakeups.ts';
 
 /** Upstream's resync period: a server can fail without any object changing. */
 const EVERY_MS = 30_000;
 /** The first retry delay; it doubles up to EVERY_MS. */
 const RETRY_MS = 250;
-const GROUP = 'apiregistration.k8s.io';
 
 export async function runApiServiceController(
   server: ControllerContext,
@@ -26,11 +25,12 @@ export async function runApiServiceController(
   const wakeups = new Wakeups(clock);
   server.aggregation.servers.onChange(() => wakeups.wake());
   server.kinds.onChange(() => wakeups.wake());
+  const registration = new AutoRegistration(server);
   let retryMs = RETRY_MS;
   while (!signal.aborted) {
     let allAvailable = false;
     try {
-      await syncLocalServices(server);
+      await registration.sync();
       allAvailable = await checkAll(server, clock, signal);
     } catch (error) {
       if (signal.aborted) return;
@@ -38,16 +38,6 @@ export async function runApiServiceController(
     }
     retryMs = allAvailable ? RETRY_MS : Math.min(retryMs * 2, EVERY_MS);
     await wakeups.next(allAvailable ? EVERY_MS : retryMs, signal);
-  }
-}
-
-async function syncLocalServices({ registry, kinds }: ControllerContext): Promise<void> {
-  const desired = localServices([...kinds.all()].map(({ resource }) => resource));
-  for (const service of desired) await createIfMissing(registry, kinds, GROUP, 'apiservices', service as ApiObject);
-  const names = new Set(desired.map(({ metadata }) => metadata?.name));
-  for (const { metadata } of [...registry.reader.all(resources.apiservices)]) {
-    if (metadata?.labels?.[AUTOMANAGED] === undefined || names.has(metadata.name)) continue;
-    await changeExisting(registry, kinds, GROUP, 'apiservices', '', metadata.name, () => 'remove');
   }
 }
 
