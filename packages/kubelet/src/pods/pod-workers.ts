@@ -182,7 +182,7 @@ export class PodWorkers {
 
     await pods.synced(signal);
     await apiReady?.(signal);
-    await statics?.synced;
+    await statics?.attempted;
     try {
       await network?.recoverPorts(pods.list());
     } catch (error) {
@@ -193,6 +193,8 @@ export class PodWorkers {
     // Where not all pods fit, the older ones are admitted.
     for (const pod of pods.list().toSorted(byCreation)) this.#updated(pod);
     pods.onChange(follow);
+    // Until the manifests can be read, a running static pod would look like an orphan.
+    await statics?.synced;
     this.#hasPodList = true;
 
     for (const pod of found) this.wake(pod.uid);

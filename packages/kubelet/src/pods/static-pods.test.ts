@@ -1,8 +1,8 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger, systemClock } from '@wherry/daemon';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { StaticPods } from './static-pods.ts';
 
 it('StaticPods reports every change, and skips an invalid manifest', async () => {
@@ -38,4 +38,37 @@ it('StaticPods reports every change, and skips an invalid manifest', async () =>
   await rm(path, { recursive: true });
   await pods.read();
   expect(pods.list()).toEqual([]);
+});
+
+async function folderWithPod() {
+  const folder = await mkdtemp(join(tmpdir(), 'wherry-static-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const spec = { containers: [{ name: 'c', image: 'x' }] };
+  await writeFile(
+    join(folder, 'z.yaml'),
+    JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'z' }, spec }),
+  );
+  return folder;
+}
+
+it('StaticPods keeps a pod however many other files its folder has', async () => {
+  const path = await folderWithPod();
+  const pods = new StaticPods({ path, nodeName: 'n', clock: systemClock, logger: silentLogger });
+  await pods.read();
+  const before = pods.get('default/z-n');
+  await Promise.all(Array.from({ length: 250 }, (_, index) => writeFile(join(path, `a${index}.txt`), 'note')));
+  await pods.read();
+  expect(pods.list()).toEqual([before]);
+});
+
+it('StaticPods ends its first attempt, but is not synced, while its path cannot be read', async () => {
+  const path = join(await folderWithPod(), 'loop');
+  await symlink(path, path);
+  const pods = new StaticPods({ path, nodeName: 'n', clock: systemClock, logger: silentLogger });
+  const end = new AbortController();
+  const running = pods.run(end.signal);
+  const first = await Promise.race([pods.synced.then(() => 'synced'), pods.attempted.then(() => 'attempted')]);
+  end.abort();
+  await running;
+  expect(first).toBe('attempted');
 });

@@ -27,7 +27,6 @@ export interface StaticPodChange {
 /** Upstream's --file-check-frequency. Changes that inotify reports are seen at once. */
 const CHECK_MS = 20_000;
 const MISSING_CHECK_MS = 1_000;
-const MANIFESTS_MAX = 200;
 const MANIFEST_BYTES_MAX = 10 << 20;
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
@@ -38,6 +37,7 @@ export class StaticPods {
   readonly #handlers = new Set<(change: StaticPodChange) => void>();
   #isMissing = false;
 
+  readonly #firstAttempt = Promise.withResolvers<void>();
   readonly #firstRead = Promise.withResolvers<void>();
 
   constructor(options: StaticPodsOptions) {
@@ -59,7 +59,12 @@ export class StaticPods {
     for (const object of this.#pods.values()) handler({ kind: 'updated', object });
   }
 
-  /** Resolves after the first read. Before that, a running static pod would look like an orphan. */
+  /** Resolves after the first read, also if the path cannot be read. */
+  get attempted(): Promise<void> {
+    return Promise.race([this.#firstAttempt.promise, this.synced]);
+  }
+
+  /** Resolves after the first read that succeeds. Before that, a running static pod would look like an orphan. */
   get synced(): Promise<void> {
     return this.#firstRead.promise;
   }
@@ -75,6 +80,7 @@ export class StaticPods {
         await this.read();
       } catch (error) {
         logger.error({ err: error, path }, 'Unable to read config path');
+        this.#firstAttempt.resolve();
       }
       await due;
       round.abort();
@@ -129,13 +135,7 @@ export class StaticPods {
     if (!stats.isDirectory()) return [path];
     // As upstream, any extension will do, so a backup copy of a manifest counts too.
     const names = (await readdir(path)).filter((name) => !name.startsWith('.'));
-    if (names.length > MANIFESTS_MAX) {
-      logger.warn({ path, manifestsMax: MANIFESTS_MAX }, 'too many manifests, some are ignored');
-    }
-    return names
-      .sort()
-      .slice(0, MANIFESTS_MAX)
-      .map((name) => join(path, name));
+    return names.sort().map((name) => join(path, name));
   }
 
   /** An invalid manifest is logged and skipped. */
