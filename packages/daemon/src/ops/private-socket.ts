@@ -1,3 +1,4 @@
+import { lstatSync } from 'node:fs';
 import { chmod, rm } from 'node:fs/promises';
 import type { Server } from 'node:net';
 import { closerOf, listenOn } from './listen.ts';
@@ -8,8 +9,8 @@ import { closerOf, listenOn } from './listen.ts';
  */
 export async function listenOnPrivateSocket(server: Server, path: string): Promise<() => Promise<void>> {
   const close = closerOf(server);
-  // Remove a socket left by a killed process.
-  await rm(path, { force: true });
+  // A killed process leaves its socket. Any other file stays, and listening fails.
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSocket()) await rm(path, { force: true });
   await listenOn(server, { path });
   await chmod(path, 0o600);
   return close;

@@ -1,11 +1,11 @@
-import { mkdir, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Pod } from '@wherry/api';
 import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
 import type { HostVolume } from './mount/host-volume.ts';
-import { podPaths } from './mount/paths.ts';
+import { podPaths, podsRoot, secretRoot } from './mount/paths.ts';
 import { DiskVolumes, type DiskVolumesOptions } from './pod-volumes.ts';
 
 it('DiskVolumes leaves no work behind when one of several volumes cannot be made', async () => {
@@ -107,3 +107,14 @@ it.runIf(process.platform === 'linux')(
     expect(await readdir(paths.volumes)).toEqual(['kubernetes.io~csi']);
   },
 );
+
+it('DiskVolumes takes neither a file nor a link for the directory of a pod', async () => {
+  const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
+  onTestFinished(() => rm(rootDirectory, { recursive: true }));
+  const pods = podsRoot(rootDirectory);
+  for (const folder of [join(pods, 'uid'), secretRoot(rootDirectory)]) await mkdir(folder, { recursive: true });
+  await writeFile(join(pods, 'notes.txt'), 'text');
+  await symlink('uid', join(pods, 'link'));
+  const options = { rootDirectory, clock: new VirtualClock(), metrics: createMetrics() };
+  expect(await new DiskVolumes(options as unknown as DiskVolumesOptions).pods()).toEqual(['uid']);
+});

@@ -228,10 +228,12 @@ export class DiskVolumes implements PodVolumes {
   async pods(): Promise<readonly string[]> {
     const { rootDirectory } = this.#options;
     const [onDisk, inMemory] = await Promise.all([
-      readdir(podsRoot(rootDirectory)),
-      readdir(secretRoot(rootDirectory)),
+      readdir(podsRoot(rootDirectory), { withFileTypes: true }),
+      readdir(secretRoot(rootDirectory), { withFileTypes: true }),
     ]);
-    return [...new Set([...onDisk, ...inMemory])];
+    // As upstream, a file or a link there is no pod's.
+    const folders = [...onDisk, ...inMemory].filter((entry) => entry.isDirectory());
+    return [...new Set(folders.map(({ name }) => name))];
   }
 }
 

@@ -9,10 +9,14 @@ import { namesIn } from '../../host/files.ts';
 import type { LogLimits } from '../runtime.ts';
 
 const timeSuffix = /\.(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)$/;
+/** What a rotation appends, also one that was interrupted. */
+const ownSuffix = /^(\.\d{8}-\d{6}(\.gz|\.tmp)?|\.tmp)$/;
 
 /** Oldest first. */
 async function rotatedFiles(path: string): Promise<readonly string[]> {
-  const names = (await namesIn(dirname(path))).filter((name) => name.startsWith(`${basename(path)}.`));
+  const log = basename(path);
+  const isOwn = (name: string): boolean => name.startsWith(log) && ownSuffix.test(name.slice(log.length));
+  const names = (await namesIn(dirname(path))).filter(isOwn);
   return names.sort().map((name) => join(dirname(path), name));
 }
 

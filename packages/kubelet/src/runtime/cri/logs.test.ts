@@ -110,3 +110,11 @@ it('follows through all files that were rotated while the client did not read', 
   }
   expect(text.replace(/x+/g, 'x')).toBe(`${'x\n'.repeat(100)}a\nb\nc\n`);
 });
+
+it('neither compresses nor deletes other files whose names begin like the log’s', async () => {
+  const others = ['0.log.1.gz', '0.log.incident', '0.log.saved.tmp'];
+  for (const name of [...others, '0.log']) writeFileSync(join(folder, name), 'text');
+  await rotateLog(path, { bytesMax: 1, filesMax: 2 }, 0, async () => writeFileSync(path, ''));
+  await removeLog(path);
+  expect(readdirSync(folder)).toEqual(others);
+});

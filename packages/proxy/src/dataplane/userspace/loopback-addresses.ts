@@ -4,16 +4,18 @@ import { familyOf } from '@wherry/formats';
 /** Labels the proxy's IPv4 addresses, so that those of an earlier run can be found. */
 const LABEL = 'lo:wherry';
 
-/**
- * IPv6 addresses have no label. The proxy's are the deprecated ones on the loopback interface; that also keeps the
- * kernel from choosing them as source addresses.
- */
-const OURS = new RegExp(` inet6? ([^ /]+)/\\d+ scope global (?:${LABEL}|deprecated)\\b`, 'g');
+/** IPv6 addresses have no label, so this metric marks them. They are deprecated, which keeps them from being sources. */
+const METRIC = 'metric 8787';
+
+const OURS = new RegExp(` inet6? ([^ /]+)/\\d+ (?:scope global ${LABEL}|${METRIC} scope global deprecated)\\b`, 'g');
+/** Releases up to 0.4 set no metric. An administrator's address may look the same, so only a Service can claim one. */
+const UNMARKED = / inet6 ([^ /]+)\/128 scope global deprecated\b/g;
 
 /** Assigns the virtual IPs of Services to the loopback interface, so that their packets are delivered locally. */
 export class LoopbackAddresses {
   readonly #run: RunCommand;
   #held: ReadonlySet<string> = new Set();
+  #unmarked: ReadonlySet<string> = new Set();
 
   constructor(run: RunCommand) {
     this.#run = run;
@@ -28,20 +30,21 @@ export class LoopbackAddresses {
       ...[...this.#held]
         .filter((ip) => !wanted.has(ip))
         .map((ip) => `addr del ${ip}/${addressOptions(ip).prefix} dev lo`),
-      ...[...wanted]
-        .filter((ip) => !this.#held.has(ip))
-        .map((ip) => `addr add ${ip}/${addressOptions(ip).prefix} dev lo ${addressOptions(ip).mark}`),
+      ...[...wanted].filter((ip) => !this.#held.has(ip)).map((ip) => this.#addition(ip)),
     ];
     if (commands.length === 0) return undefined;
     const { code, stderr } = await this.#run(['ip', '-force', '-batch', '-'], `${commands.join('\n')}\n`);
-    this.#held = await this.#list();
+    await this.discover();
     const missing = [...wanted].filter((ip) => !this.#held.has(ip));
     return missing.length === 0 ? undefined : `ip exited with ${code}: ${stderr.trim().slice(0, 500)}`;
   }
 
   /** Reads which addresses are assigned, including those of an earlier run. */
   async discover(): Promise<void> {
-    this.#held = await this.#list();
+    const { stdout } = await this.#run(['ip', '-o', 'addr', 'show', 'dev', 'lo']);
+    const matching = (pattern: RegExp) => new Set([...stdout.matchAll(pattern)].map(([, ip = '']) => ip));
+    this.#held = matching(OURS);
+    this.#unmarked = matching(UNMARKED);
   }
 
   async removeAll(): Promise<void> {
@@ -53,12 +56,14 @@ export class LoopbackAddresses {
     return this.#held.has(ip);
   }
 
-  async #list(): Promise<ReadonlySet<string>> {
-    const { stdout } = await this.#run(['ip', '-o', 'addr', 'show', 'dev', 'lo']);
-    return new Set([...stdout.matchAll(OURS)].map(([, ip = '']) => ip));
+  #addition(ip: string): string {
+    const { prefix, mark } = addressOptions(ip);
+    return `addr ${this.#unmarked.has(ip) ? 'replace' : 'add'} ${ip}/${prefix} dev lo ${mark}`;
   }
 }
 
 function addressOptions(ip: string): { readonly prefix: number; readonly mark: string } {
-  return familyOf(ip) === 'IPv4' ? { prefix: 32, mark: `label ${LABEL}` } : { prefix: 128, mark: 'preferred_lft 0' };
+  return familyOf(ip) === 'IPv4'
+    ? { prefix: 32, mark: `label ${LABEL}` }
+    : { prefix: 128, mark: `${METRIC} preferred_lft 0` };
 }
