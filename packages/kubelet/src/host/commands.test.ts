@@ -24,3 +24,8 @@ it('runCommand keeps the output of a program that failed', async () => {
     message: expect.stringContaining('(exit code 3): why'),
   });
 });
+
+it('runCommand fails instead of returning a part of the output', async () => {
+  const printing = runCommand(process.execPath, ['-p', '"x".repeat(4 << 20)'], { timeoutMs: 60_000 });
+  await expect(printing).rejects.toThrow('printed more than 4194304 bytes');
+});

@@ -38,7 +38,7 @@ const KILL_MS_MAX = 1_000;
 
 /**
  * Runs to the end and returns standard output.
- * @throws CommandError unless it exits with 0
+ * @throws CommandError unless it exits with 0, or if a part of its output would be missing
  */
 export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = TIMEOUT_MS_DEFAULT } = {}) =>
   new Promise((resolve, reject) => {
@@ -65,6 +65,10 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
     child.on('close', (code, signal) => {
       overdue.removeEventListener('abort', abandon);
       const text = Buffer.concat(output).toString('utf8');
+      if (code === 0 && size > OUTPUT_BYTES_MAX) {
+        reject(new CommandError(`${command} printed more than ${OUTPUT_BYTES_MAX} bytes`));
+        return;
+      }
       if (code === 0) {
         resolve(text);
         return;

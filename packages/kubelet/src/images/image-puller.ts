@@ -142,7 +142,8 @@ export class ImagePuller {
       }, signal);
       const image = await runtime.image(reference.text);
       if (image === undefined) throw new Error(`the engine does not have image "${name}" after pulling it`);
-      await this.#options.keys.recordPull(recordKey(image, reference), keys);
+      const presentIds = async () => (await runtime.images()).map(({ id }) => id);
+      await this.#options.keys.recordPull(recordKey(image, reference), keys, presentIds);
       this.#failures.delete(key);
       const total = formatDuration(Math.round(clock.monotonicMs() - askedAtMs));
       const text = `Successfully pulled image "${name}" in ${formatDuration(Math.round(pullMs))} (${total} including waiting). Image size: ${image.sizeBytes} bytes.`;

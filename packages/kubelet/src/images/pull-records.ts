@@ -8,7 +8,10 @@ import { sha256 } from '@wherry/formats';
 import type { StateFile } from '../host/state-file.ts';
 import type { PullCredential } from './plan/keyring.ts';
 
-/** More images than a disk holds. Beyond it the oldest record is dropped, and its image counts as never pulled. */
+/**
+ * More images than a disk holds. Beyond it the records of removed images are dropped. That of a present image stays,
+ * since the image would otherwise count as never pulled, and be open to all pods.
+ */
 const IMAGES_MAX = 10_000;
 
 /**
@@ -34,16 +37,28 @@ export class PullRecords {
     return (await this.#read()).get(image);
   }
 
-  /** @param keys the keys of the pull secret that pulled it; empty without one, which opens it to all pods for good */
-  async recordPull(image: string, keys: readonly string[]): Promise<void> {
+  /**
+   * @param image begins with the image's ID and a blank
+   * @param keys the keys of the pull secret that pulled it; empty without one, which opens it to all pods for good
+   * @param presentIds lists the images that the runtime has
+   */
+  async recordPull(
+    image: string,
+    keys: readonly string[],
+    presentIds: () => Promise<readonly string[]>,
+  ): Promise<void> {
     const images = await this.#read();
     const before = images.get(image);
     const isOpen = keys.length === 0 || before?.length === 0;
     const after = isOpen ? [] : [...new Set([...(before ?? []), ...keys])];
     if (after.length === before?.length) return;
     images.set(image, after);
-    const [oldest] = images.keys();
-    if (images.size > IMAGES_MAX && oldest !== undefined) images.delete(oldest);
+    await this.#mutex.run('write', () => this.#write(images));
+    if (images.size <= IMAGES_MAX) return;
+    // Another pull may add a record while the runtime is asked.
+    const recorded = [...images.keys()];
+    const present = new Set(await presentIds());
+    for (const key of recorded) if (!present.has(key.slice(0, key.indexOf(' ')))) images.delete(key);
     await this.#mutex.run('write', () => this.#write(images));
   }
 
