@@ -38,7 +38,7 @@ function verifyingKey(kid: string, key: KeyObject): TokenKeys['verifying'][numbe
     async verify(token) {
       checkTokenKey(key);
       // The caller checks the token's times, by the server's own clock.
-      await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Infinity });
+      await jwtVerify(token, key, { algorithms: [alg], clockTolerance: Number.MAX_SAFE_INTEGER });
     },
   };
 }
