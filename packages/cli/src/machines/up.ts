@@ -29,6 +29,7 @@ import { MachineCluster } from './machine-cluster.ts';
 import { ensureMachineImage, hasImage } from './machine-image.ts';
 import { type MachinesRecord, readMachinesRecord, writeMachinesRecord } from './record.ts';
 import { applyFlags, type MachineFlags } from './settings.ts';
+import { pinStoreTag } from './store-tag.ts';
 import { waitForBoot, waitForCluster } from './wait.ts';
 
 const LIST_MS_MAX = 10_000;
@@ -70,7 +71,9 @@ export function upMachines(
     try {
       const hasStarted = await bootMachines(cluster, progress);
       hasBooted = true;
-      return { cluster, hasKubeconfig: await finishCluster(cluster, hasStarted, progress) };
+      const hasKubeconfig = await finishCluster(cluster, hasStarted, progress);
+      if (hasKubeconfig && !cluster.record.official.includes('etcd')) await keepStoreInUpgrades(cluster, progress);
+      return { cluster, hasKubeconfig };
     } catch (error) {
       if (before === undefined && (!hasBooted || context.signal.aborted)) {
         await deleteCluster(context, layout, cluster.docker, cluster.record.prefix).catch((problem: unknown) =>
@@ -166,6 +169,18 @@ async function finishCluster(cluster: MachineCluster, hasStarted: boolean, progr
     );
   }
   return hasKubeconfig;
+}
+
+/** The API may have been broken on purpose, so a failure only gets a note, and the next `up` tries again. */
+async function keepStoreInUpgrades({ layout, context }: MachineCluster, progress: Progress): Promise<void> {
+  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(LIST_MS_MAX)]);
+  try {
+    const tag = await withAdminClient(layout, (client) => pinStoreTag(client, signal));
+    if (tag !== undefined) progress.note(`kubeadm-config now names the tag ${tag}, so that upgrades keep the store`);
+  } catch (error) {
+    context.signal.throwIfAborted();
+    progress.note(`cannot make sure that kubeadm-config names the store's tag: ${describeError(error)}`);
+  }
 }
 
 /** A command for this cluster, as the user types it. */

@@ -179,10 +179,17 @@ async function imageTags(
       `kubeadm ${kubeadm} cannot install Kubernetes ${kubernetes}: take it off PATH, or name a folder with another one in --official-dir`,
     );
   }
+  const kubeadmsEtcd = async (): Promise<string> => {
+    const list = ['config', 'images', 'list', `--kubernetes-version=${kubernetes}`];
+    const output = await runProgram(programs.get('kubeadm') ?? 'kubeadm', list, context);
+    const tag = /\/etcd:(\S+)$/m.exec(output)?.[1];
+    if (tag === undefined) throw new Failure(`"kubeadm ${list.join(' ')}" prints no image of etcd`);
+    return tag;
+  };
   return {
     kubernetes,
     coredns: `v${await versionOf('coredns', '-version')}`,
-    etcd: official.includes('etcd') ? `${await versionOf('etcd', '--version')}-0` : undefined,
+    etcd: official.includes('etcd') ? `${await versionOf('etcd', '--version')}-0` : await kubeadmsEtcd(),
   };
 }
 

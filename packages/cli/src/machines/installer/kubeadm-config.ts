@@ -4,8 +4,8 @@ import { toYaml } from '@wherry/client';
 export interface ImageTags {
   readonly kubernetes: string;
   readonly coredns: string;
-  /** Undefined for Wherry's store, which takes the flags of kubeadm's own etcd. */
-  readonly etcd: string | undefined;
+  /** Wherry's store has the tag of kubeadm's own etcd, whose flags it takes. */
+  readonly etcd: string;
 }
 
 /** These checks would judge the host of a container: its kernel's configuration file, its cores and its memory. */
@@ -25,7 +25,8 @@ export function kubeadmConfig(tags: ImageTags, isContainer: boolean): string {
     controlPlaneEndpoint: '',
     networking: { podSubnet: '10.244.0.0/16' },
     dns: { imageTag: tags.coredns },
-    ...(tags.etcd !== undefined && { etcd: { local: { imageTag: tags.etcd } } }),
+    // Without a tag, an upgrade would replace the store with the etcd that the next kubeadm prefers.
+    etcd: { local: { imageTag: tags.etcd } },
     ...(isContainer && { apiServer: { certSANs: ['127.0.0.1', 'localhost'] } }),
   };
   return [cluster, ...(isContainer ? containerSettings : [])].map((document) => toYaml(document)).join('---\n');
