@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stateOf } from '../../packages/cli/src/host/process-identity.ts';
 import { FORMAT_VERSION } from '../../packages/cli/src/state/format-version.ts';
@@ -164,6 +165,7 @@ describe.each([
   { fixture: '6a494236', formatVersion: 1, isEncrypted: false },
   // Also with --failures upstream.
   { fixture: '6a494236-encrypted', formatVersion: 2, isEncrypted: true },
+  { fixture: '2e5bc7a8', formatVersion: 1, isEncrypted: false },
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
@@ -188,6 +190,42 @@ describe.each([
     await wherry('store', 'snapshot', 'restore', backup);
     await startServers();
     await expectReleasedObjects();
+  });
+});
+
+describe('the store of 2e5bc7a8', () => {
+  const guard = () => cluster.path('data', 'store-1', 'member', '.touch');
+  beforeAll(async () => {
+    await open('2e5bc7a8');
+    expect(existsSync(guard())).toBe(false);
+    await startServers();
+  });
+
+  it('is guarded against etcd after its next start', () => {
+    expect(existsSync(guard())).toBe(true);
+  });
+
+  it("keeps the node port of its Service, and records it in upstream's byte order", async () => {
+    const namespace = 'shop';
+    const service = (nodePort) => ({
+      metadata: { name: 'second' },
+      spec: { type: 'NodePort', ports: [{ port: 80, nodePort }] },
+    });
+    const later = join(backup, '..', 'later.db');
+    // 30080 is bit 80.
+    const data = Buffer.from((2n ** 80n).toString(16).padStart(22, '0'), 'hex').toString('base64');
+    await cluster.withClient(async (client) => {
+      const create = (nodePort) => client.create(resources.services, service(nodePort), { namespace });
+      await expect(create(30_080)).rejects.toThrow('port is already allocated');
+      await eventually("the release's API server has lost its lease", async () => {
+        // In the other byte order, the release's record has this port.
+        await create(32_680);
+        await client.delete(resources.services, 'second', { namespace });
+        await wherry('store', 'snapshot', 'save', later);
+        expect(readFileSync(later).includes(`"range":"30000-32767","data":"${data}"`)).toBe(true);
+      });
+      await expect(create(30_080)).rejects.toThrow('port is already allocated');
+    });
   });
 });
 

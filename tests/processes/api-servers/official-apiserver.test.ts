@@ -13,6 +13,25 @@ import { StoreProcesses } from '../../harness/store-processes.ts';
 const program = await officialApiServerProgram();
 const NAMESPACE = 'default';
 
+/** Each server refuses the ports that the other has given out, and gives out those that the other has released. */
+async function expectSharedNodePorts(ours: ApiClient, theirs: ApiClient): Promise<void> {
+  const create = (client: ApiClient, name: string, nodePort: number) => {
+    const service = { metadata: { name }, spec: { type: 'NodePort', ports: [{ port: 80, nodePort }] } };
+    return client.create(resources.services, service, { namespace: NAMESPACE });
+  };
+  for (const [first, second, port] of [
+    [ours, theirs, 30_001],
+    [theirs, ours, 30_123],
+    [ours, theirs, 32_767],
+    [theirs, ours, 32_000],
+  ] as const) {
+    await create(first, `first-${port}`, port);
+    await expect(create(second, `second-${port}`, port)).rejects.toThrow('provided port is already allocated');
+    await first.delete(resources.services, `first-${port}`, { namespace: NAMESPACE });
+    await create(second, `second-${port}`, port);
+  }
+}
+
 /** The official kube-apiserver uses three members of Wherry's store as its etcd. */
 describe.skipIf(program === undefined)('the official kube-apiserver on our store', () => {
   let store: StoreProcesses;
@@ -72,7 +91,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
     });
   });
 
-  test('Wherry’s control plane reads its objects, and it reads Wherry’s', async () => {
+  test('Wherry’s control plane reads its objects, it reads Wherry’s, and they share the node ports', async () => {
     await official.kubectlOk(['create', 'deployment', 'moved', '--image=any', '--replicas=2']);
     const cluster = new Cluster({ name: 'taken-over', nodes: 0, port: 17_491, flags: etcdFlags(store) });
     try {
@@ -84,6 +103,7 @@ describe.skipIf(program === undefined)('the official kube-apiserver on our store
       await cluster.kubectlOk(['scale', 'deployment', 'moved', '--replicas=3']);
       await official.kubectlOk(['rollout', 'history', 'deployment', 'moved']);
       expect((await official.get<{ spec: { replicas: number } }>(['deployment', 'moved'])).spec.replicas).toBe(3);
+      await cluster.withClient((ours) => expectSharedNodePorts(ours, client));
     } finally {
       await cluster.down();
       rmSync(cluster.home, { recursive: true, force: true });

@@ -2,6 +2,7 @@
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause, routineClock } from '@wherry/daemon';
 import { isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
+import { MASTER_LEASES_PREFIX } from '../storage/storage.ts';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing, createOrChange } from './loopback-writes.ts';
 
@@ -10,7 +11,6 @@ const LEASE_SECONDS = 15;
 const RENEW_EVERY_MS = 10_000;
 const WITHDRAW_MS_MAX = 1_000;
 const WATCH_RETRY_MS = 1_000;
-const LEASES_PREFIX = '/registry/masterleases/';
 
 /** Keeps the endpoints of default/kubernetes equal to the API servers that hold a lease. */
 export class EndpointReconciler {
@@ -47,8 +47,8 @@ export class EndpointReconciler {
     const { storage, logger } = this.#server.registry;
     do {
       try {
-        const { revision } = await storage.list(LEASES_PREFIX, { revision: 0, limit: 1, signal });
-        for await (const batch of storage.watch(LEASES_PREFIX, revision + 1, signal)) {
+        const { revision } = await storage.list(MASTER_LEASES_PREFIX, { revision: 0, limit: 1, signal });
+        for await (const batch of storage.watch(MASTER_LEASES_PREFIX, revision + 1, signal)) {
           if (batch.events.some(({ kind, key }) => kind === 'delete' && key !== this.#key())) {
             await this.#write(await this.#leasedAddresses());
           }
@@ -82,13 +82,15 @@ export class EndpointReconciler {
   }
 
   #key(): string {
-    return `${LEASES_PREFIX}${this.#address}`;
+    return `${MASTER_LEASES_PREFIX}${this.#address}`;
   }
 
   async #renew(): Promise<void> {
     const { storage } = this.#server.registry;
     const subsets = [{ addresses: [{ ip: this.#address }] }];
-    const value = Buffer.from(JSON.stringify({ kind: 'Endpoints', apiVersion: 'v1', metadata: {}, subsets }));
+    // Upstream's leases have a generation too. By its absence `sharedByteOrder` knows a server of an earlier release.
+    const metadata = { generation: 1 };
+    const value = Buffer.from(JSON.stringify({ kind: 'Endpoints', apiVersion: 'v1', metadata, subsets }));
     const options = { ttlSeconds: LEASE_SECONDS };
     const existing = await storage.get(this.#key());
     if (existing === undefined) {
@@ -100,8 +102,8 @@ export class EndpointReconciler {
 
   async #leasedAddresses(): Promise<readonly string[]> {
     const { storage } = this.#server.registry;
-    const leases = await storage.list(LEASES_PREFIX, { revision: 0, limit: 0 });
-    return leases.items.map(({ key }) => key.slice(LEASES_PREFIX.length)).sort();
+    const leases = await storage.list(MASTER_LEASES_PREFIX, { revision: 0, limit: 0 });
+    return leases.items.map(({ key }) => key.slice(MASTER_LEASES_PREFIX.length)).sort();
   }
 
   async #write(addresses: readonly string[]): Promise<void> {

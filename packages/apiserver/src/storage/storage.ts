@@ -29,6 +29,9 @@ export interface Storage {
   close(): Promise<void>;
 }
 
+/** Each API server holds a key below it, named after its address. */
+export const MASTER_LEASES_PREFIX = '/registry/masterleases/';
+
 export interface ReadOptions {
   readonly signal?: AbortSignal | undefined;
 }

@@ -1,7 +1,7 @@
 // What the repair of cluster IPs and node ports finds. Upstream: the repair controllers in pkg/registry/core/service.
 import type { IPAddress, Service } from '@wherry/api';
 import { familyOf } from '@wherry/formats';
-import type { PortRange } from './node-ports.ts';
+import type { PortRange } from './port-bitmap.ts';
 
 /** The reason and the object are those of its Event. */
 export type AllocationProblem =
