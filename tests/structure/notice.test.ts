@@ -19,6 +19,7 @@ const works = [
   [/CoreDNS/, 'github.com/coredns/coredns'],
   [/Go's/, 'github.com/golang/go'],
   [/robfig\/cron/, 'github.com/robfig/cron'],
+  [/lumberjack/, 'github.com/natefinch/lumberjack'],
   [/go-yaml/, 'github.com/go-yaml/yaml'],
   [/libcni/, 'github.com/containernetworking/cni'],
   [/containerd/, 'github.com/containerd/containerd'],
