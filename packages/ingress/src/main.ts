@@ -57,7 +57,7 @@ runDaemon({ name: 'ingress-controller', flags, start });
 
 async function start(options: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const connection = readConnection(options.kubeconfig);
+  const connection = readConnection(options.kubeconfig, host.logger);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'ingress-controller' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ ...host, client });

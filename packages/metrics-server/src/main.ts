@@ -10,7 +10,7 @@ runDaemon({ name: 'metrics-server', flags, cachesPods: true, start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, scope } = host;
-  const connection = readConnection(flags.kubeconfig);
+  const connection = readConnection(flags.kubeconfig, host.logger);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'metrics-server' });
   scope.onClose(() => client.close());
   const authority = flags['kubelet-certificate-authority'];

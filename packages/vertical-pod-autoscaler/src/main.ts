@@ -20,7 +20,7 @@ const RETRY_MS = 1000;
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, logger, metrics, scope } = host;
   const settings = parseSettings(flags);
-  const connection = readConnection(flags.kubeconfig);
+  const connection = readConnection(flags.kubeconfig, host.logger);
   const client = createClient({ ...connection, faults: host.faults, userAgent: 'vertical-pod-autoscaler' });
   scope.onClose(() => client.close());
   const factory = new InformerFactory({ ...host, client });

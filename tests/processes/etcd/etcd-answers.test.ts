@@ -345,7 +345,7 @@ async function watchTranscript(etcd: EtcdClient): Promise<Value[]> {
   const transcript: Value[] = [];
   const call = etcd.open('Watch/Watch');
   const compact = await etcd.call('KV/Range', { key: 'a' });
-  const now = Number((compact.messages[0]?.header as Message).revision);
+  const now = Number((compact.messages[0].header as Message).revision);
   const heard = async (count: number, ...requests: readonly Message[]) => {
     const from = call.messages.length;
     for (const request of requests) call.send(request);

@@ -27,11 +27,18 @@ describe('--token-auth-file', () => {
     expect(await ask(api, 'a#b')).toMatchObject({ groups: ['system:masters#2', 'system:authenticated'] });
   });
 
+  it('refuses an entry with too few columns', () => {
+    expect(() => readTokenFile('a,b', expect.unreachable)).toThrow(/entry 1 of the token file: it has 2 columns/);
+  });
+
   it.each([
-    ['a,b', /entry 1 of the token file: it has 2 columns/],
-    ['x,b,c\n,b,c', /entry 2 of the token file: the token is empty/],
-  ])('refuses %j', (text, message) => {
-    expect(() => readTokenFile(text)).toThrow(message);
+    ['x,b,c\n,b,c', 'empty token has been found in entry 2, which is ignored'],
+    ['x,b,c\nx,d,e', 'duplicate token has been found in entry 2, which wins'],
+    ['x,b,c,dev,ops', 'entry 1 has only its first group: put several groups in double quotes'],
+  ])('starts with %j, as upstream does, and warns', (text, warning) => {
+    const warnings = [];
+    expect(readTokenFile(text, (problem) => warnings.push(problem)).size).toBe(1);
+    expect(warnings).toEqual([warning]);
   });
 });
 

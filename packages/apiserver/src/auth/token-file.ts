@@ -1,4 +1,4 @@
-import { authenticated } from '@wherry/client';
+import { authenticated, type Warn } from '@wherry/client';
 import { sha256 } from '@wherry/formats';
 import { parse } from 'csv-parse/sync';
 import type { UserInfo } from './user.ts';
@@ -7,7 +7,7 @@ import type { UserInfo } from './user.ts';
  * Parses --token-auth-file: CSV lines of token, user name, uid and optionally a quoted list of groups.
  * @throws Error that names the entry
  */
-export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
+export function readTokenFile(text: string, warn: Warn): ReadonlyMap<string, UserInfo> {
   const users = new Map<string, UserInfo>();
   const lines: readonly (readonly string[])[] = parse(text, {
     relaxColumnCount: true,
@@ -24,8 +24,11 @@ export function readTokenFile(text: string): ReadonlyMap<string, UserInfo> {
       throw new Error(`Cannot use entry ${index + 1} of the token file: ${columns}`);
     }
     if (token === '') {
-      throw new Error(`Cannot use entry ${index + 1} of the token file: the token is empty`);
+      warn(`empty token has been found in entry ${index + 1}, which is ignored`);
+      continue;
     }
+    if (users.has(fingerprint(token))) warn(`duplicate token has been found in entry ${index + 1}, which wins`);
+    if (line.length > 4) warn(`entry ${index + 1} has only its first group: put several groups in double quotes`);
     const userGroups = list === '' ? [] : list.split(',').map((group) => group.trim());
     users.set(fingerprint(token), authenticated({ name, uid, groups: userGroups, extra: {} }));
   }

@@ -61,7 +61,7 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn:
   ]);
   const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
   const tokenPath = flags['token-auth-file'];
-  const tokenFile = tokenPath === undefined ? new Map() : readTokenFile(await read(tokenPath));
+  const tokenFile = tokenPath === undefined ? new Map() : tokensOf(tokenPath, await read(tokenPath), warn);
   const admission = await admissionConfiguration(flags, readFile, warn).catch(
     explained('failed to apply admission: failed to read plugin config'),
   );
@@ -82,6 +82,14 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn:
       loopbackPorts: flags['loopback-kubelet-ports'],
     },
   };
+}
+
+function tokensOf(path: string, text: string, warn: Warn): ReadonlyMap<string, UserInfo> {
+  try {
+    return readTokenFile(text, (problem) => warn(`token file ${path}: ${problem}`));
+  } catch (cause) {
+    throw new Error(`${path}: ${messageOf(cause)}`, { cause });
+  }
 }
 
 async function admissionConfiguration(

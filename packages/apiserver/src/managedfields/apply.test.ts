@@ -93,11 +93,11 @@ describe('an applied configuration', () => {
   it('adds to a set, and removes only its own members', () => {
     const withFinalizers = (...finalizers: readonly string[]) => pod({ containers: [c('a')] }, { finalizers });
     const world = pods().apply('one', withFinalizers('a/a', 'b/b')).apply('two', withFinalizers('b/b', 'c/c'));
-    expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
+    expect((world.object['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
     world.apply('one', withFinalizers('a/a'));
-    expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
+    expect((world.object['metadata'] as Fields)['finalizers']).toEqual(['a/a', 'b/b', 'c/c']);
     world.apply('two', pod({ containers: [c('a')] }));
-    expect((world.object?.['metadata'] as Fields)['finalizers']).toEqual(['a/a']);
+    expect((world.object['metadata'] as Fields)['finalizers']).toEqual(['a/a']);
     expect(world.owners['one Apply']).toContain('"f:finalizers":{"v:\\"a/a\\"":{}}');
   });
 

@@ -127,7 +127,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     },
     jwksUri: undefined,
     bootstrapTokenAuth: true,
-    tokenFile: readTokenFile(options.tokenFile ?? ''),
+    tokenFile: readTokenFile(options.tokenFile ?? '', () => undefined),
     kubelets: options.kubelets,
     ...(options.auditor === undefined ? {} : { auditor: options.auditor }),
     podsByKubelet: options.kubelets !== undefined,

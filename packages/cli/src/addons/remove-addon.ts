@@ -30,16 +30,18 @@ export async function removeAddon(
   await client.deleteCollection(resources.endpointslices, { namespace: 'kube-system', labelSelector, signal });
   for (const object of objects.filter((each) => each !== marker)) {
     const found = (await call('get', object)) as ApiObject | undefined;
-    if (found !== undefined && !wasApplied(found)) await call('delete', object);
+    if (found !== undefined && wasCreatedByUp(found)) await call('delete', object);
   }
   await call('delete', marker);
 }
 
-/** `up` never applies. An object that was applied therefore comes from the user's manifest. */
-function wasApplied({ metadata }: ApiObject): boolean {
-  return (
-    metadata?.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined ||
-    metadata?.labels?.['app.kubernetes.io/managed-by'] !== undefined ||
-    metadata?.managedFields?.some(({ operation }) => operation === 'Apply') === true
-  );
+/** `up` never applies, and its field manager is `wherry`. An object without any fields of its own has no manager. */
+export function wasCreatedByUp({ metadata = {} }: ApiObject): boolean {
+  const { annotations, labels, managedFields = [] } = metadata;
+  const wasApplied =
+    annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined ||
+    labels?.['app.kubernetes.io/managed-by'] !== undefined ||
+    managedFields.some(({ operation }) => operation === 'Apply');
+  if (wasApplied) return false;
+  return managedFields.length === 0 || managedFields.some(({ manager }) => manager === 'wherry');
 }

@@ -56,7 +56,7 @@ export function selectContext(file: KubeconfigFile, contextName = file['current-
       contextName === ''
         ? 'no configuration has been provided'
         : `context was not found for specified context: ${contextName}`;
-    const advice = 'current-context must be the name of one of the contexts';
+    const advice = 'current-context must be the name of one of the contexts, which names one of the clusters';
     throw new Error(`Kubeconfig has no context "${contextName}": invalid configuration: ${problem} (${advice})`);
   }
   if (cluster === undefined) {

@@ -19,7 +19,7 @@ runDaemon({ name: 'hollow-nodes', flags: hollowFlags, cachesPods: true, start })
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { scope } = host;
-  const connection = readConnection(flags.kubeconfig);
+  const connection = readConnection(flags.kubeconfig, host.logger);
   const certificates = await certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');

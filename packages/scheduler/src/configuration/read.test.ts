@@ -90,8 +90,20 @@ profiles:
     [configOf('NodeResourcesBalancedAllocation', 'resources: [{ name: cpu, weight: 2 }]'), 'must be 1'],
     [configOf('DefaultPreemption', 'minCandidateNodesPercentage: 0, minCandidateNodesAbsolute: 0'), 'cannot be zero'],
     [
-      configOf('NodeAffinity', 'addedAffinity: { requiredDuringSchedulingIgnoredDuringExecution: {} }'),
-      "must have required property 'nodeSelectorTerms'",
+      configOf(
+        'NodeAffinity',
+        'addedAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions: [{ key: a, operator: NotIn }] }] } }',
+      ),
+      "values set can't be empty",
     ],
   ])('refuses %s', (text, message) => expect(() => readConfiguration(`${head}${text}`)).toThrow(message));
+
+  it.each([
+    [configOf('NodeAfinity', 'a: b'), 'pluginConfig[0] has no effect: plugin "NodeAfinity" does not exist'],
+    [configOf('NodeName', 'a: b'), 'pluginConfig[0] has no effect: plugin "NodeName" takes no arguments'],
+    ['profiles: [{ plugins: { score: { disabled: [{ name: NodeName }] } } }]', 'has no effect for "NodeName"'],
+    ['extenders: [{ filterVerb: filter }]', 'extenders[0].urlPrefix is not an HTTP or HTTPS URL'],
+  ])('starts with %s, as upstream does, and warns', (text, warning) => {
+    expect(readConfiguration(`${head}${text}`).warnings).toEqual([expect.stringContaining(warning)]);
+  });
 });

@@ -50,7 +50,8 @@ const more = {
 };
 
 const accepted = {
-  'the key of another certificate': 'Upstream starts, and then fails each connection. Wherry says so at once, and exits.',
+  'the key of another certificate':
+    'Upstream starts, and then fails each connection. Wherry says so at once, and exits.',
 };
 
 async function openDaemon(side: Side): Promise<Site> {

@@ -24,7 +24,7 @@ const change = async (api: TestServer, name: string, spec: object) => {
 /** The cluster IPs of one Service, by IP family. */
 const taken = async (api: TestServer, name: string) => {
   const { json } = await api.request('GET', '/apis/networking.k8s.io/v1/ipaddresses');
-  const own = (json.items ?? []).filter(({ spec }) => (spec?.['parentRef'] as { name: string }).name === name);
+  const own = (json.items ?? []).filter(({ spec }) => (spec['parentRef'] as { name: string }).name === name);
   return Object.fromEntries(
     own.map(({ metadata }) => [metadata?.labels?.['ipaddress.kubernetes.io/ip-family'], metadata?.name]),
   );
