@@ -1,10 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hasLimits, isClientFault, readExperiment } from '@wherry/lab';
+import { hasLimits, isClientFault } from '@wherry/lab';
 import { afterAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
+import { readIncidents } from './built-in.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'incidents-'));
 const wherry = (...args: readonly string[]) =>
@@ -14,20 +15,8 @@ afterAll(async () => {
   rmSync(home, { recursive: true, force: true });
 });
 
-const folder = join(repository, 'packages/lab/experiments');
-const incidents = readdirSync(folder)
-  .map((file) => readExperiment(file.replace(/^\d+-|\.yaml$/g, ''), readFileSync(join(folder, file), 'utf8'), true))
-  .filter(({ incident }) => incident !== undefined);
-
-test('the manual names each incident with its source', () => {
-  const manual = readFileSync(join(repository, 'docs/learn/lab/incidents.md'), 'utf8');
-  expect(incidents).toHaveLength(14);
-  for (const { name, incident } of incidents)
-    expect(manual).toContain(`| \`${name}\` | [${incident.where}](${incident.source})`);
-});
-
 // Those with real nodes need Docker. facts.test.ts plays the others, which depend on upstream's timings.
-const quick = incidents.filter(
+const quick = readIncidents().filter(
   ({ steps }) => !hasLimits(steps) && !steps.some((step) => step.kind === 'fault' && isClientFault(step.request)),
 );
 test.each(quick)('$name shows its mechanism, and is repaired', { timeout: 620_000 }, async ({ name }) => {

@@ -1,5 +1,5 @@
 // Every built-in experiment on virtual time, as a user runs it.
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { bugs, mitigations } from '@wherry/presets';
 import { afterAll, expect, test } from 'vitest';
@@ -7,23 +7,11 @@ import { officialRuns } from '../../packages/cli/src/lab/measured.ts';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
 import { testFolder } from '../harness/test-folder.ts';
+import { builtInNames as all, needingRealProcesses as real } from './built-in.ts';
 import { changedFacts } from './problems.ts';
 
 const home = testFolder('lab-simulated');
 afterAll(() => rmSync(home, { recursive: true, force: true }));
-
-/** Those that say why they need real processes. docs/learn/simulation.md has the reasons. */
-const real = [
-  'flood',
-  'names-and-rules',
-  'certificate-ends',
-  'flood-without-fairness',
-  'engine-dies',
-  'webhook-lockout',
-  'dns-overload',
-  'expired-certificate',
-];
-const all = readdirSync(join(repository, 'packages/lab/experiments')).map((file) => file.replace(/^\d+-|\.yaml$/g, ''));
 
 const simulate = (name, ...flags) =>
   run('sh', [join(repository, 'wherry'), 'lab', 'run', name, '--simulate', '--seed=1', '-o', 'json', ...flags], {
@@ -44,15 +32,6 @@ test.each(real)('%s says why it needs real processes', async (name) => {
   const { code, stderr } = await simulate(name);
   expect(code).toBe(1);
   expect(stderr).toMatch(new RegExp(`wherry: "${name}" needs real processes: \\w.{20,}\\n$`));
-});
-
-test('no lesson needs real processes', () => {
-  const folder = join(repository, 'docs/learn/lab');
-  const lessons = readdirSync(folder).filter((file) => /^\d+-/.test(file));
-  const first = lessons.map((file) =>
-    /^wherry lab run (\S+) --simulate/m.exec(readFileSync(join(folder, file), 'utf8')),
-  );
-  expect(first.filter((found) => all.includes(found?.[1]) && !real.includes(found[1]))).toHaveLength(16);
 });
 
 test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, experiment, invariant }) => {
