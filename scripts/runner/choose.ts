@@ -1,5 +1,16 @@
 import { parseArgs } from 'node:util';
-import { commandOf, type Group, isGate, isNamed, type Queue, type Sets, type Suite, suitesOf } from './suite.ts';
+import { RECORD_PATH } from './record.ts';
+import {
+  commandOf,
+  type Group,
+  isGate,
+  isNamed,
+  outsideGate,
+  type Queue,
+  type Sets,
+  type Suite,
+  suitesOf,
+} from './suite.ts';
 
 export interface Run {
   readonly kind: 'run';
@@ -9,6 +20,10 @@ export interface Run {
   readonly isNamed: boolean;
   /** The suites that --without has taken out of the queues. */
   readonly without: readonly string[];
+  /** Whether the record decides the order. */
+  readonly isOldestFirst: boolean;
+  /** The time for the whole run. Infinity is no limit. */
+  readonly minutes: number;
 }
 
 export type Choice = Run | { readonly kind: 'help' | 'refused'; readonly text: string };
@@ -18,6 +33,8 @@ const options = {
   full: { type: 'boolean' },
   long: { type: 'boolean' },
   serial: { type: 'boolean' },
+  oldest: { type: 'boolean' },
+  minutes: { type: 'string' },
   without: { type: 'string', multiple: true },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -31,6 +48,11 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   if (values.help) return { kind: 'help', text: usage(sets) };
   const [group = 'test', ...others] = (['system', 'full', 'long'] as const).filter((flag) => values[flag]);
   if (others.length > 0) return refused('Give only one of --system, --full and --long.');
+  const isOldestFirst = values.oldest === true;
+  if (isOldestFirst && isGate(group)) return refused('The gate has no record, and so no --oldest.');
+  if (values.minutes !== undefined && !isOldestFirst) return refused('--minutes needs --oldest.');
+  const minutes = Number(String(values.minutes ?? Number.POSITIVE_INFINITY));
+  if (!(minutes > 0)) return refused('--minutes needs a number above 0.');
   const excluded = [values.without ?? []].flat().flatMap((list) => String(list).split(','));
   const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => isNamed(suite, name)));
   if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
@@ -39,7 +61,8 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   const isAmong = (suite: Suite, names: readonly string[]): boolean => names.some((name) => isNamed(suite, name));
   const named = suitesOf(sets).filter((suite) => isAmong(suite, positionals));
   const isOwn = named.every((suite) => sets[group].flat().includes(suite));
-  const own = sets[group].map((queue) => queue.filter((suite) => !hasNames || named.includes(suite)));
+  const candidates = isOldestFirst && group === 'full' ? [outsideGate(sets)] : sets[group];
+  const own = candidates.map((queue) => queue.filter((suite) => !hasNames || named.includes(suite)));
   // Suites from outside the gate may fail beside others.
   const queues = !isOwn ? [named] : values.serial || !isGate(group) ? [own.flat()] : own;
   const without = queues
@@ -47,18 +70,22 @@ export function choose(args: readonly string[], sets: Sets): Choice {
     .filter((suite) => isAmong(suite, excluded))
     .map(({ name }) => name);
   const kept = queues.map((queue) => queue.filter(({ name }) => !without.includes(name)));
-  return { kind: 'run', group, queues: kept.filter((queue) => queue.length > 0), isNamed: hasNames, without };
+  const filled = kept.filter((queue) => queue.length > 0);
+  return { kind: 'run', group, queues: filled, isNamed: hasNames, without, isOldestFirst, minutes };
 }
 
 function usage(sets: Sets): string {
   const lines = (Object.keys(commandOf) as Group[]).map((group) => {
     const names = sets[group].flat().map(({ name }) => name);
-    return `${commandOf[group]} -- [--serial] [--without suite,…] [suite…]\n  ${names.join(', ')}\n`;
+    const flags = `${isGate(group) ? '[--serial]' : '[--oldest [--minutes N]]'} [--without suite,…] [suite…]`;
+    return `${commandOf[group]} -- ${group === 'vm' ? '[part…]' : flags}\n  ${names.join(', ')}\n`;
   });
   return `${lines.join('')}
-Without a name, all suites of the command run. Every command takes the name of any suite.
+Without a name, all suites of the command run. Every command but the last takes the name of any suite.
 A suite's name is its place below tests/, and tests/SUITES.md says what each one tests.
 The first two run suites side by side, unless --serial is given, and with a fixed seed.
 The others run one at a time, with a new seed. WHERRY_TEST_SEED=<number> sets the seed.
+They write each suite's latest run to ${RECORD_PATH}. By that record, --oldest runs what failed first, then what
+never ran, then what passed longest ago. With test:full it chooses from the suites of the last three commands.
 `;
 }

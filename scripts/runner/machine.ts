@@ -17,6 +17,7 @@ export class Machine {
   #kubectl: Promise<string | undefined> | undefined;
   #engine: Promise<void> | undefined;
 
+  /** @param suites their packages are installed together, when the first is needed */
   constructor(suites: readonly Suite[]) {
     this.#wanted = [...new Set(suites.flatMap(({ packages = [] }) => packages))];
   }
@@ -28,7 +29,9 @@ export class Machine {
   async prepare({ packages = [], needsKubectl, fetch }: Suite): Promise<string | undefined> {
     if (packages.length > 0) {
       this.#missing ??= installPackages(this.#wanted);
-      const lacking = (await this.#missing).filter((name) => packages.includes(name));
+      const missing = await this.#missing;
+      const further = await installPackages(packages.filter((name) => !this.#wanted.includes(name)));
+      const lacking = [...missing.filter((name) => packages.includes(name)), ...further];
       if (lacking.length > 0) return `it needs the programs of Debian's ${lacking.join(', ')}`;
     }
     if (needsKubectl) {
@@ -58,6 +61,7 @@ export class Machine {
 
 /** @returns those that are still missing */
 async function installPackages(names: readonly string[]): Promise<readonly string[]> {
+  if (names.length === 0) return [];
   const missing = await missingPackages(names);
   if (missing.length === 0 || !(await canInstall())) return missing;
   await install(missing);

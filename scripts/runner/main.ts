@@ -3,16 +3,23 @@ import { randomInt } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isCi } from '../../tests/harness/left-out.ts';
+import { repository } from '../../tests/harness/repository.ts';
 import { GATE_SEED, SEED_MAX, seedIn } from '../../tests/harness/seed.ts';
 import { choose, type Run } from './choose.ts';
 import { buildCommonBundles, Machine } from './machine.ts';
+import { fitsInto, oldestFirst } from './oldest.ts';
 import { type Outcome, summaryOf } from './outcome.ts';
+import { readRecord, type SuiteRecord } from './record.ts';
+import { startRecording } from './recording.ts';
 import { resultsFolder, runSuite } from './run-suite.ts';
-import { commandOf, isGate, type Queue, type Suite } from './suite.ts';
+import { commandOf, isGate, outsideGate, type Queue, type Suite } from './suite.ts';
 import { sets } from './suites.ts';
 
 const USAGE_ERROR = 2;
-const isRoot = process.getuid?.() === 0;
+const OUT_OF_TIME = 'stopped at the end of --minutes';
+/** A longer timer would fire at once. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
+const isRootOnLinux = process.getuid?.() === 0 && process.platform === 'linux';
 
 async function main(): Promise<number> {
   const choice = choose(process.argv.slice(2), sets);
@@ -21,17 +28,22 @@ async function main(): Promise<number> {
     return choice.kind === 'help' ? 0 : USAGE_ERROR;
   }
   const forRoot = choice.queues.flat().flatMap(({ name, packages }) => (packages === undefined ? [] : [name]));
-  if (forRoot.length > 0 && !(isRoot && process.platform === 'linux')) {
+  if (forRoot.length > 0 && !isRootOnLinux && !choice.isOldestFirst) {
     process.stderr.write(`These suites need root on Linux: ${forRoot.join(', ')}. The others can be run by name.\n`);
     return USAGE_ERROR;
   }
   const seed = seedIn(process.env) ?? (isGate(choice.group) ? GATE_SEED : randomInt(SEED_MAX));
   if (seed !== GATE_SEED) process.stdout.write(`Seed: ${seed}\n`);
+  // It is read before any suite runs, so that a damaged record costs no run.
+  const record: SuiteRecord = isGate(choice.group) ? new Map() : readRecord(repository);
+  const queues = choice.isOldestFirst ? [oldestFirst(choice.queues.flat(), record)] : choice.queues;
   const startMs = performance.now();
-  const outcomes = await run(choice, seed);
+  const outcomes = await run({ ...choice, queues }, seed, record);
+  const postponed = queues.flat().filter((suite) => !outcomes.some(({ name }) => name === suite.name));
+  const noTime = postponed.length === 0 ? [] : [`for lack of time: ${postponed.map(({ name }) => name).join(', ')}`];
   const summary = summaryOf(outcomes, {
     seconds: (performance.now() - startMs) / 1000,
-    elsewhere: elsewhere(choice),
+    elsewhere: [...elsewhere(choice), ...noTime],
     seed: seed === GATE_SEED ? undefined : seed,
   });
   mkdirSync(resultsFolder, { recursive: true });
@@ -40,25 +52,53 @@ async function main(): Promise<number> {
   return outcomes.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }
 
-async function run({ queues }: Run, seed: number): Promise<readonly Outcome[]> {
+/** @returns the outcomes of the suites for which there was time */
+async function run({ group, queues, minutes }: Run, seed: number, record: SuiteRecord): Promise<readonly Outcome[]> {
+  const limitMs = Math.min(Math.ceil(minutes * 60_000), TIMER_MS_MAX);
+  const endMs = performance.now() + limitMs;
+  const timeLimit = AbortSignal.timeout(limitMs);
   await buildCommonBundles();
   const interruption = new AbortController();
-  const { signal } = interruption;
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());
-  const machine = new Machine(queues.flat());
+  const signal = AbortSignal.any([interruption.signal, timeLimit]);
+  // With a time limit most suites do not run, so packages are installed only as they are needed.
+  const machine = new Machine(Number.isFinite(minutes) ? [] : queues.flat());
 
+  const runAndRecord = async (suite: Suite): Promise<Outcome> => {
+    const isRecorded = !isGate(group) && outsideGate(sets).includes(suite);
+    const recording = isRecorded ? await startRecording(repository, process.env) : undefined;
+    const outcome = await runSuite(suite, { isAlone: queues.length === 1, seed, signal });
+    const { name, seconds, failures, leftOut, wasStopped } = outcome;
+    const result = { suite: name, seed: suite.program === undefined ? seed : null, seconds };
+    if (!wasStopped) {
+      const caveats = leftOut.length === 0 ? [] : ['tests were left out'];
+      await recording?.finish({ ...result, hasFailed: failures.length > 0, caveats });
+      return outcome;
+    }
+    if (interruption.signal.aborted) return outcome;
+    // Recording its time keeps the next run from trying it in as little, but that is not worth losing a pass.
+    if (record.get(name)?.verdict !== 'passed') {
+      await recording?.finish({ ...result, hasFailed: false, caveats: [OUT_OF_TIME] });
+    }
+    return { ...outcome, failures: [], leftOut: [OUT_OF_TIME] };
+  };
   const runOne = async (suite: Suite): Promise<Outcome> => {
     const notRun = { name: suite.name, seconds: 0, passed: 0, failures: [], leftOut: [] };
     const failed = (text: string): Outcome => ({ ...notRun, failures: [{ text, atMs: Date.now() }] });
+    if (suite.packages !== undefined && !isRootOnLinux) return { ...notRun, leftOut: ['it needs root on Linux'] };
     const obstacle = signal.aborted ? undefined : await machine.prepare(suite).catch((error: Error) => error);
-    if (signal.aborted) return failed('interrupted');
+    if (interruption.signal.aborted) return failed('interrupted');
+    if (timeLimit.aborted) return { ...notRun, leftOut: [OUT_OF_TIME] };
     if (obstacle instanceof Error) return failed(obstacle.message);
     if (obstacle !== undefined) return isCi ? failed(obstacle) : { ...notRun, leftOut: [obstacle] };
-    return runSuite(suite, { isAlone: queues.length === 1, seed, signal });
+    return runAndRecord(suite);
   };
   const runQueue = async (queue: Queue): Promise<readonly Outcome[]> => {
     const outcomes: Outcome[] = [];
-    for (const suite of queue) outcomes.push(await runOne(suite));
+    for (const suite of queue) {
+      const secondsLeft = timeLimit.aborted ? 0 : (endMs - performance.now()) / 1000;
+      if (fitsInto(secondsLeft, record.get(suite.name))) outcomes.push(await runOne(suite));
+    }
     return outcomes;
   };
   try {

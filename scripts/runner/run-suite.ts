@@ -17,6 +17,7 @@ export const resultsFolder = join(repository, '.cache', 'test-results');
 const DEFAULT_MINUTES_MAX = 40;
 /** How long a suite has to exit before it is killed. */
 const GRACE_MS = 30_000;
+const INTERRUPTED = 'interrupted';
 const FOLLOW_MS = 250;
 /** Of a failed suite's daemons. On CI only the output is kept. */
 const WARNINGS_SHOWN_MAX = 40;
@@ -57,6 +58,7 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   });
   const seconds = (performance.now() - startMs) / 1000;
   const endMs = Date.now();
+  const wasStopped = problem === INTERRUPTED;
   clearInterval(following);
   if (!isAlone) process.stdout.write(`\n=== ${name}: output\n`);
   showOutput();
@@ -73,10 +75,12 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   const failures = [...counts.failures, ...daemonLogFailures(logged)].map(({ text, atMs = endMs }) => ({ text, atMs }));
   if (failures.length === 0) rmSync(files.daemons, { recursive: true, force: true });
   else for (const line of logged.match(/.+\n/g)?.slice(-WARNINGS_SHOWN_MAX) ?? []) process.stdout.write(line);
-  process.stdout.write(`=== ${name}: ${failures.length === 0 ? 'ok' : 'FAILED'} in ${duration(seconds)}\n\n`);
+  const verdict = failures.length === 0 ? 'ok' : 'FAILED';
+  process.stdout.write(`=== ${name}: ${wasStopped ? 'stopped' : verdict} in ${duration(seconds)}\n\n`);
   const reasons = new Set(read(files.leftOut).match(/.+/g));
   const logs = [files.log, files.daemons].filter(existsSync).map((path) => relative(repository, path));
-  return { name, seconds, passed: counts.passed, failures, leftOut: [...reasons, ...counts.leftOut], logs };
+  const leftOut = [...reasons, ...counts.leftOut];
+  return { name, seconds, passed: counts.passed, failures, leftOut, logs, wasStopped };
 }
 
 function commandLine(suite: Suite, report: string): readonly string[] {
@@ -127,8 +131,9 @@ function runToEnd([program = '', ...args]: readonly string[], settings: ProcessS
     signalGroup('SIGTERM');
     timers.push(setTimeout(() => signalGroup('SIGKILL'), GRACE_MS));
   };
-  const interrupt = (): void => end('interrupted');
+  const interrupt = (): void => end(INTERRUPTED);
   signal.addEventListener('abort', interrupt);
+  if (signal.aborted) interrupt();
   if (Number.isFinite(limitSeconds))
     timers.push(setTimeout(() => end(`did not end within ${duration(limitSeconds)}`), limitSeconds * 1000));
   return new Promise<string | undefined>((resolve) => {

@@ -33,17 +33,33 @@ describe('choose', () => {
     [['--system', 'hosts', 'nodes'], [['containers/nodes', 'containers/hosts']]],
     [['--full', 'hosts', 'unit'], [['unit', 'containers/hosts']]],
     [['--full', 'console', 'nodes'], [['containers/nodes', 'lab/console']]],
-    [['--long'], [['long']]],
+    [['--long', 'lab/bugs.long'], [['lab/bugs.long']]],
+    [['--full', '--oldest', 'lab/bugs.long', 'slow'], [['slow', 'lab/bugs.long']]],
     [['--system', 'console', 'nodes', '--without', 'nodes,hosts'], [['lab/console']]],
     [['--full', 'lab/facts', 'lab-faults'], [['lab/facts', 'lab/faults', 'lab/limits']]],
   ])('makes of %j the queues %j', (args, names) => {
     expect(choose(args, sets).queues.map((queue) => queue.map(({ name }) => name))).toEqual(names);
   });
 
+  it('takes "long" for all suites of test:long', () => {
+    expect(choose(['--full', 'long'], sets).queues).toEqual(sets.long);
+  });
+
+  it('gives --oldest the suites of test:full, test:long and test:vm', () => {
+    const { queues, minutes } = choose(['--full', '--oldest', '--minutes', '1.5'], sets);
+    expect(queues).toEqual([[...sets.full, ...sets.long, ...sets.vm].flat()]);
+    expect(minutes).toBe(1.5);
+  });
+
   it.each([
     [['unti'], 'There is no suite "unti".'],
     [['--without', 'unti'], 'There is no suite "unti".'],
     [['--sistem'], 'There is no flag --sistem.'],
+    [['--oldest'], 'The gate has no record, and so no --oldest.'],
+    [['--full', '--minutes', '5'], '--minutes needs --oldest.'],
+    [['--full', '--oldest', '--minutes'], '--minutes needs a number above 0.'],
+    [['--full', '--oldest', '--minutes', '0'], '--minutes needs a number above 0.'],
+    [['--full', '--oldest', '--minutes', '1h'], '--minutes needs a number above 0.'],
     [['--system', '--long'], 'Give only one of --system, --full and --long.'],
   ])('refuses %j and lists the suites', (args, why) => {
     const { kind, text } = choose(args, sets);

@@ -3,13 +3,14 @@ import { dirname, join } from 'node:path';
 import { repository } from '../../tests/harness/repository.ts';
 
 /** Which command runs a suite. The gate is `test` and `system`. */
-export type Group = 'test' | 'system' | 'full' | 'long';
+export type Group = 'test' | 'system' | 'full' | 'long' | 'vm';
 
 export const commandOf: Readonly<Record<Group, string>> = {
   test: 'npm test',
   system: 'npm run test:system',
   full: 'npm run test:full',
   long: 'npm run test:long',
+  vm: 'npm run test:vm',
 };
 
 export const isGate = (group: Group): boolean => group === 'test' || group === 'system';
@@ -20,7 +21,7 @@ export interface Suite {
    * vitest.config.ts that belong to no other suite.
    */
   readonly name: string;
-  /** Its name in 0.2, which commands still take. */
+  /** Its name in an earlier release, which commands still take. */
   readonly formerName?: string;
   /** What it tests, for tests/SUITES.md. */
   readonly what: string;
@@ -50,6 +51,9 @@ export type Sets = Readonly<Record<Group, readonly Queue[]>>;
 
 /** Each suite once: `test:full` repeats some of the gate's. */
 export const suitesOf = (sets: Sets): readonly Suite[] => [...new Set(Object.values(sets).flat(2))];
+
+/** The suites of which the record has the latest run. */
+export const outsideGate = ({ full, long, vm }: Sets): Queue => [full, long, vm].flat(2);
 
 export const isNamed = (suite: Suite, name: string): boolean => name === suite.name || name === suite.formerName;
 

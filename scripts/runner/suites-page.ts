@@ -4,7 +4,7 @@ export const suitesPagePath = 'tests/SUITES.md';
 
 const HEAD = `# Suites
 
-A suite's name is its place below \`tests\`, and every command takes the name of any suite. [Tests](README.md) says how to run and add
+A suite's name is its place below \`tests\`, and every command but \`test:vm\` takes the name of any suite. [Tests](README.md) says how to run and add
 them. \`npm run reference\` writes this page from \`scripts/runner/suites.ts\`.
 `;
 

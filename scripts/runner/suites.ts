@@ -1,4 +1,5 @@
 // The table of suites; suite.ts explains its columns. `npm run reference` writes tests/SUITES.md from it.
+import { suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
 import { containerd2, podmanFolders, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
 
@@ -121,7 +122,7 @@ const system: readonly Queue[] = [
       name: 'host',
       what: 'every `*.host.test.ts`: the tests beside the code that need root or a program of the host',
       config: 'tests/host.config.ts',
-      packages: ['busybox-static', 'curl', 'procps'],
+      packages: ['busybox-static', 'curl', 'git', 'procps'],
     },
   ],
 ];
@@ -485,11 +486,39 @@ const full: Queue = [
   },
 ];
 
-const long: Suite = {
-  name: 'long',
-  what: 'every `*.long.test.ts`; some need root',
+const longSuite = (name: string, what: string): Suite => ({
+  name,
+  formerName: 'long',
+  what,
   config: 'tests/long.config.ts',
   minutesMax: Number.POSITIVE_INFINITY,
-};
+});
 
-export const sets: Sets = { test, system, full: [full], long: [[long]] };
+/** Each is a suite of its own, so that it fits into a run with --minutes. */
+const long: Queue = [
+  longSuite('other-long', 'every other `*.long.test.ts`: 200,000 inputs to the parsers, and 2,000 seeds of the store'),
+  longSuite('containers/engines/arm64.long', "the sandbox's program on arm64"),
+  longSuite('containers/engines/newer-docker.long', 'a newer Docker with both image stores; needs root'),
+  longSuite('containers/runtimes/container-suites.long', 'three suites again on containerd; needs root'),
+  longSuite('lab/bugs.long', 'each `--bug` on real processes'),
+  longSuite('lab/challenges.long', "shortcuts fail each challenge's check"),
+  longSuite('lab/incidents.long', 'the incidents under the fast profile; needs root'),
+  longSuite('lab/official.long', 'experiments on both control planes; needs root'),
+  longSuite('processes/integration/store-large-state.long', 'a store whose values are in files'),
+  longSuite('processes/package/installers.long', 'other ways to install the package'),
+  longSuite('simulation/control-plane/control-plane.long', 'the checkers find each planted bug'),
+];
+
+/** `npm run test:vm` lets parts share a machine. As a suite of the runner, each part has its own. */
+const vm: Queue = Object.entries(vmParts).map(([part, what]) => ({
+  name: suiteOfPart(part),
+  what,
+  program: [process.execPath, 'tests/containers/vm/main.ts', part, '--no-record'],
+  packages: [
+    ...['qemu-system-x86', 'qemu-utils', 'debootstrap', 'e2fsprogs', 'openssh-client'],
+    ...(part === 'machine' || part === 'kubeadm' ? ['docker.io'] : []),
+  ],
+  minutesMax: 120,
+}));
+
+export const sets: Sets = { test, system, full: [full], long: [long], vm: [vm] };

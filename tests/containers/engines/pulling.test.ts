@@ -136,22 +136,24 @@ it('removes an image with all its names', async () => {
 });
 
 // It removes every unused image, so it must not run on an engine that others share.
-it.runIf(!onDocker)('garbage collection keeps only the images of pods and sandboxes', async () => {
-  const { runtime } = node;
-  const kept = await registry.push('kept');
-  const unused = await registry.push('unused');
-  start('keeper', kept.name, ['right']);
-  await runs('keeper');
-  await runtime.pullImage(unused.name, { ...account, serveraddress: registry.host }, AbortSignal.timeout(60_000));
-  await new ImageGcManager({
-    limits: { high: 0.5, low: 0, ageMsMin: 0 },
-    runtime,
-    disk: async () => ({ usedBytes: 2 ** 40, capacityBytes: 2 ** 40 }),
-    events: { event: () => undefined },
-    nodeName: 'node',
-    clock: systemClock,
-    logger: silentLogger,
-  }).collect();
-  expect(await runtime.image(unused.name)).toBeUndefined();
-  for (const name of [kept.name, ...runtime.pinnedImages]) expect(await runtime.image(name), name).toBeDefined();
-});
+if (!onDocker) {
+  it('garbage collection keeps only the images of pods and sandboxes', async () => {
+    const { runtime } = node;
+    const kept = await registry.push('kept');
+    const unused = await registry.push('unused');
+    start('keeper', kept.name, ['right']);
+    await runs('keeper');
+    await runtime.pullImage(unused.name, { ...account, serveraddress: registry.host }, AbortSignal.timeout(60_000));
+    await new ImageGcManager({
+      limits: { high: 0.5, low: 0, ageMsMin: 0 },
+      runtime,
+      disk: async () => ({ usedBytes: 2 ** 40, capacityBytes: 2 ** 40 }),
+      events: { event: () => undefined },
+      nodeName: 'node',
+      clock: systemClock,
+      logger: silentLogger,
+    }).collect();
+    expect(await runtime.image(unused.name)).toBeUndefined();
+    for (const name of [kept.name, ...runtime.pinnedImages]) expect(await runtime.image(name), name).toBeDefined();
+  });
+}

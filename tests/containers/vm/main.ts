@@ -3,6 +3,8 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { type Result, startRecording } from '../../../scripts/runner/recording.ts';
+import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 import { cgroups } from './cgroups.ts';
 import { vmCache } from './debian-tree.ts';
@@ -21,6 +23,7 @@ import {
   packagesOfParts,
   startRootlessDocker,
 } from './other-machines.ts';
+import { suiteOfPart } from './parts.ts';
 import { Report } from './report.ts';
 import { down, reboot, tour, up } from './tour.ts';
 
@@ -78,7 +81,12 @@ const scenarios: readonly Scenario[] = [
   },
 ];
 
-const options = { tarball: { type: 'string' }, keep: { type: 'boolean' } } as const;
+const options = {
+  tarball: { type: 'string' },
+  keep: { type: 'boolean' },
+  // The runner, which starts single parts, writes the record itself.
+  'no-record': { type: 'boolean' },
+} as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
 const wanted = positionals.length === 0 ? known.filter((part) => !(part in packagesOfParts)) : positionals;
@@ -89,6 +97,7 @@ if (problem !== undefined) {
   process.exit(1);
 }
 
+const recording = values['no-record'] ? undefined : await startRecording(repository, process.env);
 const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
 const morePackages = wanted.flatMap((part) => packagesOfParts[part] ?? []);
@@ -132,17 +141,34 @@ async function play(scenario: Scenario, disk: Disk): Promise<void> {
   };
   const cluster = stack.use(new GuestCluster(stack.use(new Machine(folder, 1)), user, kubeconfig));
   console.log(`\nA machine for "${name}"`);
+  const startMs = performance.now();
   const isUp =
     (await report.step('it boots', () => start(cluster.machine))) &&
     (setUp === undefined || (await report.step('the cluster starts', () => setUp(cluster))));
-  for (const [part, work] of Object.entries(isUp ? parts : {})) {
+  const setUpMs = performance.now() - startMs;
+  const results: Omit<Result, 'caveats'>[] = [];
+  for (const [part, work] of Object.entries(parts)) {
     if (!wanted.includes(part)) continue;
-    console.log(part);
-    await work(cluster, report, () => start(stack.use(new Machine(folder, 2))));
+    const failedBeforePart = report.failed.length;
+    const partStartMs = performance.now();
+    if (isUp) {
+      console.log(part);
+      await work(cluster, report, () => start(stack.use(new Machine(folder, 2))));
+    }
+    const seconds = (setUpMs + performance.now() - partStartMs) / 1000;
+    const hasPartFailed = !isUp || report.failed.length > failedBeforePart;
+    results.push({ suite: suiteOfPart(part), seed: null, seconds, hasFailed: hasPartFailed });
   }
-  // After a failure the cluster stays, for its logs.
-  if (!hasFailed() && tearDown !== undefined)
-    await report.step('"down --delete" leaves nothing behind', () => tearDown(cluster));
+  const caveats = values.tarball === undefined ? [] : ['a given tarball was tested'];
+  let hasTearDownFailed = false;
+  if (tearDown !== undefined) {
+    // After a failure the cluster stays, for its logs.
+    if (hasFailed()) caveats.push('the cluster was not deleted');
+    else hasTearDownFailed = !(await report.step('"down --delete" leaves nothing behind', () => tearDown(cluster)));
+  }
+  for (const result of results) {
+    await recording?.finish({ ...result, hasFailed: result.hasFailed || hasTearDownFailed, caveats });
+  }
   if (!hasFailed()) return;
   for (const machine of started) await saveLogs(machine);
   if (!values.keep) return;

@@ -382,9 +382,8 @@ describe.each(DATAPLANES)('%s', (mode) => {
       ]);
     });
 
-    it.runIf(mode !== 'userspace')(
-      'redirects a connection that a dead endpoint never answered',
-      async () => {
+    if (mode !== 'userspace') {
+      it('redirects a connection that a dead endpoint never answered', async () => {
         const dead = family === 'IPv4' ? '192.0.2.9' : '2001:db8:2::9';
         const before = rule({ kind: 'forward', endpoints: [{ ip: dead, port: 8080 }] });
         await world.call('resync', [before]);
@@ -395,9 +394,8 @@ describe.each(DATAPLANES)('%s', (mode) => {
           .toContain(dead);
         await world.call('apply', ruleChanges([before], [rule(to('pod2'))]));
         expect(await answers).toEqual([expect.stringContaining('pod2')]);
-      },
-      15_000,
-    );
+      }, 15_000);
+    }
 
     it('moves a UDP flow when its endpoint is removed, added or changes its port, but not while it is serving', async () => {
       const moved = endpointsOf(to('pod1')).map(({ ip }) => ({ ip, port: 8081 }));
@@ -436,15 +434,17 @@ describe.each(DATAPLANES)('%s', (mode) => {
     });
 
     // Upstream has no such rule in iptables mode.
-    it.runIf(mode !== 'userspace' && mode !== 'iptables-kube')('drops packets to unallocated cluster IPs', async () => {
-      const unused = family === 'IPv4' ? '10.96.9.9' : 'fd00:10:96::909';
-      // The outside host has this address too, and would refuse the connection.
-      execFileSync('ip', ['-n', world.namespace('outside'), 'addr', 'add', unused, 'dev', 'lo']);
-      await world.call('resync', [rule(to('pod1'))]);
-      for (const from of ['pod2', 'node'] as const) {
-        expect(await world.probe(from, 'tcp', unused, 80, 1, 300)).toEqual(['timeout']);
-      }
-    });
+    if (mode !== 'userspace' && mode !== 'iptables-kube') {
+      it('drops packets to unallocated cluster IPs', async () => {
+        const unused = family === 'IPv4' ? '10.96.9.9' : 'fd00:10:96::909';
+        // The outside host has this address too, and would refuse the connection.
+        execFileSync('ip', ['-n', world.namespace('outside'), 'addr', 'add', unused, 'dev', 'lo']);
+        await world.call('resync', [rule(to('pod1'))]);
+        for (const from of ['pod2', 'node'] as const) {
+          expect(await world.probe(from, 'tcp', unused, 80, 1, 300)).toEqual(['timeout']);
+        }
+      });
+    }
 
     it('serves without a gap while endpoints change', async () => {
       let current = rule(to('pod1', 'pod2', 'pod3'));

@@ -1,0 +1,19 @@
+/** The parts of `npm run test:vm`, each with what it tests. README.md says more. */
+export const vmParts: Readonly<Record<string, string>> = {
+  cgroups: 'OOM kills and CPU quotas on cgroup v2',
+  root: "the README's tour as root",
+  reboot: '`wherry up` resumes a cluster after a reboot',
+  member: "the README's tour as a member of the group `docker`",
+  systemd: 'the systemd units on one host',
+  join: 'a second machine joins by a token',
+  ipvs: 'the cases of the data planes in a kernel with IPVS',
+  'ipvs-cluster': 'a cluster in IPVS mode over VXLAN',
+  machine: '`wherry up --kubeadm` as a member of the group `docker`',
+  kubeadm: '`wherry node install` and kubeadm on two machines',
+  ufw: 'a cluster behind ufw',
+  firewalld: 'a cluster behind firewalld',
+  rootless: 'a cluster on rootless Docker',
+};
+
+/** A part's name for the runner and in the record. */
+export const suiteOfPart = (part: string): string => `containers/vm/${part}`;
