@@ -11,8 +11,8 @@ import type { Cluster } from '../../harness/cluster.ts';
 
 const STREAM = /^\/api\/v1\/namespaces\/([^/]+)\/pods\/([^/]+)\/(log|exec|attach|portforward)$/;
 const COLLECTION = /^(\/api\/v1|\/apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+)?(\/[^/]+)/;
-/** A path under which the same API is served. */
-const GATEWAY = /^\/gateway/;
+/** A path under which the same API is served, or the origin in a request that a proxy has passed on. */
+const GATEWAY = /^\/gateway|^http:\/\/[^/]+/;
 const STDIN = 0;
 const STDOUT = 1;
 const STDERR = 2;

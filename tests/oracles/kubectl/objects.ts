@@ -6,14 +6,18 @@ import type { Discovery } from '../../../packages/kubectl/src/session/discovery.
 
 export const files = join(import.meta.dirname, 'files');
 
+/** The objects of manifests in `files`. */
+export const readObjects = (names: readonly string[]) =>
+  names.flatMap((name) => readDocuments(readFileSync(join(files, `${name}.yaml`))));
+
 /**
- * Creates the objects of manifests in `files`, with their status. An owner's uid is that of the earlier object of its name.
+ * Creates objects, with their status. An owner's uid is that of the earlier object of its name.
  * @returns the resources of the objects
  */
-export async function createObjects(client: ApiClient, discovery: Discovery, names: readonly string[]) {
+export async function createObjects(client: ApiClient, discovery: Discovery, objects: ReturnType<typeof readObjects>) {
   const uids = new Map();
   const used = [];
-  for (const object of names.flatMap((name) => readDocuments(readFileSync(join(files, `${name}.yaml`))))) {
+  for (const object of objects) {
     const resource = await discovery.ofObject(object);
     for (const owner of object.metadata.ownerReferences ?? []) owner.uid ??= uids.get(owner.kind + owner.name);
     const options = { namespace: object.metadata.namespace ?? 'work', fieldManager: 'given' };

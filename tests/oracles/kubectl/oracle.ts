@@ -2,6 +2,7 @@ import { cpSync, globSync, lstatSync, mkdirSync, readFileSync, readlinkSync, rmS
 import { dirname, join } from 'node:path';
 import { resources } from '@wherry/api';
 import { type ApiClient, collectionPath } from '@wherry/client';
+import { MockProxy } from '../../../packages/client/src/testing/mock-proxy.ts';
 import { Discovery } from '../../../packages/kubectl/src/session/discovery.ts';
 import { clientOf } from '../../harness/acknowledged-writer.ts';
 import type { Cluster } from '../../harness/cluster.ts';
@@ -11,15 +12,17 @@ import { run } from '../../harness/run.ts';
 import type { Case } from './cases.ts';
 import { Front } from './front.ts';
 import { normalise, normaliseObjects, normaliseOutput } from './normalise.ts';
-import { createObjects, files, takeObjects } from './objects.ts';
+import { createObjects, files, readObjects, takeObjects } from './objects.ts';
 
 const functions = readFileSync(join(import.meta.dirname, 'functions.sh'), 'utf8');
+
+const proxyVariables = ['HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY'].flatMap((name) => [name, name.toLowerCase()]);
 
 /** Leaves only the API server to act on objects, and creates those that all cases share. */
 export async function prepare(cluster: Cluster): Promise<void> {
   for (const daemon of ['scheduler-1', 'controller-manager-1']) await cluster.wherryOk(['daemon', 'kill', daemon]);
   await cluster.withClient(async (client) => {
-    await createObjects(client, new Discovery(client), ['shared']);
+    await createObjects(client, new Discovery(client), readObjects(['shared']));
     for (const type of ['widgets', 'podmetrics', 'nodemetrics'])
       await eventually(`${type} are served`, () => new Discovery(client).find(type));
   });
@@ -34,6 +37,8 @@ export class Oracle {
   readonly #front: Front;
   readonly #url: Promise<string>;
   readonly #folder: string;
+  readonly #proxy = new MockProxy();
+  readonly #proxyAddress = this.#proxy.listen();
 
   constructor(cluster: Cluster, kubectl: string) {
     this.#cluster = cluster;
@@ -47,6 +52,7 @@ export class Oracle {
 
   async close(): Promise<void> {
     this.#front.close();
+    this.#proxy.close();
     await this.#client.close();
   }
 
@@ -61,14 +67,16 @@ export class Oracle {
     const before = readFiles(folder);
     front.written.clear();
     front.streams.length = 0;
+    this.#proxy.requests.length = 0;
     const revision = Number((await client.list(resources.namespaces)).metadata.resourceVersion);
-    for (const resource of await createObjects(client, this.#discovery, given))
+    for (const resource of await createObjects(client, this.#discovery, readObjects(given)))
       front.written.add(collectionPath(resource));
     const { stdout, stderr } = await run('bash', ['-c', `${functions}\n${line}`], { cwd: folder, environment });
     const effects = {
       output: normaliseOutput(stdout).split('\n'),
       objects: normaliseObjects(await takeObjects(client, front.written, revision)),
       streams: front.streams.map(normalise).sort(),
+      proxied: [...new Set(this.#proxy.requests)].sort(),
       files: Object.fromEntries(
         Object.entries({ ...Object.fromEntries(Object.keys(before).map((path) => [path, null])), ...readFiles(folder) })
           .filter(([path, content]) => before[path] !== content)
@@ -103,6 +111,8 @@ export class Oracle {
       KUBECONFIG: join(home, 'kubeconfig'),
       FRONT: await this.#url,
       SERVER: server,
+      PROXY: await this.#proxyAddress,
+      ...Object.fromEntries(proxyVariables.map((name) => [name, undefined])),
       // kubectl's server when it has no kubeconfig, in place of localhost:8080.
       KUBERNETES_MASTER: `${await this.#url}/down`,
       KUBERNETES_SERVICE_HOST: undefined,

@@ -4,9 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../harness/cluster.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { leaveOut } from '../../harness/left-out.ts';
 import { officialKubectl } from '../../harness/official-kubectl.ts';
-import { succeed } from '../../harness/run.ts';
 
 /** wherry's verbs beside the official kubectl, on a control plane with one hollow node. */
 const cluster = new Cluster({ name: 'wherry-cli', nodes: 1, port: 17_545, flags: ['--runtime', 'hollow'] });
@@ -90,11 +88,6 @@ async function agree(line: string): Promise<void> {
   expect(own.code).toBe(line.startsWith('auth can-i') ? 1 : line.startsWith('drain') ? 1 : 0);
 }
 
-// Later versions describe a pod's ports and projected volumes differently.
-const isSameVersion = (await succeed(await officialKubectl(), ['version', '--client'])).includes('v1.32.');
-if (!isSameVersion)
-  leaveOut('the descriptions of pods are compared with those of kubectl 1.32, which micromamba fetches');
-
 describe('wherry beside kubectl', () => {
   beforeAll(async () => {
     await cluster.up();
@@ -153,8 +146,6 @@ describe('wherry beside kubectl', () => {
     'expose deployment web --name=other --port=80 --dry-run=server',
     'drain node-1 --ignore-daemonsets --dry-run=client',
   ])('agrees about: %s', agree);
-
-  it.runIf(isSameVersion).each(['describe deployment web', 'describe pods -l app=web'])('agrees about: %s', agree);
 
   it.each([
     'get pods nobody nothing',

@@ -46,6 +46,11 @@ function compactRules(rules: readonly PolicyRule[]): readonly SimpleRule[] {
       ...(rule.nonResourceURLs ?? []).map((url) => ({ group: '', type: '', urls: [url], names: [] })),
     ];
     for (const part of parts) {
+      // kubectl merges no rules for URLs, and gives each of their verbs a row.
+      if (part.urls.length > 0) {
+        for (const verb of rule.verbs) simple.set(String(simple.size), { ...part, verbs: [verb] });
+        continue;
+      }
       const key = JSON.stringify(part);
       const before = simple.get(key)?.verbs ?? [];
       simple.set(key, { ...part, verbs: [...before, ...rule.verbs.filter((verb) => !before.includes(verb))] });

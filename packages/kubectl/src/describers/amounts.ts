@@ -1,4 +1,4 @@
-import { addQuantities, type Container, isSidecar, type Pod, parseQuantity } from '@wherry/api';
+import { addQuantities, type Container, isSidecar, type Pod, parseQuantity, withEffectiveResources } from '@wherry/api';
 
 export type Amounts = Readonly<Record<string, string>>;
 
@@ -25,7 +25,8 @@ export function sumOf(lists: readonly Amounts[]): Amounts {
  * A pod's effective requests or limits, in their original formats: the larger of the containers' sum and any init
  * container's, plus overhead. Sidecars count as containers.
  */
-export function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
+export function podAmounts(pod: Pod, field: 'requests' | 'limits'): Amounts {
+  const { spec } = field === 'requests' ? withEffectiveResources(pod) : pod;
   const amountsOf = ({ resources }: Container): Amounts => resources?.[field] ?? {};
   const initContainers = spec?.initContainers ?? [];
   let sidecars: Amounts = {};
@@ -36,7 +37,9 @@ export function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts
   }
   const running = sumOf([sidecars, ...(spec?.containers ?? []).map(amountsOf)]);
   const total = largerOf(running, peak);
-  return Object.keys(total).length === 0 && field === 'limits' ? total : sumOf([total, spec?.overhead ?? {}]);
+  // Overhead does not put a limit on a resource that has none.
+  const isAdded = ([name]: readonly [string, string]): boolean => field === 'requests' || (total[name] ?? '0') !== '0';
+  return sumOf([total, Object.fromEntries(Object.entries(spec?.overhead ?? {}).filter(isAdded))]);
 }
 
 function largerOf(a: Amounts, b: Amounts): Amounts {

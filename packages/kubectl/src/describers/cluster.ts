@@ -2,30 +2,43 @@ import {
   type ConfigMap,
   type EndpointSlice,
   type Namespace,
-  type ResourceQuota,
   resources,
   type Secret,
   type Service,
   type ServiceAccount,
+  StatusError,
 } from '@wherry/api';
-import { selectorText } from '../printers/selector-text.ts';
-import { type Describer, describeLabels, describeMetadata } from './describer.ts';
-import { limitHeading, limitRows } from './limits.ts';
+import {
+  type Describer,
+  describeLabels,
+  describeMetadata,
+  describeTimedConditions,
+  orRefusal,
+  pairsText,
+} from './describer.ts';
+import { describeScopes, limitHeading, limitRows } from './limits.ts';
 import { sortedEntries } from './outline.ts';
-import { endpointsText } from './service-endpoints.ts';
+import { endpointsText, listSlices } from './service-endpoints.ts';
+
+const TOKEN_TYPE = 'kubernetes.io/service-account-token';
 
 export const describeService: Describer<Service> = async (service, outline, { client }) => {
-  const { spec, status } = service;
+  const { metadata, spec, status } = service;
+  const slices = await orRefusal(listSlices(client, metadata?.namespace ?? '', metadata?.name ?? ''));
   describeMetadata(outline, service)
-    .field('Selector', selectorText(spec?.selector ?? {}) || '<none>')
+    .field('Selector', pairsText(spec?.selector))
     .field('Type', spec?.type)
     .field('IP Family Policy', spec?.ipFamilyPolicy)
     .field('IP Families', spec?.ipFamilies?.join(',') ?? '<none>')
     .field('IP', spec?.clusterIP ?? '')
     .field('IPs', spec?.clusterIPs?.join(',') ?? '<none>')
     .field('External IPs', spec?.externalIPs?.join(','))
+    .field('Desired LoadBalancer IP', spec?.loadBalancerIP)
     .field('External Name', spec?.externalName);
-  const ingress = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? '');
+  const ingress = (status?.loadBalancer?.ingress ?? []).map(({ ip, ipMode, hostname = '' }) => {
+    if (ip === undefined) return hostname;
+    return ipMode === undefined ? ip : `${ip} (${ipMode})`;
+  });
   if (ingress.length > 0) outline.field('LoadBalancer Ingress', ingress.join(', '));
   for (const port of spec?.ports ?? []) {
     const { name = '<unset>', protocol = 'TCP', nodePort } = port;
@@ -33,12 +46,14 @@ export const describeService: Describer<Service> = async (service, outline, { cl
       .row('Port:', name, `${port.port}/${protocol}`)
       .field('TargetPort', `${port.targetPort ?? port.port}/${protocol}`);
     if (nodePort !== undefined) outline.row('NodePort:', name, `${nodePort}/${protocol}`);
-    outline.field('Endpoints', await endpointsText(client, service, port));
+    outline.field('Endpoints', endpointsText(slices instanceof StatusError ? [] : slices, port.name ?? ''));
   }
   outline
     .field('Session Affinity', spec?.sessionAffinity)
     .field('External Traffic Policy', spec?.externalTrafficPolicy)
     .field('Internal Traffic Policy', spec?.internalTrafficPolicy)
+    .field('HealthCheck NodePort', spec?.healthCheckNodePort)
+    .field('LoadBalancer Source Ranges', spec?.loadBalancerSourceRanges?.join(','))
     .field('Traffic Distribution', spec?.trafficDistribution);
 };
 
@@ -58,7 +73,7 @@ export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) 
   }
   outline.block('Endpoints', (inner) => {
     for (const { addresses, conditions, hostname, targetRef, nodeName, zone } of endpoints) {
-      inner.field('- Addresses', addresses.join(',') || '<none>');
+      inner.field('- Addresses', addresses.join(', ') || '<none>');
       const lines = inner.inner();
       lines.block('Conditions', (block) => {
         block.field('Ready', conditions?.ready ?? '<unset>');
@@ -76,8 +91,8 @@ export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
   const { data, binaryData } = configMap;
   describeMetadata(outline, configMap);
   outline.row('').row('Data').row('====');
-  for (const [key, value] of sortedEntries(data)) outline.row(`${key}:`).row('----').row(value).row('').row('');
-  outline.row('BinaryData').row('====');
+  for (const [key, value] of sortedEntries(data)) outline.row(`${key}:`).row('----').row(value).row('');
+  outline.row('').row('BinaryData').row('====');
   for (const [key, value] of sortedEntries(binaryData)) {
     outline.row(`${key}: ${Buffer.from(value, 'base64').length} bytes`);
   }
@@ -96,42 +111,47 @@ export const describeSecret: Describer<Secret> = (secret, outline) => {
   for (const [key, value] of sortedEntries(secret.data)) {
     const bytes = Buffer.from(value, 'base64');
     // Like kubectl, print a service account token in full: the caller can read the Secret anyway.
-    const isToken = key === 'token' && secret.type === 'kubernetes.io/service-account-token';
+    const isToken = key === 'token' && secret.type === TOKEN_TYPE;
     outline.field(key, isToken ? bytes.toString('utf8') : `${bytes.length} bytes`);
   }
 };
 
-export const describeServiceAccount: Describer<ServiceAccount> = (account, outline) => {
-  const names = (references: ServiceAccount['secrets'] = []) => references.map(({ name = '' }) => name);
+export const describeServiceAccount: Describer<ServiceAccount> = async (account, outline, { client }) => {
+  const { metadata } = account;
+  const list = await orRefusal(client.list(resources.secrets, { namespace: metadata?.namespace ?? '' }));
+  const secrets = list instanceof StatusError ? undefined : list.items;
+  const isMissing = (name: string): boolean => secrets?.every((secret) => secret.metadata.name !== name) === true;
+  const names = (references: ServiceAccount['secrets'] = []) =>
+    references.map(({ name = '' }) => (isMissing(name) ? `${name} (not found)` : name));
+  const tokens = (secrets ?? []).filter(
+    ({ type, metadata: { annotations = {} } }) =>
+      type === TOKEN_TYPE &&
+      annotations['kubernetes.io/service-account.name'] === metadata?.name &&
+      annotations['kubernetes.io/service-account.uid'] === metadata?.uid,
+  );
   describeMetadata(outline, account)
     .list('Image pull secrets', names(account.imagePullSecrets))
     .list('Mountable secrets', names(account.secrets))
-    .list('Tokens', []);
+    .list(
+      'Tokens',
+      tokens.map((token) => token.metadata.name),
+    );
 };
 
 export const describeNamespace: Describer<Namespace> = async (namespace, outline, { client }) => {
   const { name = '' } = namespace.metadata ?? {};
   outline.field('Name', name);
   describeLabels(outline, namespace).field('Status', namespace.status?.phase);
-  const conditions = (namespace.status?.conditions ?? []).map(
-    ({ type, status, lastTransitionTime: time, reason = '', message = '' }) => [
-      type,
-      status,
-      time ?? '',
-      reason,
-      message,
-    ],
-  );
-  if (conditions.length > 0) {
-    outline.table('Conditions', ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], conditions);
-  }
+  describeTimedConditions(outline, namespace.status?.conditions);
   const quotas = await client.list(resources.resourcequotas, { namespace: name });
   outline.row('');
   if (quotas.items.length === 0) outline.row('No resource quota.');
   else outline.row('Resource Quotas');
-  for (const { metadata, status } of quotas.items as readonly ResourceQuota[]) {
-    const inner = outline.inner();
-    inner.field('Name', metadata?.name).row('Resource', 'Used', 'Hard').row('--------', '---', '---');
+  for (const quota of quotas.items) {
+    const { metadata, status } = quota;
+    const inner = outline.inner().field('Name', metadata?.name);
+    describeScopes(inner, quota, '*');
+    inner.row('Resource', 'Used', 'Hard').row('--------', '---', '---');
     for (const [resource, hard] of sortedEntries(status?.hard))
       inner.row(resource, status?.used?.[resource] ?? '0', hard);
   }

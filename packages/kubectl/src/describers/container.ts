@@ -3,12 +3,16 @@ import {
   type ContainerState,
   type ContainerStatus,
   type EnvVar,
+  milliValue,
   type Pod,
   type Probe,
-  quantityToNumber,
+  quantityValue,
+  type ResourceFieldSelector,
+  type ResourceRequirements,
 } from '@wherry/api';
+import { byBytes } from '@wherry/formats';
 import { type Outline, sortedEntries } from './outline.ts';
-import { timeText } from './times.ts';
+import { timeOrZeroText } from './times.ts';
 
 /** The pod that `fieldRef` values are resolved against; undefined for a pod template. */
 type OwningPod = Pod | undefined;
@@ -40,10 +44,9 @@ function describeContainer(
   if (status !== undefined) outline.field('Container ID', status.containerID ?? '');
   outline.field('Image', container.image ?? '');
   if (status !== undefined) outline.field('Image ID', status.imageID);
-  const ports = (container.ports ?? []).map(({ containerPort, protocol = 'TCP' }) => `${containerPort}/${protocol}`);
-  const hostPorts = (container.ports ?? []).map(({ hostPort = 0, protocol = 'TCP' }) => `${hostPort}/${protocol}`);
-  const s = ports.length > 1 ? 's' : '';
-  outline.field(`Port${s}`, ports.join(', ') || '<none>').field(`Host Port${s}`, hostPorts.join(', ') || '<none>');
+  describePorts(outline, container);
+  const seccomp = container.securityContext?.seccompProfile;
+  outline.field('SeccompProfile', seccomp?.type).inner().field('LocalhostProfile', seccomp?.localhostProfile);
   describeCommandLine(outline, 'Command', container.command);
   describeCommandLine(outline, 'Args', container.args);
   if (status !== undefined) {
@@ -51,14 +54,28 @@ function describeContainer(
     if (status.lastState?.terminated !== undefined) describeState(outline, 'Last State', status.lastState);
     outline.field('Ready', status.ready ? 'True' : 'False').field('Restart Count', status.restartCount);
   }
-  describeAmounts(outline, 'Limits', container.resources?.limits);
-  describeAmounts(outline, 'Requests', container.resources?.requests);
+  describeResources(outline, container.resources);
   outline
     .field('Liveness', probeText(container.livenessProbe))
     .field('Readiness', probeText(container.readinessProbe))
     .field('Startup', probeText(container.startupProbe));
   describeEnvironment(outline, container, pod);
   describeMounts(outline, container);
+  describeDevices(outline, container);
+}
+
+function describePorts(outline: Outline, { ports = [] }: Container): void {
+  const text = (field: 'containerPort' | 'hostPort'): string =>
+    ports
+      .map((port) => `${port[field] ?? 0}/${port.protocol ?? 'TCP'}${port.name ? ` (${port.name})` : ''}`)
+      .join(', ') || '<none>';
+  const label = ports.length > 1 ? 'Ports' : 'Port';
+  outline.field(label, text('containerPort')).field(`Host ${label}`, text('hostPort'));
+}
+
+export function describeResources(outline: Outline, resources: ResourceRequirements | undefined): void {
+  describeAmounts(outline, 'Limits', resources?.limits);
+  describeAmounts(outline, 'Requests', resources?.requests);
 }
 
 function describeCommandLine(outline: Outline, label: string, args: readonly string[] | undefined): void {
@@ -70,7 +87,7 @@ function describeCommandLine(outline: Outline, label: string, args: readonly str
 
 function describeState(outline: Outline, label: string, state: ContainerState | undefined): void {
   if (state?.running !== undefined) {
-    outline.field(label, 'Running').inner().field('Started', timeText(state.running.startedAt));
+    outline.field(label, 'Running').inner().field('Started', timeOrZeroText(state.running.startedAt));
   } else if (state?.terminated !== undefined) {
     const { reason, message, exitCode, signal, startedAt, finishedAt } = state.terminated;
     outline
@@ -80,8 +97,8 @@ function describeState(outline: Outline, label: string, state: ContainerState | 
       .field('Message', message)
       .field('Exit Code', exitCode)
       .field('Signal', signal)
-      .field('Started', timeText(startedAt))
-      .field('Finished', timeText(finishedAt));
+      .field('Started', timeOrZeroText(startedAt))
+      .field('Finished', timeOrZeroText(finishedAt));
   } else outline.field(label, 'Waiting').inner().field('Reason', state?.waiting?.reason);
 }
 
@@ -108,10 +125,19 @@ function probeText(probe: Probe | undefined): string | undefined {
 function actionText({ httpGet, tcpSocket, exec, grpc }: Probe): string {
   if (exec !== undefined) return `exec [${(exec.command ?? []).join(' ')}]`;
   if (httpGet !== undefined) {
-    return `http-get ${(httpGet.scheme ?? 'HTTP').toLowerCase()}://${httpGet.host ?? ''}:${httpGet.port}${httpGet.path ?? ''}`;
+    const { scheme = 'HTTP', host = '', port, path = '' } = httpGet;
+    const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
+    // kubectl takes a query for a part of the path, and escapes its question mark.
+    const escaped = path.toWellFormed().replace(/[^\w$&+,/:;=@.~-]/gu, percentEncoded);
+    return `http-get ${scheme.toLowerCase()}://${address}${/^[^/]/.test(path) ? '/' : ''}${escaped}`;
   }
   if (tcpSocket !== undefined) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port}`;
   return `grpc <pod>:${grpc?.port} ${grpc?.service ?? ''}`;
+}
+
+function percentEncoded(character: string): string {
+  const bytes = [...new TextEncoder().encode(character)];
+  return bytes.map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join('');
 }
 
 function describeEnvironment(outline: Outline, container: Container, pod: OwningPod): void {
@@ -150,7 +176,7 @@ function describeVariable(
     outline.row(label, `${fieldValue(pod, fieldPath)} (${apiVersion}:${fieldPath})`);
   } else if (valueFrom.resourceFieldRef !== undefined) {
     const { resource } = valueFrom.resourceFieldRef;
-    outline.row(label, `${resourceValue(container, resource)} (${resource})`);
+    outline.row(label, `${resourceValue(container, valueFrom.resourceFieldRef)} (${resource})`);
   } else if (valueFrom.secretKeyRef !== undefined) {
     const { key, name: secret = '', optional = false } = valueFrom.secretKeyRef;
     outline.row(label, `<set to the key '${key}' in secret '${secret}'>`, `Optional: ${optional}`);
@@ -160,26 +186,22 @@ function describeVariable(
   }
 }
 
-/** Only metadata fields are resolved; kubectl leaves the others empty too. */
+/** kubectl resolves only the name and the namespace. */
 function fieldValue(pod: OwningPod, path: string): string {
-  if (pod === undefined) return '';
-  const subscript = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path);
-  if (subscript !== null) return pod.metadata?.[subscript[1] as 'labels' | 'annotations']?.[subscript[2] ?? ''] ?? '';
-  const metadata = {
-    'metadata.name': pod.metadata?.name,
-    'metadata.namespace': pod.metadata?.namespace,
-    'metadata.uid': pod.metadata?.uid,
-  };
-  return metadata[path as keyof typeof metadata] ?? '';
+  if (path === 'metadata.name') return pod?.metadata?.name ?? '';
+  return path === 'metadata.namespace' ? (pod?.metadata?.namespace ?? '') : '';
 }
 
-function resourceValue({ resources }: Container, resource: string): string {
-  const [list = '', ...name] = resource.split('.');
-  const amounts = list === 'limits' ? resources?.limits : resources?.requests;
-  const amount = amounts?.[name.join('.')];
-  if (amount === undefined) return list === 'limits' ? 'node allocatable' : '0';
-  // Rounded up to whole units, as in the container's environment.
-  return String(Math.ceil(quantityToNumber(amount)));
+/** Rounded up to a multiple of the divisor, as in the container's environment. */
+function resourceValue({ resources }: Container, { resource, divisor = '0' }: ResourceFieldSelector): string {
+  const [list = '', ...parts] = resource.split('.');
+  const name = parts.join('.');
+  const amount = (list === 'limits' ? resources?.limits : resources?.requests)?.[name] ?? '0';
+  const count = name === 'cpu' ? milliValue : quantityValue;
+  const value = Math.ceil(count(amount) / (count(divisor) || count('1')));
+  return value === 0 && (resource === 'limits.cpu' || resource === 'limits.memory')
+    ? 'node allocatable'
+    : String(value);
 }
 
 function describeMounts(outline: Outline, { volumeMounts = [] }: Container): void {
@@ -191,8 +213,17 @@ function describeMounts(outline: Outline, { volumeMounts = [] }: Container): voi
     for (const { mountPath, name, readOnly, subPath } of volumeMounts.toSorted((a, b) =>
       a.mountPath < b.mountPath ? -1 : 1,
     )) {
-      const flags = `${readOnly === true ? 'ro' : 'rw'}${subPath === undefined ? '' : `,path="${subPath}"`}`;
+      const flags = `${readOnly === true ? 'ro' : 'rw'}${subPath === undefined ? '' : `,path=${JSON.stringify(subPath)}`}`;
       inner.row(`${mountPath} from ${name} (${flags})`);
     }
   });
+}
+
+function describeDevices(outline: Outline, { volumeDevices = [], volumeMounts = [] }: Container): void {
+  if (volumeDevices.length === 0) return;
+  // kubectl repeats here that the container has no mounts.
+  outline.row(volumeMounts.length === 0 ? 'Devices:\t<none>' : 'Devices:');
+  for (const { devicePath, name } of volumeDevices.toSorted((a, b) => byBytes(a.devicePath, b.devicePath))) {
+    outline.inner().row(`${devicePath} from ${name}`);
+  }
 }

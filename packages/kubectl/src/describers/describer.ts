@@ -1,6 +1,16 @@
-import { type AnyCondition, type ApiObject, controllerOf } from '@wherry/api';
+import {
+  type AnyCondition,
+  type ApiObject,
+  controllerOf,
+  type LabelSelector,
+  type Labels,
+  StatusError,
+} from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
+import { byBytes } from '@wherry/formats';
+import { selectorText } from '../printers/selector-text.ts';
 import type { Outline } from './outline.ts';
+import { timeOrZeroText } from './times.ts';
 
 export interface DescribeContext {
   readonly client: ApiClient;
@@ -39,4 +49,44 @@ export function describeConditions(outline: Outline, conditions: readonly AnyCon
   if (conditions === undefined || conditions.length === 0) return;
   const rows = conditions.map(({ type, status, reason = '' }) => [`${type} `, status, reason]);
   outline.table('Conditions', ['Type', 'Status', 'Reason'], rows);
+}
+
+/** A table of conditions with their times and messages. */
+export function describeTimedConditions(outline: Outline, conditions: readonly AnyCondition[] = []): void {
+  const rows = conditions.map(({ type, status, lastTransitionTime, reason = '', message = '' }) => [
+    type,
+    status,
+    timeOrZeroText(lastTransitionTime),
+    reason,
+    message,
+  ]);
+  if (rows.length > 0) outline.table('Conditions', ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], rows);
+}
+
+/** A map on one line: `a=1,b=2`. */
+export function pairsText(map: Labels | undefined): string {
+  const pairs = Object.entries(map ?? {}).map(([key, value]) => `${key}=${value}`);
+  return pairs.sort(byBytes).join(',') || '<none>';
+}
+
+export function selectorOrNone(selector: LabelSelector | undefined): string {
+  return selectorText(selector) || '<none>';
+}
+
+export function booleanText(value: boolean | undefined): string {
+  if (value === undefined) return '<unset>';
+  return value ? 'True' : 'False';
+}
+
+/**
+ * For related objects. A user who may read an object but not these still gets its description.
+ * @returns the server's refusal in place of the answer
+ */
+export async function orRefusal<T>(request: Promise<T>): Promise<T | StatusError> {
+  try {
+    return await request;
+  } catch (error) {
+    if (error instanceof StatusError && (error.reason === 'Forbidden' || error.reason === 'NotFound')) return error;
+    throw error;
+  }
 }

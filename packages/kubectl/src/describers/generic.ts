@@ -1,6 +1,6 @@
 import type { ApiObject } from '@wherry/api';
-import { isObject } from '@wherry/formats';
-import { type Describer, describeMetadata } from './describer.ts';
+import { goText, isObject } from '@wherry/formats';
+import { type Describer, describeLabels } from './describer.ts';
 import { type Outline, sortedEntries } from './outline.ts';
 
 /** Fields that are printed separately or not at all. */
@@ -15,7 +15,8 @@ const acronyms = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
 
 /** For kinds without their own describer: prints every field, under a label derived from its name. */
 export const describeGeneric: Describer = (object, outline) => {
-  describeMetadata(outline, object);
+  outline.field('Name', object.metadata?.name).field('Namespace', object.metadata?.namespace ?? '');
+  describeLabels(outline, object);
   describeFields(outline, object as ApiObject & Readonly<Record<string, unknown>>, '');
 };
 
@@ -28,11 +29,11 @@ function describeFields(outline: Outline, fields: Readonly<Record<string, unknow
       outline.block(label, (inner) => {
         for (const item of value as readonly unknown[]) {
           if (isObject(item)) describeFields(inner, item, at);
-          else inner.row(String(item));
+          else inner.row(goText(item));
         }
       });
     } else if (isObject(value)) outline.block(label, (inner) => describeFields(inner, value, at));
-    else outline.field(label, value === null ? '<nil>' : String(value));
+    else outline.field(label, goText(value));
   }
 }
 

@@ -1,5 +1,6 @@
 // Upstream: k8s.io/kubectl/pkg/describe/describe.go.
 import { describeBinding, describeRole } from './access.ts';
+import { describeAutoscaler } from './autoscaler.ts';
 import {
   describeConfigMap,
   describeEndpointSlice,
@@ -10,17 +11,32 @@ import {
 } from './cluster.ts';
 import type { Describer } from './describer.ts';
 import { describeLimitRange, describeQuota } from './limits.ts';
-import { describeEndpoints, describeIngress } from './network.ts';
+import {
+  describeEndpoints,
+  describeIngress,
+  describeIngressClass,
+  describeIpAddress,
+  describeServiceCidr,
+} from './network.ts';
+import { describeNetworkPolicy } from './network-policy.ts';
 import { describeNode } from './node.ts';
 import { describePod } from './pod.ts';
-import { describeAutoscaler, describeDisruptionBudget, describePriorityClass } from './policies.ts';
-import { describeClaim, describeVolume } from './storage.ts';
+import { describeDisruptionBudget, describePriorityClass } from './policies.ts';
+import { describeSigningRequest } from './signing-request.ts';
+import {
+  describeAttributesClass,
+  describeClaim,
+  describeCsiNode,
+  describeStorageClass,
+  describeVolume,
+} from './storage.ts';
 import {
   describeCronJob,
   describeDaemonSet,
   describeDeployment,
   describeJob,
   describeReplicaSet,
+  describeReplicationController,
   describeStatefulSet,
 } from './workloads.ts';
 
@@ -35,10 +51,19 @@ export const describers: Readonly<Record<string, Describer>> = {
   serviceaccounts: describeServiceAccount as Describer,
   resourcequotas: describeQuota as Describer,
   limitranges: describeLimitRange as Describer,
+  replicationcontrollers: describeReplicationController as Describer,
   endpoints: describeEndpoints as Describer,
   persistentvolumes: describeVolume as Describer,
   persistentvolumeclaims: describeClaim as Describer,
   'ingresses.networking.k8s.io': describeIngress as Describer,
+  'ingressclasses.networking.k8s.io': describeIngressClass as Describer,
+  'networkpolicies.networking.k8s.io': describeNetworkPolicy as Describer,
+  'servicecidrs.networking.k8s.io': describeServiceCidr as Describer,
+  'ipaddresses.networking.k8s.io': describeIpAddress as Describer,
+  'storageclasses.storage.k8s.io': describeStorageClass as Describer,
+  'volumeattributesclasses.storage.k8s.io': describeAttributesClass as Describer,
+  'csinodes.storage.k8s.io': describeCsiNode as Describer,
+  'certificatesigningrequests.certificates.k8s.io': describeSigningRequest as Describer,
   'poddisruptionbudgets.policy': describeDisruptionBudget as Describer,
   'horizontalpodautoscalers.autoscaling': describeAutoscaler as Describer,
   'priorityclasses.scheduling.k8s.io': describePriorityClass as Describer,
@@ -61,6 +86,7 @@ export const withoutEvents: ReadonlySet<string> = new Set([
   'namespaces',
   'resourcequotas',
   'limitranges',
+  'networkpolicies.networking.k8s.io',
   'roles.rbac.authorization.k8s.io',
   'clusterroles.rbac.authorization.k8s.io',
   'rolebindings.rbac.authorization.k8s.io',

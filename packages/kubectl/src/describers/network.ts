@@ -1,7 +1,16 @@
-import { type Endpoints, type Ingress, type IngressBackend, resources } from '@wherry/api';
-import { type ApiClient, unlessNotFound } from '@wherry/client';
-import { type Describer, describeMetadata } from './describer.ts';
-import { endpointsText } from './service-endpoints.ts';
+import {
+  type Endpoints,
+  type Ingress,
+  type IngressBackend,
+  type IngressClass,
+  type IPAddress,
+  resources,
+  type ServiceCIDR,
+  StatusError,
+} from '@wherry/api';
+import type { ApiClient } from '@wherry/client';
+import { type Describer, describeLabels, describeMetadata, describeTimedConditions, orRefusal } from './describer.ts';
+import { endpointsText, listSlices } from './service-endpoints.ts';
 
 export const describeEndpoints: Describer<Endpoints> = (endpoints, outline) => {
   describeMetadata(outline, endpoints);
@@ -14,25 +23,24 @@ export const describeEndpoints: Describer<Endpoints> = (endpoints, outline) => {
         const rows = ports.map(({ name = '<unset>', port, protocol = 'TCP' }) => [name, port, protocol]);
         inner.table('Ports', ['Name', 'Port', 'Protocol'], rows);
       }
+      outline.row('');
     }
   });
-  outline.row('');
 };
 
 export const describeIngress: Describer<Ingress> = async (ingress, outline, { client }) => {
   const { metadata, spec, status } = ingress;
   const namespace = metadata?.namespace ?? '';
   const addresses = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname ?? '');
+  const defaultBackend =
+    spec?.defaultBackend === undefined ? '<default>' : await backendText(client, namespace, spec.defaultBackend);
   outline
     .field('Name', metadata?.name)
     .labels('Labels', metadata?.labels)
     .field('Namespace', namespace)
-    .field('Address', addresses.join(','))
+    .field('Address', [...new Set(addresses)].sort().join(','))
     .field('Ingress Class', spec?.ingressClassName ?? '<none>')
-    .field(
-      'Default backend',
-      spec?.defaultBackend === undefined ? '<default>' : await backendText(client, namespace, spec.defaultBackend),
-    );
+    .field('Default backend', defaultBackend);
   if ((spec?.tls ?? []).length > 0) {
     outline.block('TLS', (inner) => {
       for (const { hosts = [], secretName } of spec?.tls ?? []) {
@@ -42,33 +50,64 @@ export const describeIngress: Describer<Ingress> = async (ingress, outline, { cl
       }
     });
   }
-  outline.row('Rules:');
-  const rules = outline.inner();
-  rules.row('Host', 'Path', 'Backends').row('----', '----', '--------');
-  for (const { host = '*', http } of spec?.rules ?? []) {
-    rules.row(`${host} `, '');
+  const table = outline.row('Rules:').inner();
+  table.row('Host', 'Path', 'Backends').row('----', '----', '--------');
+  const rules = (spec?.rules ?? []).filter(({ http }) => http !== undefined);
+  for (const { host = '*', http } of rules) {
+    table.row(host, '');
     for (const { path = '', backend } of http?.paths ?? []) {
-      rules.row('', `${path} `, await backendText(client, namespace, backend));
+      table.inner().row('', `${path} `, await backendText(client, namespace, backend));
     }
   }
+  if (rules.length === 0) table.row('*', '*', defaultBackend);
   outline.annotations('Annotations', metadata?.annotations);
 };
 
 /** A backend and its current endpoints: `web:80 (10.244.0.2:8080)`. */
-async function backendText(
-  client: ApiClient,
-  namespace: string,
-  { service, resource }: IngressBackend,
-): Promise<string> {
-  if (service === undefined)
-    return `APIGroup: ${resource?.apiGroup ?? ''}, Kind: ${resource?.kind}, Name: ${resource?.name}`;
+async function backendText(client: ApiClient, namespace: string, backend: IngressBackend): Promise<string> {
+  const { service, resource } = backend;
+  if (service === undefined) {
+    return `APIGroup: ${resource?.apiGroup ?? '<none>'}, Kind: ${resource?.kind}, Name: ${resource?.name}`;
+  }
   const { name = '', number } = service.port ?? {};
   const text = `${service.name}:${number ?? name}`;
-  const found = await unlessNotFound(client.get(resources.services, service.name, { namespace }));
-  if (found === undefined) return `${text} (<error: services "${service.name}" not found>)`;
-  const port = found.spec?.ports?.find((candidate) =>
-    number === undefined ? candidate.name === name : candidate.port === number,
+  const slices = await orRefusal(listSlices(client, namespace, service.name));
+  if (slices instanceof StatusError) return `${text} (<error: ${slices.message}>)`;
+  const found = await orRefusal(client.get(resources.services, service.name, { namespace }));
+  if (found instanceof StatusError) return `${text} (<error: ${found.message}>)`;
+  const port = found.spec?.ports?.findLast((each) =>
+    number === undefined ? each.name === name : each.port === number,
   );
-  if (port === undefined) return `${text} ()`;
-  return `${text} (${await endpointsText(client, found, port)})`;
+  return `${text} (${endpointsText(slices, port?.name ?? '')})`;
 }
+
+export const describeIngressClass: Describer<IngressClass> = (ingressClass, outline) => {
+  const { controller = '', parameters } = ingressClass.spec ?? {};
+  outline.field('Name', ingressClass.metadata?.name);
+  describeLabels(outline, ingressClass).field('Controller', controller);
+  if (parameters === undefined) return;
+  outline.block('Parameters', (inner) => {
+    inner.field('APIGroup', parameters.apiGroup).field('Kind', parameters.kind).field('Name', parameters.name);
+  });
+};
+
+export const describeServiceCidr: Describer<ServiceCIDR> = (range, outline) => {
+  const conditions = range.status?.conditions ?? [];
+  outline.field('Name', range.metadata?.name);
+  describeLabels(outline, range).field('CIDRs', (range.spec?.cidrs ?? []).join(', '));
+  if (conditions.length > 0) describeTimedConditions(outline.row('Status:'), conditions);
+};
+
+export const describeIpAddress: Describer<IPAddress> = (address, outline) => {
+  outline.field('Name', address.metadata?.name);
+  describeLabels(outline, address);
+  const parent = address.spec?.parentRef;
+  if (parent === undefined) return;
+  outline.block('Parent Reference', (inner) => {
+    inner
+      .field('Group', parent.group ?? '')
+      .field('Resource', parent.resource)
+      .field('Namespace', parent.namespace ?? '')
+      .field('Name', parent.name);
+  });
+};

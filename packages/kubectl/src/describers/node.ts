@@ -1,11 +1,10 @@
-import { isPodTerminal, type Lease, type Node, type Pod, resources } from '@wherry/api';
-import { unlessNotFound } from '@wherry/client';
-import { humanDuration, ownValue } from '@wherry/formats';
+import { isPodTerminal, type Lease, type Node, type Pod, resources, StatusError } from '@wherry/api';
+import { byBytes, humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
 import { describeAmounts } from './container.ts';
-import { type Describer, describeLabels } from './describer.ts';
+import { type Describer, describeLabels, orRefusal } from './describer.ts';
 import type { Outline } from './outline.ts';
-import { timeText } from './times.ts';
+import { timeOrZeroText, timeText } from './times.ts';
 
 const ROLE = 'node-role.kubernetes.io/';
 const BASIC = ['cpu', 'memory', 'ephemeral-storage'];
@@ -14,17 +13,19 @@ export const describeNode: Describer<Node> = async (node, outline, { client, now
   const { spec, status, metadata } = node;
   outline.field('Name', metadata?.name).field('Roles', rolesOf(node).join(',') || '<none>');
   describeLabels(outline, node).field('CreationTimestamp', timeText(metadata?.creationTimestamp));
-  const taints = (spec?.taints ?? []).map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
+  const taints = (spec?.taints ?? [])
+    .toSorted((a, b) => byBytes(`${a.effect},${a.key}`, `${b.effect},${b.key}`))
+    .map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`);
   outline.list('Taints', taints).field('Unschedulable', spec?.unschedulable ?? false);
   const name = metadata?.name ?? '';
   // A node that has never sent a heartbeat has no Lease.
-  describeLease(outline, await unlessNotFound(client.get(resources.leases, name, { namespace: 'kube-node-lease' })));
+  describeLease(outline, await orRefusal(client.get(resources.leases, name, { namespace: 'kube-node-lease' })));
   const conditions = (status?.conditions ?? []).map(
     ({ type, status: value, lastHeartbeatTime, lastTransitionTime, reason = '', message = '' }) => [
       `${type} `,
       `${value} `,
-      `${timeText(lastHeartbeatTime) ?? ''} `,
-      `${timeText(lastTransitionTime) ?? ''} `,
+      `${timeOrZeroText(lastHeartbeatTime)} `,
+      `${timeOrZeroText(lastTransitionTime)} `,
       `${reason} `,
       message,
     ],
@@ -42,24 +43,31 @@ export const describeNode: Describer<Node> = async (node, outline, { client, now
   describeAmounts(outline, 'Capacity', status?.capacity);
   describeAmounts(outline, 'Allocatable', status?.allocatable);
   describeSystem(outline, node);
-  const pods = await client.list(resources.pods, { fieldSelector: `spec.nodeName=${name}` });
+  const pods = await orRefusal(client.list(resources.pods, { fieldSelector: `spec.nodeName=${name}` }));
+  if (pods instanceof StatusError) {
+    outline.field('Pods', 'not authorized');
+    return;
+  }
   const active = pods.items.filter((pod) => !isPodTerminal(pod));
   describePods(outline, active, node, nowMs);
 };
 
 export function rolesOf({ metadata }: Node): readonly string[] {
-  return Object.keys(metadata?.labels ?? {})
-    .filter((key) => key.startsWith(ROLE) && key.length > ROLE.length)
-    .map((key) => key.slice(ROLE.length))
-    .sort();
+  const labels = metadata?.labels ?? {};
+  const roles = Object.keys(labels).flatMap((key) => (key.startsWith(ROLE) ? [key.slice(ROLE.length)] : []));
+  return [...new Set([...roles, labels['kubernetes.io/role'] ?? ''])].filter((role) => role !== '').sort();
 }
 
-function describeLease(outline: Outline, lease: Lease | undefined): void {
+function describeLease(outline: Outline, lease: Lease | StatusError): void {
+  if (lease instanceof StatusError) {
+    outline.field('Lease', `Failed to get lease: ${lease.message}`);
+    return;
+  }
   outline.block('Lease', (inner) => {
     inner
-      .field('HolderIdentity', lease?.spec?.holderIdentity ?? '<unset>')
-      .field('AcquireTime', timeText(lease?.spec?.acquireTime) ?? '<unset>')
-      .field('RenewTime', timeText(lease?.spec?.renewTime) ?? '<unset>');
+      .field('HolderIdentity', lease.spec?.holderIdentity ?? '<unset>')
+      .field('AcquireTime', timeText(lease.spec?.acquireTime) ?? '<unset>')
+      .field('RenewTime', timeText(lease.spec?.renewTime) ?? '<unset>');
   });
 }
 
@@ -105,8 +113,9 @@ function describePods(outline: Outline, pods: readonly Pod[], { status }: Node, 
   const others = Object.keys(allocatable)
     .filter((name) => !BASIC.includes(name) && name !== 'pods')
     .sort();
-  for (const name of [...BASIC, ...others]) {
-    const isBasic = BASIC.includes(name) || name.startsWith('hugepages-');
+  const withShare = [...BASIC, ...others.filter((name) => name.startsWith('hugepages-'))];
+  for (const name of new Set([...withShare, ...others])) {
+    const isBasic = withShare.includes(name);
     const text = (amounts: Amounts) =>
       isBasic ? shareText(ownValue(amounts, name), ownValue(allocatable, name)) : amountText(ownValue(amounts, name));
     inner.row(name, text(requests), text(limits));

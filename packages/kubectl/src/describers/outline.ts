@@ -39,21 +39,26 @@ export class Outline {
     return this;
   }
 
-  labels(label: string, labels: StringMap): this {
+  labels(label: string, labels: StringMap, margin = ''): this {
     return this.list(
       label,
-      sortedEntries(labels).map(([key, value]) => `${key}=${value}`),
+      sortedEntries(labels).map(([key, value]) => `${margin}${key}=${value}`),
+      `${margin}<none>`,
     );
   }
 
-  annotations(label: string, annotations: StringMap): this {
+  annotations(label: string, annotations: StringMap, margin = ''): this {
     const shown = sortedEntries(annotations).filter(([key]) => key !== LAST_APPLIED);
     const values = shown.flatMap(([key, value]) => {
       const text = value.replace(/\n$/, '');
       if (key.length + text.length + 2 <= ANNOTATION_MAX && !text.includes('\n')) return [`${key}: ${text}`];
       return [`${key}:`, ...text.split('\n').map((line) => `  ${shorten(line, ANNOTATION_MAX - 2)}`)];
     });
-    return this.list(label, values);
+    return this.list(
+      label,
+      values.map((value) => margin + value),
+      `${margin}<none>`,
+    );
   }
 
   /** Writes the label on its own line, followed by an indented block. */
@@ -92,6 +97,6 @@ export function sortedEntries<T>(map: Readonly<Record<string, T>> | undefined): 
   return Object.entries(map ?? {}).sort(([a], [b]) => byBytes(a, b));
 }
 
-function shorten(text: string, lengthMax: number): string {
+export function shorten(text: string, lengthMax: number): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax)}...` : text;
 }

@@ -1,6 +1,7 @@
-import type { PodTemplateSpec, Toleration } from '@wherry/api';
+import type { PodTemplateSpec, Toleration, TopologySpreadConstraint } from '@wherry/api';
 import { byBytes } from '@wherry/formats';
 import { describeContainers } from './container.ts';
+import { selectorOrNone } from './describer.ts';
 import type { Outline } from './outline.ts';
 import { describeVolumes } from './volumes.ts';
 
@@ -18,10 +19,21 @@ export function describeTemplate(outline: Outline, template: PodTemplateSpec | u
     describeContainers(inner, 'Init Containers', spec?.initContainers);
     describeContainers(inner, 'Containers', spec?.containers);
     describeVolumes(inner, spec?.volumes, true);
+    describeSpread(inner, spec?.topologySpreadConstraints);
     inner.field('Priority Class Name', spec?.priorityClassName);
     inner.labels('Node-Selectors', spec?.nodeSelector);
     describeTolerations(inner, spec?.tolerations);
   });
+}
+
+export function describeSpread(outline: Outline, constraints: readonly TopologySpreadConstraint[] = []): void {
+  const texts = constraints
+    .toSorted((a, b) => byBytes(a.topologyKey, b.topologyKey))
+    .map(({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) => {
+      const selector = labelSelector === undefined ? '' : ` for selector ${selectorOrNone(labelSelector)}`;
+      return `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${selector}`;
+    });
+  if (texts.length > 0) outline.list('Topology Spread Constraints', texts);
 }
 
 export function describeTolerations(outline: Outline, tolerations: readonly Toleration[] = []): void {

@@ -1,9 +1,9 @@
 import type { Pod } from '@wherry/api';
 import { humanDuration } from '@wherry/formats';
-import { describeContainers } from './container.ts';
+import { describeContainers, describeResources } from './container.ts';
 import { controllerText, type Describer, describeLabels, describeName } from './describer.ts';
 import type { Outline } from './outline.ts';
-import { describeTolerations } from './pod-template.ts';
+import { describeSpread, describeTolerations } from './pod-template.ts';
 import { timeText } from './times.ts';
 import { describeVolumes } from './volumes.ts';
 
@@ -22,6 +22,7 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
     .field('Reason', status?.reason)
     .field('Message', status?.message)
     .field('SeccompProfile', spec?.securityContext?.seccompProfile?.type)
+    .field('LocalhostProfile', spec?.securityContext?.seccompProfile?.localhostProfile)
     .field('IP', status?.podIP ?? '');
   const ips = status?.podIPs ?? [];
   if (ips.length === 0) outline.field('IPs', '<none>');
@@ -30,6 +31,7 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
     for (const { ip } of ips) outline.inner().field('IP', ip);
   }
   outline.field('Controlled By', controllerText(pod)).field('NominatedNodeName', status?.nominatedNodeName);
+  if (spec?.resources !== undefined) outline.block('Resources', (inner) => describeResources(inner, spec.resources));
   describeContainers(outline, 'Init Containers', spec?.initContainers, pod, status?.initContainerStatuses);
   describeContainers(outline, 'Containers', spec?.containers, pod, status?.containerStatuses);
   describeContainers(
@@ -43,14 +45,7 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
   describeVolumes(outline, spec?.volumes, false);
   outline.field('QoS Class', status?.qosClass).labels('Node-Selectors', spec?.nodeSelector);
   describeTolerations(outline, spec?.tolerations);
-  const spreads = (spec?.topologySpreadConstraints ?? []).map(
-    ({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }) => {
-      const labels = Object.entries(labelSelector?.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
-      const selector = labelSelector === undefined ? '' : ` for selector ${labels.join(',')}`;
-      return `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${selector}`;
-    },
-  );
-  if (spreads.length > 0) outline.list('Topology Spread Constraints', spreads);
+  describeSpread(outline, spec?.topologySpreadConstraints);
 };
 
 function describePhase(outline: Outline, { metadata, status }: Pod, nowMs: number): void {

@@ -3,14 +3,19 @@ import {
   controllerOf,
   type DaemonSet,
   type Deployment,
+  isControlledBy,
   type Job,
   type LabelSelector,
+  type Labels,
+  type PodTemplateSpec,
   type ReplicaSet,
+  type ReplicationController,
   resources,
   type StatefulSet,
+  StatusError,
 } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
-import { humanDuration } from '@wherry/formats';
+import { byBytes, humanDuration, jsonEqual } from '@wherry/formats';
 import { selectorText } from '../printers/selector-text.ts';
 import {
   controllerText,
@@ -19,11 +24,16 @@ import {
   describeLabels,
   describeMetadata,
   describeName,
+  orRefusal,
+  pairsText,
+  selectorOrNone,
 } from './describer.ts';
 import { describeTemplate } from './pod-template.ts';
+import { classOf } from './storage.ts';
 import { timeText } from './times.ts';
 
-const REVISION = 'deployment.kubernetes.io/revision';
+const TEMPLATE_HASH = 'pod-template-hash';
+const INDEXES_LENGTH_MAX = 50;
 
 export const describeDeployment: Describer<Deployment> = async (deployment, outline, { client }) => {
   const { spec, status, metadata } = deployment;
@@ -46,13 +56,27 @@ export const describeDeployment: Describer<Deployment> = async (deployment, outl
   }
   describeTemplate(outline, spec?.template);
   describeConditions(outline, status?.conditions);
-  const { items } = await client.list(resources.replicasets, { namespace: metadata?.namespace ?? '' });
-  const owned = items.filter((replicaSet) => controllerOf(replicaSet.metadata)?.uid === metadata?.uid);
-  const isNew = (set: ReplicaSet) => set.metadata?.annotations?.[REVISION] === metadata?.annotations?.[REVISION];
-  const setsText = (sets: readonly ReplicaSet[]) => sets.map(countsText).join(', ') || '<none>';
-  outline.field('OldReplicaSets', setsText(owned.filter((set) => !isNew(set))));
-  outline.field('NewReplicaSet', setsText(owned.filter(isNew)));
+  const sets = await orRefusal(
+    client.list(resources.replicasets, {
+      namespace: metadata?.namespace ?? '',
+      labelSelector: selectorText(spec?.selector),
+    }),
+  );
+  const owned = sets instanceof StatusError ? [] : sets.items.filter((set) => isControlledBy(set, deployment));
+  if (owned.length === 0) return;
+  const byAge = owned.toSorted((a, b) =>
+    byBytes(a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? ''),
+  );
+  const current = byAge.find((set) => jsonEqual(withoutHash(set.spec?.template), withoutHash(spec?.template)));
+  const old = byAge.filter((set) => set !== current);
+  outline.field('OldReplicaSets', old.map(countsText).join(', ') || '<none>');
+  outline.field('NewReplicaSet', current === undefined ? '<none>' : countsText(current));
 };
+
+function withoutHash(template: PodTemplateSpec | undefined): PodTemplateSpec {
+  const { [TEMPLATE_HASH]: _hash, ...labels } = template?.metadata?.labels ?? {};
+  return { ...template, metadata: { ...template?.metadata, labels } };
+}
 
 function countsText({ metadata, spec, status }: ReplicaSet): string {
   return `${metadata?.name} (${status?.replicas ?? 0}/${spec?.replicas ?? 0} replicas created)`;
@@ -69,12 +93,25 @@ export const describeReplicaSet: Describer<ReplicaSet> = async (replicaSet, outl
   describeConditions(outline, status?.conditions);
 };
 
+export const describeReplicationController: Describer<ReplicationController> = async (
+  controller,
+  outline,
+  { client },
+) => {
+  const { spec, status, metadata } = controller;
+  describeName(outline, controller).field('Selector', pairsText(spec?.selector));
+  describeLabels(outline, controller)
+    .field('Replicas', `${status?.replicas ?? 0} current / ${spec?.replicas ?? 1} desired`)
+    .field('Pods Status', await podsStatus(client, metadata, spec?.selector));
+  describeTemplate(outline, spec?.template);
+  describeConditions(outline, status?.conditions);
+};
+
 export const describeDaemonSet: Describer<DaemonSet> = async (daemonSet, outline, { client }) => {
   const { spec, status, metadata } = daemonSet;
-  outline
-    .field('Name', metadata?.name)
+  describeName(outline, daemonSet)
     .field('Selector', selectorOrNone(spec?.selector))
-    .field('Node-Selector', selectorText(spec?.template?.spec?.nodeSelector ?? {}) || '<none>');
+    .field('Node-Selector', pairsText(spec?.template?.spec?.nodeSelector));
   describeLabels(outline, daemonSet)
     .row(`Desired Number of Nodes Scheduled: ${status?.desiredNumberScheduled ?? 0}`)
     .row(`Current Number of Nodes Scheduled: ${status?.currentNumberScheduled ?? 0}`)
@@ -104,9 +141,9 @@ export const describeStatefulSet: Describer<StatefulSet> = async (statefulSet, o
       for (const claim of claims) {
         inner
           .field('Name', claim.metadata?.name)
-          .field('StorageClass', claim.spec?.storageClassName ?? '')
+          .field('StorageClass', classOf(claim))
           .labels('Labels', claim.metadata?.labels)
-          .annotations('Annotations', claim.metadata?.annotations)
+          .labels('Annotations', claim.metadata?.annotations)
           .field('Capacity', claim.spec?.resources?.requests?.['storage'] ?? '<default>')
           .field('Access Modes', `[${(claim.spec?.accessModes ?? []).join(' ')}]`);
       }
@@ -133,9 +170,9 @@ export const describeJob: Describer<Job> = (job, outline) => {
   if (spec?.activeDeadlineSeconds !== undefined)
     outline.field('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
   const { active = 0, ready, succeeded = 0, failed = 0 } = status ?? {};
-  const running = ready === undefined ? `${active} Running` : `${active} Active (${ready} Ready)`;
+  const running = ready === undefined ? `${active} Active` : `${active} Active (${ready} Ready)`;
   outline.field('Pods Statuses', `${running} / ${succeeded} Succeeded / ${failed} Failed`);
-  if (spec?.completionMode === 'Indexed') outline.field('Completed Indexes', status?.completedIndexes || '<none>');
+  if (spec?.completionMode === 'Indexed') outline.field('Completed Indexes', indexesText(status?.completedIndexes));
   describeTemplate(outline, spec?.template);
 };
 
@@ -144,7 +181,6 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
   const job = spec?.jobTemplate.spec;
   describeMetadata(outline, cronJob)
     .field('Schedule', spec?.schedule)
-    .field('Time Zone', spec?.timeZone)
     .field('Concurrency Policy', spec?.concurrencyPolicy)
     .field('Suspend', spec?.suspend === true ? 'True' : 'False')
     .field('Successful Job History Limit', spec?.successfulJobsHistoryLimit ?? '<unset>')
@@ -168,17 +204,22 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
 async function podsStatus(
   client: ApiClient,
   metadata: ReplicaSet['metadata'],
-  selector: LabelSelector | undefined,
+  selector: LabelSelector | Labels | undefined,
 ): Promise<string> {
-  const { items } = await client.list(resources.pods, {
-    namespace: metadata?.namespace ?? '',
-    labelSelector: selectorText(selector),
-  });
-  const owned = items.filter((pod) => controllerOf(pod.metadata)?.uid === metadata?.uid);
+  const pods = await orRefusal(
+    client.list(resources.pods, {
+      namespace: metadata?.namespace ?? '',
+      labelSelector: selectorText(selector),
+    }),
+  );
+  if (pods instanceof StatusError) return `error in fetching pods: ${pods.message}`;
+  const owned = pods.items.filter((pod) => controllerOf(pod.metadata)?.uid === metadata?.uid);
   const count = (phase: string): number => owned.filter(({ status }) => status?.phase === phase).length;
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
 }
 
-function selectorOrNone(selector: LabelSelector | undefined): string {
-  return selectorText(selector) || '<none>';
+/** Ends a long list after the next comma. */
+function indexesText(indexes = ''): string {
+  const comma = indexes.indexOf(',', INDEXES_LENGTH_MAX);
+  return comma === -1 ? indexes || '<none>' : `${indexes.slice(0, comma + 1)}...`;
 }

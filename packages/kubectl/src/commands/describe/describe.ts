@@ -1,14 +1,13 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/describe/describe.go.
 
-import { type ApiObject, type Event, groupVersion, isNotFound, qualified, resources } from '@wherry/api';
-import { byBytes } from '@wherry/formats';
+import { type ApiObject, groupVersion, isNotFound, qualified } from '@wherry/api';
 import type { Context } from '../../command-line/context.ts';
 import { ErrorReporter } from '../../command-line/error-reporter.ts';
+import { describeEvents } from '../../describers/events.ts';
 import { describeGeneric } from '../../describers/generic.ts';
 import { describers, withoutEvents } from '../../describers/index.ts';
 import { Outline } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
-import { seenText } from '../../objects/event-times.ts';
 import { scopeOf } from '../../objects/manifest-mapping.ts';
 import { fetchTarget, resolveTargets, type Target } from '../../objects/targets.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
@@ -27,15 +26,15 @@ export function describeAll(context: Context, args: readonly string[], flags: De
     let failed = 0;
     // A type without names selects all objects of that type.
     for (const target of await resolveTargets(session, args, { ...flags, impliesAll: true })) {
-      const texts = await errors.attempt(async () => {
+      const text = await errors.attempt(async () => {
         const objects = await findObjects(session, target);
-        return Promise.all(objects.map((object) => describe(session, target.resource, object, flags)));
+        const texts = await Promise.all(objects.map((object) => describe(session, target.resource, object, flags)));
+        // kubectl ends the description of each object that it found by a prefix with an empty line.
+        const isByPrefix = objects[0]?.metadata?.name !== target.name;
+        return texts.map((each) => (isByPrefix ? `${each}\n` : each)).join('');
       });
-      if (texts === undefined) failed++;
-      for (const text of texts ?? []) {
-        if (described++ > 0) await context.terminal.write('\n\n');
-        await context.terminal.write(text);
-      }
+      if (text === undefined) failed++;
+      else await context.terminal.write(described++ > 0 ? `\n\n${text}` : text);
     }
     if (described + failed > 0) return;
     context.terminal.err(
@@ -65,45 +64,10 @@ async function describe(
   flags: DescribeFlags,
 ): Promise<string> {
   const outline = new Outline();
-  const nowMs = session.clock.now();
+  const context = { client: session.client, nowMs: session.clock.now() };
   const key = qualified(resource);
   const describer = describers[key] ?? describeGeneric;
-  await describer(object, outline, { client: session.client, nowMs });
-  if (String(flags.showEvents) === 'true' && !withoutEvents.has(key)) {
-    describeEvents(outline, await listEvents(session, resource, object), nowMs);
-  }
+  await describer(object, outline, context);
+  if (String(flags.showEvents) === 'true' && !withoutEvents.has(key)) await describeEvents(object, outline, context);
   return outline.text();
-}
-
-async function listEvents(
-  session: Session,
-  { kind, namespaced }: DiscoveredResource,
-  { metadata }: ApiObject,
-): Promise<readonly Event[]> {
-  const fields = [`involvedObject.name=${metadata?.name}`, `involvedObject.kind=${kind}`];
-  // Kubelets put the node's name in the uid field, so the uid is matched only for namespaced objects.
-  if (namespaced && metadata?.uid !== undefined) fields.push(`involvedObject.uid=${metadata.uid}`);
-  const { items } = await session.client.list(resources.events, {
-    ...scopeOf(metadata?.namespace),
-    fieldSelector: fields.join(','),
-  });
-  // Sorted by lastTimestamp alone, as in kubectl. The scheduler's events have none and come first.
-  return items.toSorted((a, b) => byBytes(a.lastTimestamp ?? '', b.lastTimestamp ?? ''));
-}
-
-function describeEvents(outline: Outline, events: readonly Event[], nowMs: number): void {
-  const rows = events.map((event) => {
-    const { type = '', reason = '', message = '', source } = event;
-    const component = source?.component ?? event.reportingComponent ?? '';
-    return [type, reason, seenText(event, nowMs), component, message.trim()];
-  });
-  if (rows.length === 0) outline.field('Events', '<none>');
-  else {
-    // kubectl underlines Age with four dashes.
-    const underline = ['----', '------', '----', '----', '-------'];
-    outline.block('Events', (inner) => {
-      inner.row('Type', 'Reason', 'Age', 'From', 'Message').row(...underline);
-      for (const row of rows) inner.row(...row);
-    });
-  }
 }
