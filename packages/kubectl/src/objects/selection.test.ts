@@ -70,7 +70,9 @@ describe('parseSelection', () => {
     ['foo', /doesn't have a resource type "foo"/],
     ['pods svc/web', /no need to specify a resource type/],
     ['a/b/c', /more than one slash/],
-    ['pods/', /more than one slash/],
+    ['pods/', /must have a single resource and name/],
+    ['pods,svc/web', /must have a single resource and name/],
+    ['deploy/web svc', /no need to specify a resource type/],
   ])('refuses "%s"', async (words, message) => {
     await expect(read(words)).rejects.toThrow(message);
   });

@@ -23,22 +23,25 @@ export async function parseSelection(args: readonly string[], discovery: Discove
   if (first === undefined) {
     throw new CommandError('You must specify the type of resource, for example: pods, deployment/web, all');
   }
-  if (first.includes('/')) return Promise.all(args.map((argument) => parseTypeAndName(argument, discovery)));
-  if (rest.includes('')) throw new CommandError('resource name may not be empty');
-  const types = (await Promise.all([...new Set(first.split(','))].map((type) => expandType(type, discovery)))).flat();
-  if (rest.length === 0) return types.map((resource) => ({ resource }));
-  const slashed = rest.find((name) => name.includes('/'));
-  if (slashed !== undefined)
+  const slashed = args.filter((argument) => argument.includes('/'));
+  if (slashed.length === args.length) return Promise.all(args.map((argument) => parseTypeAndName(argument, discovery)));
+  if (slashed.length > 0) {
     throw new CommandError(
       `there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'`,
     );
+  }
+  if (rest.includes('')) throw new CommandError('resource name may not be empty');
+  const types = (await Promise.all([...new Set(first.split(','))].map((type) => expandType(type, discovery)))).flat();
+  if (rest.length === 0) return types.map((resource) => ({ resource }));
   return types.flatMap((resource) => rest.map((name) => ({ resource, name })));
 }
 
 async function parseTypeAndName(argument: string, discovery: Discovery): Promise<Selection> {
   const [type = '', name = '', ...more] = argument.split('/');
-  if (type === '' || name === '' || more.length > 0)
-    throw new CommandError(`arguments in resource/name form may not have more than one slash`);
+  if (more.length > 0) throw new CommandError('arguments in resource/name form may not have more than one slash');
+  if (type === '' || name === '' || type.includes(',')) {
+    throw new CommandError('arguments in resource/name form must have a single resource and name');
+  }
   return { resource: await discovery.find(type), name };
 }
 
