@@ -122,7 +122,7 @@ const system: readonly Queue[] = [
       name: 'host',
       what: 'every `*.host.test.ts`: the tests beside the code that need root or a program of the host',
       config: 'tests/host.config.ts',
-      packages: ['busybox-static', 'curl', 'git', 'procps'],
+      packages: ['busybox-static', 'curl', 'fish', 'git', 'procps'],
     },
   ],
 ];

@@ -17,7 +17,7 @@ export { authCommand } from '../commands/auth/command.ts';
 export { autoscaleCommand } from '../commands/autoscale/command.ts';
 export { certificateCommand } from '../commands/certificate/command.ts';
 export { clusterInfoCommand } from '../commands/cluster-info/command.ts';
-export { describeCommands } from '../commands/completion/completion.ts';
+export { describeCommands } from '../commands/completion/command-info.ts';
 export { createCommand } from '../commands/create/command.ts';
 export { deleteCommand } from '../commands/delete/command.ts';
 export { describeCommand } from '../commands/describe/command.ts';

@@ -4,7 +4,7 @@ export const completionCommand: CommandDefinition = (parent, context) => {
   parent
     .command('completion')
     .description('Print a shell completion script: source <(wherry completion bash)')
-    .argument('<shell>', 'bash or zsh')
+    .argument('<shell>', 'bash, zsh or fish')
     .action(async (shell: string) => {
       const { completionScript } = await import('./completion.ts');
       context.terminal.out(completionScript(parent, shell));
