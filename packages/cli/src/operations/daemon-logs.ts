@@ -1,5 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises';
-import { pause, textLine } from '@wherry/daemon';
+import { pause } from '@wherry/daemon';
 import { Failure, hasCode } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { logPath } from '../daemons/logs.ts';
@@ -7,6 +7,7 @@ import { observeDaemons } from '../daemons/records.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { requireConfig } from '../state/stored-config.ts';
 import { select } from './daemon.ts';
+import { logConverter } from './log-text.ts';
 
 const CHUNK_BYTES = 1 << 16;
 /** How far back `--tail` looks. */
@@ -29,8 +30,8 @@ export async function showLog(
   // A stopped cluster has no daemon records, but its logs remain.
   const name = specs.length === 0 ? daemon : select(specs, daemon, layout).name;
   const file = await openLog(logPath(layout, name), name);
-  const writeBytes: Write = (bytes) => context.terminal.write(bytes);
-  const write = options.text ? asText(writeBytes) : writeBytes;
+  const convert = logConverter(options.text === true);
+  const write: Write = (bytes) => context.terminal.write(Buffer.from(convert(bytes)));
   try {
     let position = options.tail === undefined ? 0 : await tailStart(file, options.tail);
     position = await copy(write, file, position);
@@ -50,18 +51,6 @@ async function openLog(path: string, daemon: string): Promise<FileHandle> {
     if (hasCode(error, 'ENOENT')) throw new Failure(`There is no log of a daemon "${daemon}" (${path})`);
     throw error;
   }
-}
-
-/** Holds back the start of a line until its end comes. The log does not have the pid. */
-function asText(write: Write): Write {
-  let rest = Buffer.alloc(0);
-  return (bytes) => {
-    const unwritten = Buffer.concat([rest, bytes]);
-    const end = unwritten.lastIndexOf('\n') + 1;
-    rest = unwritten.subarray(end);
-    const lines = unwritten.toString('utf8', 0, end).split('\n');
-    return write(Buffer.from(lines.map((line) => textLine(line, 0)).join('\n')));
-  };
 }
 
 async function copy(write: Write, file: FileHandle, from: number): Promise<number> {

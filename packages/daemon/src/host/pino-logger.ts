@@ -3,6 +3,7 @@ import { type LoggerOptions, pino, stdSerializers } from 'pino';
 import type { Clock } from '../clock/clock.ts';
 import { inGoWording } from '../logging/go-wording.ts';
 import { type LogFields, type Logger, type LogLevel, levelOfFailure } from '../logging/logger.ts';
+import { printableJson } from '../logging/printable.ts';
 import { RepeatLimit } from '../logging/repeat-limit.ts';
 import { textLine } from '../logging/text-line.ts';
 import { LogOutput } from './log-output.ts';
@@ -32,7 +33,7 @@ export function createLogger(
     base: { component },
     timestamp,
     serializers: { err: serializeError },
-    hooks: filters(clock, omitsPlans),
+    hooks: { ...filters(clock, omitsPlans), streamWrite: printableJson },
   };
   const report = (fields: LogFields, message: string): void => logger.warn(fields, message);
   const output = new LogOutput(isText ? STANDARD_ERROR : STANDARD_OUTPUT, process.env['WHERRY_LOG_FILE'], report);

@@ -30,6 +30,11 @@ test('a value can neither begin a line nor control the terminal', () => {
   expect(textLine(line({ name: 'a\n\u001b[2J\u009b', msg: 'b\r' }), 1)).not.toMatch(/\p{Cc}/u);
 });
 
+test.each(['dns', 'store'])('a value of %s can neither reverse a line nor hide in it', (component) => {
+  const text = textLine(line({ component, name: 'é\u202e\u2066\u200b\u2028\u00a0\u{e0041} z', msg: '' }), 1);
+  expect(text).toContain('"é\\u202e\\u2066\\u200b\\u2028\\u00a0\\udb40\\udc41 z"');
+});
+
 test.each(['', 'panic: x', '{"level":"info"}', line({}).slice(0, -3)])('%j is left as it is', (other) => {
   expect(textLine(other, 1)).toBe(other);
 });

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/klog/v2/internal/buffer and serialize; etcd, client/pkg/logutil/zap.go.
+import { printableJson } from './printable.ts';
 
 /** A line of the JSON log. */
 interface LogRecord {
@@ -67,7 +68,6 @@ function fieldsOf({ err, ...record }: LogRecord, errorName: string): Record<stri
   return { [errorName]: message, ...fields, ...trace };
 }
 
-/** JSON leaves the control characters above ASCII as they are, and a terminal would obey them. */
 function quoted(value: unknown): string {
-  return JSON.stringify(value).replace(/\p{Cc}/gu, (control) => `\\u00${control.charCodeAt(0).toString(16)}`);
+  return printableJson(JSON.stringify(value));
 }

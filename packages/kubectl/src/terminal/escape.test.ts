@@ -8,8 +8,14 @@ it('escapes every control character but tab and line feed', () => {
   expect(escapeControls('\x1b[2J\r\x07\x08\x7f\x9b\té\n')).toBe('^[[2J\\r\\u0007\\u0008\\u007f\\u009b\té\n');
 });
 
+it('escapes what reverses text, and leaves text from right to left and joined emoji alone', () => {
+  expect(escapeControls('a\u202e\u2067\u200f\u2028')).toBe('a\\u202e\\u2067\\u200f\\u2028');
+  const text = 'שלום \u{1f469}\u200d\u{1f4bb}';
+  expect(escapeControls(text)).toBe(text);
+});
+
 it('leaves the value of JSON as it is', () => {
-  const value = '\x1b\r\x7f\x9b';
+  const value = '\x1b\r\x7f\x9b\u202e';
   expect(JSON.parse(escapeControls(JSON.stringify(value)))).toBe(value);
 });
 

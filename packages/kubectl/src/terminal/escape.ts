@@ -1,5 +1,8 @@
-/** The C0, DEL and C1 control characters except tab and line feed. A terminal would interpret them. */
-const CONTROL = /[^\P{Cc}\t\n]/gu;
+/**
+ * The C0, DEL and C1 control characters except tab and line feed, which a terminal would interpret, and the characters
+ * that change the direction of text or begin a new line.
+ */
+const CONTROL = /[^\P{Cc}\t\n]|[\p{Bidi_Control}\u2028\u2029]/gu;
 
 /**
  * Makes text safe to print to a terminal. ESC and CR are escaped as in kubectl; the others as in JSON, so that JSON

@@ -71,7 +71,7 @@ export function processTerminal(): Terminal {
       // Ctrl-C and the end of input count as no answer.
       const ended = new Promise<undefined>((resolve) => prompt.once('close', () => resolve(undefined)));
       try {
-        return await Promise.race([prompt.question(question), ended]);
+        return await Promise.race([prompt.question(escapeControls(question)), ended]);
       } finally {
         prompt.close();
       }
