@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Drill, drillOfSeed, readDrill } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { readLabFile } from '../host/lab-file.ts';
 import type { MachineCluster } from '../machines/machine-cluster.ts';
 
 export const RANDOM = 'random';
@@ -40,8 +41,8 @@ export function loadDrill(context: Root, source: string, seed: number, cluster?:
   const path = drillFiles(context).get(source) ?? source;
   const addressOf = cluster && ((name: string): string => cluster.machine(name).address);
   try {
-    return readDrill(nameOf(path), readFileSync(path, 'utf8'), seed, addressOf);
+    return readDrill(nameOf(path), readLabFile(path), seed, addressOf);
   } catch (cause) {
-    throw cause instanceof BadExperiment ? new Failure(cause.message) : new Failure(`Cannot read ${path}`, { cause });
+    throw cause instanceof BadExperiment ? new Failure(cause.message) : cause;
   }
 }

@@ -1,9 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { decodeText } from '@wherry/client';
 import { Failure } from '@wherry/kubectl/failure';
 import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
+import { readLabFile } from '../host/lab-file.ts';
 
 type Checkout = Pick<Context, 'root'>;
 
@@ -56,7 +56,7 @@ export function clusterNameFor(experiment: string): string {
 
 function readExperimentFile(path: string, isSized = false): Experiment {
   try {
-    return readExperiment(nameOf(path), decodeText(readFileSync(path)), isSized);
+    return readExperiment(nameOf(path), readLabFile(path), isSized);
   } catch (error) {
     throw error instanceof BadExperiment ? new Failure(error.message, { cause: error }) : error;
   }

@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
-import { decodeText } from '@wherry/client';
 import { seededRandom, writeAtomically } from '@wherry/daemon';
 import { formatDuration, parseDuration } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
@@ -21,6 +19,7 @@ import {
 import { changeBugs } from '@wherry/presets';
 import { shellWord } from '../bundles/invocation.ts';
 import type { Context } from '../context/context.ts';
+import { readLabFile } from '../host/lab-file.ts';
 import { CHECK_FAILED, chooseSeed, runFolder, saveRun } from './runs.ts';
 import { TrialPool } from './trial-pool.ts';
 
@@ -109,10 +108,9 @@ function countOf(flag: string, text: string | undefined, most: number): number |
 
 function readFileOfUser(path: string): GivenFile {
   try {
-    return readGivenFile(basename(path), decodeText(readFileSync(path)));
+    return readGivenFile(basename(path), readLabFile(path));
   } catch (error) {
-    if (error instanceof BadExperiment) throw new Failure(error.message);
-    throw new Failure(`Cannot read ${path}`, { cause: error });
+    throw error instanceof BadExperiment ? new Failure(error.message) : error;
   }
 }
 

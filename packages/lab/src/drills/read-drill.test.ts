@@ -59,3 +59,11 @@ test('seeds reach every drill', () => {
   const names = [...'abcdefgh'];
   expect(new Set(Array.from({ length: 100 }, (_, seed) => drillOfSeed(names, seed)))).toEqual(new Set(names));
 });
+
+test.each([
+  ['in one text', `['${'{{state}}'.repeat(10_000)}']`],
+  ['spread over several', `[${Array(30).fill("'{{state}}{{state}}'")}]`],
+])('the substituted values have a limit, %s', (_, hints) => {
+  const yaml = FILE.replace('slow', 'x'.repeat(100_000)).replace('[Look.]', hints);
+  expect(() => read(yaml)).toThrow('own: line 12: with {{state}}, the substituted values have more than 4194304');
+});

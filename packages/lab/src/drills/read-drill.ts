@@ -1,10 +1,13 @@
 import { type ErrorAt, type Path, readFile } from '../experiments/read-file.ts';
+import { SubstitutionLimit } from '../experiments/substitution.ts';
 import { suggest } from '../faults/suggest.ts';
 import type { Drill, DrillScript, DrillSize, DrillStep } from './drill.ts';
 import { type DrillFile, drillSchema, type FileScript, type FileStep, type Place } from './schema.ts';
 import { chooseBySeed } from './seed.ts';
 
 type Variables = ReadonlyMap<string, string>;
+type Substitute = (text: string, variables: Variables, path: Path) => string;
+type Fill = (text: string, ...path: Path) => string;
 type Places = Readonly<Record<Place, readonly string[]>>;
 
 /**
@@ -34,8 +37,11 @@ export function readDrill(name: string, yaml: string, seed = 0, addressOf = (mac
     given.set(`${role}Address`, addressOf(holder));
   }
 
-  const variantAt = (index: number): VariedParts =>
-    variedParts(file, places, withVariant(given, variants[index] ?? {}, ['variants', index], errorAt), errorAt);
+  const variantAt = (index: number): VariedParts => {
+    const substitute = substitution(errorAt);
+    const variables = withVariant(given, variants[index] ?? {}, ['variants', index], substitute, errorAt);
+    return variedParts(file, places, (text, ...path) => substitute(text, variables, path), errorAt);
+  };
   for (const index of variants.keys()) variantAt(index);
   return { name, title, difficulty, size, variantCount: variants.length, ...variantAt(choice.variant) };
 }
@@ -43,28 +49,40 @@ export function readDrill(name: string, yaml: string, seed = 0, addressOf = (mac
 const numbered = (role: string, length: number): readonly string[] =>
   Array.from({ length }, (_, index) => `${role}-${index + 1}`);
 
-function withVariant(given: Variables, variant: object, path: Path, errorAt: ErrorAt): Variables {
+function withVariant(
+  given: Variables,
+  variant: object,
+  path: Path,
+  substitute: Substitute,
+  errorAt: ErrorAt,
+): Variables {
   const variables = new Map(given);
   for (const [name, value] of Object.entries(variant)) {
     if (typeof value !== 'string') throw errorAt([...path, name], `"${name}" must be text (put it in quotes)`);
     if (given.has(name)) throw errorAt([...path, name], `every drill has {{${name}}}: choose another name`);
-    variables.set(name, substitute(value, given, [...path, name], errorAt));
+    variables.set(name, substitute(value, given, [...path, name]));
   }
   return variables;
 }
 
-function substitute(text: string, variables: Variables, path: Path, errorAt: ErrorAt): string {
-  return text.trimEnd().replace(/\{\{(\w+)\}\}/g, (_, name: string) => {
-    const value = variables.get(name);
-    if (value !== undefined) return value;
-    throw errorAt(path, `{{${name}}} needs a value in every variant${suggest(name, [...variables.keys()])}`);
-  });
+/** For all texts of one variant, which share a limit. */
+function substitution(errorAt: ErrorAt): Substitute {
+  const limit = new SubstitutionLimit();
+  return (text, variables, path) =>
+    text.trimEnd().replace(/\{\{(\w+)\}\}/g, (_, name: string) => {
+      const value = variables.get(name);
+      if (value === undefined) {
+        throw errorAt(path, `{{${name}}} needs a value in every variant${suggest(name, [...variables.keys()])}`);
+      }
+      const problem = limit.add(name, value);
+      if (problem !== undefined) throw errorAt(path, problem);
+      return value;
+    });
 }
 
 type VariedParts = Omit<Drill, 'name' | 'title' | 'difficulty' | 'size' | 'variantCount'>;
 
-function variedParts(file: DrillFile, places: Places, variables: Variables, errorAt: ErrorAt): VariedParts {
-  const fill = (text: string, ...path: Path): string => substitute(text, variables, path, errorAt);
+function variedParts(file: DrillFile, places: Places, fill: Fill, errorAt: ErrorAt): VariedParts {
   const script = ({ run, at = 'machine' }: FileScript, ...path: Path): DrillScript => {
     if (places[at].length === 0) throw errorAt([...path, 'at'], `"${at}" needs "controlPlanes: 3"`);
     return { run: fill(run, ...path), at: places[at] };

@@ -1,4 +1,3 @@
-import type { ApiObject } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import type { Random } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
@@ -13,7 +12,7 @@ import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
 import { CHECK_EVERY_MS } from '../models/model-checker.ts';
-import { splitArguments, substituteVariables } from './command-line.ts';
+import { splitArguments, substituteInObject, substituteVariables } from './command-line.ts';
 import { type ConditionContext, checkCondition, NeverHolds } from './conditions.ts';
 import { describeStep } from './describe.ts';
 import { applyAll, findObject } from './objects.ts';
@@ -156,7 +155,7 @@ export class StepRunner {
         await this.#stop(step.step);
         break;
       case 'apply': {
-        const objects = step.objects.map((each) => this.#withVariables(each));
+        const objects = step.objects.map((each) => substituteInObject(each, this.variables));
         await applyAll(client, { ...step, objects }, clock, signal);
         break;
       }
@@ -237,12 +236,6 @@ export class StepRunner {
     };
     await Promise.all(branches.map((branch) => runBranch(branch).catch((error: unknown) => failure.abort(error))));
     signal.throwIfAborted();
-  }
-
-  /** Unknown names stay, because objects may hold templates of other programs. */
-  #withVariables(object: ApiObject): ApiObject {
-    const replace = (text: string) => text.replace(/\{\{([a-z]+)\}\}/g, (all, name) => this.variables.get(name) ?? all);
-    return JSON.parse(JSON.stringify(object, (_, value) => (typeof value === 'string' ? replace(value) : value)));
   }
 
   async #beginFault(request: FaultRequest, name: string | undefined): Promise<number> {

@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
 import { type Challenge, readChallenge } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
+import { readLabFile } from '../../host/lab-file.ts';
 
 /** The path of each challenge's file by its name. The files' numbers set the order. */
 function challengeFiles({ root }: Pick<Context, 'root'>): ReadonlyMap<string, string> {
@@ -20,7 +21,7 @@ export const allChallenges = (context: Pick<Context, 'root'>): readonly Challeng
 export function findChallenge(context: Pick<Context, 'root'>, name: string): Challenge {
   const files = challengeFiles(context);
   const path = files.get(name);
-  if (path !== undefined) return readChallenge(name, readFileSync(path, 'utf8'));
+  if (path !== undefined) return readChallenge(name, readLabFile(path));
   throw new Failure(
     `There is no challenge ${JSON.stringify(name)}: there are ${[...files.keys()].join(', ')}, and the drills of "list --drills"`,
   );
