@@ -146,8 +146,9 @@ metrics_server() {
 }
 
 # Waits for the API, and creates what every cluster has beyond the API server's own objects.
+# Docker gives containers the proxy of ~/.docker/config.json, which cannot reach the compose network.
 addons() {
-  until KUBECONFIG=$credentials/kubeconfig wherry addons apply --metrics; do sleep 1; done
+  until NO_PROXY='*' KUBECONFIG=$credentials/kubeconfig wherry addons apply --metrics; do sleep 1; done
 }
 
 # give NAME OWNER FILE…: copies one service's credentials into its own volume

@@ -41,3 +41,10 @@ ends() {
   kubectl patch pod "$1" --subresource=status --type=merge -p "status: {phase: $phase, containerStatuses: [
     {name: $1, image: x, imageID: x, ready: false, restartCount: 0, state: {terminated: {exitCode: $2}}}]}"
 } >&2
+
+# The program with the front, or with the API server itself, at an address to which the proxy variables apply.
+far() { k --server "${FRONT/127.0.0.1/0.0.0.0}" "$@"; }
+secure() {
+  k --server "${SERVER/127.0.0.1/0.0.0.0}" --tls-server-name localhost --certificate-authority ~/ca.pem \
+    --client-certificate ~/cert.pem --client-key ~/key.pem "$@"
+}

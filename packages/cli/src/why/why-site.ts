@@ -25,7 +25,8 @@ export function whySite(context: Context, flags: ConnectionFlags): WhySite {
   const schedulers = (ports?.schedulers ?? []).map((port) => `https://127.0.0.1:${port}`);
   return {
     schedulers: official.scheduler === undefined ? schedulers : undefined,
-    connect: async (server, session) => undiciTransport({ ...(await session.authenticate()), headers: {}, server }),
+    connect: async (server, session) =>
+      undiciTransport({ ...(await session.authenticate()), headers: {}, proxyUrl: undefined, server }),
     async history(resource, object, all) {
       const history = await loggedHistory(layout, resource, object);
       return { changes: history.changes, lines: historyText(history, all) };

@@ -1,4 +1,5 @@
 import { withoutUndefined } from '@wherry/formats';
+import { proxyUrlProblem } from '../transport/proxy-rules.ts';
 import type { ServerConnection } from '../transport/undici-transport.ts';
 import type { Source } from '../yaml/encoding.ts';
 import { readYaml } from '../yaml/yaml.ts';
@@ -63,7 +64,16 @@ export function loadKubeconfig(source: Source, readFile: (path: string) => strin
       key: pem(user, 'client-key'),
       token: typeof token === 'string' ? token : undefined,
       tlsServerName: typeof cluster['tls-server-name'] === 'string' ? cluster['tls-server-name'] : undefined,
+      proxyUrl: proxyUrlOf(cluster['proxy-url'], context.cluster),
       insecureSkipTlsVerify: cluster['insecure-skip-tls-verify'] === true ? true : undefined,
     }),
   };
+}
+
+/** The URL may hold a password, so an error does not quote it. */
+function proxyUrlOf(value: unknown, cluster = ''): string | undefined {
+  if (value === undefined || value === null || value === '') return undefined;
+  const problem = proxyUrlProblem(String(value));
+  if (problem === undefined) return String(value);
+  throw new Error(`invalid configuration: invalid 'proxy-url' for cluster "${cluster}": ${problem}`);
 }

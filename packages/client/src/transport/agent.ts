@@ -1,11 +1,15 @@
 import { validateHeaderName, validateHeaderValue } from 'node:http';
+import type { Socket } from 'node:net';
 import type { FaultInjector, TlsClient } from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
 import { Agent, buildConnector, type Dispatcher } from 'undici';
+import type { ProxyDialer } from './proxy.ts';
+import type { Address } from './proxy-rules.ts';
 import { connectionError } from './transport.ts';
 
 interface AgentOptions {
   readonly tls: TlsClient;
+  readonly proxy?: ProxyDialer | undefined;
   readonly faults: FaultInjector | undefined;
   /** Further requests wait for a free connection, in order. */
   readonly connectionsMax: number;
@@ -18,7 +22,6 @@ interface AgentOptions {
 
 /** undici's pool of HTTP/1.1 connections. */
 export function createAgent(options: AgentOptions): Agent {
-  const { tls, faults, connectTimeoutMs } = options;
   return new CheckingAgent({
     connections: options.connectionsMax,
     allowH2: false,
@@ -27,19 +30,23 @@ export function createAgent(options: AgentOptions): Agent {
     headersTimeout: options.responseTimeoutMs,
     bodyTimeout: 0,
     keepAliveTimeout: options.keepAliveMs,
-    connect:
-      faults === undefined
-        ? tls.connector(
-            buildConnector({
-              ...tls.options,
-              allowH2: false,
-              timeout: connectTimeoutMs,
-              keepAlive: true,
-              keepAliveInitialDelay: 15_000,
-            }),
-          )
-        : faultInjectingConnector(options, faults),
+    connect: connectorOf(options),
   });
+}
+
+function connectorOf(options: AgentOptions): buildConnector.connector {
+  const { tls, proxy, faults, connectTimeoutMs } = options;
+  if (proxy !== undefined) return proxyConnector(options, proxy);
+  if (faults !== undefined) return faultInjectingConnector(options, faults);
+  return tls.connector(
+    buildConnector({
+      ...tls.options,
+      allowH2: false,
+      timeout: connectTimeoutMs,
+      keepAlive: true,
+      keepAliveInitialDelay: 15_000,
+    }),
+  );
 }
 
 /** undici 8.11 rejects an invalid request too, but its pool then never uses that connection again. */
@@ -49,7 +56,8 @@ class CheckingAgent extends Agent {
     const refuse = (problem: string): never => {
       throw new Error(`Cannot request ${JSON.stringify(path)}: the path ${problem}`);
     };
-    if (path[0] !== '/') refuse('does not start with a slash');
+    // A request to a proxy has the server's origin before its path.
+    if (path[0] !== '/' && !path.startsWith(`${request.origin}/`)) refuse('does not start with a slash');
     if (/[^\x21-\xff]/.test(path)) refuse('has a character that must be percent-encoded');
     for (const [name, value] of Object.entries(headers ?? {})) {
       validateHeaderName(name);
@@ -60,22 +68,40 @@ class CheckingAgent extends Agent {
 }
 
 /** Replaces undici's connector with one whose sockets are subject to injected link faults. */
-function faultInjectingConnector(
-  { tls, connectTimeoutMs }: AgentOptions,
-  faults: FaultInjector,
-): buildConnector.connector {
+function faultInjectingConnector(options: AgentOptions, faults: FaultInjector): buildConnector.connector {
   return ({ hostname, port }, done) => {
     const target = { host: hostname, port: Number(port || 443) };
-    const socket = tls.connect({ ...target, socket: faults.connect(target), ALPNProtocols: ['http/1.1'] });
-    socket.setTimeout(connectTimeoutMs, () =>
-      socket.destroy(connectionError('ETIMEDOUT', `No connection in ${connectTimeoutMs} ms`)),
-    );
-    const failed = (error: Error) => done(error, null);
-    socket.once('error', failed);
-    socket.once('secureConnect', () => {
-      socket.off('error', failed);
-      socket.setTimeout(0);
-      done(null, socket);
-    });
+    startTls(options, target, faults.connect(target), done);
   };
+}
+
+function proxyConnector(options: AgentOptions, proxy: ProxyDialer): buildConnector.connector {
+  return ({ protocol, hostname, port }, done) => {
+    const isTls = protocol === 'https:';
+    const target = { host: hostname, port: Number(port || (isTls ? 443 : 80)) };
+    const opened = !isTls && proxy.isHttp ? proxy.open() : proxy.tunnel(target);
+    opened.then(
+      (socket) => (isTls ? startTls(options, target, socket, done) : done(null, socket)),
+      (error: Error) => done(error, null),
+    );
+  };
+}
+
+function startTls(
+  { tls, connectTimeoutMs }: AgentOptions,
+  target: Address,
+  below: Socket,
+  done: buildConnector.Callback,
+): void {
+  const socket = tls.connect({ ...target, socket: below, ALPNProtocols: ['http/1.1'] });
+  socket.setTimeout(connectTimeoutMs, () =>
+    socket.destroy(connectionError('ETIMEDOUT', `No connection in ${connectTimeoutMs} ms`)),
+  );
+  const failed = (error: Error) => done(error, null);
+  socket.once('error', failed);
+  socket.once('secureConnect', () => {
+    socket.off('error', failed);
+    socket.setTimeout(0);
+    done(null, socket);
+  });
 }

@@ -26,7 +26,7 @@ import {
  * requests, so plain GETs use node:https until some other request has loaded it.
  */
 export function commandTransport(connection: ServerConnection): Transport {
-  if (!connection.server.startsWith('https:')) return undiciTransport(connection);
+  if (!connection.server.startsWith('https:') || connection.proxyUrl !== undefined) return undiciTransport(connection);
   // The first requests, those of discovery, share one connection: a second handshake would cost more than waiting.
   const limits = { keepAlive: true, maxSockets: 1, timeout: KEEP_ALIVE_MS, maxCachedSessions: 0 };
   const agent = new TlsAgent(new TlsClient(connection), limits);

@@ -7,6 +7,8 @@ import {
 } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
 import { closeOnReset, type FaultInjector, type TlsClient } from '@wherry/daemon';
+import type { ProxyDialer } from './proxy.ts';
+import { addressOf } from './proxy-rules.ts';
 import { type ApiRequest, type ApiResponse, connectionError, SILENT_MS_MAX } from './transport.ts';
 
 /** Streams per connection; further streams open another connection. The API server allows 250. */
@@ -24,6 +26,7 @@ export interface SharedConnectionOptions {
   /** For example `https://127.0.0.1:6443`. */
   readonly server: string;
   readonly tls: TlsClient;
+  readonly proxy?: ProxyDialer | undefined;
   readonly faults?: FaultInjector | undefined;
   /** Covers the TLS handshake and the server's first SETTINGS frame. */
   readonly connectTimeoutMs: number;
@@ -166,14 +169,14 @@ export class SharedConnections {
     return { http2, streams: 0 };
   }
 
-  #connect(): Promise<TLSSocket> {
-    const { server, tls, faults, connectTimeoutMs } = this.#options;
-    const { hostname, port } = new URL(server);
-    const target = { host: hostname.replace(/^\[|\]$/g, ''), port: port === '' ? 443 : Number(port) };
+  async #connect(): Promise<TLSSocket> {
+    const { server, tls, proxy, faults, connectTimeoutMs } = this.#options;
+    const target = addressOf(new URL(server));
+    const below = proxy === undefined ? faults?.connect(target) : await proxy.tunnel(target);
     return new Promise((resolve, reject) => {
       const socket = tls.connect({
         ...target,
-        socket: faults?.connect(target),
+        socket: below,
         ALPNProtocols: ['h2', 'http/1.1'],
       });
       socket.setNoDelay(true);

@@ -1,5 +1,6 @@
 import { type FaultInjector, TlsClient } from '@wherry/daemon';
 import type { Agent } from 'undici';
+import { ProxyDialer } from './proxy.ts';
 import type { SharedConnections } from './shared-connections.ts';
 import { HEADERS_TIMEOUT_MS, type Transport } from './transport.ts';
 import { requestWhole } from './whole-request.ts';
@@ -15,6 +16,8 @@ export interface ServerConnection {
   /** Name expected in the server's certificate when it differs from the host of `server`. */
   readonly tlsServerName?: string;
   readonly insecureSkipTlsVerify?: boolean;
+  /** The HTTP, HTTPS or SOCKS5 proxy through which the server is reached. The environment is not read. */
+  readonly proxyUrl?: string | undefined;
   readonly userAgent?: string;
   /** Sent with every request. A list is sent as repeated headers. */
   readonly headers?: Readonly<Record<string, string | string[]>>;
@@ -38,12 +41,16 @@ export const KEEP_ALIVE_MS = 30_000;
  * supports it. Each is loaded with its first request.
  */
 export function undiciTransport(connection: ServerConnection, responseTimeoutMs = HEADERS_TIMEOUT_MS): Transport {
-  const { faults } = connection;
+  const { faults, proxyUrl } = connection;
   const { origin, prefix } = splitServer(connection.server);
   const isTls = connection.server.startsWith('https:');
   const tls = new TlsClient(isTls ? connection : {});
+  const proxy =
+    proxyUrl === undefined ? undefined : new ProxyDialer(proxyUrl, { tls, faults, timeoutMs: CONNECT_TIMEOUT_MS });
+  const isForwarded = !isTls && proxy?.isHttp === true;
   const options = {
     tls,
+    proxy,
     faults,
     connectionsMax: connection.connectionsMax ?? CONNECTIONS_MAX,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
@@ -58,15 +65,16 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
   const sharedOptions = {
     server: origin,
     tls,
+    proxy,
     faults,
     connectTimeoutMs: CONNECT_TIMEOUT_MS,
     headersTimeoutMs: responseTimeoutMs,
   };
-  const defaultHeaders = headersOf(connection);
+  const defaultHeaders = { ...headersOf(connection), ...(isForwarded && proxy.headers) };
   return {
     async request(request) {
       const { method, body, signal } = request;
-      const path = prefix + request.path;
+      const path = (isForwarded ? origin : '') + prefix + request.path;
       const headers = Object.assign({}, defaultHeaders, request.headers);
       if (isTls && request.multiplexed === true && !isClosed) {
         // Most commands need no HTTP/2, which takes 15 ms to load.

@@ -1,5 +1,5 @@
 import { STATUS_CODES } from 'node:http';
-import { commandTransport, type ServerConnection } from '@wherry/client';
+import { commandTransport, proxyFromEnvironment, type ServerConnection } from '@wherry/client';
 import type { Context } from '../command-line/context.ts';
 import type { ConnectionFlags } from '../command-line/flags.ts';
 import type { Connection } from '../command-line/machine.ts';
@@ -11,8 +11,10 @@ import { resolveKubeconfig } from '../session/kubeconfig.ts';
 export async function connect(context: Context, flags: ConnectionFlags): Promise<Connection> {
   const configured = resolveKubeconfig(context, flags);
   const { token } = flags;
+  const { server, proxyUrl } = configured.connection;
   const connection = {
     ...configured.connection,
+    proxyUrl: proxyUrl ?? proxyFromEnvironment(server, context.environment),
     // --token replaces the client certificate, which the server would otherwise prefer.
     ...(token === undefined ? {} : { token, cert: undefined, key: undefined }),
     headers: impersonation({ ...configured.impersonates, ...flags }),

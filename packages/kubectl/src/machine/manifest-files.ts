@@ -8,6 +8,7 @@ import type { ManifestSource } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError } from '../errors/failure.ts';
 import { loadManifests, type Manifest } from '../objects/manifests.ts';
+import { download } from './download.ts';
 import { buildKustomization } from './installed-programs.ts';
 
 const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
@@ -21,14 +22,7 @@ export async function readSource(
 ): Promise<readonly (readonly [string, Source])[]> {
   if (typeof path !== 'string') return [[path.kustomization, buildKustomization(path.kustomization)]];
   if (path === '-') return [['STDIN', await buffer(process.stdin)]];
-  if (/^https?:\/\//.test(path)) {
-    const response = await fetch(path).catch((cause: unknown) => {
-      throw new CommandError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
-    });
-    if (!response.ok)
-      throw new CommandError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
-    return [[path, await response.bytes()]];
-  }
+  if (/^https?:\/\//.test(path)) return [[path, await download(path, process.env)]];
   const matches = existsSync(path) ? [] : globSync(path).sort();
   return (matches.length === 0 ? [path] : matches).flatMap((match) => readFiles(match, recursive));
 }

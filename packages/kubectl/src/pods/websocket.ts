@@ -1,5 +1,4 @@
-import type { ServerConnection } from '@wherry/client';
-import { TlsAgent, TlsClient } from '@wherry/daemon';
+import { httpAgent, type ServerConnection } from '@wherry/client';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 
@@ -10,7 +9,7 @@ const BUFFERED_BYTES_MAX = 1024 * 1024;
 export function openSocket(connection: ServerConnection, path: string, protocols: readonly string[]): WebSocket {
   const { server, token, headers } = connection;
   return new WebSocket(server.replace(/^http/, 'ws').replace(/\/$/, '') + path, [...protocols], {
-    ...(server.startsWith('https:') && { agent: new TlsAgent(new TlsClient(connection)) }),
+    agent: httpAgent(connection),
     headers: { ...headers, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) },
   });
 }

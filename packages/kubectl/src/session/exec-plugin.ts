@@ -146,6 +146,7 @@ function clusterInfo({ server, tlsServerName, insecureSkipTlsVerify, ca }: Serve
     'tls-server-name': tlsServerName,
     'insecure-skip-tls-verify': insecureSkipTlsVerify,
     'certificate-authority-data': ca && Buffer.from(ca).toString('base64'),
+    'proxy-url': cluster['proxy-url'] || undefined,
     config: extensions.find(({ name }) => name === 'client.authentication.k8s.io/exec')?.extension ?? null,
   };
 }

@@ -12,7 +12,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import { posix } from 'node:path';
 import { unescape as percentDecode } from 'node:querystring';
 import { pipeline } from 'node:stream';
-import { TlsAgent, TlsClient } from '@wherry/daemon';
+import { httpAgent } from '@wherry/client';
 import { HEADER_BYTES_MAX, messageOf, responseHead, withLengthLast } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
@@ -105,7 +105,7 @@ async function forward(
   const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
   const upstream: ClientRequest = (isTls ? httpsRequest : httpRequest)(server, {
     method: request.method,
-    agent: isTls ? new TlsAgent(new TlsClient(connection)) : undefined,
+    agent: httpAgent(connection),
     path: new URL(server).pathname.replace(/\/$/, '') + path,
     headers: withLengthLast({ ...authorization, ...headers, ...session.headers }),
     maxHeaderSize: HEADER_BYTES_MAX,
