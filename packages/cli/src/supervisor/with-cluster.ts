@@ -43,7 +43,7 @@ export async function withCluster(
   // While nothing needs to be removed, a signal ends this process at once.
   let onSignal = (signal: NodeJS.Signals): void => process.exit(exitCodeOf(signal));
   context.takeSignals(passedSignals, (signal) => onSignal(signal));
-  const request = await startRequest(flags, upArgs).catch(report);
+  const request = await startRequest(context, flags, upArgs).catch(report);
   if (request === undefined) return undefined;
 
   const interruption = new AbortController();
@@ -87,13 +87,13 @@ export async function withCluster(
 }
 
 /** Reads the manifests in this process, since the supervisor has neither its standard input nor its other descriptors. */
-async function startRequest(flags: Flags, upArgs: readonly string[]): Promise<StartRequest> {
+async function startRequest(context: Context, flags: Flags, upArgs: readonly string[]): Promise<StartRequest> {
   const { nodes = 0, runtime, inContainer = false, filename = [], recursive, keepLogs } = flags;
   for (const path of filename) if (typeof path === 'string') rejectKustomization(path, 'build it with -k');
   return {
     kind: 'start',
     cwd: process.cwd(),
-    manifests: filename.length === 0 ? [] : await readManifests(filename, recursive),
+    manifests: filename.length === 0 ? [] : await readManifests(filename, recursive, context.environment),
     // Of two values the later one counts.
     upArgs: [...isolatingArgs(nodes), ...controllerArgs(flags), ...upArgs],
     hasRealNodes: inContainer || (nodes > 0 && runtime !== 'hollow'),

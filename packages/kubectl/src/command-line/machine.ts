@@ -31,8 +31,15 @@ export interface Files {
   readFile(path: string): Buffer;
   /** Each regular file of a directory, with its path. Undefined for anything but a directory. */
   filesIn(path: string): readonly { readonly name: string; readonly path: string }[] | undefined;
-  /** The contents of a file, directory, glob, URL, kustomization or `-`, each with its name for messages. */
-  readSource(source: ManifestSource, recursive: boolean): Promise<readonly (readonly [string, Source])[]>;
+  /**
+   * The contents of a file, directory, glob, URL, kustomization or `-`, each with its name for messages.
+   * @param environment names the proxy for a URL
+   */
+  readSource(
+    source: ManifestSource,
+    recursive: boolean,
+    environment?: Context['environment'],
+  ): Promise<readonly (readonly [string, Source])[]>;
   readStdin(): Promise<Buffer>;
   /** The answer to a prompt. Undefined at the end of standard input. */
   readLine(): Promise<string | undefined>;

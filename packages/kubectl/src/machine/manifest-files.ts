@@ -4,6 +4,7 @@ import { existsSync, globSync, readdirSync, readFileSync, statSync } from 'node:
 import { extname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Source } from '@wherry/client';
+import type { Context } from '../command-line/context.ts';
 import type { ManifestSource } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError } from '../errors/failure.ts';
@@ -13,16 +14,20 @@ import { buildKustomization } from './installed-programs.ts';
 
 const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
 
-export const readManifests = (paths: readonly ManifestSource[], recursive = false): Promise<readonly Manifest[]> =>
-  loadManifests({ readSource }, paths, recursive);
+export const readManifests = (
+  paths: readonly ManifestSource[],
+  recursive = false,
+  environment: Context['environment'] = {},
+): Promise<readonly Manifest[]> => loadManifests({ readSource }, paths, recursive, environment);
 
 export async function readSource(
   path: ManifestSource,
   recursive: boolean,
+  environment: Context['environment'] = {},
 ): Promise<readonly (readonly [string, Source])[]> {
   if (typeof path !== 'string') return [[path.kustomization, buildKustomization(path.kustomization)]];
   if (path === '-') return [['STDIN', await buffer(process.stdin)]];
-  if (/^https?:\/\//.test(path)) return [[path, await download(path, process.env)]];
+  if (/^https?:\/\//.test(path)) return [[path, await download(path, environment)]];
   const matches = existsSync(path) ? [] : globSync(path).sort();
   return (matches.length === 0 ? [path] : matches).flatMap((match) => readFiles(match, recursive));
 }

@@ -16,7 +16,7 @@ export const nodeMachine: Machine = {
     const files = readdirSync(path, { withFileTypes: true }).filter((entry) => entry.isFile());
     return files.map(({ name }) => ({ name, path: join(path, name) }));
   },
-  readSource: async (source, recursive) => (await import('./manifest-files.ts')).readSource(source, recursive),
+  readSource: async (...args) => (await import('./manifest-files.ts')).readSource(...args),
   readStdin: async () => (await import('node:stream/consumers')).buffer(process.stdin),
   async readLine() {
     const { createInterface } = await import('node:readline');

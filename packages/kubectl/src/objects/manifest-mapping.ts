@@ -47,12 +47,12 @@ export function withoutVersion(object: ApiObject): ApiObject {
 
 /** The objects of -f that match --selector. */
 export async function selectManifests(
-  { machine }: Context,
+  { machine, environment }: Context,
   flags: FileFlags & SelectorFlags,
 ): Promise<readonly Manifest[]> {
   if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
   const selector = parseSelector(flags.selector ?? '');
-  const manifests = await loadManifests(machine, flags.filename, flags.recursive);
+  const manifests = await loadManifests(machine, flags.filename, flags.recursive, environment);
   return manifests.filter(({ object }) => labelsMatch(selector, object.metadata?.labels));
 }
 

@@ -2,6 +2,7 @@
 
 import { type ApiObject, jsonKind } from '@wherry/api';
 import { readDocuments, type Source, yamlProblem } from '@wherry/client';
+import type { Context } from '../command-line/context.ts';
 import type { ManifestSource } from '../command-line/flags.ts';
 import type { Files } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
@@ -18,6 +19,7 @@ export async function loadManifests(
   files: Pick<Files, 'readSource'>,
   paths: readonly ManifestSource[],
   recursive = false,
+  environment: Context['environment'] = {},
 ): Promise<readonly Manifest[]> {
   if (paths.some((path) => typeof path !== 'string') && (paths.length > 1 || recursive))
     throw new CommandError(
@@ -25,7 +27,7 @@ export async function loadManifests(
     );
   const manifests: Manifest[] = [];
   for (const path of paths) {
-    for (const [source, content] of await files.readSource(path, recursive)) {
+    for (const [source, content] of await files.readSource(path, recursive, environment)) {
       for (const object of parseManifest(content, source)) manifests.push({ object, source });
     }
   }

@@ -33,7 +33,7 @@ export async function replace(context: Context, flags: ReplaceFlags): Promise<vo
     if (flags.dryRun !== 'none') throw new CommandError('--raw does not take --dry-run');
     return withSession(context, flags, (session) => sendRaw(session, 'PUT', raw, flags));
   }
-  const manifests = await loadManifests(context.machine, flags.filename, flags.recursive);
+  const manifests = await loadManifests(context.machine, flags.filename, flags.recursive, context.environment);
   if (manifests.length === 0) throw new CommandError('no objects passed to replace');
   await withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
