@@ -20,7 +20,7 @@ type Path = readonly (string | number)[];
 /** The suffix of a key that the text has twice. */
 const SECOND = '__second';
 
-export function casesOf({ right, more = {} }: Pick<Subject, 'right' | 'more'>): readonly Case[] {
+export function casesOf({ right, more = {}, ignoresCase }: Omit<Subject, 'name' | 'open'>): readonly Case[] {
   const document = readYaml(right).value as Fields;
   const cases: Case[] = [{ name: RIGHT, text: toYaml(document), keys: [] }, ...wholeFileCases(document)];
   const seen = new Set<string>();
@@ -29,7 +29,7 @@ export function casesOf({ right, more = {} }: Pick<Subject, 'right' | 'more'>): 
     const general = path.filter((step) => typeof step === 'string').join('.');
     if (seen.has(general)) continue;
     seen.add(general);
-    cases.push(...keyCases(document, path));
+    cases.push(...keyCases(document, path, ignoresCase));
   }
   for (const [name, text] of Object.entries(more)) cases.push({ name, text, keys: [] });
   return cases;
@@ -79,7 +79,7 @@ function* keyPaths(value: unknown, path: Path): Generator<Path> {
   }
 }
 
-function keyCases(document: Fields, path: Path): readonly Case[] {
+function keyCases(document: Fields, path: Path, ignoresCase = false): readonly Case[] {
   const key = String(path.at(-1));
   const value = valueAt(document, path);
   const parentPath = path.slice(0, -1);
@@ -98,7 +98,7 @@ function keyCases(document: Fields, path: Path): readonly Case[] {
       parent[newKey] = parent[key];
       delete parent[key];
     };
-    add(what, [newKey, ...related], edit, newKey);
+    add(what, [newKey, ...related], edit, ignoresCase && what === 'capitalised' ? undefined : newKey);
   };
   const set = (what: string, keys: readonly string[], newValue: unknown) =>
     add(what, keys, (parent) => {

@@ -26,6 +26,8 @@ export interface Subject {
   readonly right: string;
   /** Further files by name: older forms, and mistakes that no program derives. */
   readonly more?: Readonly<Record<string, string>>;
+  /** The file has no kind, and upstream reads its keys in any case. */
+  readonly ignoresCase?: true;
   /** Cases in which Wherry differs on purpose, each with the reason. */
   readonly accepted?: Readonly<Record<string, string>>;
   open(side: Side): Promise<Site>;

@@ -59,7 +59,9 @@ export class Endpoint {
    */
   static ofKubeconfig(path: string, clock: Clock, logger: Logger, namedBy: string): Endpoint {
     try {
-      return new Endpoint(readConnection(path, logger), clock);
+      const connection = readConnection(path, logger);
+      if (connection.proxyUrl !== undefined) throw new Error('the field "proxy-url" is not supported');
+      return new Endpoint(connection, clock);
     } catch (error) {
       throw new Error(`${namedBy}: Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
     }

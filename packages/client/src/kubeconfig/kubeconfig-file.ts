@@ -1,5 +1,6 @@
 // The fields of a kubeconfig, and their rules. Upstream: loader.go and validation.go in k8s.io/client-go/tools/clientcmd.
 import type { Decoded } from '@wherry/formats';
+import { proxyUrlProblem } from '../transport/proxy-rules.ts';
 import type { Source } from '../yaml/encoding.ts';
 import { decodeTypedFile, type Warn } from '../yaml/typed-file.ts';
 import { readYaml } from '../yaml/yaml.ts';
@@ -59,6 +60,9 @@ export function decodeKubeconfig(source: Source, warn: Warn): KubeconfigFile {
 
 export function clusterProblems(name: string, cluster: KubeconfigCluster): readonly string[] {
   const problems: string[] = [];
+  // The URL may hold a password, so it is not quoted.
+  const ofProxy = cluster['proxy-url'] ? proxyUrlProblem(cluster['proxy-url']) : undefined;
+  if (ofProxy !== undefined) problems.push(`invalid 'proxy-url' for cluster "${name}": ${ofProxy}`);
   const hasFile = Boolean(cluster['certificate-authority']);
   const hasData = Boolean(cluster['certificate-authority-data']);
   if (hasFile && hasData) {

@@ -95,5 +95,6 @@ export function connectionOf({ cluster, user }: SelectedContext, readFile: ReadF
     token: user.tokenFile ? read('tokenFile', user.tokenFile).trim() : user.token || undefined,
     tlsServerName: cluster['tls-server-name'] || undefined,
     insecureSkipTlsVerify,
+    proxyUrl: cluster['proxy-url'] || undefined,
   });
 }

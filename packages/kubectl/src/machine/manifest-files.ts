@@ -4,31 +4,30 @@ import { existsSync, globSync, readdirSync, readFileSync, statSync } from 'node:
 import { extname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Source } from '@wherry/client';
+import type { Context } from '../command-line/context.ts';
 import type { ManifestSource } from '../command-line/flags.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError } from '../errors/failure.ts';
 import { loadManifests, type Manifest } from '../objects/manifests.ts';
+import { download } from './download.ts';
 import { buildKustomization } from './installed-programs.ts';
 
 const EXTENSIONS = new Set(['.yaml', '.yml', '.json']);
 
-export const readManifests = (paths: readonly ManifestSource[], recursive = false): Promise<readonly Manifest[]> =>
-  loadManifests({ readSource }, paths, recursive);
+export const readManifests = (
+  paths: readonly ManifestSource[],
+  recursive = false,
+  environment: Context['environment'] = {},
+): Promise<readonly Manifest[]> => loadManifests({ readSource }, paths, recursive, environment);
 
 export async function readSource(
   path: ManifestSource,
   recursive: boolean,
+  environment: Context['environment'] = {},
 ): Promise<readonly (readonly [string, Source])[]> {
   if (typeof path !== 'string') return [[path.kustomization, buildKustomization(path.kustomization)]];
   if (path === '-') return [['STDIN', await buffer(process.stdin)]];
-  if (/^https?:\/\//.test(path)) {
-    const response = await fetch(path).catch((cause: unknown) => {
-      throw new CommandError(`unable to read URL "${path}": ${describeError(cause)}`, { cause });
-    });
-    if (!response.ok)
-      throw new CommandError(`unable to read URL "${path}", server reported ${response.status} ${response.statusText}`);
-    return [[path, await response.bytes()]];
-  }
+  if (/^https?:\/\//.test(path)) return [[path, await download(path, environment)]];
   const matches = existsSync(path) ? [] : globSync(path).sort();
   return (matches.length === 0 ? [path] : matches).flatMap((match) => readFiles(match, recursive));
 }

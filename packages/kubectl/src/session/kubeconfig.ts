@@ -175,6 +175,7 @@ function clusterOverrides({
   certificateAuthority,
 }: ConnectionFlags): Fields {
   return {
+    ...(insecureSkipTlsVerify ? { 'certificate-authority': undefined, 'certificate-authority-data': undefined } : {}),
     ...(certificateAuthority
       ? { ...pemFile('certificate-authority', certificateAuthority), 'insecure-skip-tls-verify': false }
       : {}),

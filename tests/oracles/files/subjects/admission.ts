@@ -182,6 +182,7 @@ limits: [{ type: Namespace, qps: 1, burst: 1, cacheSize: 10 }]
 
 const imagePolicy = ofPlugin('ImagePolicyWebhook', {
   name: 'image-policy',
+  ignoresCase: true,
   files: { 'images.conf': webhookKubeconfig('/images') },
   answer: imageVerdict,
   right:
@@ -211,6 +212,7 @@ const imagePolicy = ofPlugin('ImagePolicyWebhook', {
 
 const podNodeSelector = ofPlugin('PodNodeSelector', {
   name: 'pod-node-selector',
+  ignoresCase: true,
   right: 'podNodeSelectorPluginConfig: { clusterDefaultNodeSelector: pool=general, kube-system: pool=system }',
   more: {
     'a selector with a wrong key': 'podNodeSelectorPluginConfig: { clusterDefaultNodeSelector: "a b=c" }',

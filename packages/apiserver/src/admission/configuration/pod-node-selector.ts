@@ -1,4 +1,5 @@
 // Upstream: readConfig in plugin/pkg/admission/podnodeselector/admission.go.
+import { dns1123LabelProblems } from '@wherry/api';
 import { decodeFields, decodeText, readYaml, type Source, type Warn } from '@wherry/client';
 import { messageOf } from '@wherry/formats';
 
@@ -29,6 +30,10 @@ function selectorsOf(text: string, warn: Warn): Readonly<Record<string, string>>
   for (const problem of problems) warn(problem);
   const { podNodeSelectorPluginConfig: selectors } = fields;
   if (selectors === undefined) warn('has no effect: podNodeSelectorPluginConfig is missing');
+  for (const key of Object.keys(selectors ?? {})) {
+    if (key === 'clusterDefaultNodeSelector' || dns1123LabelProblems(key).length === 0) continue;
+    warn(`"${key}" has no effect: it is neither clusterDefaultNodeSelector nor the name of a namespace`);
+  }
   // A value that is no selector refuses the pods that it applies to.
   const asText = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
   return Object.fromEntries(Object.entries(selectors ?? {}).map(([name, value]) => [name, asText(value ?? '')]));
