@@ -7,6 +7,9 @@ import { API_VERSION, configurationSchema } from './schema.ts';
 
 const forms = [{ apiVersion: API_VERSION, kind: 'KubeSchedulerConfiguration' }] as const;
 
+const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, strictTypes: false, useDefaults: true });
+const validate = ajv.compile(configurationSchema);
+
 /** The other lists hold objects. */
 const STRING_LISTS = ['values', 'ignoredResources', 'ignoredResourceGroups', 'matchLabelKeys'];
 
@@ -17,9 +20,8 @@ const DURATIONS = ['leaseDuration', 'renewDeadline', 'retryPeriod', 'httpTimeout
 export function decodeConfiguration(source: Source): SchedulerConfiguration {
   const { value, repeatedKeys } = parse(source);
   const configuration = withoutNulls(value);
-  const ajv = new Ajv({ allErrors: true, allowUnionTypes: true, strictTypes: false, useDefaults: true });
-  ajv.validate(configurationSchema, configuration);
-  const problems = (ajv.errors ?? []).filter(({ keyword }) => keyword !== 'if').map(problemOf);
+  validate(configuration);
+  const problems = (validate.errors ?? []).filter(({ keyword }) => keyword !== 'if').map(problemOf);
   if (repeatedKeys !== undefined) problems.unshift(`strict decoding error: ${repeatedKeys.replace(/\s+/g, ' ')}`);
   if (problems.length > 0) throw new ConfigurationError(problems);
   return configuration as SchedulerConfiguration;

@@ -150,6 +150,14 @@ const resourceQuota = ofPlugin('ResourceQuota', {
     'the form of v1alpha1': `apiVersion: resourcequota.admission.k8s.io/v1alpha1\nkind: Configuration${LIMITED}`,
     'the older kind in the newer group': `apiVersion: apiserver.config.k8s.io/v1\nkind: Configuration${LIMITED}`,
   },
+  accepted: Object.fromEntries(
+    ['operator: missing', 'operator: blank', 'operator: with a misspelt value', 'values: missing', 'values: blank'].map(
+      (mistake) => [
+        `limitedResources[0].matchScopes[0].${mistake}`,
+        'With a scope that it cannot parse, upstream enforces no quota on any pod. Wherry warns of that, and enforces the rest.',
+      ],
+    ),
+  ),
   async probe({ api }) {
     const containers = [{ name: 'main', image: 'good', resources: { requests: { cpu: '1' } } }];
     return {
@@ -218,6 +226,10 @@ const podNodeSelector = ofPlugin('PodNodeSelector', {
     'a selector with a wrong key': 'podNodeSelectorPluginConfig: { clusterDefaultNodeSelector: "a b=c" }',
     'a selector without a value': 'podNodeSelectorPluginConfig: { clusterDefaultNodeSelector: pool }',
     'after a document that is not YAML': `a: [\n---\n${NODE_SELECTOR}`,
+  },
+  accepted: {
+    'podNodeSelectorPluginConfig.kube-system: misspelt':
+      'The key is the name of another namespace, so it gets no warning.',
   },
   async probe({ api }) {
     const { body, code } = await tryPod(api);

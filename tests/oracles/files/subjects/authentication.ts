@@ -2,7 +2,6 @@ import { createSign, generateKeyPairSync } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Api } from '../api.ts';
 import { ofApiserver } from '../apiserver-site.ts';
-import type { Subject } from '../subject.ts';
 
 const HEAD = 'apiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\n';
 /** The official server fetches an issuer's keys in the background, and gives no sign when it has them. */
@@ -31,7 +30,7 @@ export async function whoIs(api: Api, token: string): Promise<string | number> {
 
 let issuerUrl = '';
 
-const authentication = ofApiserver({
+export const authentication = ofApiserver({
   name: 'authentication',
   flags: ['--authentication-config=$FILE'],
   right: `${HEAD}
@@ -72,5 +71,3 @@ jwt:
     };
   },
 });
-
-export const authenticationSubjects: readonly Subject[] = [authentication];

@@ -1,7 +1,7 @@
 import type { Subject } from '../subject.ts';
 import { admissionSubjects } from './admission.ts';
 import { auditPolicy } from './audit-policy.ts';
-import { authenticationSubjects } from './authentication.ts';
+import { authentication } from './authentication.ts';
 import { authorization } from './authorization.ts';
 import { encryption } from './encryption.ts';
 import { kubeconfigSubjects } from './kubeconfigs.ts';
@@ -10,7 +10,7 @@ import { scheduler } from './scheduler.ts';
 export const subjects: readonly Subject[] = [
   ...admissionSubjects,
   auditPolicy,
-  ...authenticationSubjects,
+  authentication,
   authorization,
   encryption,
   ...kubeconfigSubjects,

@@ -127,7 +127,7 @@ function withPart(
       case 'PodSecurity':
         return { ...configuration, podSecurity: readPodSecurity(source, warn) };
       case 'ResourceQuota':
-        return { ...configuration, limitedResources: readLimitedResources(source) };
+        return { ...configuration, limitedResources: readLimitedResources(source, warn) };
       case 'EventRateLimit':
         return { ...configuration, eventLimits: readEventLimits(source, warn) };
       case 'ImagePolicyWebhook':

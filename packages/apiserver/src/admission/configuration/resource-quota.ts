@@ -1,5 +1,5 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/resourcequota/config.go.
-import { decodeStrictFile, type Source } from '@wherry/client';
+import { decodeStrictFile, type Source, type Warn } from '@wherry/client';
 import type { LimitedResource } from '../quota/charge.ts';
 
 const forms = [
@@ -19,10 +19,19 @@ const shape = {
 } as const;
 
 /** @throws Error that names the field */
-export function readLimitedResources(source: Source): readonly LimitedResource[] {
+export function readLimitedResources(source: Source, warn: Warn): readonly LimitedResource[] {
   const { limitedResources = [] } = decodeStrictFile(source, forms, shape);
   return limitedResources.map(({ apiGroup = '', resource = '', matchContains = [], matchScopes = [] }, index) => {
     if (resource === '') throw new Error(`limitedResources[${index}].resource: Required value`);
+    for (const [at, { scopeName, operator = '', values = [] }] of matchScopes.entries()) {
+      const isValid = ['In', 'NotIn'].includes(operator)
+        ? values.length > 0
+        : ['Exists', 'DoesNotExist'].includes(operator);
+      if (isValid || scopeName !== 'PriorityClass') continue;
+      const problem =
+        'needs an operator, and values for In and NotIn. With this entry upstream enforces no quota on pods';
+      warn(`limitedResources[${index}].matchScopes[${at}] ${problem}`);
+    }
     return {
       resource: `${apiGroup}/${resource}`,
       matchContains,

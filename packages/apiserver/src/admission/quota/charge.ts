@@ -39,7 +39,8 @@ export interface LimitedResource {
 export type Charge =
   /** `changed` has the indexes of the quotas that must be written before the request proceeds. */
   | { readonly kind: 'fits'; readonly quotas: readonly ResourceQuota[]; readonly changed: readonly number[] }
-  | { readonly kind: 'refused'; readonly reason: string };
+  /** With `isGeneric`, upstream's error has no status of its own, so the client gets 500. */
+  | { readonly kind: 'refused'; readonly reason: string; readonly isGeneric?: true };
 
 /** Checks a request against all quotas of its namespace, and computes their new usage. */
 export function chargeQuotas(
@@ -73,7 +74,7 @@ export function chargeQuotas(
   }
   const coveredNames = matching.flatMap(({ names }) => names);
   const uncovered = missingCoverage(quotas, coveredNames, request, usage, limitedResources);
-  return uncovered === undefined ? addUsage(quotas, request, deltas) : refused(uncovered);
+  return uncovered ?? addUsage(quotas, request, deltas);
 }
 
 function refused(reason: string): Charge {
@@ -100,33 +101,34 @@ function isUnchanged({ evaluator, operation, old }: QuotaRequest, usage: QuotaAm
   return withoutZeros(before === undefined ? usage : subtractAmounts(usage, before)).size === 0;
 }
 
-/** The reason for a denial if the request consumes a limited resource that no quota covers. */
+/** The denial if the request consumes a limited resource that no quota covers. */
 function missingCoverage(
   quotas: readonly ResourceQuota[],
   coveredNames: readonly string[],
   { evaluator, object, resource }: QuotaRequest,
   usage: QuotaAmounts,
   limitedResources: readonly LimitedResource[],
-): string | undefined {
+): Charge | undefined {
+  if (limitedResources.length === 0) return undefined;
   const limited = limitedResources.filter((limit) => limit.resource === resource);
-  if (limited.length === 0) return undefined;
   const contained = limited.flatMap(({ matchContains }) => matchContains);
   const names = [...withoutZeros(usage).keys()].filter(
     (name) => contained.some((part) => name.includes(part)) && !coveredNames.includes(name),
   );
-  if (names.length > 0) return `insufficient quota to consume: ${names.sort().join(',')}`;
+  if (names.length > 0) return refused(`insufficient quota to consume: ${names.sort().join(',')}`);
   const covering = new Set(
     quotas
       .flatMap(scopeRequirements)
       .filter((requirement) => evaluator.inScope(object, requirement))
       .map(({ scopeName }) => scopeName),
   );
-  const uncoveredScopes = limited
+  // As upstream, the scopes of an entry apply whichever resource it names.
+  const uncoveredScopes = limitedResources
     .flatMap(({ matchScopes }) => matchScopes)
     .filter((scope) => evaluator.inScope(object, scope) && !covering.has(scope.scopeName));
-  return uncoveredScopes.length === 0
-    ? undefined
-    : `insufficient quota to match these scopes: [${uncoveredScopes.map(scopeText).join(' ')}]`;
+  if (uncoveredScopes.length === 0) return undefined;
+  const reason = `insufficient quota to match these scopes: [${uncoveredScopes.map(scopeText).join(' ')}]`;
+  return { kind: 'refused', reason, isGeneric: true };
 }
 
 function scopeText({ scopeName, operator, values = [] }: ScopedResourceSelectorRequirement): string {

@@ -4,6 +4,7 @@ import { setNewest } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { chargeQuotas, type LimitedResource, type QuotaRequest } from './charge.ts';
 
 /** Upstream's number of retries after a conflict with another API server. */
@@ -49,7 +50,7 @@ export class QuotaReservations {
 
   /**
    * Resolves with the reason for a denial, or '' once the usage is reserved.
-   * @throws StatusError when the write fails
+   * @throws StatusError when the write fails, or no quota covers a limited scope
    */
   reserve(namespace: string, request: QuotaRequest, dryRun: boolean): Promise<string> {
     return new Promise((settle, fail) => {
@@ -100,7 +101,8 @@ export class QuotaReservations {
     for (const waiter of batch) {
       const charge = chargeQuotas(quotas, waiter.request, limitedResources, clock.now());
       if (charge.kind === 'refused') {
-        waiter.settle(charge.reason);
+        if (charge.isGeneric) waiter.fail(genericError(charge.reason));
+        else waiter.settle(charge.reason);
       } else if (waiter.dryRun || charge.changed.length === 0) {
         waiter.settle('');
       } else {
