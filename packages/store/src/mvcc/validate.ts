@@ -2,12 +2,11 @@
 
 import { toByteString } from '../schema/keys.ts';
 import { NO_OPERATION } from '../schema/kv-codecs.ts';
+import { TXN_OPS_MAX } from '../schema/limits.ts';
 import type { Compare, PutRequest, RangeRequest, RequestOp, TxnRequest } from '../schema/messages.ts';
 import type { Refusal } from './refusal.ts';
 import { type Span, spanHolds, toSpan } from './span.ts';
 
-/** Operations per branch of a transaction, and comparisons (etcd's --max-txn-ops). */
-export const TXN_OPS_MAX = 128;
 /** Nesting limit, so that a request cannot exhaust the stack. */
 const TXN_DEPTH_MAX = 16;
 
@@ -27,24 +26,26 @@ export function checkPutShape(request: PutRequest): Refusal | undefined {
   return undefined;
 }
 
-export function checkTxnShape(request: TxnRequest): Refusal | undefined {
-  return checkTxn(request, 1) ?? overlaps(request.success) ?? overlaps(request.failure);
+/** @param opsMax operations per branch, and comparisons. A nested transaction has what the outer ones leave. */
+export function checkTxnShape(request: TxnRequest, opsMax = TXN_OPS_MAX): Refusal | undefined {
+  return checkTxn(request, 1, opsMax) ?? overlaps(request.success) ?? overlaps(request.failure);
 }
 
-function checkTxn(request: TxnRequest, depth: number): Refusal | undefined {
+function checkTxn(request: TxnRequest, depth: number, opsMax: number): Refusal | undefined {
   const { compare = [], success = [], failure = [] } = request;
   if (depth > TXN_DEPTH_MAX) return { refused: 'tooManyOps', detail: `nested deeper than ${TXN_DEPTH_MAX}` };
-  if (Math.max(compare.length, success.length, failure.length) > TXN_OPS_MAX) return { refused: 'tooManyOps' };
+  const opsLeft = opsMax - Math.max(compare.length, success.length, failure.length);
+  if (opsLeft < 0) return { refused: 'tooManyOps' };
   return (
     firstRefusal(compare, (each: Compare) => checkKey(each)) ??
-    firstRefusal(success, (each) => checkOp(each, depth)) ??
-    firstRefusal(failure, (each) => checkOp(each, depth))
+    firstRefusal(success, (each) => checkOp(each, depth, opsLeft)) ??
+    firstRefusal(failure, (each) => checkOp(each, depth, opsLeft))
   );
 }
 
-function checkOp(op: RequestOp, depth: number): Refusal | undefined {
+function checkOp(op: RequestOp, depth: number, opsLeft: number): Refusal | undefined {
   if (op === NO_OPERATION) return { refused: 'keyNotFound' };
-  if (op.kind === 'txn') return checkTxn(op.request, depth + 1);
+  if (op.kind === 'txn') return checkTxn(op.request, depth + 1, opsLeft);
   if (op.kind === 'range') return checkRange(op.request);
   return op.kind === 'put' ? checkPutShape(op.request) : checkKey(op.request);
 }

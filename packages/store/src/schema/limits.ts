@@ -1,7 +1,11 @@
-/** Largest request, etcd's --max-request-bytes. */
+/** Largest request, and the default of --max-request-bytes. */
 export const REQUEST_BYTES_MAX = 1.5 * 1024 * 1024;
+/** What gRPC takes beyond --max-request-bytes, as in etcd. */
+export const REQUEST_OVERHEAD_BYTES = 512 * 1024;
 /** Largest request frame: the request plus room for overhead. */
-export const REQUEST_FRAME_BYTES_MAX = REQUEST_BYTES_MAX + 512 * 1024;
+export const REQUEST_FRAME_BYTES_MAX = REQUEST_BYTES_MAX + REQUEST_OVERHEAD_BYTES;
+/** The default of --max-txn-ops. */
+export const TXN_OPS_MAX = 128;
 /** Largest response. A larger range is rejected and must be read with a limit. */
 export const RESPONSE_BYTES_MAX = 128 << 20;
 /** Requests in flight on one connection. */

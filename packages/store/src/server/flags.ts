@@ -1,7 +1,7 @@
 import { bugFlag, FlagError, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { INITIAL_CLUSTER_TOKEN } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
-import { PROGRESS_INTERVAL_MS } from '../schema/limits.ts';
+import { PROGRESS_INTERVAL_MS, REQUEST_BYTES_MAX, TXN_OPS_MAX } from '../schema/limits.ts';
 
 /** Flag names are etcd's, apart from `--unsafe-no-tls`. Without that one, every client needs a certificate. */
 export const flags = {
@@ -73,6 +73,13 @@ export const flags = {
     min: -1,
     help: 'size limit of the state in bytes; 0 means 2 GiB, and -1 no limit',
   },
+  'max-request-bytes': {
+    kind: 'integer',
+    default: REQUEST_BYTES_MAX,
+    min: 0,
+    help: 'size limit of a write; it can only be lowered',
+  },
+  'max-txn-ops': { kind: 'integer', default: TXN_OPS_MAX, min: 0, help: 'operations in a branch of a transaction' },
   'snapshot-count': {
     kind: 'integer',
     default: replicaDefaults.snapshotCount,
@@ -168,6 +175,12 @@ export function checkFlags(values: StoreFlags): void {
 }
 
 export function warningsOf(values: StoreFlags): readonly string[] {
+  const bytes = values['max-request-bytes'];
+  const ofLimit = `--max-request-bytes=${bytes} has no effect: a request has at most ${REQUEST_BYTES_MAX} bytes`;
+  return [...tlsWarnings(values), ...(bytes > REQUEST_BYTES_MAX ? [ofLimit] : [])];
+}
+
+function tlsWarnings(values: StoreFlags): readonly string[] {
   if (values['unsafe-no-tls']) return ['--unsafe-no-tls: every user of this machine can read and change the data'];
   // etcd too requires certificates whenever it has a CA.
   const off = (['client-cert-auth', 'peer-client-cert-auth'] as const).filter((name) => !values[name]);

@@ -1,6 +1,7 @@
 import { bugParts, Health, type Host } from '@wherry/daemon';
 import { parseInitialCluster } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
+import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
 import { bugs } from './bugs.ts';
 import { readGates } from './feature-gates.ts';
@@ -41,6 +42,10 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       preVote: values['pre-vote'],
       checkQuorum: values['check-quorum'],
       quotaBytes: quotaOf(values['quota-backend-bytes']),
+      requestLimits: {
+        bytesMax: Math.min(values['max-request-bytes'], REQUEST_BYTES_MAX),
+        txnOpsMax: values['max-txn-ops'],
+      },
       keptEntries: values['snapshot-catchup-entries'],
       progressMs: progressMs > 0 ? Math.max(progressMs, PROGRESS_MS_MIN) : undefined,
       initialCorruptCheck:

@@ -1,6 +1,5 @@
 import { type FixedFlags, type LogLevel, platformName, type StandIn } from '@wherry/daemon';
-import { TXN_OPS_MAX } from '../mvcc/validate.ts';
-import { ETCD_VERSION, GRPC_CALLS_MAX, REQUEST_BYTES_MAX } from '../schema/limits.ts';
+import { ETCD_VERSION, GRPC_CALLS_MAX } from '../schema/limits.ts';
 import { checkAsEtcd } from './etcd-refusals.ts';
 import { certificateFlags, type StoreFlags } from './flags.ts';
 
@@ -71,9 +70,7 @@ export const fixedFlags: FixedFlags = {
     'log-outputs': 'stderr',
     logger: 'zap',
     'max-concurrent-streams': GRPC_CALLS_MAX,
-    'max-request-bytes': REQUEST_BYTES_MAX,
     'max-snapshots': 5,
-    'max-txn-ops': TXN_OPS_MAX,
     'max-wals': 5,
     'socket-reuse-address': true,
     'socket-reuse-port': false,

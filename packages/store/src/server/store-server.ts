@@ -26,7 +26,7 @@ import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
 import { clientPages } from '../service/pages.ts';
-import { Requests } from '../service/requests.ts';
+import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
@@ -63,6 +63,7 @@ export interface StoreServerOptions
   readonly joinsExisting?: boolean;
   readonly forcesNewCluster?: boolean;
   readonly hasExtensiveMetrics?: boolean;
+  readonly requestLimits?: RequestLimits;
   readonly initialCorruptCheck?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
@@ -188,7 +189,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     health.addReady('leader', () => (replica.raft.leader === NO_MEMBER ? 'no leader' : undefined));
     health.addReady('space', () => (replica.hasSpace ? undefined : 'NOSPACE alarm'));
     const sessions = new Set<FramedSession>();
-    const requests = new Requests(replica, random, slowRanges(parts));
+    const requests = new Requests(replica, random, slowRanges(parts), options.requestLimits);
     const callPeer: CallPeer = (member, payload) => hub.request(member, payload);
     requests.forwardWith(new LeaseForwarding(replica, callPeer));
     const cluster = new MemberOperations({

@@ -17,7 +17,7 @@ import {
   leaseTimeToLiveRequest,
   leaseTimeToLiveResponse,
 } from '../schema/lease-watch-codecs.ts';
-import { LEADER_WAIT_MS } from '../schema/limits.ts';
+import { LEADER_WAIT_MS, REQUEST_BYTES_MAX, TXN_OPS_MAX } from '../schema/limits.ts';
 import type {
   LeaseGrantRequest,
   LeaseId,
@@ -35,17 +35,27 @@ import { detached, limitedRange, limitedTxn } from './response-size.ts';
 /** This program's version, in `status`. */
 export const STORE_VERSION = '0.4.0';
 
+/** --max-request-bytes and --max-txn-ops. As in etcd, they hold for the clients of this member only. */
+export interface RequestLimits {
+  readonly bytesMax: number;
+  readonly txnOpsMax: number;
+}
+
+const defaultLimits: RequestLimits = { bytesMax: REQUEST_BYTES_MAX, txnOpsMax: TXN_OPS_MAX };
+
 /**
  * Handles KV, lease and status requests for both protocols: validates them, proposes writes and serves reads.
  * Upstream's counterpart: etcd, server/etcdserver/v3_server.go.
  */
 export class Requests {
+  readonly limits: RequestLimits;
   readonly #replica: Replica;
   readonly #random: Random;
   readonly #timeRange: TimeRange | undefined;
   #forwarding: LeaseForwarding | undefined;
 
-  constructor(replica: Replica, random: Random, timeRange?: TimeRange) {
+  constructor(replica: Replica, random: Random, timeRange?: TimeRange, limits = defaultLimits) {
+    this.limits = limits;
     this.#timeRange = timeRange;
     this.#replica = replica;
     this.#random = random;
@@ -56,9 +66,10 @@ export class Requests {
    * @param encoded the request as it was received, if available
    */
   command(command: Command, encoded: Buffer | undefined, answer: Answer<CommandResponse>): void {
-    const refusal = checkCommand(command);
+    const refusal = checkCommand(command, this.limits);
     if (refusal !== undefined) answer(refusal);
     else if (command.kind === 'txn' && isReadOnly(command.request)) this.#readTxn(command.request, answer);
+    else if (encoded !== undefined && encoded.length > this.limits.bytesMax) answer({ refused: 'requestTooLarge' });
     else if (command.kind === 'txn') {
       this.#replica.propose(command, encoded, (outcome) => answer(limitedTxn(outcome as TxnResponse | Refusal, false)));
     } else this.#replica.propose(command, encoded, (outcome) => answer(detached(outcome)));
@@ -185,14 +196,14 @@ export class Requests {
   }
 }
 
-function checkCommand(command: Command): Refusal | undefined {
+function checkCommand(command: Command, { txnOpsMax }: RequestLimits): Refusal | undefined {
   switch (command.kind) {
     case 'put':
       return checkPutShape(command.request);
     case 'deleteRange':
       return checkKey(command.request);
     case 'txn':
-      return checkTxnShape(command.request);
+      return checkTxnShape(command.request, txnOpsMax);
     case 'compact':
     case 'leaseGrant':
     case 'leaseRevoke':

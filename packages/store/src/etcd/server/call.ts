@@ -9,7 +9,6 @@ import {
   writeGrpcMessage,
 } from '@wherry/formats';
 import type { EndCall } from '../../diagnostics/call-metrics.ts';
-import { REQUEST_FRAME_BYTES_MAX } from '../../schema/limits.ts';
 import type { PingPolicy } from './ping-policy.ts';
 import { type GrpcStatus, grpcCodes, OK, parseTimeout } from './status.ts';
 
@@ -93,9 +92,9 @@ export class GrpcCall {
   }
 
   /** Starts delivering the call's events to its handler. */
-  serve(handler: CallHandler, clock: Clock): void {
+  serve(handler: CallHandler, clock: Clock, messageBytesMax: number): void {
     this.#handler = handler;
-    const reader = new GrpcMessageReader(REQUEST_FRAME_BYTES_MAX);
+    const reader = new GrpcMessageReader(messageBytesMax);
     const take = (message: Buffer) => {
       if (this.open) handler.message(message);
     };

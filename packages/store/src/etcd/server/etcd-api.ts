@@ -1,4 +1,5 @@
 import { NO_MEMBER } from '../../raft/types.ts';
+import { REQUEST_OVERHEAD_BYTES } from '../../schema/limits.ts';
 import type { GrpcServerParts } from './grpc-server.ts';
 import type { ServiceParts } from './service-parts.ts';
 import { etcdMethods } from './services.ts';
@@ -25,6 +26,7 @@ export function createEtcdApi(
   return {
     replica,
     methods,
+    messageBytesMax: parts.requests.limits.bytesMax + REQUEST_OVERHEAD_BYTES,
     clock,
     logger,
     onRequest,

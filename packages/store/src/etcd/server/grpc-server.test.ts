@@ -168,6 +168,25 @@ describe('the gRPC server', () => {
     expect(await call('KV/Put', put(REQUEST_FRAME_BYTES_MAX))).toMatchObject({ code: 8, text: /larger than max/ });
   });
 
+  it('obeys a lower --max-request-bytes for writes, and --max-txn-ops', async () => {
+    const requests = new Requests(api.replica, seededRandom(3), undefined, { bytesMax: 1000, txnOpsMax: 3 });
+    const limited = connected(createEtcdApi({ ...api, requests, cluster: testCluster(requests) }));
+    onTestFinished(() => limited.destroy());
+    const ask = (path: string, request: Uint8Array) => call(path, framed(request), {}, limited);
+    const put = (size: number) => ask('KV/Put', encode(putRequest, { key: 'a', value: Buffer.alloc(size) }));
+    expect(await put(900)).toMatchObject({ code: 0 });
+    expect(await put(1000)).toMatchObject({ code: 3, text: 'etcdserver: request is too large' });
+    expect(await put(600_000)).toMatchObject({ code: 8, text: expect.stringContaining('vs. 525288') });
+    expect(await ask('KV/Range', encode(rangeRequest, { key: 'a'.repeat(2000) }))).toMatchObject({ code: 0 });
+
+    const read = { kind: 'range', request: { key: 'a' } } as const;
+    const nested = { kind: 'txn', request: { success: [read, read] } } as const;
+    const tooMany = { code: 3, text: 'etcdserver: too many operations in txn request' };
+    expect(await ask('KV/Txn', encode(txnRequest, { success: [read, read, read, read] }))).toMatchObject(tooMany);
+    expect(await ask('KV/Txn', encode(txnRequest, { success: [nested] }))).toMatchObject({ code: 0 });
+    expect(await ask('KV/Txn', encode(txnRequest, { success: [nested, read] }))).toMatchObject(tooMany);
+  });
+
   it('serves the HTTP endpoints on GET', async () => {
     const stream = session.request({ ':path': '/health' });
     const chunks: Buffer[] = [];

@@ -13,6 +13,7 @@ import { lacksLeader } from './watch-service.ts';
 
 export interface GrpcServerParts extends Pick<ServiceParts, 'replica'> {
   readonly methods: ReadonlyMap<string, GrpcMethod>;
+  readonly messageBytesMax: number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly onRequest: () => void;
@@ -84,7 +85,7 @@ function serveStream(
     call.finish({ code: grpcCodes.unimplemented, message: `grpc: no decompressor for "${encoding}"` });
   } else if (method === undefined) call.finish({ code: grpcCodes.unimplemented, message: unknownPath(path, parts) });
   else if (lacksLeader(call, parts)) call.finish(toGrpcStatus({ refused: 'noLeader' }));
-  else call.serve(method(call), parts.clock);
+  else call.serve(method(call), parts.clock, parts.messageBytesMax);
 }
 
 async function sendPage(stream: ServerHttp2Stream, page: Promise<Page>): Promise<void> {
