@@ -1,13 +1,14 @@
 // The kubelet's entry point: reads the flags and builds the real adapters.
 
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandRunner, type Host, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
-import { messageOf, parseBundle } from '@wherry/formats';
+import { messageOf } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
+import { followClientCa } from './certificates/client-authority.ts';
 import { type ApiConnection, connectToApi } from './certificates/client-credentials.ts';
 import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cgroupTimer } from './cgroups/cgroup-timer.ts';
@@ -149,17 +150,6 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
-async function readClientCa(path: string): Promise<string> {
-  try {
-    const bundle = await readFile(path, 'utf8');
-    // This call throws for a file without a certificate.
-    parseBundle(bundle);
-    return bundle;
-  } catch (cause) {
-    throw new Error(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, { cause });
-  }
-}
-
 async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
   if (flags.runtime === 'hollow') return;
   if (flags['fail-swap-on']) await requireNoSwap();
@@ -188,7 +178,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     },
   };
   await mkdir(config.rootDirectory, { recursive: true });
-  const clientCa = await readClientCa(flags['client-ca-file']);
+  const clientCa = await followClientCa(flags['client-ca-file'], host);
   await prepareHost(flags, host);
   const { manifestPath: path, nodeName } = config;
   const statics = path === undefined ? undefined : new StaticPods({ ...host, path, nodeName });

@@ -49,6 +49,11 @@ export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): r
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
   const problems = [...configurationProblems(settings, disabledGates), ...pullProblems(flags)];
+  if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
+    problems.push(
+      'tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',
+    );
+  }
   if (problems.length > 0) throw new FlagError(problems);
   // This call throws for an unknown version or cipher suite.
   tlsPolicyOf(flags);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { resources } from '@wherry/api';
 import { loadKubeconfig, readBody } from '@wherry/client';
-import { createMetrics, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, Scope, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { type TestAuthority, testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SigningApi } from '../testing/signing-api.ts';
@@ -168,4 +168,24 @@ it('ends with the error of upstream when its certificate has expired and the tok
   const clock = { ...systemClock, now: () => systemClock.now() + 2 * api.lifeMs };
   await expect(connect({ clock, logger })).rejects.toThrow('unable to load bootstrap kubeconfig');
   expect(reasons).toEqual([expect.stringMatching(/bootstrap client certificate in .* is expired/)]);
+});
+
+it('without rotation, follows the certificate that its kubeconfig names', async () => {
+  const write = async (name: string) => {
+    const { cert, key } = await authority.issue(name);
+    await writeFile(join(folder, 'node.pem'), `${cert}\n${key}`);
+  };
+  await write('first');
+  const kubeconfig = join(folder, 'kubelet.conf');
+  await writeFile(kubeconfig, kubeconfigText('client-certificate: node.pem, client-key: node.pem'));
+  const clock = new VirtualClock();
+  const connection = await connect({ kubeconfig, bootstrapKubeconfig: undefined, rotate: false, clock });
+  const caller = async () => {
+    await connection.client.raw({ method: 'POST', path: '/', body: '{}' }).catch(() => undefined);
+    return calls.at(-1)?.who;
+  };
+  expect(await caller()).toBe('first');
+  await write('second');
+  await clock.advance(2_000);
+  expect(await caller()).toBe('second');
 });

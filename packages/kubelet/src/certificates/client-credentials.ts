@@ -12,7 +12,6 @@ import {
   type ServerConnection,
   SwitchingTransport,
   type Transport,
-  undiciTransport,
   withRetryAfter,
 } from '@wherry/client';
 import {
@@ -32,6 +31,7 @@ import { type CertificateMetrics, certificateMetrics } from './certificate-metri
 import { CertificateStore } from './certificate-store.ts';
 import { heldTransport } from './held-transport.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
+import { followNamedCredentials } from './named-credentials.ts';
 import { nodeTemplate } from './plan/rotation.ts';
 import { startupClock } from './startup-clock.ts';
 
@@ -77,8 +77,11 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const metrics = certificateMetrics('client', options.metrics, clock);
   metrics.use(found.pair);
   if (found.kind === 'ready' && !rotate) {
-    const fixed = undiciTransport({ ...found.connection, faults });
-    return connectionOn(fixed, found.connection.server, options);
+    const following = new SwitchingTransport({ ...found.connection, faults }, clock);
+    followNamedCredentials(kubeconfig, options, (credentials) =>
+      following.use({ ...found.connection, ...credentials, faults }),
+    );
+    return connectionOn(following, found.connection.server, options);
   }
   const { connection, pair } = found;
   // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the

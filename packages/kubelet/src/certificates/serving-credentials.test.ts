@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createMetrics, Scope, seededRandom, silentLogger, systemClock } from '@wherry/daemon';
+import { createMetrics, Scope, seededRandom, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SigningApi } from '../testing/signing-api.ts';
@@ -43,6 +43,27 @@ it('serves with the given certificate', async () => {
   await writeFile(files.key, key);
   const api = new SigningApi(await testAuthority(), systemClock);
   expect((await serve(api, { given: files })).pair).toEqual({ cert, key });
+});
+
+it.each([true, false])('follows its files, and waits for a key that matches; given by flags: %s', async (isGiven) => {
+  const authority = await testAuthority();
+  const files = { cert: join(folder, 'kubelet.crt'), key: join(folder, 'kubelet.key') };
+  const first = await authority.issue('first');
+  const second = await authority.issue('second');
+  await writeFile(files.cert, first.cert);
+  await writeFile(files.key, first.key);
+  const clock = new VirtualClock();
+  const more = { clock, certificateDirectory: folder, given: isGiven ? files : undefined };
+  const credentials = await serve(new SigningApi(authority, systemClock), more);
+  expect(credentials.pair.cert, "a CA's certificate stays, although it lacks the node's address").toBe(first.cert);
+  const served: string[] = [];
+  credentials.follow(({ cert }) => served.push(cert));
+  await writeFile(files.cert, second.cert);
+  await clock.advance(2_000);
+  expect(served).toEqual([]);
+  await writeFile(files.key, second.key);
+  await clock.advance(2_000);
+  expect(served).toEqual([second.cert]);
 });
 
 it('reuses its self-signed certificate after a restart, unless the address has changed', async () => {

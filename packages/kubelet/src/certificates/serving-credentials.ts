@@ -4,7 +4,16 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ApiClient } from '@wherry/client';
-import { type Clock, type Logger, type Metrics, type Random, type Scope, writeAtomically } from '@wherry/daemon';
+import {
+  type Clock,
+  followFiles,
+  type Logger,
+  type Metrics,
+  type Random,
+  type Scope,
+  writeAtomically,
+} from '@wherry/daemon';
+import { parseKeyPair } from '@wherry/formats';
 import { CertificateManager, type CertificateManagerOptions } from './certificate-manager.ts';
 import { certificateMetrics } from './certificate-metrics.ts';
 import { CertificateStore } from './certificate-store.ts';
@@ -12,12 +21,18 @@ import { newSelfSigned } from './generate.ts';
 import { type Pair, type ParsedKeyPair, readPair } from './key-pair.ts';
 import { type CertificateTemplate, nodeTemplate } from './plan/rotation.ts';
 
+/** The paths of a certificate and its key. */
+interface PairFiles {
+  readonly cert: string;
+  readonly key: string;
+}
+
 export interface ServingCredentialsOptions {
   readonly nodeName: string;
   readonly nodeIps: readonly string[];
   readonly certificateDirectory: string;
   /** Files of --tls-cert-file and --tls-private-key-file. */
-  readonly given: { readonly cert: string; readonly key: string } | undefined;
+  readonly given: PairFiles | undefined;
   readonly rotate: boolean;
   readonly client: ApiClient;
   readonly clock: Clock;
@@ -30,7 +45,7 @@ export interface ServingCredentialsOptions {
 /** The current serving certificate, and a way to subscribe to rotations. */
 export interface ServingCredentials {
   readonly pair: Pair;
-  /** Starts the rotation. Call it once the server can accept a new certificate. */
+  /** Starts the rotation, or follows the files. Call it once the server can accept a new certificate. */
   follow(onChange: (pair: Pair) => void): void;
 }
 
@@ -40,14 +55,13 @@ const SIGNER = 'kubernetes.io/kubelet-serving';
 export async function servingCredentials(options: ServingCredentialsOptions): Promise<ServingCredentials> {
   const { given, client, clock, random, logger, scope } = options;
   const metrics = certificateMetrics('server', options.metrics, clock);
-  if (given !== undefined) {
-    const [cert, key] = await Promise.all([readFile(given.cert, 'utf8'), readFile(given.key, 'utf8')]);
-    metrics.use(readPair({ cert, key }));
-    return { pair: { cert, key }, follow: () => undefined };
-  }
+  if (given !== undefined) return fromFiles(given, options, metrics.use);
   // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
   const template = nodeTemplate(options.nodeName, options.nodeIps);
-  if (!options.rotate) return { pair: await selfSigned(options, template), follow: () => undefined };
+  if (!options.rotate) {
+    await selfSigned(options, template);
+    return fromFiles(defaultFiles(options), options);
+  }
   const store = new CertificateStore(options.certificateDirectory, 'kubelet-server', clock);
   const stored = await store.current();
   const current = stored !== undefined && stored.info.notAfterMs > clock.now() ? stored : undefined;
@@ -61,17 +75,45 @@ export async function servingCredentials(options: ServingCredentialsOptions): Pr
   return { pair: current ?? (await selfSigned(options, template)), follow };
 }
 
-/** Stored under upstream's file names, so clients that pinned the certificate still accept it after a restart. */
+/** Upstream: NewKubeletServerCertificateDynamicFileManager. */
+async function fromFiles(
+  files: PairFiles,
+  options: ServingCredentialsOptions,
+  onUse?: (pair: ParsedKeyPair) => void,
+): Promise<ServingCredentials> {
+  const paths = [files.cert, files.key];
+  const texts = await Promise.all(paths.map((path) => readFile(path, 'utf8')));
+  const use = ([cert = '', key = '']: readonly string[]): Pair => {
+    const parsed = readPair({ cert, key });
+    onUse?.(parsed);
+    return { cert, key };
+  };
+  return {
+    pair: use(texts),
+    follow(onChange) {
+      const apply = (changed: readonly string[]): void => onChange(use(changed));
+      followFiles({ purpose: 'kubelet-server-cert-files', paths, texts, apply }, options);
+    },
+  };
+}
+
+function defaultFiles({ certificateDirectory }: ServingCredentialsOptions): PairFiles {
+  return { cert: join(certificateDirectory, 'kubelet.crt'), key: join(certificateDirectory, 'kubelet.key') };
+}
+
+/**
+ * Stored under upstream's file names, so clients that pinned the certificate still accept it after a restart. A
+ * certificate that a CA has signed was put there by an administrator, and is never replaced.
+ */
 async function selfSigned(options: ServingCredentialsOptions, template: CertificateTemplate): Promise<Pair> {
-  const { certificateDirectory, clock, random } = options;
-  const certPath = join(certificateDirectory, 'kubelet.crt');
-  const keyPath = join(certificateDirectory, 'kubelet.key');
+  const { clock, random } = options;
+  const { cert: certPath, key: keyPath } = defaultFiles(options);
   const found = await readIfUsable(certPath, keyPath);
-  const fits =
-    found !== undefined &&
-    found.info.notAfterMs > clock.now() &&
-    template.ipAddresses.every((address) => found.info.ipAddresses.includes(address));
-  if (fits) return found;
+  if (found !== undefined) {
+    const { notAfterMs, ipAddresses } = found.info;
+    const fits = notAfterMs > clock.now() && template.ipAddresses.every((address) => ipAddresses.includes(address));
+    if (fits || !parseKeyPair(found.cert, found.key).certificate.isSelfIssued) return found;
+  }
   const pair = newSelfSigned(template, clock.now(), random);
   await writeAtomically(keyPath, pair.key);
   await writeAtomically(certPath, pair.cert, 0o644);

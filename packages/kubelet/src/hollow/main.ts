@@ -1,8 +1,8 @@
 // Thousands of hollow nodes as one process.
 
-import { readFile } from 'node:fs/promises';
 import { readConnection, undiciTransport, withRetryAfter } from '@wherry/client';
 import { type FlagValues, type Host, runDaemon } from '@wherry/daemon';
+import { followClientCa } from '../certificates/client-authority.ts';
 import { serveHealthz } from '../config/serve-healthz.ts';
 import { goArchitecture, systemInfo } from '../host/machine-info.ts';
 import { KubeletServer } from '../server/kubelet-server.ts';
@@ -23,7 +23,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const certificates = await certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
   const [first] = certificates.values();
   if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
-  const clientCa = await readFile(flags['client-ca-file'], 'utf8');
+  const clientCa = await followClientCa(flags['client-ca-file'], host);
   const transport = withRetryAfter(
     undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' }),
     host.clock,

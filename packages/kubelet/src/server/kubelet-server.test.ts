@@ -1,15 +1,16 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { request } from 'node:https';
+import { Agent, request } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
+import type { TLSSocket } from 'node:tls';
 import type { Pod, Status } from '@wherry/api';
 import type { Access } from '@wherry/client';
 import { createMetrics, Health, seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock, type TestAuthority, type TestPair, testAuthority } from '@wherry/daemon/testing';
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { HollowRuntime } from '../hollow/runtime/hollow-runtime.ts';
 import type { PodDirectory } from '../pods/pod-directory.ts';
@@ -140,6 +141,7 @@ const logger = { ...silentLogger, debug: vi.fn(), warn: vi.fn(), error: vi.fn() 
 beforeEach(() => vi.clearAllMocks());
 
 let authority: TestAuthority;
+let clientCa: string;
 let caller: TestPair;
 let server: KubeletServer;
 let port: number;
@@ -242,12 +244,13 @@ beforeAll(async () => {
   await writeFile(join(logFolder, 'a#b.log'), 'something happened\n');
   await writeFile(join(logFolder, 'pods', 'one.log'), '');
   authority = await testAuthority();
+  clientCa = authority.cert;
   caller = await authority.issue('kube-apiserver-kubelet-client');
   port = await freePort();
   server = new KubeletServer({
     address: '127.0.0.1',
     port,
-    tls: { ...(await authority.issue('n1')), clientCa: authority.cert },
+    tls: { ...(await authority.issue('n1')), clientCa: () => clientCa },
     servedAt: () => ({
       nodeName: 'n1',
       directory,
@@ -291,6 +294,28 @@ async function freePort(): Promise<number> {
 }
 
 describe('KubeletServer', () => {
+  it.each([
+    ['an open connection', true],
+    ['a resumed session', false],
+  ])('stops trusting a removed CA in %s', async (_, keepAlive) => {
+    const agent = new Agent({ keepAlive, ca: authority.cert, ...caller });
+    onTestFinished(() => {
+      agent.destroy();
+      clientCa = authority.cert;
+    });
+    const ask = () =>
+      new Promise((resolve, reject) => {
+        const sent = request({ host: '127.0.0.1', port, path: '/pods', agent }, (response) => {
+          const isReused = sent.reusedSocket || (response.socket as TLSSocket).isSessionReused();
+          response.resume().on('end', () => setImmediate(resolve, { status: response.statusCode, isReused }));
+        });
+        sent.on('error', reject).end();
+      });
+    expect(await ask()).toEqual({ status: 200, isReused: false });
+    clientCa = (await testAuthority()).cert;
+    expect(await ask()).toEqual({ status: 401, isReused: true });
+  });
+
   it('rejects anonymous callers, and authorizes those with a certificate', async () => {
     expect(await get('/pods', { cert: '', key: '' })).toEqual({ status: 401, body: 'Unauthorized' });
     expect(

@@ -44,7 +44,8 @@ export interface KubeletServerOptions extends Serving {
   readonly address: string;
   readonly port: number;
   readonly tls: KeyPair & {
-    readonly clientCa: string;
+    /** Asked for each request, so a removed CA also stops counting on open connections and in resumed sessions. */
+    clientCa(): string;
     readonly policy?: TlsPolicy;
     /**
      * Seconds for which a client can resume its session, from the first `useCertificate` on.
@@ -82,7 +83,11 @@ export class KubeletServer {
     this.#options = options;
     this.#server = createServer(
       // The request line carries the whole command of an exec.
-      { ...serverOptions(options.tls, [options.tls.clientCa]), ...options.tls.policy, maxHeaderSize: HEADER_BYTES_MAX },
+      {
+        ...serverOptions(options.tls, [options.tls.clientCa()]),
+        ...options.tls.policy,
+        maxHeaderSize: HEADER_BYTES_MAX,
+      },
       (request, response) => {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
@@ -127,7 +132,7 @@ export class KubeletServer {
   /** Serves with another certificate from the next connection on. */
   useCertificate(pair: KeyPair): void {
     const { clientCa, policy, sessionTimeout } = this.#options.tls;
-    this.#server.setSecureContext({ ...serverOptions(pair, [clientCa]), ...policy, sessionTimeout });
+    this.#server.setSecureContext({ ...serverOptions(pair, [clientCa()]), ...policy, sessionTimeout });
   }
 
   async close(): Promise<void> {
@@ -161,7 +166,7 @@ export class KubeletServer {
     const { tls, access, logger } = this.#options;
     const served = servedNode(this.#options, dialledAddress(request.socket));
     const onRefused = (error: Error): void => logger.warn({ err: error }, NOT_AUTHENTICATED);
-    const authenticating = callerOf(request, { clients: tls.clientCa }, access, onRefused);
+    const authenticating = callerOf(request, { clients: tls.clientCa() }, access, onRefused);
     const caller = await authenticating.catch((error: unknown): undefined => {
       logger[levelOfFailure(error)]({ err: error }, NOT_AUTHENTICATED);
     });
