@@ -1,9 +1,11 @@
+import { checkRequestHeaderFlags } from '@wherry/client';
 import { runDaemon, tlsPolicyOf } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';
 import { nodePlatform } from './boot/node-platform.ts';
 import { startApiserver } from './boot/start.ts';
 import { readRuntimeConfig } from './resources/runtime-config.ts';
-import { ensureCertificate, fixedFlags, standIn } from './stand-in.ts';
+import { ensureCertificate, fixedFlags, restrictingGates, standIn } from './stand-in.ts';
+import { checkPublishedValues } from './upstream-refusals.ts';
 
 runDaemon({
   name: 'kube-apiserver',
@@ -16,12 +18,15 @@ runDaemon({
     'MaxUnavailableStatefulSet',
     'WatchList',
   ],
+  restrictingGates,
   faultKinds: ['cache', 'watch', 'field', 'client'],
   cachesPods: 'serving',
   check(values) {
     if (values['etcd-servers'].length === 0) throw new Error('--etcd-servers must be specified');
     if (values['request-timeout'] <= 0) throw new Error('--request-timeout must be longer than 0');
     tlsPolicyOf(values);
+    checkRequestHeaderFlags(values);
+    checkPublishedValues(values);
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
   start: async (values, host) => {

@@ -6,10 +6,12 @@ import {
   type FixedFlags,
   fixedServerFlags,
   type Host,
+  type OneWaySetting,
   type StandIn,
   selfSignedPair,
   writeAtomically,
 } from '@wherry/daemon';
+import { omit } from '@wherry/formats';
 import { type ApiserverFlags, flags } from './boot/flags.ts';
 import { addressAt, parseServiceRanges } from './registry/allocation/ip-range.ts';
 import { checkAsUpstream } from './upstream-refusals.ts';
@@ -67,9 +69,43 @@ export async function ensureCertificate(values: ApiserverFlags, { clock, random,
   logger.info(files, 'Generated self-signed cert');
 }
 
+/** An older version has fewer APIs, fields and CEL libraries. It may be given with its component: `kube=1.33`. */
+function fixedVersion(minor: number): OneWaySetting {
+  return { always: `1.${minor}`, isStricter: (text) => Number(/\b1\.(\d+)/.exec(text)?.[1]) < minor };
+}
+
+/** With these values upstream drops a field, serves less, accepts less of a credential, or validates more. */
+export const restrictingGates: Readonly<Record<string, boolean>> = {
+  AllowParsingUserUIDFromCertAuth: false,
+  CSIServiceAccountTokenSecrets: false,
+  ContainerRestartRules: false,
+  DRAAdminAccess: false,
+  DRAPrioritizedList: false,
+  DRAResourceClaimDeviceStatus: false,
+  EnvFiles: false,
+  HPAConfigurableTolerance: false,
+  HostnameOverride: false,
+  ImageVolume: false,
+  InPlacePodVerticalScaling: false,
+  JobManagedBy: false,
+  MatchLabelKeysInPodTopologySpread: false,
+  MutableCSINodeAllocatableCount: false,
+  MutatingAdmissionPolicy: false,
+  PodLevelResources: false,
+  PortForwardWebsockets: false,
+  PreferSameTrafficDistribution: false,
+  ProcMountType: false,
+  RemoteRequestHeaderUID: false,
+  SELinuxChangePolicy: false,
+  StrictIPCIDRValidation: true,
+  TranslateStreamCloseWebsocketRequests: false,
+  UserNamespacesSupport: false,
+  VolumeAttributesClass: false,
+};
+
 export const fixedFlags: FixedFlags = {
   ignored: {
-    ...fixedServerFlags.ignored,
+    ...omit(fixedServerFlags.ignored, 'emulated-version', 'min-compatibility-version'),
     'apiserver-count': 1,
     'audit-log-batch-buffer-size': 10000,
     'audit-log-batch-max-size': 1,
@@ -78,9 +114,7 @@ export const fixedFlags: FixedFlags = {
     'audit-log-batch-throttle-enable': false,
     'audit-log-batch-throttle-qps': '0',
     'audit-log-compress': false,
-    'audit-log-truncate-enabled': false,
     'audit-log-truncate-max-batch-size': 10485760,
-    'audit-log-truncate-max-event-size': 102400,
     'aggregator-reject-forwarding-redirect': true,
     'coordinated-leadership-lease-duration': '15s',
     'coordinated-leadership-renew-deadline': '10s',
@@ -110,6 +144,7 @@ export const fixedFlags: FixedFlags = {
     'watch-cache': true,
     'watch-cache-sizes': '',
   },
+  oneWay: { 'emulated-version': fixedVersion(35), 'min-compatibility-version': fixedVersion(34) },
   refused: {
     ...fixedServerFlags.refused,
     'admission-control': '',

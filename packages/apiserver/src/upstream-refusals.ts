@@ -1,6 +1,7 @@
 // Upstream: cmd/kube-apiserver/app/options/validation.go, and pkg/kubeapiserver/options/authentication.go.
 import { FlagError, UsageError } from '@wherry/daemon';
 import { parseDuration, parseIp } from '@wherry/formats';
+import type { ApiserverFlags } from './boot/flags.ts';
 import { checkRegistered } from './resources/runtime-config.ts';
 
 const TOKEN_MS_MIN = 3_600_000;
@@ -34,4 +35,25 @@ export function checkAsUpstream(given: (name: string) => string | undefined): vo
   }
   if (problems.length > 0) throw new FlagError(problems);
   checkRegistered(given('runtime-config')?.split(',') ?? []);
+}
+
+/**
+ * Checks what tells clients to use HTTPS. With a mistake in it, they would go without.
+ * @throws Error with upstream's message
+ */
+export function checkPublishedValues(
+  flags: Pick<ApiserverFlags, 'strict-transport-security-directives' | 'service-account-jwks-uri'>,
+): void {
+  for (const directive of flags['strict-transport-security-directives']) {
+    if (directive.trim() === '') throw new Error('empty value in strict-transport-security-directives');
+    if (!/^(includeSubDomains|preload|max-age=[^=]*)$/.test(directive)) {
+      throw new Error(
+        '--strict-transport-security-directives invalid, allowed values: max-age=expireTime, includeSubDomains, preload',
+      );
+    }
+  }
+  const uri = flags['service-account-jwks-uri'];
+  if (uri && URL.parse(uri)?.protocol !== 'https:') {
+    throw new Error(`service-account-jwks-uri requires https scheme, parsed as: ${uri}`);
+  }
 }

@@ -6,6 +6,7 @@ export {
   DelegatedAccess,
 } from './access/delegated-access.ts';
 export { authoritiesIn } from './access/published-authorities.ts';
+export { checkRequestHeaderFlags } from './access/request-header-flags.ts';
 export {
   authenticated,
   bearerToken,
@@ -51,7 +52,7 @@ export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';
 export { serveSecurePort } from './platform/secure-port.ts';
-export { fixedLeaderFlags, securePortFlags } from './platform/secure-port-flags.ts';
+export { checkSecurePortFlags, fixedLeaderFlags, securePortFlags } from './platform/secure-port-flags.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';

@@ -1,4 +1,4 @@
-import { nodePlatform, readConnection } from '@wherry/client';
+import { checkSecurePortFlags, nodePlatform, readConnection } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';
 import { NAME, runControllerManager } from './run.ts';
@@ -14,6 +14,8 @@ runDaemon({
   fixedFlags,
   flags,
   featureGates: ['DynamicResourceAllocation', 'MaxUnavailableStatefulSet'],
+  restrictingGates: { DRAAdminAccess: false, DRAPrioritizedList: false },
+  check: checkSecurePortFlags,
   cachesPods: true,
   hasBuildInfo: true,
   start: (values, host) =>

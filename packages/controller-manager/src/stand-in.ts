@@ -1,5 +1,5 @@
 import { fixedLeaderFlags } from '@wherry/client';
-import type { FixedFlags, StandIn } from '@wherry/daemon';
+import { type FixedFlags, fixedLimit, type StandIn } from '@wherry/daemon';
 
 export const standIn: StandIn = {
   program: 'kube-controller-manager',
@@ -22,10 +22,8 @@ export const fixedFlags: FixedFlags = {
     'endpointslice-updates-batch-period': '0s',
     'external-cloud-volume-plugin': '',
     'flex-volume-plugin-dir': '',
-    'max-endpoints-per-slice': 100,
     'min-resync-period': '12h',
     'mirroring-endpointslice-updates-batch-period': '0s',
-    'mirroring-max-endpoints-per-subset': 1000,
     'namespace-sync-period': '5m',
     'pv-recycler-increment-timeout-nfs': 30,
     'pv-recycler-minimum-timeout-hostpath': 60,
@@ -36,6 +34,7 @@ export const fixedFlags: FixedFlags = {
     'pvclaimbinder-sync-period': '15s',
     'route-reconciliation-period': '10s',
   },
+  oneWay: { 'max-endpoints-per-slice': fixedLimit(100), 'mirroring-max-endpoints-per-subset': fixedLimit(1000) },
   refused: {
     ...fixedLeaderFlags.refused,
     'cidr-allocator-type': 'RangeAllocator',

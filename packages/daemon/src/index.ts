@@ -27,8 +27,15 @@ export {
   mitigationNames,
   mitigationsOf,
 } from './faults/mitigations.ts';
-export { type ConfigFormat, configurationOf, featureGatesField, fixedLoggingFields } from './flags/config-format.ts';
-export { type FixedFlags, fixedServerFlags } from './flags/fixed-flags.ts';
+export {
+  type ConfigFormat,
+  configurationOf,
+  type FixedField,
+  featureGatesField,
+  fixedLoggingFields,
+} from './flags/config-format.ts';
+export type { FieldType } from './flags/field-types.ts';
+export { type FixedFlags, fixedLimit, fixedServerFlags, type OneWaySetting } from './flags/fixed-flags.ts';
 export {
   type BooleanFlag,
   type DurationFlag,

@@ -54,7 +54,6 @@ it('the kubelet takes a required flag from its file, and names what has no effec
   expect(stdout.trim().split('\n')).toEqual([
     'kubelet: field "authentication.anonymous.enabled" has no effect: it is always false',
     'kubelet: field "port" has no effect: --port=10250 overrides it',
-    'kubelet: reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes',
   ]);
 });
 

@@ -1,7 +1,9 @@
 // The fields of KubeletConfiguration that this kubelet acts on. Upstream: k8s.io/kubelet/config/v1beta1/types.go.
 import { readYaml } from '@wherry/client';
-import { type ConfigFormat, featureGatesField, fixedLoggingFields } from '@wherry/daemon';
+import { type ConfigFormat, featureGatesField } from '@wherry/daemon';
 import { isObject } from '@wherry/formats';
+import { fixedKubeletFields } from './config/fixed-fields.ts';
+import { fileProblems } from './config/plan/file-rules.ts';
 import { parseTaint } from './config/plan/node-flags.ts';
 
 export const kubeletConfigFormat: ConfigFormat = {
@@ -9,6 +11,7 @@ export const kubeletConfigFormat: ConfigFormat = {
   kind: 'KubeletConfiguration',
   owner: 'kubelet',
   parse: readYaml,
+  validate: fileProblems,
   overrides: (flag, { 'config-overrides': flags }) => Array.isArray(flags) && flags.includes(flag),
   complete(file, { evictionHard: defaults = {} }) {
     const { mergeDefaultEvictionSettings: merges, ...others } = file;
@@ -34,6 +37,7 @@ export const kubeletConfigFormat: ConfigFormat = {
     registerNode: { flag: 'register-node' },
     registerWithTaints: {
       flag: 'register-with-taints',
+      type: { list: { struct: { key: 'string', value: 'string', effect: 'string' } } },
       item: {
         toFlag: ({ key, value, effect }) => `${key ?? ''}${value ? `=${value}` : ''}:${effect ?? ''}`,
         toField: parseTaint,
@@ -47,7 +51,9 @@ export const kubeletConfigFormat: ConfigFormat = {
     resolvConf: { flag: 'resolv-conf', isPath: true, keepsZero: true },
     podCIDR: { flag: 'pod-cidr' },
     maxPods: { flag: 'max-pods' },
-    podPidsLimit: { flag: 'pod-max-pids', keepsZero: true },
+    podsPerCore: { flag: 'pods-per-core' },
+    nodeStatusMaxImages: { flag: 'node-status-max-images', keepsZero: true },
+    podPidsLimit: { flag: 'pod-max-pids', type: 'int64', keepsZero: true },
     allowedUnsafeSysctls: { flag: 'allowed-unsafe-sysctls' },
     kubeReserved: { flag: 'kube-reserved', separator: '=' },
     systemReserved: { flag: 'system-reserved', separator: '=' },
@@ -90,33 +96,10 @@ export const kubeletConfigFormat: ConfigFormat = {
     'authorization.webhook.cacheAuthorizedTTL': { flag: 'authorization-webhook-cache-authorized-ttl' },
     'authorization.webhook.cacheUnauthorizedTTL': { flag: 'authorization-webhook-cache-unauthorized-ttl' },
     streamingConnectionIdleTimeout: { flag: 'streaming-connection-idle-timeout' },
+    failCgroupV1: { flag: 'fail-cgroupv1' },
     failSwapOn: { flag: 'fail-swap-on' },
     protectKernelDefaults: { flag: 'protect-kernel-defaults' },
     makeIPTablesUtilChains: { flag: 'make-iptables-util-chains' },
-    ...fixedLoggingFields,
-    readOnlyPort: { always: 0 },
-    'authentication.anonymous.enabled': { always: false },
-    'authorization.mode': { always: 'Webhook' },
-    enableProfilingHandler: { always: false },
-    enableContentionProfiling: { always: false },
-    enableDebugFlagsHandler: { always: false },
-    enableSystemLogQuery: { always: false },
-    syncFrequency: { always: '1m0s' },
-    fileCheckFrequency: { always: '20s' },
-    httpCheckFrequency: { always: '20s' },
-    nodeStatusReportFrequency: { always: '5m0s' },
-    volumeStatsAggPeriod: { always: '1m0s' },
-    cpuManagerReconcilePeriod: { always: '10s' },
-    'memorySwap.swapBehavior': { always: 'NoSwap' },
-    oomScoreAdj: { always: 0 },
-    cgroupRoot: { always: '/' },
-    enforceNodeAllocatable: { always: ['pods'] },
-    cgroupsPerQOS: { always: true },
-    cpuCFSQuota: { always: true },
-    cpuManagerPolicy: { always: 'none' },
-    memoryManagerPolicy: { always: 'None' },
-    topologyManagerPolicy: { always: 'none' },
-    enableControllerAttachDetach: { always: true },
-    failCgroupV1: { always: false },
+    ...fixedKubeletFields,
   },
 };

@@ -99,6 +99,18 @@ export const kubeletFlags = {
     help: 'CIDR of the pods of this node, or one for each IP family; by default from the Node object',
   },
   'max-pods': { kind: 'integer', default: 110, min: 1, max: 1000, help: 'maximum number of pods on this node' },
+  'pods-per-core': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    help: 'maximum number of pods for each core; 0 for no limit',
+  },
+  'node-status-max-images': {
+    kind: 'integer',
+    default: 50,
+    min: -1,
+    help: "maximum number of images in the node's status; -1 for all",
+  },
   runtime: {
     kind: 'string',
     optional: true,
@@ -147,6 +159,7 @@ export const kubeletFlags = {
   'tls-private-key-file': { kind: 'string', optional: true, help: 'private key of --tls-cert-file' },
   'client-ca-file': { kind: 'string', help: 'CA that client certificates are verified against' },
   ...accessFlags,
+  'fail-cgroupv1': { kind: 'boolean', default: false, help: 'refuse to start on a host that has cgroup v1' },
   'fail-swap-on': { kind: 'boolean', default: false, help: 'refuse to start on a host that has swap' },
   'protect-kernel-defaults': {
     kind: 'boolean',

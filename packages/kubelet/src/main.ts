@@ -14,7 +14,7 @@ import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cgroupTimer } from './cgroups/cgroup-timer.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
 import { criOptions } from './config/cri-options.ts';
-import { fixedKubeletFlags } from './config/fixed-flags.ts';
+import { fixedKubeletFlags, restrictingGates } from './config/fixed-flags.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { checkOwnLabels } from './config/plan/node-flags.ts';
 import { kubeletGates } from './config/plan/validation.ts';
@@ -25,8 +25,8 @@ import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
-import { requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
-import { machineInfo } from './host/machine-info.ts';
+import { requireCgroupV2, requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
+import { machineInfo, measureHost } from './host/machine-info.ts';
 import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
@@ -52,6 +52,7 @@ runDaemon({
   fixedFlags: fixedKubeletFlags,
   configFormat: kubeletConfigFormat,
   featureGates: kubeletGates,
+  restrictingGates,
   hasBuildInfo: true,
   check: checkFlags,
   start,
@@ -62,12 +63,22 @@ const ENGINE_RETRY_MS = 1_000;
 
 const LOCKED_OUT = 'No valid client certificate is found and the server is responsive, exiting.';
 
+/** @returns 0 for no limit, if none are reserved */
+async function processesOfPods({ reserved, rootDirectory }: KubeletConfig): Promise<number> {
+  const kept = reserved?.amounts.processes ?? 0;
+  if (kept === 0) return 0;
+  const { processesMax } = await measureHost(rootDirectory);
+  if (kept >= processesMax) throw new Error(`Cannot reserve ${kept} of "pid": the node has ${processesMax}`);
+  return processesMax - kept;
+}
+
 /** Retries until the engine answers, since it may be restarting. With --stand-in, systemd does that. */
 async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
   const node = describeNode(config, machine);
   // As upstream, the pods' cgroup includes the eviction thresholds, so that eviction comes before the OOM killer.
   const cpuMillis = node.cpuMillis - (config.reserved?.amounts.cpuMillis ?? 0);
   const memoryBytes = node.memoryBytes - (config.reserved?.amounts.memoryBytes ?? 0);
+  const processes = await processesOfPods(config);
   const owner = { cluster: flags['cluster-name'], node: flags['hostname-override'] };
   const options = {
     endpoint: flags['container-runtime-endpoint'],
@@ -75,7 +86,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
     nodeContainer: flags['node-container'],
     podPidsMax: flags['pod-max-pids'],
     timeCgroups: cgroupTimer(host.metrics, host.clock),
-    podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes },
+    podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes, processes },
     clock: host.clock,
     logger: host.logger,
     faults: host.faults,
@@ -152,6 +163,7 @@ function certificateDirectory(flags: Flags): string {
 
 async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
   if (flags.runtime === 'hollow') return;
+  if (flags['fail-cgroupv1']) await requireCgroupV2();
   if (flags['fail-swap-on']) await requireNoSwap();
   if (flags['protect-kernel-defaults']) await requireKernelTunables();
   if (flags['make-iptables-util-chains'])

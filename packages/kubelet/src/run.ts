@@ -1,7 +1,8 @@
 // The kubelet, apart from its machine and sockets.
 
+import { quantityToNumber } from '@wherry/api';
 import { configurationOf, FlagError, type FlagValues, type Mitigated, tlsPolicyOf } from '@wherry/daemon';
-import { pick } from '@wherry/formats';
+import { messageOf, pick } from '@wherry/formats';
 import { ratesInForce } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { failureChoices } from './assembly/mitigations.ts';
@@ -46,6 +47,7 @@ export async function runKubelet(
  * @throws FlagError
  */
 export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
+  checkEach(flags);
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
   const problems = [...configurationProblems(settings, disabledGates), ...pullProblems(flags)];
@@ -55,10 +57,29 @@ export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): r
     );
   }
   if (problems.length > 0) throw new FlagError(problems);
-  // This call throws for an unknown version or cipher suite.
-  tlsPolicyOf(flags);
-  const reservesPids = [...flags['kube-reserved'], ...flags['system-reserved']].some((item) => /^\s*pid\b/.test(item));
-  return reservesPids ? ['reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes'] : [];
+  return [];
+}
+
+/** @throws FlagError that names each flag whose value cannot be parsed */
+function checkEach(flags: Flags): void {
+  const parsers = {
+    'eviction-hard': () => parseThresholds(flags['eviction-hard']),
+    'eviction-soft': () => parseThresholds(flags['eviction-soft']),
+    'eviction-soft-grace-period': () => parseThresholds([], flags['eviction-soft-grace-period']),
+    'register-with-taints': () => flags['register-with-taints'].map(parseTaint),
+    'container-log-max-size': () => quantityToNumber(flags['container-log-max-size']),
+    'tls-min-version': () => tlsPolicyOf(pick(flags, 'tls-min-version')),
+    'tls-cipher-suites': () => tlsPolicyOf(pick(flags, 'tls-cipher-suites')),
+  };
+  const problems: string[] = [];
+  for (const [name, parse] of Object.entries(parsers)) {
+    try {
+      parse();
+    } catch (error) {
+      problems.push(`--${name} is invalid: ${messageOf(error)}`);
+    }
+  }
+  if (problems.length > 0) throw new FlagError(problems);
 }
 
 /** @param host its mitigations decide the defaults of some flags */
@@ -81,6 +102,8 @@ export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
     podCidrs: listOf(flags['pod-cidr']),
     asksForOverlay: flags['pod-network'] === 'vxlan',
     podsMax: flags['max-pods'],
+    podsPerCore: flags['pods-per-core'],
+    statusImagesMax: flags['node-status-max-images'],
     cpu: flags.cpu,
     memory: flags.memory,
     capacityDivisor: flags['capacity-divisor'],

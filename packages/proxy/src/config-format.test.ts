@@ -15,7 +15,7 @@ it("the proxy's file wins over its flags, except for the node's name", async () 
     'clusterCIDR: 10.244.0.0/16,fd00::/56',
     'hostnameOverride: other',
     'iptables: { syncPeriod: 30s, masqueradeBit: null }',
-    'ipvs: { scheduler: rr, strictARP: true }',
+    'ipvs: { scheduler: rr, strictARP: true, tcpTimeout: 1m }',
     'nftables: { minSyncPeriod: 2s }',
     'clientConnection: { qps: 0.5, burst: 3 }',
   ];
@@ -23,7 +23,7 @@ it("the proxy's file wins over its flags, except for the node's name", async () 
   const flags = [`--config=${folder}/config.yaml`, '--hostname-override=n', '--cluster-cidr=invalid', '--check-flags'];
   const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
   expect(stdout.trim().split('\n')).toEqual([
-    'kube-proxy: field "ipvs.strictARP" has no effect: it is always false',
+    'kube-proxy: field "ipvs.tcpTimeout" has no effect: it is always "0s"',
     'kube-proxy: field "hostnameOverride" has no effect: --hostname-override=n overrides it',
   ]);
 });

@@ -1,6 +1,9 @@
 // The fields of KubeProxyConfiguration that this proxy acts on. Upstream: k8s.io/kube-proxy/config/v1alpha1/types.go.
 import { readYaml } from '@wherry/client';
-import { type ConfigFormat, featureGatesField, fixedLoggingFields } from '@wherry/daemon';
+import { type ConfigFormat, type FixedField, featureGatesField, fixedLoggingFields } from '@wherry/daemon';
+
+const period: FixedField = { always: '0s', type: 'duration', range: [0] };
+const markBit: FixedField = { always: 14, range: [0, 31], keepsZero: true };
 
 export const proxyConfigFormat: ConfigFormat = {
   apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
@@ -27,6 +30,7 @@ export const proxyConfigFormat: ConfigFormat = {
     'iptables.minSyncPeriod': { flag: 'iptables-min-sync-period' },
     'ipvs.minSyncPeriod': { flag: 'ipvs-min-sync-period' },
     'ipvs.scheduler': { flag: 'ipvs-scheduler' },
+    'ipvs.strictARP': { flag: 'ipvs-strict-arp' },
     'logging.verbosity': { flag: 'v' },
     featureGates: featureGatesField,
     'logging.format': { flag: 'logging-format' },
@@ -36,33 +40,37 @@ export const proxyConfigFormat: ConfigFormat = {
     bindAddressHardFail: { always: false },
     'clientConnection.acceptContentTypes': { always: '' },
     'clientConnection.contentType': { always: 'application/json' },
-    configSyncPeriod: { always: '0s' },
+    configSyncPeriod: period,
     enableProfiling: { always: false },
-    oomScoreAdj: { always: 0 },
+    oomScoreAdj: { always: 0, range: [-1000, 1000] },
     portRange: { always: '' },
     showHiddenMetricsForVersion: { always: '' },
     // Zero leaves the kernel's setting as it is.
-    'conntrack.maxPerCore': { always: 0 },
-    'conntrack.min': { always: 0 },
+    'conntrack.maxPerCore': { always: 0, range: [0] },
+    'conntrack.min': { always: 0, range: [0] },
     'conntrack.tcpBeLiberal': { always: false },
-    'conntrack.tcpCloseWaitTimeout': { always: '0s' },
-    'conntrack.tcpEstablishedTimeout': { always: '0s' },
-    'conntrack.udpStreamTimeout': { always: '0s' },
-    'conntrack.udpTimeout': { always: '0s' },
-    'ipvs.strictARP': { always: false },
-    'ipvs.tcpFinTimeout': { always: '0s' },
-    'ipvs.tcpTimeout': { always: '0s' },
-    'ipvs.udpTimeout': { always: '0s' },
+    'conntrack.tcpCloseWaitTimeout': period,
+    'conntrack.tcpEstablishedTimeout': period,
+    'conntrack.udpStreamTimeout': period,
+    'conntrack.udpTimeout': period,
+    'ipvs.tcpFinTimeout': period,
+    'ipvs.tcpTimeout': period,
+    'ipvs.udpTimeout': period,
+    'ipvs.excludeCIDRs': { always: null, type: { list: 'string' } },
+    windowsRunAsService: { always: false },
     'winkernel.enableDSR': { always: false },
     'winkernel.forwardHealthCheckVip': { always: false },
     'winkernel.networkName': { always: '' },
     'winkernel.rootHnsEndpointName': { always: '' },
     'winkernel.sourceVip': { always: '' },
-    'nftables.masqueradeBit': { always: 14 },
-    'iptables.masqueradeBit': { always: 14 },
+    'nftables.masqueradeBit': markBit,
+    'iptables.masqueradeBit': markBit,
     'detectLocal.bridgeInterface': { always: '' },
     'detectLocal.interfaceNamePrefix': { always: '' },
-    detectLocalMode: { always: 'ClusterCIDR' },
+    detectLocalMode: {
+      always: 'ClusterCIDR',
+      choices: ['ClusterCIDR', 'NodeCIDR', 'BridgeInterface', 'InterfaceNamePrefix'],
+    },
     'nftables.masqueradeAll': { always: false },
     'iptables.masqueradeAll': { always: false },
   },

@@ -21,6 +21,11 @@ export const proxyFlags = {
     default: 'rr',
     help: 'in ipvs mode: rr (round robin), lc (least connections), sh (source hashing) or another that the kernel has',
   },
+  'ipvs-strict-arp': {
+    kind: 'boolean',
+    default: false,
+    help: 'in ipvs mode: do not answer ARP requests for the addresses of Services, as MetalLB needs',
+  },
   'cluster-cidr': {
     kind: 'list',
     default: [],
@@ -28,6 +33,7 @@ export const proxyFlags = {
   },
   'nodeport-addresses': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: [],
     help: 'CIDRs of the node addresses that serve NodePorts, or "primary"; by default all addresses except loopback',
   },
@@ -87,7 +93,6 @@ export const fixedProxyFlags: FixedFlags = {
     'conntrack-tcp-timeout-established': '0s',
     'conntrack-udp-timeout': '0s',
     'conntrack-udp-timeout-stream': '0s',
-    'ipvs-strict-arp': false,
     'kube-api-content-type': 'application/json',
     'log-flush-frequency': '5s',
     'oom-score-adj': 0,

@@ -13,6 +13,7 @@ import {
   startOpsServer,
 } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
+import { awaitChange } from './config-change.ts';
 import { proxyConfigFormat } from './config-format.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
 import { type Flags, fixedProxyFlags, PRIMARY, proxyFlags } from './flags.ts';
@@ -28,6 +29,7 @@ import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
 
 const UPSTREAM_SYNC_PERIOD_MS = 30_000;
+const CONFIG_CHANGED = "content of the proxy server's configuration file was updated";
 
 runDaemon({
   name: 'kube-proxy',
@@ -78,6 +80,13 @@ async function start(flags: Flags, host: Host): Promise<void> {
     throw new Error('--kubeconfig and --hostname-override are required');
   }
   const { clock, random, logger, scope } = host;
+  const { config } = flags;
+  // In a cluster of `wherry up`, a proxy that has exited may stay down, and `up` restarts it for a changed file.
+  if (host.standsIn && config) {
+    scope.run('configuration file', async (signal) => {
+      if (await awaitChange(config, clock, signal)) host.exit(1, CONFIG_CHANGED);
+    });
+  }
   // On a node that joined by token these are the node's credentials, which the kubelet rotates.
   const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });
   const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults, metrics: host.metrics });
@@ -89,6 +98,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
         layout,
         sweepsTcp: failureChoices(flags, host).sweepsTcp,
         ipvsScheduler: flags['ipvs-scheduler'],
+        hasStrictArp: flags['ipvs-strict-arp'],
         run,
         localAddresses,
         clock,

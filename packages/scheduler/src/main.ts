@@ -1,4 +1,4 @@
-import { fixedLeaderFlags, nodePlatform } from '@wherry/client';
+import { checkSecurePortFlags, fixedLeaderFlags, nodePlatform } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';
 import { NAME, runScheduler } from './run.ts';
@@ -13,6 +13,8 @@ runDaemon({
   },
   flags,
   featureGates: ['DynamicResourceAllocation'],
+  restrictingGates: { DRAAdminAccess: false, DRAPrioritizedList: false, GangScheduling: true },
+  check: checkSecurePortFlags,
   cachesPods: true,
   hasBuildInfo: true,
   start: (values, host) =>

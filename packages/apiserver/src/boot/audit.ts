@@ -1,5 +1,6 @@
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy.ts';
+import { truncateEvent } from '../audit/truncate.ts';
 import { explained } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';
@@ -52,11 +53,21 @@ export async function startAudit(
   const webhook = kubeconfig
     ? (await platform.load.auditWebhook()).startAuditWebhook(kubeconfig, flags, host, onLost)
     : undefined;
+  const eventBytesMax = flags['audit-log-truncate-enabled'] ? flags['audit-log-truncate-max-event-size'] : undefined;
+  const writeToLog = (target: NonNullable<typeof log>, event: object): void => {
+    const kept = truncateEvent(event, eventBytesMax);
+    if (kept !== undefined) {
+      target.write(kept);
+      return;
+    }
+    errors.inc({ plugin: 'truncate' });
+    logger.warn({ eventBytesMax }, 'an audit event is dropped: it is too large even after truncating');
+  };
   const sink: AuditSink = {
     write: (event) => {
       events.inc();
       const lostBefore = lostEvents;
-      log?.write(event);
+      if (log !== undefined) writeToLog(log, event);
       const delivery = webhook?.write(event);
       const isRefused = lostEvents > lostBefore && flags['audit-log-mode'] === 'blocking-strict';
       return isRefused ? Promise.resolve(false) : delivery;

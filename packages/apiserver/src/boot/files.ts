@@ -1,4 +1,4 @@
-import { type FrontProxy, readYaml } from '@wherry/client';
+import { checkRequestHeaderFlags, type FrontProxy, readYaml } from '@wherry/client';
 import { decodePem, encodePem, messageOf } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
@@ -27,14 +27,6 @@ export interface Files {
   readonly frontProxy: Replaceable<FrontProxy> | undefined;
   readonly kubelet: Replaceable<KubeletOptions> | undefined;
 }
-
-const listFlags = [
-  'requestheader-username-headers',
-  'requestheader-group-headers',
-  'requestheader-extra-headers-prefix',
-  'requestheader-allowed-names',
-  'requestheader-uid-headers',
-] as const;
 
 type ReadFile = (path: string) => Promise<Buffer>;
 
@@ -109,7 +101,7 @@ function frontProxyOf(
   clientAuthority: string,
   authority: string | undefined,
 ): FrontProxy | undefined {
-  checkLists(flags);
+  checkRequestHeaderFlags(flags);
   if (authority === undefined) return undefined;
   const allowedNames = flags['requestheader-allowed-names'];
   const ofClients = certificatesOf(clientAuthority);
@@ -128,17 +120,6 @@ function frontProxyOf(
     groupHeaders: flags['requestheader-group-headers'],
     extraPrefixes: flags['requestheader-extra-headers-prefix'],
   };
-}
-
-function checkLists(flags: ApiserverFlags): void {
-  const blank = listFlags.find((name) => flags[name]?.some((value) => value.trim() === ''));
-  if (blank !== undefined) throw new Error(`empty value in "${blank}"`);
-  const uidHeaders = flags['requestheader-uid-headers'];
-  if (uidHeaders.length > 0 && !uidHeaders.some((header) => header.toLowerCase() === 'x-remote-uid')) {
-    throw new Error(
-      '--requestheader-uid-headers is set without specifying the standard X-Remote-Uid header - API aggregation will not work',
-    );
-  }
 }
 
 /** The certificates of a file, encoded again so that they can be compared whatever the file's line ends are. */

@@ -31,6 +31,7 @@ export const flags = {
   },
   'strict-transport-security-directives': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: [],
     help: 'directives of the header Strict-Transport-Security, such as max-age=31536000',
   },
@@ -175,26 +176,31 @@ export const flags = {
   },
   'requestheader-allowed-names': {
     kind: 'list',
+    keepsEmptyItems: true,
     optional: true,
     help: 'common names that a front-proxy client certificate may have; front-proxy-client by default, any if empty; required if its CA is also in --client-ca-file',
   },
   'requestheader-username-headers': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['X-Remote-User'],
     help: 'front-proxy headers with the user name',
   },
   'requestheader-uid-headers': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['X-Remote-Uid'],
     help: 'front-proxy headers with the user UID',
   },
   'requestheader-group-headers': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['X-Remote-Group'],
     help: 'front-proxy headers with the groups',
   },
   'requestheader-extra-headers-prefix': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['X-Remote-Extra-'],
     help: 'prefixes of front-proxy headers with extra user attributes',
   },
@@ -212,6 +218,7 @@ export const flags = {
   },
   'enable-admission-plugins': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: [],
     help: 'admission plugins to enable in addition to the default ones',
   },
@@ -251,6 +258,13 @@ export const flags = {
     help: 'number of rotated audit logs to keep; 0 keeps all',
   },
   'audit-log-maxage': { kind: 'integer', default: 0, min: 0, help: 'days to keep rotated audit logs; 0 for no limit' },
+  'audit-log-truncate-enabled': { kind: 'boolean', default: false, help: 'limit the size of events in the audit log' },
+  'audit-log-truncate-max-event-size': {
+    kind: 'integer',
+    default: 102_400,
+    min: 1,
+    help: 'bytes above which an event loses its request and response; if that is not enough, it is dropped',
+  },
   'livez-grace-period': {
     kind: 'duration',
     default: 60_000,

@@ -1,7 +1,9 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/audit, the backends webhook, buffered and truncate.
+
 import type { Clock, Logger, Timer } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { AuditSink } from '../audit/auditor.ts';
+import { truncateEvent } from '../audit/truncate.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
 
 /** The buffer is limited in size as well as in events, since one event may hold megabytes of objects. */
@@ -132,12 +134,8 @@ export class AuditWebhook implements AuditSink {
   /** @returns undefined if it is too large even without its objects */
   #encode(event: object): string | undefined {
     const { kind: _kind, apiVersion: _version, ...item } = event as Record<string, object | undefined>;
-    const bytesMax = this.#options.truncate?.eventBytesMax;
-    const whole = JSON.stringify(item);
-    if (bytesMax === undefined || Buffer.byteLength(whole) <= bytesMax) return whole;
-    const { requestObject: _request, responseObject: _response, annotations, ...rest } = item;
-    const short = JSON.stringify({ ...rest, annotations: { ...annotations, 'audit.k8s.io/truncated': 'true' } });
-    return Buffer.byteLength(short) <= bytesMax ? short : undefined;
+    const kept = truncateEvent(item, this.#options.truncate?.eventBytesMax);
+    return kept && JSON.stringify(kept);
   }
 
   /** Logged once until a batch arrives again, because a webhook that is down loses every event. */

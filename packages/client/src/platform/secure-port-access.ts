@@ -29,12 +29,12 @@ export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Pl
   const authorities: { -readonly [K in keyof Authorities]: Authorities[K] } = { clients: undefined };
   const follow = (purpose: string, path: string | undefined, failure: string, use: (text: string) => void): void => {
     if (path === undefined) return;
-    const initial = explaining(failure, () => String(platform.readFile(path)));
-    use(initial);
     const apply = ([text = '']: readonly string[]): void => {
       parseBundle(text);
       use(text);
     };
+    const initial = explaining(failure, () => String(platform.readFile(path)));
+    explaining(`${failure}: error loading CA bundle for "${purpose}::${path}"`, () => apply([initial]));
     platform.followFiles?.({ purpose, paths: [path], texts: [initial], apply }, host);
   };
   follow('client-ca-bundle', flags['client-ca-file'], 'unable to load client CA provider', (text) => {

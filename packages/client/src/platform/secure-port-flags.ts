@@ -1,4 +1,12 @@
-import { type FixedFlags, type FlagSpec, type FlagValues, fixedServerFlags, tlsPolicyFlags } from '@wherry/daemon';
+import {
+  type FixedFlags,
+  type FlagSpec,
+  type FlagValues,
+  fixedServerFlags,
+  tlsPolicyFlags,
+  tlsPolicyOf,
+} from '@wherry/daemon';
+import { checkRequestHeaderFlags } from '../access/request-header-flags.ts';
 
 export const securePortFlags = {
   'tls-cert-file': {
@@ -16,22 +24,31 @@ export const securePortFlags = {
   },
   'requestheader-allowed-names': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: [],
     help: "common names that such a proxy's certificate may have; any if empty",
   },
   'requestheader-username-headers': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['x-remote-user'],
     help: "a proxy's headers with the user name",
   },
-  'requestheader-uid-headers': { kind: 'list', default: [], help: "a proxy's headers with the user UID" },
+  'requestheader-uid-headers': {
+    kind: 'list',
+    keepsEmptyItems: true,
+    default: [],
+    help: "a proxy's headers with the user UID",
+  },
   'requestheader-group-headers': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['x-remote-group'],
     help: "a proxy's headers with the groups",
   },
   'requestheader-extra-headers-prefix': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: ['x-remote-extra-'],
     help: "prefixes of a proxy's headers with extra user attributes",
   },
@@ -81,6 +98,22 @@ export type SecurePortFlags = FlagValues<typeof securePortFlags> & {
   readonly 'bind-address': readonly string[];
   readonly 'secure-port': number;
 };
+
+/**
+ * The `check` of the scheduler and of the controller manager.
+ * @returns warnings, of which it has none
+ * @throws Error with upstream's message
+ */
+export function checkSecurePortFlags(flags: SecurePortFlags): readonly string[] {
+  checkRequestHeaderFlags(flags);
+  tlsPolicyOf(flags);
+  if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
+    throw new Error('--tls-cert-file and --tls-private-key-file must be given together');
+  }
+  const pattern = flags['authorization-always-allow-paths'].find((path) => path.slice(0, -1).includes('*'));
+  if (pattern !== undefined) throw new Error(`only trailing * allowed in "${pattern.replace(/^\//, '')}"`);
+  return [];
+}
 
 /** Those that the scheduler and the controller manager share. */
 export const fixedLeaderFlags: FixedFlags = {

@@ -53,7 +53,6 @@ function keyPair(flags: SecurePortFlags, host: Host, platform: Platform): OpsSer
   const [cert, key] = texts;
   if (cert === undefined || key === undefined) {
     if (!host.standsIn) return undefined;
-    if (cert !== undefined) throw new Error('--tls-cert-file and --tls-private-key-file must be given together');
     return platform.selfSign?.(['localhost', '127.0.0.1']);
   }
   return {

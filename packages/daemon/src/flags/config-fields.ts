@@ -1,7 +1,9 @@
 // Turns the fields of a configuration file into the texts of flags.
 import { isList, isObject, type Json, type JsonObject, jsonEqual, ownValue, parseDuration } from '@wherry/formats';
-import type { ConfigFormat, FlagField } from './config-format.ts';
-import type { Flag, FlagSpec } from './flags.ts';
+import type { ConfigFormat, FixedField, FlagField } from './config-format.ts';
+import { checkType, type FieldType } from './field-types.ts';
+import { NOT_IMPLEMENTED } from './fixed-flags.ts';
+import type { FlagSpec } from './flags.ts';
 
 export interface FieldText {
   readonly path: string;
@@ -12,36 +14,54 @@ export interface FieldText {
 
 export interface ReadFields {
   readonly set: readonly FieldText[];
+  /** Those of all known fields that have a value. */
+  readonly paths: readonly string[];
   /** One for each field that has no effect. */
   readonly warnings: readonly string[];
+  /** One for each field whose value is invalid, or would restrict something. */
+  readonly problems: readonly string[];
 }
 
 /** @throws Error with the message of Go's decoder for a value of the wrong type */
 export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObject): ReadFields {
   const set: FieldText[] = [];
+  const paths: string[] = [];
   const warnings: string[] = [];
-  const visit = (path: string, value: Json, field = ownValue(format.fields, path)): void => {
-    const expect = (isRight: boolean, found: Json, type: string): void => {
-      if (isRight) return;
-      const target = `Go struct field ${format.kind}.${path} of type ${type}`;
-      throw new Error(`json: cannot unmarshal ${goKind(found)} into ${target}`);
-    };
-    if (value === null) return;
+  const problems: string[] = [];
+  const visit = (path: string, value: Json): void => {
+    const field = ownValue(format.fields, path);
+    const target = `${format.kind}.${path}`;
     if (field === undefined) {
-      if (!Object.keys(format.fields).some((known) => known.startsWith(`${path}.`))) {
+      if (Object.keys(format.fields).some((known) => known.startsWith(`${path}.`))) {
+        checkType(value, { struct: {} }, target);
+        visitAll(`${path}.`, (value ?? {}) as JsonObject);
+      } else {
         warnings.push(`field "${path}" has no effect: it is unknown or not supported`);
-        return;
       }
-      expect(isObject(value), value, 'object');
-      visitAll(`${path}.`, value as JsonObject);
-    } else if ('always' in field) {
-      if (value === '0s' || value === '' || jsonEqual(value, field.always)) return;
-      warnings.push(`field "${path}" has no effect: it is always ${JSON.stringify(field.always)}`);
+      return;
+    }
+    if (value === null) return;
+    paths.push(path);
+    const type = typeOf(field, spec);
+    checkType(value, type, target);
+    const isZero = value === '' || value === 0 || (type === 'duration' && parseDuration(String(value)) === 0);
+    if (isZero && !field.keepsZero) return;
+    if ('always' in field) {
+      if (isAsAlways(field, type, value)) return;
+      const problem = fixedProblem(field, value);
+      const reason = field.always === null ? 'it is not supported' : `it is always ${JSON.stringify(field.always)}`;
+      if (problem === undefined) warnings.push(`field "${path}" has no effect: ${reason}`);
+      else problems.push(`invalid configuration: ${path} ${JSON.stringify(value)} ${problem}`);
+      return;
+    }
+    const texts = textsOf(field, value);
+    // As a flag's text, such an item would mean no item at all, or several.
+    const wrong = isList(value) ? texts.find((text) => text === '' || text.includes(',')) : undefined;
+    const flag = spec[field.flag];
+    if (wrong !== undefined && flag?.kind === 'list' && flag.keepsEmptyItems) {
+      problems.push(`invalid configuration: ${path} has the invalid item "${wrong}"`);
     } else {
-      const kind = field.isJoined ? 'string' : (spec[field.flag]?.kind ?? 'string');
-      const texts = textsOf(field, kind, value, expect);
-      const isZero = value === '' || value === 0 || (kind === 'duration' && parseDuration(String(value)) === 0);
-      if (!isZero || field.keepsZero) set.push({ path, field, texts });
+      set.push({ path, field, texts });
     }
   };
   const visitAll = (prefix: string, object: JsonObject): void => {
@@ -53,35 +73,44 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
   };
   const { apiVersion: _version, kind: _kind, ...fields } = file;
   visitAll('', fields);
-  return { set, warnings };
+  return { set, paths, warnings, problems };
 }
 
-type Expect = (isRight: boolean, found: Json, type: string) => void;
-
-const goKind = (value: Json): string => (isList(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value);
-
-function textsOf(field: FlagField, kind: Flag['kind'], value: Json, expect: Expect): readonly string[] {
-  const scalar = (found: Json, type: string): string => {
-    const jsonKind = type === 'float32' ? 'number' : type;
-    const hasType = type === 'int32' ? Number.isInteger(found) : goKind(found) === jsonKind;
-    expect(hasType, found, type);
-    return String(found);
-  };
-  if (field.isFloat) return [scalar(value, 'float32')];
-  if (kind === 'integer') return [scalar(value, 'int32')];
-  if (kind === 'boolean') return [scalar(value, 'bool')];
-  if (kind !== 'list') return [scalar(value, 'string')];
-  const { separator, item, values = 'string' } = field;
-  if (separator !== undefined) {
-    expect(isObject(value), value, `map[string]${values}`);
-    return Object.entries(value as JsonObject).flatMap(([key, each = null]) =>
-      each === null ? [] : [key + separator + scalar(each, values)],
-    );
+function typeOf(field: FlagField | FixedField, spec: FlagSpec): FieldType {
+  if (field.type !== undefined) return field.type;
+  if ('always' in field) {
+    if (typeof field.always === 'boolean') return 'bool';
+    return typeof field.always === 'number' ? 'int32' : 'string';
   }
-  expect(isList(value), value, item === undefined ? '[]string' : '[]object');
-  return (value as readonly Json[]).map((each) => {
-    if (item === undefined) return scalar(each, 'string');
-    expect(isObject(each) && each !== null, each, 'object');
-    return item.toFlag(each as JsonObject);
-  });
+  if (field.isFloat) return 'float32';
+  const kind = field.isJoined ? 'string' : (spec[field.flag]?.kind ?? 'string');
+  if (kind === 'integer') return 'int32';
+  if (kind === 'boolean') return 'bool';
+  if (kind !== 'list') return kind;
+  return field.separator === undefined ? { list: 'string' } : { map: field.values ?? 'string' };
+}
+
+function isAsAlways({ always }: FixedField, type: FieldType, value: Json): boolean {
+  if (type === 'duration') return parseDuration(String(value)) === parseDuration(String(always));
+  if (always === null) return typeof value === 'object' && Object.keys(value ?? {}).length === 0;
+  return jsonEqual(value, always);
+}
+
+function fixedProblem({ choices, range, isStricter }: FixedField, value: Json): string | undefined {
+  if (choices !== undefined && ![value].flat().every((item) => choices.includes(String(item)))) {
+    return `must be one of ${choices.join(', ')}`;
+  }
+  if (range !== undefined) {
+    const [min, max = Number.POSITIVE_INFINITY] = range;
+    const amount = typeof value === 'string' ? (parseDuration(value) ?? 0) : Number(value);
+    if (amount < min) return `must be ${min} or greater`;
+    if (amount > max) return `must be ${max} or less`;
+  }
+  return isStricter?.(String(value)) ? NOT_IMPLEMENTED : undefined;
+}
+
+function textsOf({ separator, item }: FlagField, value: Json): readonly string[] {
+  if (isList(value)) return value.map((each) => item?.toFlag((each ?? {}) as JsonObject) ?? String(each ?? ''));
+  if (!isObject(value)) return [String(value)];
+  return Object.entries(value).flatMap(([key, each = null]) => (each === null ? [] : [`${key}${separator}${each}`]));
 }

@@ -14,6 +14,12 @@ export interface ConfigPaths {
   readonly directory: string | undefined;
 }
 
+export interface ReadFiles extends Omit<ReadFields, 'paths'> {
+  readonly merged: JsonObject;
+  /** By the path of a field, the last file that sets it. */
+  readonly origins: ReadonlyMap<string, string>;
+}
+
 /**
  * @param current the fields that hold without files
  * @throws Error that names the file
@@ -23,14 +29,15 @@ export function readConfigFiles(
   spec: FlagSpec,
   { file, directory }: ConfigPaths,
   current: JsonObject,
-): ReadFields {
+): ReadFiles {
   const warnings: string[] = [];
+  const origins = new Map<string, string>();
   const load = (path: string, what: string): JsonObject => {
     try {
       const { fields, repeatedKeys } = decode(format, path);
       if (repeatedKeys !== undefined) warnings.push(`${path}: ${repeatedKeys.replace(/\s+/g, ' ')}`);
       // Types are checked for each file, so that the error names it.
-      readFields(format, spec, fields);
+      for (const field of readFields(format, spec, fields).paths) origins.set(field, path);
       return fields;
     } catch (cause) {
       const failure = `failed to load ${format.owner} ${what} file, path: ${path}, error: ${messageOf(cause)}`;
@@ -47,7 +54,7 @@ export function readConfigFiles(
     else warnings.push(`${path} is skipped: the name of a drop-in must end in .conf`);
   }
   const read = readFields(format, spec, merged);
-  return { set: read.set, warnings: [...warnings, ...read.warnings] };
+  return { set: read.set, warnings: [...warnings, ...read.warnings], problems: read.problems, merged, origins };
 }
 
 function decode(format: ConfigFormat, path: string) {

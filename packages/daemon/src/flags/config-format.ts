@@ -1,9 +1,17 @@
 // How the fields of a daemon's configuration file correspond to its flags.
 import { applyMergePatch, formatDuration, type Json, type JsonObject } from '@wherry/formats';
+import type { FieldType } from './field-types.ts';
 import type { FlagSpec, FlagValue } from './flags.ts';
 
-/** A field that sets a flag. Its JSON type follows from the flag's kind. */
-export interface FlagField {
+interface Field {
+  /** By default it follows from the flag's kind, or from `always`. */
+  readonly type?: FieldType;
+  /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
+  readonly keepsZero?: true;
+}
+
+/** A field that sets a flag. */
+export interface FlagField extends Field {
   readonly flag: string;
   /** The field is a map, and each item of the list flag is its key, this text and its value. */
   readonly separator?: '=' | '<';
@@ -17,13 +25,18 @@ export interface FlagField {
   readonly isFloat?: true;
   /** A relative path is relative to the folder of `--config`. */
   readonly isPath?: true;
-  /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
-  readonly keepsZero?: true;
 }
 
-/** A field without a flag, since the daemon always behaves as with this value. */
-export interface FixedField {
+/** A field without a flag. Another value than `always` gets a warning, unless it is invalid or stricter. */
+export interface FixedField extends Field {
+  /** The value with which upstream's program behaves as the daemon does; null if there is none. */
   readonly always: Json;
+  /** The values that upstream accepts, or the items of a list. */
+  readonly choices?: readonly string[];
+  /** The numbers that upstream accepts; milliseconds for a duration. */
+  readonly range?: readonly [min: number, max?: number];
+  /** Whether another value, given as on a command line, would restrict something. */
+  readonly isStricter?: (text: string) => boolean;
 }
 
 export interface ConfigFormat {
@@ -44,15 +57,24 @@ export interface ConfigFormat {
    * @param current the fields that hold without files
    */
   complete?(file: JsonObject, current: JsonObject): JsonObject;
+  /**
+   * Checks the merged files for what the descriptions of single fields cannot express.
+   * @param values those of the command line
+   * @returns problems, each of which names its field
+   */
+  validate?(file: JsonObject, values: Readonly<Record<string, FlagValue | undefined>>): readonly string[];
 }
 
 export const featureGatesField: FlagField = { flag: 'feature-gates', separator: '=', values: 'bool' };
 
 /** Logs are not buffered. kubeadm writes these fields into each configuration. */
 export const fixedLoggingFields: Readonly<Record<string, FixedField>> = {
-  'logging.flushFrequency': { always: 0 },
-  'logging.options.json.infoBufferSize': { always: '0' },
-  'logging.options.text.infoBufferSize': { always: '0' },
+  'logging.flushFrequency': { always: 0, type: 'period' },
+  'logging.options.json.infoBufferSize': { always: '0', type: 'quantity' },
+  'logging.options.json.splitStream': { always: false },
+  'logging.options.text.infoBufferSize': { always: '0', type: 'quantity' },
+  'logging.options.text.splitStream': { always: false },
+  'logging.vmodule': { always: null, type: { list: { struct: { filePattern: 'string', verbosity: 'int32' } } } },
 };
 
 /** The flags' values as a configuration file, which is what /configz shows. */

@@ -32,10 +32,14 @@ const configFormat = {
     dns: { flag: 'dns' },
     reserved: { flag: 'reserved', separator: '=' },
     featureGates: featureGatesField,
-    mode: { always: 'Webhook' },
+    mode: { always: 'Webhook', choices: ['Webhook', 'AlwaysAllow', 'Deny'], isStricter: (text) => text === 'Deny' },
   },
 };
-const daemon = { configFormat, featureGates: ['GracefulNodeShutdown', 'WatchList'] };
+const daemon = {
+  configFormat,
+  featureGates: ['GracefulNodeShutdown', 'WatchList'],
+  restrictingGates: { MemoryQoS: true },
+};
 const run = (...argv) => configure(spec, givenFlags(spec, argv, {}), daemon);
 
 let folder = '';
@@ -111,7 +115,11 @@ describe('configuration files', () => {
     [{ reserved: { cpu: 1 } }, 'json: cannot unmarshal number into Go struct field Example.reserved of type string'],
     [{ dns: 'a' }, 'json: cannot unmarshal string into Go struct field Example.dns of type []string'],
     [{ maxPods: -1 }, 'invalid configuration: maxPods (--max-pods) is -1, must be from 1 to 1000'],
-    [{ period: '5' }, 'invalid configuration: period (--period) is "5", must be a duration'],
+    [{ period: '5' }, /config.json, error: time: invalid duration "5" in Example.period/],
+    [{ mode: 1 }, 'json: cannot unmarshal number into Go struct field Example.mode of type string'],
+    [{ mode: 'webhook' }, /mode "webhook" must be one of .* \(in .*config.json\)/],
+    [{ mode: 'Deny' }, /mode "Deny" is not implemented.* \(in .*config.json\)/],
+    [{ featureGates: { MemoryQoS: true } }, /MemoryQoS=true is not implemented.*"featureGates" of .*config.json/],
     [{ featureGates: { Nope: true } }, 'unrecognized feature gate: Nope'],
   ])('refuses %j', (fields, problem) => {
     expect(() => run(file(fields))).toThrow(problem);
@@ -175,6 +183,19 @@ describe('--feature-gates', () => {
     ['locked in 1.35', 'InPlacePodVerticalScaling=false'],
   ])('accepts a gate that is %s', (_, text) => {
     expect(() => run(`--feature-gates=${text}`)).not.toThrow();
+  });
+
+  it.each([
+    ['ImageVolume=false', 'feature gate ImageVolume=false is not implemented'],
+    ['AllBeta=false', 'feature gate ImageVolume=false, which AllBeta=false sets, is not implemented'],
+    ['AllAlpha=true', 'feature gate MemoryQoS=true, which AllAlpha=true sets, is not implemented'],
+    ['AllBeta=false,ImageVolume=true', undefined],
+    ['AllAlpha=false,AllBeta=true,MemoryQoS=false', undefined],
+  ])('with %s, refuses only what would restrict', (text, problem) => {
+    const restrictingGates = { ImageVolume: false, MemoryQoS: true };
+    const read = () => configure(spec, givenFlags(spec, [`--feature-gates=${text}`], {}), { restrictingGates });
+    if (problem === undefined) expect(read).not.toThrow();
+    else expect(read).toThrow(problem);
   });
 
   it('names each gate that has no effect', () => {

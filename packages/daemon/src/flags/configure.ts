@@ -11,6 +11,8 @@ export interface Configurable {
   readonly configFormat?: ConfigFormat;
   /** The feature gates that it acts on, all of them on by default. Any other is warned of. */
   readonly featureGates?: readonly string[];
+  /** Gates that it does not act on, each with the value that would restrict something. That value is refused. */
+  readonly restrictingGates?: Readonly<Record<string, boolean>>;
 }
 
 export interface Configured<S extends FlagSpec> {
@@ -18,35 +20,57 @@ export interface Configured<S extends FlagSpec> {
   readonly disabledGates?: ReadonlySet<string>;
   /** One for each setting that has no effect. */
   readonly warnings?: readonly string[];
+  /** Adds field and file to a problem that names a setting from a file. */
+  locate?(problem: string): string;
 }
 
 const GATES = 'feature-gates';
+
+/** Where a setting comes from. */
+interface Origin {
+  readonly file: string;
+  readonly path: string;
+  /** What a problem may call it: the field's path, its flag, or the gates that it sets. */
+  readonly names: readonly string[];
+}
+
+function locate(problem: string, origins: readonly Origin[]): string {
+  const words = problem.split(/[^\w.-]+/);
+  const named = origins.filter(({ names }) => names.some((name) => words.includes(name)));
+  const places = named.map(({ path, file }) => (words.includes(path) ? file : `field "${path}" of ${file}`));
+  return places.length === 0 ? problem : `${problem} (in ${[...new Set(places)].join(', ')})`;
+}
 
 /** @throws FlagError with all problems */
 export function configure<S extends FlagSpec>(spec: S, given: GivenFlags, daemon: Configurable): Configured<S> {
   const texts = new Map(given.texts);
   const problems = [...given.problems];
-  const warnings = daemon.configFormat ? applyFiles(daemon.configFormat, spec, texts, problems) : [];
+  const { warnings = [], origins = [] } = daemon.configFormat
+    ? applyFiles(daemon.configFormat, spec, texts, problems)
+    : {};
+  const located = (problem: string): string => locate(problem, origins);
   const items = (texts.get(GATES) ?? []).flatMap((text) => text.split(',')).filter((item) => item !== '');
-  const gates = readFeatureGates(items, daemon.featureGates ?? [], daemon.configFormat !== undefined);
+  const gates = readFeatureGates(
+    items,
+    daemon.featureGates ?? [],
+    daemon.configFormat !== undefined,
+    daemon.restrictingGates,
+  );
   texts.set(
     GATES,
     Object.entries(gates.given).map(([name, value]) => `${name}=${value}`),
   );
-  const flags = flagValues(spec, { texts, problems: [...problems, ...gates.problems] });
-  return { flags, disabledGates: gates.disabled, warnings: [...warnings, ...gates.warnings] };
+  const flags = flagValues(spec, { texts, problems: [...problems, ...gates.problems].map(located) });
+  return { flags, disabledGates: gates.disabled, warnings: [...warnings, ...gates.warnings], locate: located };
 }
 
-/**
- * Adds the files' fields to `texts`, and their problems to `problems`.
- * @returns warnings
- */
+/** Adds the files' fields to `texts`, and their problems to `problems`. */
 function applyFiles(
   format: ConfigFormat,
   spec: FlagSpec,
   texts: Map<string, readonly string[]>,
   problems: string[],
-): readonly string[] {
+): { readonly warnings: readonly string[]; readonly origins: readonly Origin[] } {
   // Problems of the command line are reported with the final values.
   const current = Object.fromEntries(
     Object.entries(spec).map(([name, flag]) => {
@@ -56,15 +80,23 @@ function applyFiles(
   );
   const paths = { file: texts.get('config')?.at(-1), directory: texts.get('config-dir')?.at(-1) };
   const warnings: string[] = [];
+  const origins = new Map<string, Origin>();
   try {
     const read = readConfigFiles(format, spec, paths, configurationOf(format, spec, current));
     warnings.push(...read.warnings);
+    problems.push(...read.problems, ...(format.validate?.(read.merged, current) ?? []));
+    for (const [path, file] of read.origins) origins.set(path, { file, path, names: [path] });
     for (const { path, field, texts: ofFile } of read.set) {
       const { flag: name } = field;
       const flag = spec[name];
       if (flag === undefined) throw new Error(`Field ${path} names the unknown flag --${name}`);
       const ofLine = texts.get(name);
       const fileWins = ofLine === undefined || format.overrides(name, current);
+      const origin = origins.get(path);
+      const aliases = name === GATES ? ofFile.map((text) => text.replace(/=.*/, '')) : [`--${name}`];
+      if (origin !== undefined && (fileWins || name === GATES))
+        origins.set(path, { ...origin, names: [path, ...aliases] });
+      else origins.delete(path);
       const invalid: string[] = [];
       const value = parseValue(name, flag, ofFile, invalid);
       if (name === GATES) texts.set(name, fileWins ? [...(ofLine ?? []), ...ofFile] : [...ofFile, ...ofLine]);
@@ -77,5 +109,5 @@ function applyFiles(
   } catch (error) {
     throw new FlagError([...problems, messageOf(error)]);
   }
-  return warnings;
+  return { warnings, origins: [...origins.values()] };
 }

@@ -1,5 +1,6 @@
 // Upstream: k8s.io/component-base/featuregate/feature_gate.go.
 
+import { NOT_IMPLEMENTED } from './fixed-flags.ts';
 import { knownGates } from './known-gates.ts';
 import { parseBoolean } from './upstream-syntax.ts';
 
@@ -18,8 +19,14 @@ const groups: Readonly<Record<string, string>> = { ALPHA: 'AllAlpha', BETA: 'All
  * @param items each `Name=true` or `Name=false`; a later one wins
  * @param own the gates that this daemon acts on
  * @param isMap upstream's kubelet and proxy parse the flag as a map, with other messages
+ * @param restricting by gate, the value with which upstream's program restricts something and this daemon does not
  */
-export function readFeatureGates(items: readonly string[], own: readonly string[], isMap: boolean): FeatureGates {
+export function readFeatureGates(
+  items: readonly string[],
+  own: readonly string[],
+  isMap: boolean,
+  restricting: Readonly<Record<string, boolean>> = {},
+): FeatureGates {
   const given = new Map<string, boolean>();
   const problems: string[] = [];
   const warnings: string[] = [];
@@ -55,6 +62,14 @@ export function readFeatureGates(items: readonly string[], own: readonly string[
           : `has an effect only on ${members.join(', ')}`;
       warnings.push(`feature gate ${name}=${value} ${effect}`);
     }
+  }
+  for (const [name, value] of Object.entries(restricting)) {
+    const gate = knownGates.get(name);
+    // A group only counts where it changes the default, so that AllAlpha=false and AllBeta=true restrict nothing.
+    const setter = given.has(name) || gate?.default === value ? name : (groups[gate?.stage ?? ''] ?? name);
+    if (given.get(setter) !== value) continue;
+    const source = setter === name ? '' : `, which ${setter}=${value} sets,`;
+    problems.push(`feature gate ${name}=${value}${source} ${NOT_IMPLEMENTED}`);
   }
   const isEnabled = (name: string): boolean | undefined => {
     const gate = knownGates.get(name);

@@ -4,12 +4,33 @@ import { type Flag, FlagError, type FlagSpec } from './flags.ts';
 /** By flag, the value that describes what the daemon does anyway. Giving that value is always right. */
 type FixedValues = Readonly<Record<string, string | number | boolean>>;
 
+/** A setting whose other values restrict in one direction only. */
+export interface OneWaySetting<Value = FixedValues[string]> {
+  /** What the daemon does anyway. */
+  readonly always: Value;
+  /** @param text another value, as on a command line */
+  isStricter(text: string): boolean;
+}
+
+/** A limit that the daemon cannot lower. */
+export function fixedLimit(always: number): OneWaySetting {
+  return { always, isStricter: (text) => Number(text) < always };
+}
+
+export const NOT_IMPLEMENTED = 'is not implemented, and ignoring it would not be safe';
+
 /** Flags of upstream's program that cannot change what the daemon does. */
 export interface FixedFlags {
   /** They only tune upstream's implementation, or add diagnostics. Another value gets a warning. */
   readonly ignored: FixedValues;
   /** Another value would restrict access or change where data goes, so the daemon does not start with it. */
   readonly refused: FixedValues;
+  /** A stricter value is refused, and a looser one gets a warning. */
+  readonly oneWay?: Readonly<Record<string, OneWaySetting>>;
+}
+
+function valuesOf(oneWay: FixedFlags['oneWay'] = {}): FixedValues {
+  return Object.fromEntries(Object.entries(oneWay).map(([name, { always }]) => [name, always]));
 }
 
 /** Those that the API server, the scheduler and the controller manager share. */
@@ -38,39 +59,47 @@ export const fixedServerFlags: FixedFlags = {
 };
 
 /** For the parser. */
-export function specOfFixed({ ignored, refused }: FixedFlags): FlagSpec {
+export function specOfFixed({ ignored, refused, oneWay }: FixedFlags): FlagSpec {
   const flagOf = (value: FixedValues[string]): Flag => {
     const common = { optional: true, help: '' } as const;
     if (typeof value === 'boolean') return { kind: 'boolean', ...common };
     return { kind: typeof value === 'number' ? 'integer' : 'string', ...common };
   };
-  return Object.fromEntries(Object.entries({ ...ignored, ...refused }).map(([name, value]) => [name, flagOf(value)]));
+  const all = { ...ignored, ...refused, ...valuesOf(oneWay) };
+  return Object.fromEntries(Object.entries(all).map(([name, value]) => [name, flagOf(value)]));
 }
 
 /**
  * @returns warnings
  * @throws FlagError
  */
-export function checkFixed({ ignored, refused }: FixedFlags, values: Readonly<Record<string, unknown>>): string[] {
+export function checkFixed(flags: FixedFlags, values: Readonly<Record<string, unknown>>): string[] {
+  const { ignored, refused, oneWay } = flags;
   const changed = (fixed: FixedValues): string[] =>
-    Object.keys(fixed)
-      .filter((name) => values[name] !== undefined && comparable(values[name]) !== comparable(fixed[name]))
-      .map((name) => `--${name}=${values[name]}`);
-  const problems = changed(refused).map((flag) => `${flag} is not implemented, and ignoring it would not be safe`);
+    Object.keys(fixed).filter(
+      (name) => values[name] !== undefined && comparable(values[name]) !== comparable(fixed[name]),
+    );
+  const others = changed({ ...ignored, ...valuesOf(oneWay) });
+  const stricter = others.filter((name) => oneWay?.[name]?.isStricter(String(values[name])));
+  const problems = [...changed(refused), ...stricter].map((name) => `--${name}=${values[name]} ${NOT_IMPLEMENTED}`);
   if (problems.length > 0) throw new FlagError(problems);
-  return changed(ignored).map((flag) => `${flag} has no effect`);
+  return others.map((name) => `--${name}=${values[name]} has no effect`);
 }
 
 const comparable = (value: unknown): unknown => parseDuration(String(value)) ?? value;
 
 /** For the end of --help. */
-export function describeFixed({ ignored, refused }: FixedFlags): string {
+export function describeFixed({ ignored, refused, oneWay }: FixedFlags): string {
   const section = (title: string, fixed: FixedValues): string[] => {
     const lines = Object.entries(fixed).map(([name, value]) => `    --${name}=${value}`);
     return lines.length === 0 ? [] : ['', title, ...lines.sort()];
   };
   return [
     ...section("Flags of upstream's program for which any other value has no effect:", ignored),
+    ...section(
+      "Flags of upstream's program for which a stricter value is refused, and a looser one has no effect:",
+      valuesOf(oneWay),
+    ),
     ...section("Flags of upstream's program for which any other value is refused:", refused),
     '',
   ].join('\n');

@@ -26,6 +26,8 @@ export interface DurationFlag extends Common<number> {
 /** Comma-separated, and the flag may be repeated. */
 export interface ListFlag extends Common<readonly string[]> {
   readonly kind: 'list';
+  /** `a,,b` has three items, so that the daemon can refuse the empty one. Otherwise `,` would mean no restriction. */
+  readonly keepsEmptyItems?: true;
 }
 export type Flag = StringFlag | IntegerFlag | BooleanFlag | DurationFlag | ListFlag;
 export type FlagSpec = Readonly<Record<string, Flag>>;
@@ -166,8 +168,10 @@ export function parseValue(
       if (value === undefined) problems.push(`--${name} is "${text}", must be a duration such as 10s or 1m30s`);
       return value;
     }
-    case 'list':
-      return texts.flatMap((part) => part.split(',')).filter((part) => part !== '');
+    case 'list': {
+      const items = texts.flatMap((part) => (part === '' ? [] : part.split(',')));
+      return flag.keepsEmptyItems ? items : items.filter((item) => item !== '');
+    }
   }
 }
 

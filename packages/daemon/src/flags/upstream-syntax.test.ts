@@ -1,7 +1,7 @@
 // The messages and exit codes are those of Kubernetes 1.34.3 and etcd 3.5.16.
 import { expect, test } from 'vitest';
-import { checkFixed } from './fixed-flags.ts';
-import { translateArguments } from './upstream-syntax.ts';
+import { checkFixed, fixedLimit } from './fixed-flags.ts';
+import { translateArguments, unknownEtcdVariables } from './upstream-syntax.ts';
 
 const spec = {
   v: { kind: 'integer' },
@@ -51,4 +51,16 @@ test('a flag that is not implemented is silent only with the value that holds an
   expect(checkFixed(fixed, { profiling: false, period: '60s', crl: '' })).toEqual([]);
   expect(checkFixed(fixed, { profiling: true })).toEqual(['--profiling=true has no effect']);
   expect(() => checkFixed(fixed, { crl: 'a' })).toThrow('--crl=a is not implemented');
+});
+
+test('a fixed limit may be raised with a warning, but not lowered', () => {
+  const fixed = { ignored: {}, refused: {}, oneWay: { learners: fixedLimit(1) } };
+  expect(checkFixed(fixed, { learners: 1 })).toEqual([]);
+  expect(checkFixed(fixed, { learners: 2 })).toEqual(['--learners=2 has no effect']);
+  expect(() => checkFixed(fixed, { learners: 0 })).toThrow('--learners=0 is not implemented');
+});
+
+test('a misspelt ETCD_ variable is named', () => {
+  const environment = { ETCD_PRE_VOTE: 'true', ETCD_PREVOTE: 'true', ETCDCTL_API: '3' };
+  expect(unknownEtcdVariables(spec, environment)).toEqual(['ETCD_PREVOTE']);
 });

@@ -141,9 +141,17 @@ const etcdSyntax: Syntax = {
   stray: (words) => new Error(`'${words[0]}' is not a valid flag`),
 };
 
+const etcdVariable = (name: string): string => `ETCD_${name.replaceAll('-', '_').toUpperCase()}`;
+
+/** etcd warns of these too, since a misspelt variable would otherwise be lost in silence. */
+export function unknownEtcdVariables(spec: FlagSpec, environment: Environment): readonly string[] {
+  const known = new Set(Object.keys(spec).map(etcdVariable));
+  return Object.keys(environment).filter((variable) => variable.startsWith('ETCD_') && !known.has(variable));
+}
+
 function addEtcdVariables(spec: FlagSpec, environment: Environment, given: Map<string, readonly string[]>): void {
   for (const [name, flag] of Object.entries(spec)) {
-    const variable = `ETCD_${name.replaceAll('-', '_').toUpperCase()}`;
+    const variable = etcdVariable(name);
     const text = environment[variable];
     // Build scripts use ETCD_VERSION for the release that they download.
     if (!text || name === 'version') continue;

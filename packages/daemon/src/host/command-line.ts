@@ -5,7 +5,7 @@ import type { Configurable, Configured } from '../flags/configure.ts';
 import { checkFixed, describeFixed, type FixedFlags, specOfFixed } from '../flags/fixed-flags.ts';
 import { describeFlags, FlagError, type FlagSpec, type FlagValues, flagValues, givenFlags } from '../flags/flags.ts';
 import { asksForStandIn, type StandIn, standInFlags, withUpstreamDefaults } from '../flags/stand-in.ts';
-import { translateArguments, UsageError } from '../flags/upstream-syntax.ts';
+import { translateArguments, UsageError, unknownEtcdVariables } from '../flags/upstream-syntax.ts';
 import { inGoWording } from '../logging/go-wording.ts';
 import { versionInfo, versionText } from '../ops/version.ts';
 import { createLogger } from './pino-logger.ts';
@@ -105,15 +105,32 @@ async function read<S extends FlagSpec>(
     hasGates || hasFiles
       ? (await import('../flags/configure.ts')).configure(spec, given, daemon)
       : { flags: flagValues(spec, given) };
-  const { flags, disabledGates } = configured;
+  const { flags } = configured;
   const mitigations = mitigationsOf(flags as FlagValues<typeof failureFlags>);
+  const variables = standIn?.program === 'etcd' ? unknownEtcdVariables(known, process.env) : [];
   const warnings = [
+    ...variables.map((variable) => `unrecognized environment variable ${variable}`),
     ...(configured.warnings ?? []),
     ...checkFixed(fixedFlags, flags),
-    ...(daemon.check?.(flags, disabledGates) ?? []),
+    ...checkSettings(daemon, configured),
   ];
   if (flags['check-flags'] === true) return warnings.map((warning) => `${name}: ${warning}\n`).join('');
   return { ...configured, mitigations, warnings };
+}
+
+/**
+ * @returns warnings
+ * @throws FlagError that names the files of the settings concerned
+ */
+function checkSettings<S extends FlagSpec>(
+  daemon: Pick<CommandLine<S>, 'check'>,
+  { flags, disabledGates, locate = (problem) => problem }: Configured<S>,
+): readonly string[] {
+  try {
+    return daemon.check?.(flags, disabledGates) ?? [];
+  } catch (error) {
+    throw new FlagError((error instanceof FlagError ? error.problems : [messageOf(error)]).map(locate));
+  }
 }
 
 /** @returns the exit code */

@@ -7,7 +7,12 @@ export const tlsPolicyFlags = {
     optional: true,
     help: 'VersionTLS12 or VersionTLS13; earlier versions are never served',
   },
-  'tls-cipher-suites': { kind: 'list', default: [], help: "cipher suites to allow with TLS 1.2, by IANA's names" },
+  'tls-cipher-suites': {
+    kind: 'list',
+    keepsEmptyItems: true,
+    default: [],
+    help: "cipher suites to allow with TLS 1.2, by IANA's names",
+  },
 } as const;
 
 /** What a server restricts its handshakes to. Spread it after `serverOptions`. */

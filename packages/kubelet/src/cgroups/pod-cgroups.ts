@@ -34,7 +34,7 @@ export interface PodCgroupsOptions {
   /** Maximum of processes in a pod; 0 or less for the node's limit. */
   readonly podPidsMax: number;
   /** What all pods of the node may use together. */
-  readonly node: CgroupLimits;
+  readonly node: CgroupUpdate;
 }
 
 type Controller = CgroupFile['controller'];

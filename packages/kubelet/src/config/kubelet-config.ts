@@ -9,9 +9,9 @@ import type { ImageGcPolicy } from '../images/plan/image-gc.ts';
 import type { PullVerification } from '../images/plan/pull-verification.ts';
 import type { PullLimits } from '../images/pull-queue.ts';
 import type { PodLogsSettings } from '../logs/pod-logs.ts';
-import type { NodeAmounts, NodeDescription } from '../node/plan/node-object.ts';
+import type { NodeDescription } from '../node/plan/node-object.ts';
 import type { ShutdownGrace } from '../shutdown/plan/shutdown-order.ts';
-import { allocatableOf } from './reservation.ts';
+import { allocatableOf, type ReservedAmounts } from './reservation.ts';
 
 export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' | 'providerId'> {
   readonly nodeName: string;
@@ -31,11 +31,15 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   /** `--pod-network=vxlan`. */
   readonly asksForOverlay?: boolean;
   readonly podsMax: number;
+  /** Lowers `podsMax` on a node with few cores. 0 or absent for no such limit. */
+  readonly podsPerCore?: number;
+  /** Images in the node's status; -1 for all. By default 50. */
+  readonly statusImagesMax?: number;
   readonly cpu: string | undefined;
   readonly memory: string | undefined;
   readonly capacityDivisor: number;
   /** What the node keeps from its pods. Undefined on hollow nodes, which evict nothing. */
-  readonly reserved?: { readonly amounts: NodeAmounts; readonly hardThresholds: readonly Threshold[] };
+  readonly reserved?: { readonly amounts: ReservedAmounts; readonly hardThresholds: readonly Threshold[] };
   readonly port: number;
   readonly statusCheckMs: number;
   readonly leaseSeconds: number;
@@ -81,7 +85,8 @@ export function describeNode(
     memoryBytes: config.memory === undefined ? share(host.memoryBytes) : quantityToNumber(config.memory),
     ephemeralStorageBytes: share(host.diskBytes),
   };
-  const { reserved } = config;
+  const { reserved, podsPerCore = 0, statusImagesMax } = config;
+  const cores = Math.ceil(capacity.cpuMillis / 1000);
   return {
     name: config.nodeName,
     ips: config.nodeIps,
@@ -91,7 +96,8 @@ export function describeNode(
     ...pick(config, 'hasCloudProvider', 'providerId'),
     ...capacity,
     ...(reserved && { allocatable: allocatableOf(capacity, reserved.amounts, reserved.hardThresholds) }),
-    podsMax: config.podsMax,
+    podsMax: podsPerCore > 0 ? Math.min(config.podsMax, podsPerCore * cores) : config.podsMax,
+    ...(statusImagesMax !== undefined && { statusImagesMax }),
     kubeletPort: config.port,
   };
 }

@@ -4,26 +4,31 @@ import { messageOf } from '@wherry/formats';
 import type { Signal, Threshold } from '../eviction/plan/eviction.ts';
 import { defaultMemoryReserve, MEMORY_THRESHOLD_BYTES, type NodeAmounts } from '../node/plan/node-object.ts';
 
-const amountNames = new Map<string, keyof NodeAmounts>([
+export interface ReservedAmounts extends NodeAmounts {
+  readonly processes: number;
+}
+
+const amountNames = new Map<string, keyof ReservedAmounts>([
   ['cpu', 'cpuMillis'],
   ['memory', 'memoryBytes'],
   ['ephemeral-storage', 'ephemeralStorageBytes'],
+  ['pid', 'processes'],
 ]);
 
 /**
- * The sum of --kube-reserved and --system-reserved. Upstream's `pid` is accepted and not counted.
+ * The sum of --kube-reserved and --system-reserved.
  * @param flags by flag name, each item `resource=quantity`
  * @throws Error with upstream's message
  */
-export function parseReserved(flags: Readonly<Record<string, readonly string[]>>): NodeAmounts {
-  const sum = { cpuMillis: 0, memoryBytes: 0, ephemeralStorageBytes: 0 };
+export function parseReserved(flags: Readonly<Record<string, readonly string[]>>): ReservedAmounts {
+  const sum = { cpuMillis: 0, memoryBytes: 0, ephemeralStorageBytes: 0, processes: 0 };
   for (const [flag, items] of Object.entries(flags)) {
     const invalid = (why: string) => new Error(`--${flag} value failed to parse: ${why}`);
     const pairs = new Map(items.map((item) => item.split('=').map((text) => text.trim())).map(([k = '', v]) => [k, v]));
     for (const [resource, text] of pairs) {
       const name = amountNames.get(resource);
       if (text === undefined) throw invalid('malformed pair, expect string=string');
-      if (name === undefined && resource !== 'pid') throw invalid(`cannot reserve "${resource}" resource`);
+      if (name === undefined) throw invalid(`cannot reserve "${resource}" resource`);
       let amount: number;
       try {
         amount = resource === 'cpu' ? milliValue(text) : quantityToNumber(text);
@@ -31,7 +36,7 @@ export function parseReserved(flags: Readonly<Record<string, readonly string[]>>
         throw invalid(`failed to parse quantity "${text}" for "${resource}" resource: ${messageOf(error)}`);
       }
       if (amount < 0) throw invalid(`resource quantity for "${resource}" cannot be negative: ${text}`);
-      if (name !== undefined) sum[name] += Math.ceil(amount);
+      sum[name] += Math.ceil(amount);
     }
   }
   return sum;

@@ -24,6 +24,12 @@ export async function requireNoSwap(proc = '/proc'): Promise<void> {
 }
 
 /** @throws Error with upstream's message */
+export async function requireCgroupV2(mount = '/sys/fs/cgroup'): Promise<void> {
+  if ((await readFile(join(mount, 'cgroup.controllers')).catch(unlessMissing)) !== undefined) return;
+  throw new Error('failCgroupV1 (--fail-cgroupv1): kubelet is configured to not run on a host using cgroup v1');
+}
+
+/** @throws Error with upstream's message */
 export async function requireKernelTunables(proc = '/proc'): Promise<void> {
   const problems: string[] = [];
   for (const [name, expected] of Object.entries(kernelTunables)) {

@@ -83,7 +83,7 @@ const REPORT_RETRY_MS = 10_000;
 const REPORT_ATTEMPTS = 5;
 const REGISTER_RETRY_MS_MIN = 100;
 const REGISTER_RETRY_MS_MAX = 7_000;
-/** Upstream's --node-status-max-images. */
+/** The default of --node-status-max-images. */
 const IMAGES_MAX = 50;
 const IMAGES_WAIT_MS_MAX = 5_000;
 const IMAGES_READ_MS = 60_000;
@@ -217,10 +217,11 @@ export class NodeStatusManager {
     if (runtimeWaitMs !== undefined) await waitAtMost(clock, runtimeWaitMs, Promise.allSettled([runtime.version()]));
     const nowMs = clock.now();
     this.#base ??= nodeStatusBase(description, await this.#options.systemInfo());
+    const { statusImagesMax = IMAGES_MAX } = description;
     const images = (await this.#readImages())
       .filter(({ names }) => names.length > 0)
       .sort((left, right) => right.sizeBytes - left.sizeBytes)
-      .slice(0, IMAGES_MAX);
+      .slice(0, statusImagesMax < 0 ? undefined : statusImagesMax);
     return {
       ...withDevices(this.#base, this.#options.devices?.() ?? {}),
       features: { supplementalGroupsPolicy: this.#options.runtime.hasGroupsPolicy ?? true },

@@ -10,7 +10,8 @@ import { UserspaceDataplane, type UserspaceDataplaneOptions } from '../dataplane
 import { familiesOf } from '../plan/addresses.ts';
 import { CHAIN_PREFIX, ownLayout, sampleRules } from '../plan/iptables-rules.ts';
 
-export type DataplaneOptions = IptablesOptions & UserspaceDataplaneOptions & { readonly ipvsScheduler: string };
+export type DataplaneOptions = IptablesOptions &
+  UserspaceDataplaneOptions & { readonly ipvsScheduler: string; readonly hasStrictArp?: boolean };
 
 /** Upstream's words. */
 const IPVS_DEPRECATION =
@@ -57,7 +58,12 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
   if (wanted === 'ipvs') {
     const found = (await probeIpvs(run, options.ipvsScheduler)) ?? (await probeNftables(run, families));
     if (typeof found === 'string') {
-      const rules = new IpvsRules(options, new NftablesRules(options, found), options.ipvsScheduler);
+      const rules = new IpvsRules(
+        options,
+        new NftablesRules(options, found),
+        options.ipvsScheduler,
+        options.hasStrictArp,
+      );
       return { dataplane: new KernelDataplane(rules, options), passedOver };
     }
     passedOver.push(found.reason);

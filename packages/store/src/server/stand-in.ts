@@ -1,5 +1,6 @@
-import { type FixedFlags, type LogLevel, platformName, type StandIn } from '@wherry/daemon';
-import { ETCD_VERSION, GRPC_CALLS_MAX } from '../schema/limits.ts';
+import { type FixedFlags, fixedLimit, type LogLevel, platformName, type StandIn } from '@wherry/daemon';
+import { formatDuration, parseDuration } from '@wherry/formats';
+import { ETCD_VERSION, GRPC_CALLS_MAX, GRPC_PING_INTERVAL_MS_MIN } from '../schema/limits.ts';
 import { checkAsEtcd } from './etcd-refusals.ts';
 import { certificateFlags, type StoreFlags } from './flags.ts';
 
@@ -42,7 +43,6 @@ const formerlyExperimental = {
   'downgrade-check-time': '5s',
   'enable-distributed-tracing': false,
   'memory-mlock': false,
-  'max-learners': 1,
   'warning-apply-duration': '100ms',
   'warning-unary-request-duration': '300ms',
 };
@@ -63,29 +63,45 @@ export const fixedFlags: FixedFlags = {
     'experimental-enable-lease-checkpoint-persist': false,
     'experimental-stop-grpc-service-on-defrag': false,
     'grpc-keepalive-interval': '2h',
-    'grpc-keepalive-min-time': '5s',
     'grpc-keepalive-timeout': '20s',
     'initial-election-tick-advance': true,
     'log-format': 'json',
     'log-outputs': 'stderr',
     logger: 'zap',
-    'max-concurrent-streams': GRPC_CALLS_MAX,
     'max-snapshots': 5,
     'max-wals': 5,
     'socket-reuse-address': true,
     'socket-reuse-port': false,
     'strict-reconfig-check': true,
   },
+  oneWay: {
+    'experimental-max-learners': fixedLimit(1),
+    'grpc-keepalive-min-time': {
+      always: formatDuration(GRPC_PING_INTERVAL_MS_MIN),
+      isStricter: (text) => (parseDuration(text) ?? 0) > GRPC_PING_INTERVAL_MS_MIN,
+    },
+    // etcd takes 0 for no limit.
+    'max-concurrent-streams': {
+      always: GRPC_CALLS_MAX,
+      isStricter: (text) => text !== '0' && Number(text) < GRPC_CALLS_MAX,
+    },
+    'max-learners': fixedLimit(1),
+  },
   refused: {
     'auth-token': 'simple',
     'auto-tls': false,
     'client-cert-allowed-hostname': '',
+    'client-cert-file': '',
     'client-crl-file': '',
+    'client-key-file': '',
     'config-file': '',
     cors: '*',
     discovery: '',
+    'discovery-endpoints': '',
     'discovery-srv': '',
+    'discovery-token': '',
     'experimental-peer-skip-client-san-verification': true,
+    'force-new-cluster-bump-amount': 0,
     'host-whitelist': '*',
     'listen-client-http-urls': '',
     'peer-auto-tls': false,

@@ -30,6 +30,8 @@ export interface NodeDescription extends NodeAmounts {
   /** By default the capacity less upstream's default eviction thresholds. */
   readonly allocatable?: NodeAmounts;
   readonly podsMax: number;
+  /** Images in its status; -1 for all. By default 50. */
+  readonly statusImagesMax?: number;
   readonly kubeletPort: number;
 }
 

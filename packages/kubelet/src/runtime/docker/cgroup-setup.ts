@@ -6,7 +6,7 @@ import { messageOf } from '@wherry/formats';
 import { createRequest } from '@wherry/images';
 import type Docker from 'dockerode';
 import { prepareNodeCgroups } from '../../cgroups/node-cgroups.ts';
-import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
+import type { CgroupUpdate } from '../../cgroups/plan/pod-cgroup.ts';
 import { type CgroupMount, cgroupMounts, cgroupPaths } from '../../cgroups/plan/resource-usage.ts';
 import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import type { RunCommand } from '../../host/commands.ts';
@@ -21,7 +21,7 @@ const defaultParents: Readonly<Record<string, string>> = { cgroupfs: '/docker', 
 export async function setUpPodCgroups(
   docker: Docker,
   settings: NodeSettings,
-  node: CgroupLimits,
+  node: CgroupUpdate,
   run: RunCommand,
   logger: Logger,
 ): Promise<PodCgroups | undefined> {

@@ -8,7 +8,7 @@ import { type Clock, type FaultInjector, type Logger, shortSocketPath } from '@w
 import { SANDBOX_IMAGE_REFERENCE } from '@wherry/images';
 import Docker from 'dockerode';
 import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
-import type { CgroupLimits } from '../../cgroups/plan/container-cgroup.ts';
+import type { CgroupUpdate } from '../../cgroups/plan/pod-cgroup.ts';
 import { runCommand } from '../../host/commands.ts';
 import type { LogLimits } from '../runtime.ts';
 import { DockerRuntime } from './docker-runtime.ts';
@@ -21,7 +21,7 @@ export interface ConnectOptions {
   readonly nodeContainer: string | undefined;
   readonly podPidsMax: number;
   /** What all pods of the node may use together. */
-  readonly podLimits: CgroupLimits;
+  readonly podLimits: CgroupUpdate;
   readonly logLimits: LogLimits;
   readonly timeCgroups?: CgroupTimer;
   readonly clock: Clock;

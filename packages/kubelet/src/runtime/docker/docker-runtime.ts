@@ -9,6 +9,7 @@ import type { ContainerCreateOptions } from 'dockerode';
 import type { CgroupTimer } from '../../cgroups/cgroup-timer.ts';
 import { ContainerCgroups } from '../../cgroups/container-cgroups.ts';
 import { type CgroupLimits, type CgroupSettings, roundedQuota } from '../../cgroups/plan/container-cgroup.ts';
+import type { CgroupUpdate } from '../../cgroups/plan/pod-cgroup.ts';
 import type { MemoryUsage, ResourceUsage } from '../../cgroups/plan/resource-usage.ts';
 import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import type { RunCommand } from '../../host/commands.ts';
@@ -57,7 +58,7 @@ export interface DockerRuntimeOptions extends NodeSettings {
   readonly logger: Logger;
   readonly run: RunCommand;
   /** What all pods of the node may use together. */
-  readonly podLimits: CgroupLimits;
+  readonly podLimits: CgroupUpdate;
 }
 
 export class DockerRuntime implements Runtime {

@@ -36,3 +36,22 @@ it('deletes drained endpoints when asked to, and not when it checks its rules', 
   await rules.deleteDrainedEndpoints();
   expect(inputs).toEqual(['-d --tcp-service 10.96.0.5:80 -r 10.244.1.2:8080\n']);
 });
+
+it.each([true, false])('restricts ARP only if it is asked to: %s', async (hasStrictArp) => {
+  const commands: string[] = [];
+  const run: RunCommand = async (argv) => {
+    commands.push(argv.join(' '));
+    return { code: 0, stdout: '', stderr: '' };
+  };
+  const ranges = { clusterCidrs: [], nodePortCidrs: [], serviceCidrs: [] };
+  const options = {
+    ranges,
+    run,
+    localAddresses: () => new Set<string>(),
+    clock: new VirtualClock(),
+    logger: silentLogger,
+  };
+  const nftables = { resync: async () => undefined } as unknown as NftablesRules;
+  await new IpvsRules(options, nftables, 'rr', hasStrictArp).resync([], ['IPv4']);
+  expect(/echo 1 >arp_ignore && echo 2 >arp_announce/.test(commands.join())).toBe(hasStrictArp);
+});

@@ -25,6 +25,9 @@ const ENABLE_SETTINGS = 'cd /proc/sys/net/ipv4/vs && for name; do echo 1 >"$name
 const ALLOW_PORT_REUSE =
   'case $(cat /proc/sys/kernel/osrelease) in 4.* | 5.[0-8].*) echo 0 >/proc/sys/net/ipv4/vs/conn_reuse_mode ;; esac';
 
+/** The node then answers and asks by ARP only with the addresses of the interface concerned. */
+const ENABLE_STRICT_ARP = 'cd /proc/sys/net/ipv4/conf/all && echo 1 >arp_ignore && echo 2 >arp_announce';
+
 interface IpvsPlan {
   /** Input for `ipvsadm --restore` that turns the kernel's virtual servers into the wanted ones. */
   readonly changes: readonly string[];
@@ -62,10 +65,12 @@ export class IpvsRules implements KernelRules {
   readonly #options: KernelDataplaneOptions;
   readonly #nftables: NftablesRules;
   readonly #scheduler: string;
+  readonly #hasStrictArp: boolean;
   readonly #rules = new Map<string, ServiceRule>();
   #nodeAddresses: ReadonlySet<string> = new Set();
 
-  constructor(options: KernelDataplaneOptions, nftables: NftablesRules, scheduler: string) {
+  constructor(options: KernelDataplaneOptions, nftables: NftablesRules, scheduler: string, hasStrictArp = false) {
+    this.#hasStrictArp = hasStrictArp;
     this.#options = options;
     this.#nftables = nftables;
     this.#scheduler = scheduler;
@@ -78,6 +83,7 @@ export class IpvsRules implements KernelRules {
       await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
     }
     await call(run, ['sh', '-c', `${ENABLE_SETTINGS} && ${ALLOW_PORT_REUSE}`, 'sh', ...SETTINGS]);
+    if (this.#hasStrictArp) await call(run, ['sh', '-c', ENABLE_STRICT_ARP]);
     this.#nodeAddresses = this.#currentAddresses();
     this.#rules.clear();
     for (const rule of rules) this.#rules.set(rule.key, rule);

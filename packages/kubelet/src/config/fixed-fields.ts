@@ -1,0 +1,90 @@
+// The fields of KubeletConfiguration that this kubelet does not act on.
+// Upstream: k8s.io/kubelet/config/v1beta1/types.go, and pkg/kubelet/apis/config/validation.
+import { type FieldType, type FixedField, fixedLoggingFields } from '@wherry/daemon';
+import { oneWayFlags } from './fixed-flags.ts';
+
+const unsupported = (type: FieldType): FixedField => ({ always: null, type });
+const period = (always: string): FixedField => ({ always, type: 'duration' });
+/** As its flag, it takes no other value. */
+const refused = (always: string | null): FixedField => ({ always, isStricter: () => true });
+
+const options: FieldType = { map: 'string' };
+
+export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
+  ...fixedLoggingFields,
+  readOnlyPort: { always: 0, range: [0, 65_535] },
+  'authentication.anonymous.enabled': { always: false },
+  'authorization.mode': { always: 'Webhook', choices: ['Webhook', 'AlwaysAllow'] },
+  enableProfilingHandler: { always: false },
+  enableContentionProfiling: { always: false },
+  enableDebugFlagsHandler: { always: false },
+  enableSystemLogQuery: { always: false },
+  showHiddenMetricsForVersion: unsupported('string'),
+  'tracing.endpoint': unsupported('string'),
+  'tracing.samplingRatePerMillion': { always: null, type: 'int32', range: [0, 1_000_000] },
+
+  syncFrequency: period('1m0s'),
+  fileCheckFrequency: period('20s'),
+  httpCheckFrequency: period('20s'),
+  nodeStatusReportFrequency: period('5m0s'),
+  volumeStatsAggPeriod: period('1m0s'),
+  cpuManagerReconcilePeriod: period('10s'),
+
+  cgroupRoot: refused('/'),
+  cgroupsPerQOS: { always: true },
+  kubeletCgroups: unsupported('string'),
+  systemCgroups: unsupported('string'),
+  kubeReservedCgroup: unsupported('string'),
+  systemReservedCgroup: unsupported('string'),
+  enforceNodeAllocatable: {
+    ...oneWayFlags['enforce-node-allocatable'],
+    always: ['pods'],
+    type: { list: 'string' },
+    choices: [
+      'pods',
+      'none',
+      'kube-reserved',
+      'kube-reserved-compressible',
+      'system-reserved',
+      'system-reserved-compressible',
+    ],
+  },
+  reservedSystemCPUs: refused(null),
+  reservedMemory: unsupported({ list: { struct: { numaNode: 'int32', limits: { map: 'quantity' } } } }),
+  qosReserved: unsupported(options),
+  cpuCFSQuota: { always: true },
+  cpuCFSQuotaPeriod: period('100ms'),
+  cpuManagerPolicy: oneWayFlags['cpu-manager-policy'],
+  cpuManagerPolicyOptions: unsupported(options),
+  memoryManagerPolicy: oneWayFlags['memory-manager-policy'],
+  memoryThrottlingFactor: { always: null, type: 'float32', range: [0, 1] },
+  'memorySwap.swapBehavior': { always: 'NoSwap', choices: ['NoSwap', 'LimitedSwap'] },
+  topologyManagerPolicy: oneWayFlags['topology-manager-policy'],
+  topologyManagerPolicyOptions: unsupported(options),
+  topologyManagerScope: { always: 'container', choices: ['container', 'pod'] },
+  singleProcessOOMKill: unsupported('bool'),
+  kernelMemcgNotification: { always: false },
+  evictionMinimumReclaim: unsupported(options),
+  localStorageCapacityIsolation: { always: true },
+  maxOpenFiles: { ...oneWayFlags['max-open-files'], type: 'int64' },
+  oomScoreAdj: { always: 0, range: [-1000, 1000] },
+  'userNamespaces.idsPerPod': { always: null, type: 'int64', range: [65_536, 2 ** 32 - 1] },
+
+  staticPodURL: refused(null),
+  staticPodURLHeader: unsupported({ map: { list: 'string' } }),
+  runOnce: { always: false, isStricter: () => true },
+  imageServiceEndpoint: unsupported('string'),
+  containerLogMaxWorkers: { always: 1, range: [1], keepsZero: true },
+  configMapAndSecretChangeDetectionStrategy: { always: null, choices: ['Get', 'Cache', 'Watch'] },
+  shutdownGracePeriodByPodPriority: unsupported({
+    list: { struct: { priority: 'int32', shutdownGracePeriodSeconds: 'int64' } },
+  }),
+  enableControllerAttachDetach: { always: true },
+  volumePluginDir: unsupported('string'),
+  contentType: { always: 'application/json' },
+  hairpinMode: { always: 'promiscuous-bridge', choices: ['promiscuous-bridge', 'hairpin-veth', 'none'] },
+  iptablesDropBit: { always: 15, range: [0, 31] },
+  iptablesMasqueradeBit: { always: 14, range: [0, 31] },
+  // `complete` has applied and removed that of --config. In a drop-in it has no effect upstream either.
+  mergeDefaultEvictionSettings: { always: false },
+};

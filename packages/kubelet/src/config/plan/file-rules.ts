@@ -1,0 +1,59 @@
+// Rules for configuration files that the flags do not have, mostly between fields that this kubelet does not act on.
+// Upstream: pkg/kubelet/apis/config/validation/validation.go, and ParseThresholdConfig in pkg/kubelet/eviction.
+import { isList, isObject, type Json, type JsonObject, parseDuration } from '@wherry/formats';
+
+const keysOf = (map: Json | undefined): readonly string[] => (map && isObject(map) ? Object.keys(map) : []);
+const millisecondsOf = (field: Json | undefined): number | undefined =>
+  typeof field === 'string' ? parseDuration(field) : undefined;
+
+/**
+ * @param file the merged files, whose fields have the right types
+ * @param flags those of the command line
+ * @returns upstream's messages
+ */
+export function fileProblems(file: JsonObject, flags: Readonly<Record<string, unknown>>): readonly string[] {
+  const { featureGates, enforceNodeAllocatable = null, shutdownGracePeriodByPodPriority: byPriority = null } = file;
+  const isOn = (gate: string): boolean =>
+    String(flags['feature-gates']).includes(`${gate}=true`) || (featureGates as JsonObject | null)?.[gate] === true;
+  const enforced = isList(enforceNodeAllocatable) ? enforceNodeAllocatable : ['pods'];
+  const periods = ['shutdownGracePeriod', 'shutdownGracePeriodCriticalPods'].map((name) => ({
+    name,
+    ms: millisecondsOf(file[name]) ?? 0,
+  }));
+  const graces = [...keysOf(file['evictionSoftGracePeriod']), String(flags['eviction-soft-grace-period'])];
+  const rules = [
+    file['cgroupsPerQOS'] === false &&
+      flags['enforce-node-allocatable'] === undefined &&
+      enforced.includes('pods') &&
+      'cgroupsPerQOS (--cgroups-per-qos) must be set to true when "pods" contained in enforceNodeAllocatable (--enforce-node-allocatable)',
+    enforced.includes('none') &&
+      enforced.length > 1 &&
+      'enforceNodeAllocatable (--enforce-node-allocatable) may not contain additional enforcements when "none" is specified',
+    new Set(enforced).size < enforced.length &&
+      'duplicated enforcements in enforceNodeAllocatable (--enforce-node-allocatable)',
+    Boolean(file['systemCgroups']) &&
+      !file['cgroupRoot'] &&
+      !flags['cgroup-root'] &&
+      'systemCgroups (--system-cgroups) was specified and cgroupRoot (--cgroup-root) was not specified',
+    (millisecondsOf(file['cpuCFSQuotaPeriod']) ?? 100) !== 100 &&
+      !isOn('CustomCPUCFSQuotaPeriod') &&
+      'cpuCFSQuotaPeriod (--cpu-cfs-quota-period) requires feature gate CustomCPUCFSQuotaPeriod',
+    file['enableSystemLogQuery'] === true &&
+      !isOn('NodeLogQuery') &&
+      'NodeLogQuery feature gate is required for enableSystemLogQuery',
+    (millisecondsOf(file['containerLogMonitorInterval']) ?? 3_000) < 3_000 &&
+      'containerLogMonitorInterval must be a positive time duration greater than or equal to 3s',
+    ...periods.map(({ name, ms }) => ms !== 0 && ms < 1_000 && `${name} must be either zero or otherwise >= 1 sec`),
+    isList(byPriority) &&
+      byPriority.length > 0 &&
+      periods.some(({ ms }) => ms > 0) &&
+      'Cannot specify both shutdownGracePeriodByPodPriority and shutdownGracePeriod at the same time',
+    ...keysOf(file['evictionSoft']).map(
+      (signal) =>
+        !graces.some((grace) => grace.includes(signal)) &&
+        !['0%', '100%'].includes(String((file['evictionSoft'] as JsonObject)[signal])) &&
+        `evictionSoft: grace period must be specified for the soft eviction threshold ${signal}, in evictionSoftGracePeriod`,
+    ),
+  ];
+  return rules.filter((rule) => rule !== false).map((rule) => `invalid configuration: ${rule}`);
+}
