@@ -1,6 +1,6 @@
 // The messages are those of kube-apiserver 1.34.3.
 import { expect, test } from 'vitest';
-import { checkAsUpstream } from './upstream-refusals.ts';
+import { checkAsUpstream, checkPublishedValues } from './upstream-refusals.ts';
 
 const valid: Readonly<Record<string, string>> = {
   'etcd-servers': 'a:2379',
@@ -23,4 +23,13 @@ test.each([
 
 test('a stand-in takes versions that are known but not served', () => {
   expect(check('runtime-config', 'api/all=true,v1=true,batch/v1beta1=true')).not.toThrow();
+});
+
+test.each([
+  [['maxage=1'], undefined, '--strict-transport-security-directives invalid'],
+  [['max-age=1', ''], undefined, 'empty value in strict-transport-security-directives'],
+  [['max-age=1', 'preload'], 'http://a', 'service-account-jwks-uri requires https scheme'],
+])('refuses the directives %j with the JWKS address %s', (directives, uri, message) => {
+  const flags = { 'strict-transport-security-directives': directives, 'service-account-jwks-uri': uri };
+  expect(() => checkPublishedValues(flags)).toThrow(message);
 });

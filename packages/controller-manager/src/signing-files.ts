@@ -21,6 +21,9 @@ export function readSigningFiles(values: Flags, host: Host, platform: Platform):
   const pairs = new Map<string, { readonly cert: string; readonly key: string }>();
   const follow = (prefix: 'cluster-signing' | (typeof signers)[number][0], names: readonly string[]): void => {
     const paths = [values[`${prefix}-cert-file`] ?? '', values[`${prefix}-key-file`] ?? ''];
+    if (prefix !== 'cluster-signing' && (paths[0] === '') !== (paths[1] === '')) {
+      throw new Error(`"${prefix}": cannot specify ${paths[0] === '' ? 'key without cert' : 'cert without key'}`);
+    }
     if (paths.includes('')) return;
     if (names.some((name) => pairs.has(name))) {
       throw new Error(

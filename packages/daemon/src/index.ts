@@ -52,6 +52,7 @@ export {
 export { isKubernetesGate } from './flags/known-gates.ts';
 export type { StandIn } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
+export type { CommandLine } from './host/command-line.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { type FollowedFiles, followFiles } from './host/follow-files.ts';

@@ -17,7 +17,8 @@ export const kubeletConfigFormat: ConfigFormat = {
     const { mergeDefaultEvictionSettings: merges, ...others } = file;
     const { evictionHard: own = null } = file;
     const evictionHard = merges === true && isObject(own) && isObject(defaults) ? { ...defaults, ...own } : own;
-    return { ...(typeof merges === 'boolean' ? others : file), evictionHard: evictionHard ?? defaults };
+    const unlimited = Number(file['podPidsLimit']) < 0 && { podPidsLimit: -1 };
+    return { ...(typeof merges === 'boolean' ? others : file), ...unlimited, evictionHard: evictionHard ?? defaults };
   },
   fields: {
     address: { flag: 'address' },
@@ -63,7 +64,7 @@ export const kubeletConfigFormat: ConfigFormat = {
     podLogsDir: { flag: 'pod-logs-dir', isPath: true },
     containerLogMaxSize: { flag: 'container-log-max-size' },
     containerLogMaxFiles: { flag: 'container-log-max-files', keepsZero: true },
-    containerLogMonitorInterval: { flag: 'container-log-monitor-interval' },
+    containerLogMonitorInterval: { flag: 'container-log-monitor-interval', isNullable: true },
     serializeImagePulls: { flag: 'serialize-image-pulls' },
     maxParallelImagePulls: { flag: 'max-parallel-image-pulls', keepsZero: true },
     registryPullQPS: { flag: 'registry-qps', keepsZero: true },
@@ -74,7 +75,7 @@ export const kubeletConfigFormat: ConfigFormat = {
     imageMaximumGCAge: { flag: 'image-maximum-gc-age' },
     imagePullCredentialsVerificationPolicy: { flag: 'image-pull-credentials-verification-policy' },
     preloadedImagesVerificationAllowlist: { flag: 'preloaded-images-verification-allowlist' },
-    'crashLoopBackOff.maxContainerRestartPeriod': { flag: 'max-container-restart-period' },
+    'crashLoopBackOff.maxContainerRestartPeriod': { flag: 'max-container-restart-period', isNullable: true },
     seccompDefault: { flag: 'seccomp-default' },
     evictionHard: { flag: 'eviction-hard', separator: '<' },
     evictionSoft: { flag: 'eviction-soft', separator: '<' },

@@ -184,6 +184,7 @@ export const kubeletFlags = {
   },
   'allowed-unsafe-sysctls': {
     kind: 'list',
+    keepsEmptyItems: true,
     default: [],
     help: 'unsafe sysctls that pods may set; patterns end in *',
   },

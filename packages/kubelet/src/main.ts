@@ -13,14 +13,11 @@ import { type ApiConnection, connectToApi } from './certificates/client-credenti
 import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cgroupTimer } from './cgroups/cgroup-timer.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
+import { kubeletCommandLine } from './command-line.ts';
 import { criOptions } from './config/cri-options.ts';
-import { fixedKubeletFlags, restrictingGates } from './config/fixed-flags.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { checkOwnLabels } from './config/plan/node-flags.ts';
-import { kubeletGates } from './config/plan/validation.ts';
 import { serveHealthz } from './config/serve-healthz.ts';
-import { kubeletConfigFormat } from './config-format.ts';
-import { kubeletFlags } from './flags.ts';
 import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
@@ -36,27 +33,15 @@ import { NodeFirewall } from './network/node-firewall.ts';
 import { keepUtilChains } from './network/util-chains.ts';
 import { waitForPolicies } from './network/wait-for-policies.ts';
 import { StaticPods } from './pods/static-pods.ts';
-import { checkFlags, configOf, type Flags, runKubelet } from './run.ts';
+import { configOf, type Flags, runKubelet } from './run.ts';
 import { speaksCri } from './runtime/detect.ts';
 import { connectDocker } from './runtime/docker/connect.ts';
 import { meteredRuntime } from './runtime/metered-runtime.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
 import { Logind } from './shutdown/logind.ts';
-import { kubeletStandIn } from './stand-in.ts';
 
-runDaemon({
-  name: 'kubelet',
-  standIn: kubeletStandIn,
-  flags: kubeletFlags,
-  fixedFlags: fixedKubeletFlags,
-  configFormat: kubeletConfigFormat,
-  featureGates: kubeletGates,
-  restrictingGates,
-  hasBuildInfo: true,
-  check: checkFlags,
-  start,
-});
+runDaemon({ ...kubeletCommandLine, hasBuildInfo: true, start });
 
 /** Interval between attempts to connect to the engine. */
 const ENGINE_RETRY_MS = 1_000;

@@ -8,7 +8,14 @@ import type { KubeletAdapters } from './assembly/adapters.ts';
 import { failureChoices } from './assembly/mitigations.ts';
 import type { KubeletConfig } from './config/kubelet-config.ts';
 import { configz } from './config/plan/configz.ts';
-import { isExternalProvider, listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
+import {
+  checkTaint,
+  isExternalProvider,
+  listOf,
+  parseLabels,
+  parseNodeIps,
+  parseTaint,
+} from './config/plan/node-flags.ts';
 import { configurationProblems } from './config/plan/validation.ts';
 import { pullLimitsOf, pullProblems, withPullDefaults } from './config/pull-flags.ts';
 import { parseReserved } from './config/reservation.ts';
@@ -17,6 +24,7 @@ import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { verificationPolicyOf } from './images/plan/pull-verification.ts';
 import { startKubelet } from './kubelet.ts';
+import { checkAllowedSysctl } from './podspec/sysctls.ts';
 import { disabledEndpoints, kubeletAccess } from './server/authorize.ts';
 import type { Serving } from './server/routes.ts';
 
@@ -66,7 +74,8 @@ function checkEach(flags: Flags): void {
     'eviction-hard': () => parseThresholds(flags['eviction-hard']),
     'eviction-soft': () => parseThresholds(flags['eviction-soft']),
     'eviction-soft-grace-period': () => parseThresholds([], flags['eviction-soft-grace-period']),
-    'register-with-taints': () => flags['register-with-taints'].map(parseTaint),
+    'register-with-taints': () => flags['register-with-taints'].map(parseTaint).map(checkTaint),
+    'allowed-unsafe-sysctls': () => flags['allowed-unsafe-sysctls'].map(checkAllowedSysctl),
     'container-log-max-size': () => quantityToNumber(flags['container-log-max-size']),
     'tls-min-version': () => tlsPolicyOf(pick(flags, 'tls-min-version')),
     'tls-cipher-suites': () => tlsPolicyOf(pick(flags, 'tls-cipher-suites')),

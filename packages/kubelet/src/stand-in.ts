@@ -11,6 +11,7 @@ export const kubeletStandIn: StandIn = {
     'node-ip': '0.0.0.0',
     'root-dir': '/var/lib/kubelet',
     'cert-dir': '/var/lib/kubelet/pki',
+    'client-ca-file': '',
     runtime: 'cri',
     'container-runtime-endpoint': 'unix:///run/containerd/containerd.sock',
     'pod-network': 'runtime',

@@ -1,6 +1,7 @@
 // The fields of KubeProxyConfiguration that this proxy acts on. Upstream: k8s.io/kube-proxy/config/v1alpha1/types.go.
 import { readYaml } from '@wherry/client';
 import { type ConfigFormat, type FixedField, featureGatesField, fixedLoggingFields } from '@wherry/daemon';
+import { fileProblems } from './plan/file-rules.ts';
 
 const period: FixedField = { always: '0s', type: 'duration', range: [0] };
 const markBit: FixedField = { always: 14, range: [0, 31], keepsZero: true };
@@ -11,6 +12,7 @@ export const proxyConfigFormat: ConfigFormat = {
   owner: 'kube-proxy',
   errorPrefix: 'failed complete: ',
   parse: readYaml,
+  validate: fileProblems,
   // Unlike the kubelet's, the proxy's file wins over its flags. Upstream makes these two exceptions.
   overrides: (flag) => flag !== 'hostname-override' && flag !== 'v',
   fields: {
@@ -49,8 +51,8 @@ export const proxyConfigFormat: ConfigFormat = {
     'conntrack.maxPerCore': { always: 0, range: [0] },
     'conntrack.min': { always: 0, range: [0] },
     'conntrack.tcpBeLiberal': { always: false },
-    'conntrack.tcpCloseWaitTimeout': period,
-    'conntrack.tcpEstablishedTimeout': period,
+    'conntrack.tcpCloseWaitTimeout': { ...period, isNullable: true },
+    'conntrack.tcpEstablishedTimeout': { ...period, isNullable: true },
     'conntrack.udpStreamTimeout': period,
     'conntrack.udpTimeout': period,
     'ipvs.tcpFinTimeout': period,

@@ -1,5 +1,4 @@
-import { isIP } from 'node:net';
-import { hostname, networkInterfaces } from 'node:os';
+import { networkInterfaces } from 'node:os';
 import { createReloadingClient, readConnection } from '@wherry/client';
 import {
   commandRunner,
@@ -12,14 +11,14 @@ import {
   runDaemon,
   startOpsServer,
 } from '@wherry/daemon';
-import { familyOf } from '@wherry/formats';
+import { completeFlags, proxyCommandLine } from './command-line.ts';
 import { awaitChange } from './config-change.ts';
 import { proxyConfigFormat } from './config-format.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
-import { type Flags, fixedProxyFlags, PRIMARY, proxyFlags } from './flags.ts';
+import { type Flags, proxyFlags } from './flags.ts';
 import { failureChoices, flagsInForce } from './mitigations.ts';
 import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
-import { cidrOf, familiesOf } from './plan/addresses.ts';
+import { familiesOf } from './plan/addresses.ts';
 import { ownLayout } from './plan/iptables-rules.ts';
 import { kubeLayout } from './plan/kube-chains.ts';
 import { startEnforcement } from './policy/enforcement.ts';
@@ -28,45 +27,12 @@ import { runProxy } from './run.ts';
 import { type ProxyHealth, startHealthServer } from './server/health-server.ts';
 import { ServiceHealth } from './server/service-health.ts';
 
-const UPSTREAM_SYNC_PERIOD_MS = 30_000;
 const CONFIG_CHANGED = "content of the proxy server's configuration file was updated";
 
-runDaemon({
-  name: 'kube-proxy',
-  standIn: {
-    program: 'kube-proxy',
-    defaults: () => ({
-      'hostname-override': hostname().toLowerCase(),
-      'proxy-mode': 'iptables',
-      'iptables-sync-period': UPSTREAM_SYNC_PERIOD_MS,
-      'nftables-sync-period': UPSTREAM_SYNC_PERIOD_MS,
-      'ipvs-sync-period': UPSTREAM_SYNC_PERIOD_MS,
-      'network-policy': false,
-    }),
-  },
-  flags: proxyFlags,
-  fixedFlags: fixedProxyFlags,
-  configFormat: proxyConfigFormat,
-  hasBuildInfo: true,
-  check,
-  start,
-});
+runDaemon({ ...proxyCommandLine, hasBuildInfo: true, start });
 
-function check(flags: Flags): readonly string[] {
-  if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler'])) {
-    throw new Error(`--ipvs-scheduler is "${flags['ipvs-scheduler']}", which is not a name such as rr, lc or sh`);
-  }
-  // This call throws if the request limit is not valid.
-  failureChoices(flags, {});
-  checkCidrs('cluster-cidr', flags['cluster-cidr']);
-  checkCidrs(
-    'nodeport-addresses',
-    flags['nodeport-addresses'].filter((given) => given !== PRIMARY),
-  );
-  return [];
-}
-
-async function start(flags: Flags, host: Host): Promise<void> {
+async function start(given: Flags, host: Host): Promise<void> {
+  const flags = completeFlags(given, host.standsIn);
   const run = commandRunner();
   const layout = host.standsIn ? kubeLayout(flags['iptables-localhost-nodeports']) : ownLayout;
   if (flags.cleanup) {
@@ -119,22 +85,12 @@ async function start(flags: Flags, host: Host): Promise<void> {
   });
 }
 
-function checkCidrs(flag: string, given: readonly string[]): void {
-  const wrong = given.find((text) => cidrOf(familyOf(text), text) === undefined);
-  if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is not a CIDR`);
-}
-
 async function serve(
   flags: Flags,
   { metrics, mitigations, scope }: Host,
   currentHealth: () => ProxyHealth,
 ): Promise<void> {
-  // As in Go, `:10256` means all addresses. As upstream, an address alone has the default port.
-  const addressOf = (flag: 'healthz-bind-address' | 'metrics-bind-address') => {
-    const given = flags[flag].replace(/^:(?=\d+$)/, '0.0.0.0:');
-    const address = given.includes(':') ? `[${given}]` : given;
-    return parseBindAddress(flag, isIP(given) ? proxyFlags[flag].default.replace(/^[^:]+/, address) : given);
-  };
+  const addressOf = (flag: 'healthz-bind-address' | 'metrics-bind-address') => parseBindAddress(flag, flags[flag]);
   const { host, port } = addressOf('healthz-bind-address');
   const healthServer = await startHealthServer(listenHost(host), port, currentHealth);
   scope.onClose(() => healthServer.close());

@@ -1,7 +1,7 @@
 // Turns the fields of a configuration file into the texts of flags.
 import { isList, isObject, type Json, type JsonObject, jsonEqual, ownValue, parseDuration } from '@wherry/formats';
 import type { ConfigFormat, FixedField, FlagField } from './config-format.ts';
-import { checkType, type FieldType } from './field-types.ts';
+import { checkType, type FieldType, unknownItemKeys } from './field-types.ts';
 import { NOT_IMPLEMENTED } from './fixed-flags.ts';
 import type { FlagSpec } from './flags.ts';
 
@@ -36,14 +36,15 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
         checkType(value, { struct: {} }, target);
         visitAll(`${path}.`, (value ?? {}) as JsonObject);
       } else {
-        warnings.push(`field "${path}" has no effect: it is unknown or not supported`);
+        warnings.push(unknownField(path));
       }
       return;
     }
+    const type = typeOf(field, spec);
+    checkType(value ?? (type === 'duration' && !field.isNullable ? '' : null), type, target);
     if (value === null) return;
     paths.push(path);
-    const type = typeOf(field, spec);
-    checkType(value, type, target);
+    warnings.push(...unknownItemKeys(value, type).map((key) => unknownField(`${path}.${key}`)));
     const isZero = value === '' || value === 0 || (type === 'duration' && parseDuration(String(value)) === 0);
     if (isZero && !field.keepsZero) return;
     if ('always' in field) {
@@ -75,6 +76,8 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
   visitAll('', fields);
   return { set, paths, warnings, problems };
 }
+
+const unknownField = (path: string): string => `field "${path}" has no effect: it is unknown or not supported`;
 
 function typeOf(field: FlagField | FixedField, spec: FlagSpec): FieldType {
   if (field.type !== undefined) return field.type;
@@ -109,8 +112,9 @@ function fixedProblem({ choices, range, isStricter }: FixedField, value: Json): 
   return isStricter?.(String(value)) ? NOT_IMPLEMENTED : undefined;
 }
 
-function textsOf({ separator, item }: FlagField, value: Json): readonly string[] {
+/** As in Go, null in a list or a map is the zero value. */
+function textsOf({ separator, item, values }: FlagField, value: Json): readonly string[] {
   if (isList(value)) return value.map((each) => item?.toFlag((each ?? {}) as JsonObject) ?? String(each ?? ''));
   if (!isObject(value)) return [String(value)];
-  return Object.entries(value).flatMap(([key, each = null]) => (each === null ? [] : [`${key}${separator}${each}`]));
+  return Object.entries(value).map(([key, each]) => `${key}${separator}${each ?? (values === 'bool' ? false : '')}`);
 }

@@ -6,6 +6,7 @@ import { applyMergePatch, byBytes, isObject, type Json, type JsonObject, message
 import { type ReadFields, readFields } from './config-fields.ts';
 import type { ConfigFormat } from './config-format.ts';
 import type { FlagSpec } from './flags.ts';
+import { foldKeyCase } from './key-case.ts';
 
 const FILE_BYTES_MAX = 1024 * 1024;
 
@@ -32,12 +33,14 @@ export function readConfigFiles(
 ): ReadFiles {
   const warnings: string[] = [];
   const origins = new Map<string, string>();
-  const load = (path: string, what: string): JsonObject => {
+  const load = (path: string, what: 'config' | 'dropin'): JsonObject => {
     try {
-      const { fields, repeatedKeys } = decode(format, path);
+      const { fields, repeatedKeys } = decode(format, path, what === 'config');
       if (repeatedKeys !== undefined) warnings.push(`${path}: ${repeatedKeys.replace(/\s+/g, ' ')}`);
       // Types are checked for each file, so that the error names it.
-      for (const field of readFields(format, spec, fields).paths) origins.set(field, path);
+      // In a drop-in, null removes a field.
+      const values = what === 'dropin' ? (applyMergePatch({}, fields) as JsonObject) : fields;
+      for (const field of readFields(format, spec, values).paths) origins.set(field, path);
       return fields;
     } catch (cause) {
       const failure = `failed to load ${format.owner} ${what} file, path: ${path}, error: ${messageOf(cause)}`;
@@ -49,15 +52,25 @@ export function readConfigFiles(
     const fields = withAbsolutePaths(format, spec, load(file, 'config'), dirname(file));
     merged = format.complete?.(fields, current) ?? fields;
   }
+  let dropIns: Json = {};
   for (const path of directory ? filesBelow(directory, format.owner) : []) {
-    if (path.endsWith('.conf')) merged = applyMergePatch(merged, load(path, 'dropin')) as JsonObject;
-    else warnings.push(`${path} is skipped: the name of a drop-in must end in .conf`);
+    if (!path.endsWith('.conf')) {
+      warnings.push(`${path} is skipped: the name of a drop-in must end in .conf`);
+      continue;
+    }
+    const dropIn = load(path, 'dropin');
+    dropIns = applyMergePatch(dropIns, dropIn);
+    merged = withEmptiedMaps(format, applyMergePatch(merged, dropIn) as JsonObject, dropIn);
   }
+  const cased = foldKeyCase(format, merged, dropIns as JsonObject, current);
+  merged = cased.folded;
+  warnings.push(...cased.warnings);
   const read = readFields(format, spec, merged);
   return { set: read.set, warnings: [...warnings, ...read.warnings], problems: read.problems, merged, origins };
 }
 
-function decode(format: ConfigFormat, path: string) {
+/** @param isLenient as upstream's decoder for --config: it takes a doubled key, and `apiVersion` and `kind` in any case */
+function decode(format: ConfigFormat, path: string, isLenient: boolean) {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined)
     throw new Error(
@@ -66,9 +79,15 @@ function decode(format: ConfigFormat, path: string) {
   if (!found.isFile()) throw new Error('it is not a regular file');
   if (found.size === 0) throw new Error(`${format.owner} config file "${path}" was empty`);
   if (found.size > FILE_BYTES_MAX) throw new Error(`it has more than ${FILE_BYTES_MAX} bytes`);
-  const { value, repeatedKeys } = format.parse(readFileSync(path));
+  const source = readFileSync(path);
+  // Upstream takes what begins like JSON for JSON, which has no comma at the end of an object.
+  if (/^\s*\{/.test(String(source))) JSON.parse(String(source));
+  const { value, repeatedKeys } = format.parse(source);
   const fields = isObject(value as Json) ? (value as JsonObject) : {};
-  const { apiVersion, kind } = fields;
+  if (repeatedKeys !== undefined && !isLenient) throw new Error(`strict decoding error: ${repeatedKeys}`);
+  const inAnyCase = (name: string) =>
+    Object.entries(fields).findLast(([key]) => key.toLowerCase() === name.toLowerCase())?.[1];
+  const [apiVersion, kind] = ['apiVersion', 'kind'].map((name) => (isLenient ? inAnyCase(name) : fields[name]));
   const wanted = `write apiVersion: ${format.apiVersion} and kind: ${format.kind}`;
   if (!kind || !apiVersion) throw new Error(`Object '${kind ? 'apiVersion' : 'Kind'}' is missing: ${wanted}`);
   if (apiVersion !== format.apiVersion || kind !== format.kind)
@@ -76,6 +95,14 @@ function decode(format: ConfigFormat, path: string) {
       `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}: ${wanted}`,
     );
   return { fields, repeatedKeys };
+}
+
+/** A map that a drop-in removes is empty, and does not return to its default. */
+function withEmptiedMaps(format: ConfigFormat, merged: JsonObject, dropIn: JsonObject): JsonObject {
+  const removed = Object.entries(format.fields).filter(
+    ([path, field]) => 'separator' in field && dropIn[path] === null,
+  );
+  return { ...merged, ...Object.fromEntries(removed.map(([path]) => [path, {}])) };
 }
 
 /** As upstream, this applies to --config only; a path in a drop-in is relative to the working directory. */

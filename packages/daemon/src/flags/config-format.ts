@@ -8,6 +8,8 @@ interface Field {
   readonly type?: FieldType;
   /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
   readonly keepsZero?: true;
+  /** A duration that may be null. Go's decoder refuses that unless the field is a pointer. */
+  readonly isNullable?: true;
 }
 
 /** A field that sets a flag. */

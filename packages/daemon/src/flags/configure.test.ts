@@ -112,7 +112,10 @@ describe('configuration files', () => {
     ['{"apiVersion":"example/v1"}', "Object 'Kind' is missing"],
     [{ kind: 'Pod' }, 'no kind "Pod" is registered for version "example/v1"'],
     [{ maxPods: '5' }, 'json: cannot unmarshal string into Go struct field Example.maxPods of type int32'],
-    [{ reserved: { cpu: 1 } }, 'json: cannot unmarshal number into Go struct field Example.reserved of type string'],
+    [
+      { reserved: { cpu: 1 } },
+      'json: cannot unmarshal number into Go struct field Example.reserved[cpu] of type string',
+    ],
     [{ dns: 'a' }, 'json: cannot unmarshal string into Go struct field Example.dns of type []string'],
     [{ maxPods: -1 }, 'invalid configuration: maxPods (--max-pods) is -1, must be from 1 to 1000'],
     [{ period: '5' }, /config.json, error: time: invalid duration "5" in Example.period/],

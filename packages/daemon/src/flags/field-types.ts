@@ -33,12 +33,20 @@ export function checkType(value: Json, type: FieldType, target: string): void {
   } else if ('list' in type) {
     for (const item of value as readonly Json[]) checkType(item, type.list, target);
   } else if ('map' in type) {
-    for (const item of Object.values(value as JsonObject)) checkType(item ?? null, type.map, target);
+    for (const [key, item = null] of Object.entries(value as JsonObject))
+      checkType(item, type.map, `${target}[${key}]`);
   } else {
     for (const [key, inner] of Object.entries(type.struct)) {
       checkType((value as JsonObject)[key] ?? null, inner, `${target}.${key}`);
     }
   }
+}
+
+/** The keys of a list's items that their struct does not have. */
+export function unknownItemKeys(value: Json, type: FieldType): readonly string[] {
+  const item = typeof type !== 'string' && 'list' in type ? type.list : 'string';
+  if (typeof item === 'string' || !('struct' in item) || !isList(value)) return [];
+  return value.flatMap((each) => Object.keys(each ?? {})).filter((key) => !Object.hasOwn(item.struct, key));
 }
 
 function checkText(value: Json, type: FieldType, target: string): void {

@@ -67,7 +67,7 @@ export async function readCommandLine<S extends FlagSpec>(daemon: CommandLine<S>
   const standIn = asksForStandIn(givenFlags(standInFlags, argv, process.env)) ? daemon.standIn : undefined;
   if (standIn !== undefined) nameProcess(standIn.program, argv);
   try {
-    const outcome = await read(daemon, standIn, argv);
+    const outcome = await readSettings(daemon, standIn, argv);
     if (typeof outcome !== 'string') return outcome;
     process.stdout.write(outcome);
   } catch (error) {
@@ -76,8 +76,11 @@ export async function readCommandLine<S extends FlagSpec>(daemon: CommandLine<S>
   return undefined;
 }
 
-/** @returns the settings, or the text that was asked for */
-async function read<S extends FlagSpec>(
+/**
+ * @returns the settings, or the text that was asked for
+ * @throws UsageError, FlagError, or an Error that the program would log
+ */
+export async function readSettings<S extends FlagSpec>(
   daemon: CommandLine<S>,
   standIn: StandIn | undefined,
   argv: readonly string[],

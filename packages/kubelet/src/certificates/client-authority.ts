@@ -5,6 +5,7 @@ import { parseBundle } from '@wherry/formats';
 
 /**
  * Reads --client-ca-file, and follows it until the scope closes.
+ * @param path empty if no client certificate is trusted
  * @returns a function that gives the current bundle, as PEM
  * @throws Error if the file has no certificate
  */
@@ -12,6 +13,7 @@ export async function followClientCa(
   path: string,
   host: Pick<Host, 'clock' | 'logger' | 'scope'>,
 ): Promise<() => string> {
+  if (path === '') return () => '';
   let bundle = '';
   const apply = ([text = '']: readonly string[]): void => {
     parseBundle(text);

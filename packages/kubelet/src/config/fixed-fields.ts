@@ -53,7 +53,7 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   reservedMemory: unsupported({ list: { struct: { numaNode: 'int32', limits: { map: 'quantity' } } } }),
   qosReserved: unsupported(options),
   cpuCFSQuota: { always: true },
-  cpuCFSQuotaPeriod: period('100ms'),
+  cpuCFSQuotaPeriod: { ...period('100ms'), isNullable: true },
   cpuManagerPolicy: oneWayFlags['cpu-manager-policy'],
   cpuManagerPolicyOptions: unsupported(options),
   memoryManagerPolicy: oneWayFlags['memory-manager-policy'],

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { requireKernelTunables, requireNoSwap } from './host-checks.ts';
+import { requireCgroupV2, requireKernelTunables, requireNoSwap } from './host-checks.ts';
 
 function proc(files) {
   const folder = mkdtempSync(join(tmpdir(), 'wherry-proc-'));
@@ -18,6 +18,11 @@ it('refuses a host only while it has swap', async () => {
   await requireNoSwap(proc({}));
   await requireNoSwap(proc({ swaps: 'Filename Type' }));
   await expect(requireNoSwap(proc({ swaps: 'Filename Type\n/swap file' }))).rejects.toThrow('running with swap on');
+});
+
+it('refuses a host only if it has cgroup v1', async () => {
+  await requireCgroupV2(proc({ 'cgroup.controllers': 'cpu memory' }));
+  await expect(requireCgroupV2(proc({ 'cpu/tasks': '' }))).rejects.toThrow('not run on a host using cgroup v1');
 });
 
 it('names a sysctl that differs', async () => {

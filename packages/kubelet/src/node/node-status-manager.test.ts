@@ -15,7 +15,7 @@ it('NodeStatusManager reports that the engine is down, although listing images f
   const logged = new Map<string, unknown>();
   const log = (fields: unknown, message: string) => logged.set(message, fields);
   let patches = 0;
-  let images = async (): Promise<readonly []> => [];
+  let images = async () => [1, 2].map((sizeBytes) => ({ names: [`image-${sizeBytes}`], sizeBytes }));
   const node = () => api.get('nodes', '', 'n1') as Node | undefined;
   const agent = new NodeStatusManager({
     client: new ApiClient({
@@ -41,6 +41,7 @@ it('NodeStatusManager reports that the engine is down, although listing images f
       memoryBytes: 1000,
       ephemeralStorageBytes: 0,
       podsMax: 1,
+      statusImagesMax: 1,
       kubeletPort: 1,
     },
     register: true,
@@ -51,6 +52,7 @@ it('NodeStatusManager reports that the engine is down, although listing images f
   const ready = () => node()?.status?.conditions?.find(({ type }) => type === 'Ready');
   scope.run('agent', (signal) => agent.run(signal));
   await until('the node is ready', () => ready()?.status === 'True');
+  expect(node()?.status?.images).toEqual([{ names: ['image-2'], sizeBytes: 2 }]);
   images = () => Promise.reject(new Error('connect ECONNREFUSED'));
   await clock.advance(70_000);
   problems.push('container runtime is down');

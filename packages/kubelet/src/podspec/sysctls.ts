@@ -24,6 +24,14 @@ function namespaceOf(name: string): 'ipc' | 'net' {
   return ipcPrefixes.some((prefix) => name.startsWith(prefix)) ? 'ipc' : 'net';
 }
 
+const NAMESPACED = /^(net\.|fs\.mqueue\.|kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)$)/;
+
+/** @throws Error unless the pattern of --allowed-unsafe-sysctls matches only sysctls that a pod has for itself */
+export function checkAllowedSysctl(pattern: string): void {
+  const [name = ''] = normalSysctl(pattern).split('*');
+  if (!NAMESPACED.test(name)) throw new Error(`the sysctls "${name}" are not known to be namespaced`);
+}
+
 function isAllowed(name: string, patterns: readonly string[]): boolean {
   return patterns.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
 }

@@ -4,6 +4,8 @@ import { auditPolicy } from './audit-policy.ts';
 import { authenticationSubjects } from './authentication.ts';
 import { authorization } from './authorization.ts';
 import { encryption } from './encryption.ts';
+import { kubeletSubjects } from './kubelet.ts';
+import { proxy } from './proxy.ts';
 
 export const subjects: readonly Subject[] = [
   ...admissionSubjects,
@@ -11,4 +13,6 @@ export const subjects: readonly Subject[] = [
   ...authenticationSubjects,
   authorization,
   encryption,
+  ...kubeletSubjects,
+  proxy,
 ];

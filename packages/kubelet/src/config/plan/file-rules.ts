@@ -1,6 +1,10 @@
 // Rules for configuration files that the flags do not have, mostly between fields that this kubelet does not act on.
 // Upstream: pkg/kubelet/apis/config/validation/validation.go, and ParseThresholdConfig in pkg/kubelet/eviction.
-import { isList, isObject, type Json, type JsonObject, parseDuration } from '@wherry/formats';
+import { isList, isObject, type Json, type JsonObject, parseDuration, parseIp } from '@wherry/formats';
+import { isKnownSignal } from '../../eviction/plan/eviction.ts';
+
+/** Go's HTTP/2 server needs one of them. */
+const HTTP2_SUITE = /TLS_ECDHE_(RSA|ECDSA)_WITH_AES_128_GCM_SHA256/;
 
 const keysOf = (map: Json | undefined): readonly string[] => (map && isObject(map) ? Object.keys(map) : []);
 const millisecondsOf = (field: Json | undefined): number | undefined =>
@@ -21,7 +25,16 @@ export function fileProblems(file: JsonObject, flags: Readonly<Record<string, un
     ms: millisecondsOf(file[name]) ?? 0,
   }));
   const graces = [...keysOf(file['evictionSoftGracePeriod']), String(flags['eviction-soft-grace-period'])];
+  const suites = String(file['tlsCipherSuites'] ?? '');
   const rules = [
+    Boolean(file['address']) && parseIp(String(file['address'])) === undefined && 'address must be an IP address',
+    suites !== '' &&
+      !HTTP2_SUITE.test(suites) &&
+      (flags['tls-min-version'] ?? file['tlsMinVersion']) !== 'VersionTLS13' &&
+      'tlsCipherSuites needs TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256 or TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256, unless tlsMinVersion is VersionTLS13',
+    ...keysOf(file['evictionMinimumReclaim']).map(
+      (signal) => !isKnownSignal(signal) && `evictionMinimumReclaim has the unsupported eviction signal ${signal}`,
+    ),
     file['cgroupsPerQOS'] === false &&
       flags['enforce-node-allocatable'] === undefined &&
       enforced.includes('pods') &&

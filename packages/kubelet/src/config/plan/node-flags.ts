@@ -1,6 +1,6 @@
 // Parses the flags for labels, taints, addresses and the cloud provider.
 
-import { isForbiddenNodeLabel, type Taint } from '@wherry/api';
+import { isForbiddenNodeLabel, labelValueProblems, qualifiedNameProblems, type Taint } from '@wherry/api';
 import { canonicalIp, familyOf, parseIp } from '@wherry/formats';
 
 const effects: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
@@ -31,6 +31,12 @@ export function parseTaint(flag: string): Taint {
     );
   }
   return { key, ...(value !== undefined && value !== '' && { value }), effect };
+}
+
+/** @throws Error for a taint that the API server would refuse */
+export function checkTaint({ key, value = '' }: Taint): void {
+  const [problem] = [...qualifiedNameProblems(key), ...labelValueProblems(value)];
+  if (problem !== undefined) throw new Error(`invalid taint "${key}": ${problem}`);
 }
 
 /**

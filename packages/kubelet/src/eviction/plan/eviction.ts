@@ -88,10 +88,13 @@ function parseMinimum(name: string, value: string): Threshold['min'] {
   throw new Error(`eviction percentage threshold ${name} must be ${share < 0 ? '>= 0%' : '<= 100%'}: ${value}`);
 }
 
+export function isKnownSignal(name: string): boolean {
+  return parseSignal(name) !== undefined || ignoredSignals.includes(name);
+}
+
 function parseGracePeriod(text: string): readonly [name: string, ms: number] {
   const [name = '', value = ''] = text.split('=');
-  if (parseSignal(name) === undefined && !ignoredSignals.includes(name))
-    throw new Error(`unsupported eviction signal ${name}`);
+  if (!isKnownSignal(name)) throw new Error(`unsupported eviction signal ${name}`);
   const ms = parseDuration(value);
   if (ms === undefined || ms < 0)
     throw new Error(`Cannot read the eviction grace period of ${name}: write it as 1m30s`);

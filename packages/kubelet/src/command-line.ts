@@ -1,0 +1,32 @@
+import { existsSync } from 'node:fs';
+import type { CommandLine } from '@wherry/daemon';
+import { fixedKubeletFlags, restrictingGates } from './config/fixed-flags.ts';
+import { kubeletGates } from './config/plan/validation.ts';
+import { kubeletConfigFormat } from './config-format.ts';
+import { kubeletFlags } from './flags.ts';
+import { checkFlags, type Flags } from './run.ts';
+import { kubeletStandIn } from './stand-in.ts';
+
+export const kubeletCommandLine: CommandLine<typeof kubeletFlags> = {
+  name: 'kubelet',
+  standIn: kubeletStandIn,
+  flags: kubeletFlags,
+  fixedFlags: fixedKubeletFlags,
+  configFormat: kubeletConfigFormat,
+  featureGates: kubeletGates,
+  restrictingGates,
+  check: (flags, disabledGates) => {
+    const warnings = checkFlags(flags, disabledGates);
+    checkClientCa(flags);
+    return warnings;
+  },
+};
+
+/** Here the error gets the file that names the CA. `--check-flags` may run before the CA is written. */
+function checkClientCa(flags: Flags & { readonly 'check-flags'?: boolean }): void {
+  const path = flags['client-ca-file'];
+  if (path === '' || flags['check-flags'] || existsSync(path)) return;
+  throw new Error(
+    `failed to construct kubelet dependencies: unable to load client CA file ${path}: open ${path}: no such file or directory; see --client-ca-file`,
+  );
+}
