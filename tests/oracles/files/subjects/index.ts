@@ -6,6 +6,8 @@ import { authorization } from './authorization.ts';
 import { encryption } from './encryption.ts';
 import { kubeletSubjects } from './kubelet.ts';
 import { proxy } from './proxy.ts';
+import { kubeconfigSubjects } from './kubeconfigs.ts';
+import { scheduler } from './scheduler.ts';
 
 export const subjects: readonly Subject[] = [
   ...admissionSubjects,
@@ -15,4 +17,6 @@ export const subjects: readonly Subject[] = [
   encryption,
   ...kubeletSubjects,
   proxy,
+  ...kubeconfigSubjects,
+  scheduler,
 ];

@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startTestServer, type TestServer } from '../../testing/test-server.ts';
-import { defaultConfiguration } from '../plugins/configuration.ts';
+import { defaultConfiguration } from '../configuration/admission-file.ts';
+import { readImagePolicy } from '../configuration/image-policy.ts';
 import { imagePolicyWebhook } from './image-policy.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-image-policy-'));
@@ -25,22 +26,26 @@ beforeAll(async () => {
     kubeConfigFile,
     JSON.stringify({ clusters, contexts: [{ name: 'a', context: { cluster: 'a' } }], 'current-context': 'a' }),
   );
-  const optional = {
-    EventRateLimit: { limits: [{ type: 'Namespace', qps: 0.0001, burst: 1 }] },
-    ImagePolicyWebhook: { imagePolicy: { kubeConfigFile } },
-    PodNodeSelector: {
-      podNodeSelectorPluginConfig: { clusterDefaultNodeSelector: 'pool=a', default: 'pool=a,disk=ssd' },
-    },
+  const configuration = {
+    ...defaultConfiguration,
+    eventLimits: [{ type: 'Namespace', qps: 0.0001, burst: 1 }],
+    imagePolicy: readImagePolicy(
+      JSON.stringify({ imagePolicy: { kubeConfigFile } }),
+      'images.json',
+      expect.unreachable,
+    ),
+    nodeSelectors: { clusterDefaultNodeSelector: 'pool=a', default: 'pool=a,disk=ssd' },
   };
   const enable = [
-    ...Object.keys(optional),
+    'EventRateLimit',
+    'ImagePolicyWebhook',
+    'PodNodeSelector',
     'AlwaysPullImages',
     'DenyServiceExternalIPs',
     'LimitPodHardAntiAffinityTopology',
   ];
-  const configuration = { ...defaultConfiguration, optional };
   api = await startTestServer({
-    admission: { enable, disable: ['ServiceAccount'], configuration, imagePolicyWebhook, deniesPrivileged: true },
+    admission: { enable, disable: ['ServiceAccount'], configuration, imagePolicyWebhook },
   });
 });
 afterAll(async () => {
@@ -56,7 +61,6 @@ const create = async (resource, fields, namespace = 'default') =>
     })
   ).json;
 const pod = (spec, container) => ({ spec: { containers: [{ name: 'c', image: 'web:1', ...container }], ...spec } });
-const privileged = pod({}, { securityContext: { privileged: true } });
 const byZone = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone' }] } };
 
 test('a pod gets the pull policy and the node selector', async () => {
@@ -72,8 +76,6 @@ test.each([
   ['pods', 403, 'denied one or more images: unsigned', pod({}, { image: 'unsigned' })],
   ['pods', 403, 'is forbidden', pod({}, { image: 'unknown' })],
   ['pods', 403, 'has TopologyKey zone', pod({ affinity: byZone })],
-  ['pods', 422, 'spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy', privileged],
-  ['podtemplates', 422, 'template.spec.containers[0].securityContext.privileged', { template: privileged }],
   ['services', 403, 'Use of external IPs is denied', { spec: { ports: [{ port: 1 }], externalIPs: ['192.0.2.1'] } }],
 ])('%s get %d: %s', async (resource, code, message, fields) => {
   expect(await create(resource, fields)).toMatchObject({ code, message: expect.stringContaining(message) });

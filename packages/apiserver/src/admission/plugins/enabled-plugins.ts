@@ -9,9 +9,9 @@ import type { ObjectStore } from '../../resources/object-store.ts';
 import type { KindTable, StoredKind } from '../../resources/served-kind.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import type { AdmissionPlugin, PluginHooks } from '../chain.ts';
+import type { AdmissionConfiguration } from '../configuration/admission-file.ts';
 import { MatchConditions } from '../matching/conditions.ts';
 import { alwaysPullImages } from '../optional/always-pull-images.ts';
-import { denyPrivileged } from '../optional/deny-privileged.ts';
 import { eventRateLimit } from '../optional/event-rate-limit.ts';
 import { podNodeSelector } from '../optional/pod-node-selector.ts';
 import {
@@ -40,7 +40,6 @@ import {
   clusterTrustBundleAttest,
   podCertificateSigning,
 } from './certificates.ts';
-import type { AdmissionConfiguration } from './configuration.ts';
 import { deviceAdminAccess } from './device-admin-access.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
@@ -96,13 +95,7 @@ export interface AdmissionDependencies {
 /** Upstream's plugins that can only be disabled. */
 const notImplemented = new Set(['NamespaceAutoProvision', 'NodeDeclaredFeatureValidator', 'PodTolerationRestriction']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
-const alwaysOn = new Set([
-  'DenyPrivileged',
-  'DeviceAdminAccess',
-  'ParameterAccess',
-  'PodCertificateSigning',
-  'RBACEscalation',
-]);
+const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificateSigning', 'RBACEscalation']);
 
 /**
  * The enabled plugins, in upstream's order.
@@ -123,19 +116,19 @@ export function admissionPlugins(dependencies: AdmissionDependencies): readonly 
     .filter(({ name }) => !disable.includes(name))
     .flatMap((entry) => {
       if (!('create' in entry)) return [entry];
-      return enable.includes(entry.name) ? [initialized(entry, dependencies.admission.configuration)] : [];
+      return enable.includes(entry.name) ? [initialized(entry)] : [];
     });
 }
 
 /** A plugin that is off by default. */
 interface Optional {
   readonly name: string;
-  create(configuration: unknown): PluginHooks;
+  create(): PluginHooks;
 }
 
-function initialized({ name, create }: Optional, { optional }: AdmissionConfiguration): AdmissionPlugin {
+function initialized({ name, create }: Optional): AdmissionPlugin {
   try {
-    return { ...create(optional?.[name]), name };
+    return { ...create(), name };
   } catch (cause) {
     throw new Error(`couldn't init admission plugin "${name}": ${messageOf(cause)}`, { cause });
   }
@@ -146,9 +139,10 @@ function withoutImagePolicy(): never {
 }
 
 function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlugin | Optional)[] {
-  const { imagePolicyWebhook = withoutImagePolicy, deniesPrivileged } = dependencies.admission;
+  const { imagePolicyWebhook = withoutImagePolicy } = dependencies.admission;
   const { reader, objects, quotas, rbac, authorizer, clock, random, metrics } = dependencies;
-  const { podSecurity: podSecurityOptions, limitedResources, credentials } = dependencies.admission.configuration;
+  const { configuration } = dependencies.admission;
+  const { limitedResources, credentials, eventLimits, imagePolicy, nodeSelectors = {} } = configuration;
   const caller = new WebhookCaller({
     ...dependencies,
     client: dependencies.webhooks,
@@ -165,7 +159,6 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     parameters: new Parameters(dependencies.kinds, reader),
   };
   return [
-    ...(deniesPrivileged ? [denyPrivileged] : []),
     { name: 'AlwaysAdmit', create: () => ({}) },
     namespaceLifecycle(reader),
     { name: 'NamespaceExists', create: () => namespaceExists(reader) },
@@ -175,12 +168,12 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     nodeRestriction(reader, authorizer),
     taintNodesByCondition,
     { name: 'AlwaysPullImages', create: () => alwaysPullImages },
-    { name: 'ImagePolicyWebhook', create: (configuration) => imagePolicyWebhook(configuration, clock) },
-    podSecurity(reader, clock, podSecurityOptions, evaluationCounter(metrics)),
-    { name: 'PodNodeSelector', create: (configuration) => podNodeSelector(configuration, reader) },
+    { name: 'ImagePolicyWebhook', create: () => imagePolicyWebhook(imagePolicy, clock, dependencies.logger) },
+    podSecurity(reader, clock, configuration.podSecurity, evaluationCounter(metrics)),
+    { name: 'PodNodeSelector', create: () => podNodeSelector(nodeSelectors, reader) },
     priority(reader),
     defaultTolerationSeconds(dependencies.tolerations),
-    { name: 'EventRateLimit', create: (configuration) => eventRateLimit(configuration, clock) },
+    { name: 'EventRateLimit', create: () => eventRateLimit(eventLimits, clock) },
     { name: 'ExtendedResourceToleration', create: () => extendedResourceToleration },
     defaultStorageClass(reader),
     storageObjectInUseProtection,
