@@ -47,7 +47,7 @@ function checkCidrs(flag: string, given: readonly string[]): void {
   if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is not a CIDR`);
 }
 
-/** Fills in what depends on other flags. Upstream: platformApplyDefaults, and SetDefaults_KubeProxyConfiguration. */
+/** Fills in what depends on other flags. Upstream: cmd/kube-proxy/app, platformApplyDefaults. */
 export function completeFlags(flags: Flags, standsIn: boolean | undefined): Flags {
   // As in Go, `:10256` means all addresses. As upstream, an address alone has the default port.
   const withPort = (flag: 'healthz-bind-address' | 'metrics-bind-address'): string => {

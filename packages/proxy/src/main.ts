@@ -53,6 +53,8 @@ async function start(given: Flags, host: Host): Promise<void> {
       if (await awaitChange(config, clock, signal)) host.exit(1, CONFIG_CHANGED);
     });
   }
+  // This call logs the kubeconfig's unknown keys, which the reloads below would repeat.
+  readConnection(flags.kubeconfig, logger);
   // On a node that joined by token these are the node's credentials, which the kubelet rotates.
   const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });
   const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults, metrics: host.metrics });

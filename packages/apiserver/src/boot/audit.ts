@@ -1,6 +1,6 @@
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
-import { truncateEvent } from '../audit/truncate.ts';
 import { parseAuditPolicy } from '../audit/policy-file.ts';
+import { truncateEvent } from '../audit/truncate.ts';
 import { explained } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';

@@ -143,7 +143,7 @@ async function initialCredentials(
   try {
     // Upstream's well-known error for a missing file is that of stat.
     await stat(bootstrapKubeconfig);
-    return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig), pair: undefined };
+    return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig, logger), pair: undefined };
   } catch (cause) {
     throw new Error('failed to run Kubelet: unable to load bootstrap kubeconfig', { cause });
   }
@@ -152,7 +152,7 @@ async function initialCredentials(
 /** A rotated certificate takes precedence over the one in the kubeconfig. */
 async function ownCredentials(options: ClientCredentialsOptions, store: CertificateStore): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, rotate, clock } = options;
-  const connection = kubeletConnection(kubeconfig);
+  const connection = kubeletConnection(kubeconfig, options.logger);
   const { cert, key } = connection;
   const named = cert === undefined || key === undefined ? undefined : readPair({ cert, key });
   const renewed = rotate ? await store.current() : undefined;
@@ -198,9 +198,9 @@ function newCertificateManager(
   return new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, found.pair);
 }
 
-function kubeletConnection(path: string): ServerConnection {
+function kubeletConnection(path: string, logger?: Logger): ServerConnection {
   // The API server also uses the user agent as the default field manager.
-  return { ...readConnection(path), userAgent: 'kubelet' };
+  return { ...readConnection(path, logger), userAgent: 'kubelet' };
 }
 
 /** The certificate replaces a token. */

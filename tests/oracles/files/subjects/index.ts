@@ -4,9 +4,9 @@ import { auditPolicy } from './audit-policy.ts';
 import { authenticationSubjects } from './authentication.ts';
 import { authorization } from './authorization.ts';
 import { encryption } from './encryption.ts';
+import { kubeconfigSubjects } from './kubeconfigs.ts';
 import { kubeletSubjects } from './kubelet.ts';
 import { proxy } from './proxy.ts';
-import { kubeconfigSubjects } from './kubeconfigs.ts';
 import { scheduler } from './scheduler.ts';
 
 export const subjects: readonly Subject[] = [
