@@ -27,8 +27,15 @@ export {
   mitigationNames,
   mitigationsOf,
 } from './faults/mitigations.ts';
-export { type ConfigFormat, configurationOf, featureGatesField, fixedLoggingFields } from './flags/config-format.ts';
-export { type FixedFlags, fixedServerFlags } from './flags/fixed-flags.ts';
+export {
+  type ConfigFormat,
+  configurationOf,
+  type FixedField,
+  featureGatesField,
+  fixedLoggingFields,
+} from './flags/config-format.ts';
+export type { FieldType } from './flags/field-types.ts';
+export { type FixedFlags, fixedLimit, fixedServerFlags, type OneWaySetting } from './flags/fixed-flags.ts';
 export {
   type BooleanFlag,
   type DurationFlag,
@@ -45,6 +52,7 @@ export {
 export { isKubernetesGate } from './flags/known-gates.ts';
 export type { StandIn } from './flags/stand-in.ts';
 export { parseBoolean, UsageError } from './flags/upstream-syntax.ts';
+export type { CommandLine } from './host/command-line.ts';
 export { endOfTurn } from './host/end-of-turn.ts';
 export { findProgram, findSystemProgram, isExecutable, requireProgram } from './host/find-program.ts';
 export { type FollowedFiles, followFiles } from './host/follow-files.ts';

@@ -1,31 +1,29 @@
 // The kubelet's entry point: reads the flags and builds the real adapters.
 
-import { mkdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { commandRunner, type Host, pause, runDaemon, tlsPolicyOf } from '@wherry/daemon';
-import { messageOf, parseBundle } from '@wherry/formats';
+import { messageOf } from '@wherry/formats';
 import { kubeletClients } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { realMachine } from './assembly/real-machine.ts';
+import { followClientCa } from './certificates/client-authority.ts';
 import { type ApiConnection, connectToApi } from './certificates/client-credentials.ts';
 import { servingCredentials } from './certificates/serving-credentials.ts';
 import { cgroupTimer } from './cgroups/cgroup-timer.ts';
 import { cpuShares } from './cgroups/plan/container-cgroup.ts';
+import { kubeletCommandLine } from './command-line.ts';
 import { criOptions } from './config/cri-options.ts';
-import { fixedKubeletFlags } from './config/fixed-flags.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
 import { checkOwnLabels } from './config/plan/node-flags.ts';
-import { kubeletGates } from './config/plan/validation.ts';
 import { serveHealthz } from './config/serve-healthz.ts';
-import { kubeletConfigFormat } from './config-format.ts';
-import { kubeletFlags } from './flags.ts';
 import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
-import { requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
-import { machineInfo } from './host/machine-info.ts';
+import { requireCgroupV2, requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
+import { machineInfo, measureHost } from './host/machine-info.ts';
 import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
 import { ignoreUserSettings } from './host/user-settings.ts';
@@ -35,31 +33,29 @@ import { NodeFirewall } from './network/node-firewall.ts';
 import { keepUtilChains } from './network/util-chains.ts';
 import { waitForPolicies } from './network/wait-for-policies.ts';
 import { StaticPods } from './pods/static-pods.ts';
-import { checkFlags, configOf, type Flags, runKubelet } from './run.ts';
+import { configOf, type Flags, runKubelet } from './run.ts';
 import { speaksCri } from './runtime/detect.ts';
 import { connectDocker } from './runtime/docker/connect.ts';
 import { meteredRuntime } from './runtime/metered-runtime.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
 import { Logind } from './shutdown/logind.ts';
-import { kubeletStandIn } from './stand-in.ts';
 
-runDaemon({
-  name: 'kubelet',
-  standIn: kubeletStandIn,
-  flags: kubeletFlags,
-  fixedFlags: fixedKubeletFlags,
-  configFormat: kubeletConfigFormat,
-  featureGates: kubeletGates,
-  hasBuildInfo: true,
-  check: checkFlags,
-  start,
-});
+runDaemon({ ...kubeletCommandLine, hasBuildInfo: true, start });
 
 /** Interval between attempts to connect to the engine. */
 const ENGINE_RETRY_MS = 1_000;
 
 const LOCKED_OUT = 'No valid client certificate is found and the server is responsive, exiting.';
+
+/** @returns 0 for no limit, if none are reserved */
+async function processesOfPods({ reserved, rootDirectory }: KubeletConfig): Promise<number> {
+  const kept = reserved?.amounts.processes ?? 0;
+  if (kept === 0) return 0;
+  const { processesMax } = await measureHost(rootDirectory);
+  if (kept >= processesMax) throw new Error(`Cannot reserve ${kept} of "pid": the node has ${processesMax}`);
+  return processesMax - kept;
+}
 
 /** Retries until the engine answers, since it may be restarting. With --stand-in, systemd does that. */
 async function connectRuntime(flags: Flags, config: KubeletConfig, machine: MachineInfo, host: Host): Promise<Runtime> {
@@ -67,6 +63,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
   // As upstream, the pods' cgroup includes the eviction thresholds, so that eviction comes before the OOM killer.
   const cpuMillis = node.cpuMillis - (config.reserved?.amounts.cpuMillis ?? 0);
   const memoryBytes = node.memoryBytes - (config.reserved?.amounts.memoryBytes ?? 0);
+  const processes = await processesOfPods(config);
   const owner = { cluster: flags['cluster-name'], node: flags['hostname-override'] };
   const options = {
     endpoint: flags['container-runtime-endpoint'],
@@ -74,7 +71,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
     nodeContainer: flags['node-container'],
     podPidsMax: flags['pod-max-pids'],
     timeCgroups: cgroupTimer(host.metrics, host.clock),
-    podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes },
+    podLimits: { cpuShares: cpuShares(cpuMillis), cpuQuotaMicros: 0, memoryBytes, processes },
     clock: host.clock,
     logger: host.logger,
     faults: host.faults,
@@ -149,19 +146,9 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
-async function readClientCa(path: string): Promise<string> {
-  try {
-    const bundle = await readFile(path, 'utf8');
-    // This call throws for a file without a certificate.
-    parseBundle(bundle);
-    return bundle;
-  } catch (cause) {
-    throw new Error(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, { cause });
-  }
-}
-
 async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
   if (flags.runtime === 'hollow') return;
+  if (flags['fail-cgroupv1']) await requireCgroupV2();
   if (flags['fail-swap-on']) await requireNoSwap();
   if (flags['protect-kernel-defaults']) await requireKernelTunables();
   if (flags['make-iptables-util-chains'])
@@ -188,7 +175,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     },
   };
   await mkdir(config.rootDirectory, { recursive: true });
-  const clientCa = await readClientCa(flags['client-ca-file']);
+  const clientCa = await followClientCa(flags['client-ca-file'], host);
   await prepareHost(flags, host);
   const { manifestPath: path, nodeName } = config;
   const statics = path === undefined ? undefined : new StaticPods({ ...host, path, nodeName });

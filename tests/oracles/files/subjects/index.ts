@@ -5,6 +5,8 @@ import { authentication } from './authentication.ts';
 import { authorization } from './authorization.ts';
 import { encryption } from './encryption.ts';
 import { kubeconfigSubjects } from './kubeconfigs.ts';
+import { kubeletSubjects } from './kubelet.ts';
+import { proxy } from './proxy.ts';
 import { scheduler } from './scheduler.ts';
 
 export const subjects: readonly Subject[] = [
@@ -13,6 +15,8 @@ export const subjects: readonly Subject[] = [
   authentication,
   authorization,
   encryption,
+  ...kubeletSubjects,
+  proxy,
   ...kubeconfigSubjects,
   scheduler,
 ];
