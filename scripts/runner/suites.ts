@@ -112,6 +112,10 @@ const system: readonly Queue[] = [
   // All but the last need no package, so they run while those of the others are installed.
   [
     ...simulations,
+    {
+      name: 'oracles/files',
+      what: "a sample of mistaken configuration files, against the official programs' recorded answers",
+    },
     { name: 'upgrade', what: 'the folders, backups and links of earlier releases open whole' },
     {
       name: 'lab/verdicts',
@@ -159,6 +163,7 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'oracles/apiserver/families', what: 'Services of two IP families on both API servers', needsKubectl: true },
+  { name: 'oracles/files/all', what: 'every mistaken configuration file' },
   { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
   {
     name: 'lab/browser',
