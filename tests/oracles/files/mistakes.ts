@@ -106,7 +106,7 @@ function keyCases(document: Fields, path: Path, ignoresCase = false): readonly C
     });
 
   rename('misspelt', `${key}x`);
-  rename('capitalised', key.charAt(0).toUpperCase() + key.slice(1));
+  if (/^[a-z]/.test(key)) rename('capitalised', key.charAt(0).toUpperCase() + key.slice(1));
   add('missing', related, (parent) => delete parent[key]);
   set('blank', related, null);
   set('of another type', [key], ofAnotherType(value));

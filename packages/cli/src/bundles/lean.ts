@@ -5,13 +5,13 @@ import type { Plugin } from 'esbuild';
 /**
  * Modules that libraries load eagerly and Wherry never uses; they would be half of a bundle. dockerode: ssh (with
  * native code) and BuildKit sessions (gRPC). Prometheus' client: default metrics, Pushgateway and aggregation. undici:
- * HTTP/2 and fetch() bodies.
+ * HTTP/2, fetch() bodies and forms.
  */
 const unused: Readonly<Record<string, RegExp>> = {
   dockerode: /^(@grpc\/grpc-js|@grpc\/proto-loader|protobufjs)$/,
   'docker-modem': /^ssh2$/,
   '@prometheus-io/client': /^\.\/lib\/(pushgateway|cluster|worker|defaultMetrics|summary)$/,
-  undici: /^(\.\/client-h2\.js|\.\.\/web\/fetch\/body\.js)$/,
+  undici: /^(\.\/client-h2\.js|\.\.\/web\/(fetch\/body\.js|fetch\/formdata|webidl))$/,
 };
 
 /**
@@ -36,6 +36,10 @@ export function leanPlugin(root: string): Plugin {
       });
       build.onLoad({ filter: /.*/, namespace: 'unused' }, ({ path }) => ({
         contents: `class Unused { constructor() { throw new Error('${path} is not part of wherry'); } }\nmodule.exports = { Client: Unused, Server: Unused };`,
+      }));
+      // undici's second HTTP/1.1 parser is experimental, and off by default.
+      build.onLoad({ filter: /undici.lib.dispatcher.parser-h1\.js$/ }, () => ({
+        contents: 'exports.getMiloEnabled = () => false;',
       }));
       build.onResolve({ filter: /^undici$/ }, () => ({ path: 'undici', namespace: 'lean' }));
       build.onLoad({ filter: /^undici$/, namespace: 'lean' }, () => ({

@@ -12,11 +12,11 @@ import type { PodSecurityOptions } from '../pod-security/plugin.ts';
 import { isLevel, type LevelVersion, type Policy, parseVersion } from '../pod-security/policy.ts';
 
 const GROUP = 'pod-security.admission.config.k8s.io';
-const kind = 'PodSecurityConfiguration';
+const KIND = 'PodSecurityConfiguration';
 const forms = [
-  { apiVersion: `${GROUP}/v1`, kind },
-  { apiVersion: `${GROUP}/v1beta1`, kind },
-  { apiVersion: `${GROUP}/v1alpha1`, kind },
+  { apiVersion: `${GROUP}/v1`, kind: KIND },
+  { apiVersion: `${GROUP}/v1beta1`, kind: KIND },
+  { apiVersion: `${GROUP}/v1alpha1`, kind: KIND },
 ] as const;
 const shape = {
   defaults: {

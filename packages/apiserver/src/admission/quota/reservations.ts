@@ -2,9 +2,9 @@ import { conflict, isConflict, isNotFound, type ResourceQuota, resources, Status
 import type { Clock } from '@wherry/daemon';
 import { setNewest } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
+import { genericError } from '../../request/generic-error.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
-import { genericError } from '../../request/generic-error.ts';
 import { chargeQuotas, type LimitedResource, type QuotaRequest } from './charge.ts';
 
 /** Upstream's number of retries after a conflict with another API server. */
