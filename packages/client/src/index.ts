@@ -6,6 +6,7 @@ export {
   DelegatedAccess,
 } from './access/delegated-access.ts';
 export { authoritiesIn } from './access/published-authorities.ts';
+export { checkRequestHeaderFlags } from './access/request-header-flags.ts';
 export {
   authenticated,
   bearerToken,
@@ -41,6 +42,7 @@ export {
 export { OwnWrites } from './informer/own-writes.ts';
 export { BackedOffReconnect, type Ending } from './informer/reconnect.ts';
 export { type Kubeconfig, loadKubeconfig } from './kubeconfig/kubeconfig.ts';
+export { decodeKubeconfig, type KubeconfigUser } from './kubeconfig/kubeconfig-file.ts';
 export { readConnection } from './kubeconfig/read-connection.ts';
 export { createReloadingClient, type ReloadingClientOptions } from './kubeconfig/reloading-client.ts';
 export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elector.ts';
@@ -51,7 +53,7 @@ export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';
 export { serveSecurePort } from './platform/secure-port.ts';
-export { fixedLeaderFlags, securePortFlags } from './platform/secure-port-flags.ts';
+export { checkSecurePortFlags, fixedLeaderFlags, securePortFlags } from './platform/secure-port-flags.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';
@@ -60,6 +62,8 @@ export { type Outcome, runWorkers, TerminalError, type WorkersOptions } from './
 export { type BackoffLimits, WorkQueue } from './queue/work-queue.ts';
 export { commandTransport } from './transport/command-transport.ts';
 export { countedTransport } from './transport/counted-transport.ts';
+export { httpAgent } from './transport/http-agent.ts';
+export { proxyFromEnvironment } from './transport/proxy-rules.ts';
 export { withRetryAfter } from './transport/retry-after.ts';
 export { SwitchingTransport } from './transport/switching-transport.ts';
 export { withTimeout } from './transport/timeout.ts';
@@ -77,5 +81,14 @@ export {
 export { type ServerConnection, undiciTransport } from './transport/undici-transport.ts';
 export { readDocuments } from './yaml/documents.ts';
 export { decodeText, type Source } from './yaml/encoding.ts';
+export {
+  checkKind,
+  decodeFields,
+  decodeStrictFile,
+  decodeTypedFile,
+  parseTypedFile,
+  type Warn,
+  WrongKindError,
+} from './yaml/typed-file.ts';
 export { toYaml } from './yaml/writer.ts';
 export { parseYaml, readYaml, YAML_STRICT_ERRORS, YamlError, yamlProblem } from './yaml/yaml.ts';

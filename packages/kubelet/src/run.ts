@@ -1,13 +1,21 @@
 // The kubelet, apart from its machine and sockets.
 
+import { quantityToNumber } from '@wherry/api';
 import { configurationOf, FlagError, type FlagValues, type Mitigated, tlsPolicyOf } from '@wherry/daemon';
-import { pick } from '@wherry/formats';
+import { messageOf, pick } from '@wherry/formats';
 import { ratesInForce } from './apiclient/request-limits.ts';
 import type { KubeletAdapters } from './assembly/adapters.ts';
 import { failureChoices } from './assembly/mitigations.ts';
 import type { KubeletConfig } from './config/kubelet-config.ts';
 import { configz } from './config/plan/configz.ts';
-import { isExternalProvider, listOf, parseLabels, parseNodeIps, parseTaint } from './config/plan/node-flags.ts';
+import {
+  checkTaint,
+  isExternalProvider,
+  listOf,
+  parseLabels,
+  parseNodeIps,
+  parseTaint,
+} from './config/plan/node-flags.ts';
 import { configurationProblems } from './config/plan/validation.ts';
 import { pullLimitsOf, pullProblems, withPullDefaults } from './config/pull-flags.ts';
 import { parseReserved } from './config/reservation.ts';
@@ -16,6 +24,7 @@ import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { verificationPolicyOf } from './images/plan/pull-verification.ts';
 import { startKubelet } from './kubelet.ts';
+import { checkAllowedSysctl } from './podspec/sysctls.ts';
 import { disabledEndpoints, kubeletAccess } from './server/authorize.ts';
 import type { Serving } from './server/routes.ts';
 
@@ -46,14 +55,40 @@ export async function runKubelet(
  * @throws FlagError
  */
 export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): readonly string[] {
+  checkEach(flags);
   const hasFile = Boolean(flags.config || flags['config-dir']);
   const settings = { ...configOf(flags), hasFile, rotatesServerCertificates: flags['rotate-server-certificates'] };
   const problems = [...configurationProblems(settings, disabledGates), ...pullProblems(flags)];
+  if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
+    problems.push(
+      'tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',
+    );
+  }
   if (problems.length > 0) throw new FlagError(problems);
-  // This call throws for an unknown version or cipher suite.
-  tlsPolicyOf(flags);
-  const reservesPids = [...flags['kube-reserved'], ...flags['system-reserved']].some((item) => /^\s*pid\b/.test(item));
-  return reservesPids ? ['reserving "pid" has no effect: only podPidsLimit (--pod-max-pids) limits processes'] : [];
+  return [];
+}
+
+/** @throws FlagError that names each flag whose value cannot be parsed */
+function checkEach(flags: Flags): void {
+  const parsers = {
+    'eviction-hard': () => parseThresholds(flags['eviction-hard']),
+    'eviction-soft': () => parseThresholds(flags['eviction-soft']),
+    'eviction-soft-grace-period': () => parseThresholds([], flags['eviction-soft-grace-period']),
+    'register-with-taints': () => flags['register-with-taints'].map(parseTaint).map(checkTaint),
+    'allowed-unsafe-sysctls': () => flags['allowed-unsafe-sysctls'].map(checkAllowedSysctl),
+    'container-log-max-size': () => quantityToNumber(flags['container-log-max-size']),
+    'tls-min-version': () => tlsPolicyOf(pick(flags, 'tls-min-version')),
+    'tls-cipher-suites': () => tlsPolicyOf(pick(flags, 'tls-cipher-suites')),
+  };
+  const problems: string[] = [];
+  for (const [name, parse] of Object.entries(parsers)) {
+    try {
+      parse();
+    } catch (error) {
+      problems.push(`--${name} is invalid: ${messageOf(error)}`);
+    }
+  }
+  if (problems.length > 0) throw new FlagError(problems);
 }
 
 /** @param host its mitigations decide the defaults of some flags */
@@ -76,6 +111,8 @@ export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
     podCidrs: listOf(flags['pod-cidr']),
     asksForOverlay: flags['pod-network'] === 'vxlan',
     podsMax: flags['max-pods'],
+    podsPerCore: flags['pods-per-core'],
+    statusImagesMax: flags['node-status-max-images'],
     cpu: flags.cpu,
     memory: flags.memory,
     capacityDivisor: flags['capacity-divisor'],

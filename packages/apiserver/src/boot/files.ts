@@ -1,10 +1,10 @@
-import { type FrontProxy, readYaml } from '@wherry/client';
+import { checkRequestHeaderFlags, type FrontProxy, type Warn } from '@wherry/client';
 import { decodePem, encodePem, messageOf } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
-  readAdmissionConfiguration,
-} from '../admission/plugins/configuration.ts';
+  readAdmissionFile,
+} from '../admission/configuration/admission-file.ts';
 import type { ProxyCredentials } from '../aggregation/extension-client.ts';
 import { readTokenFile } from '../auth/token-file.ts';
 import type { UserInfo } from '../auth/user.ts';
@@ -28,14 +28,6 @@ export interface Files {
   readonly kubelet: Replaceable<KubeletOptions> | undefined;
 }
 
-const listFlags = [
-  'requestheader-username-headers',
-  'requestheader-group-headers',
-  'requestheader-extra-headers-prefix',
-  'requestheader-allowed-names',
-  'requestheader-uid-headers',
-] as const;
-
 type ReadFile = (path: string) => Promise<Buffer>;
 
 /** For `catch`: puts upstream's words before an error's message. */
@@ -45,7 +37,7 @@ export function explained(words: string): (cause: unknown) => never {
   };
 }
 
-export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Promise<Files> {
+export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn: Warn): Promise<Files> {
   const read = async (path: string): Promise<string> => String(await readFile(path));
   const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
   const readPair = async (certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> => {
@@ -61,8 +53,8 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
   ]);
   const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
   const tokenPath = flags['token-auth-file'];
-  const tokenFile = tokenPath === undefined ? new Map() : readTokenFile(await read(tokenPath));
-  const admission = await admissionConfiguration(flags['admission-control-config-file'], readFile).catch(
+  const tokenFile = tokenPath === undefined ? new Map() : tokensOf(tokenPath, await read(tokenPath), warn);
+  const admission = await admissionConfiguration(flags, readFile, warn).catch(
     explained('failed to apply admission: failed to read plugin config'),
   );
   return {
@@ -84,18 +76,23 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile): Prom
   };
 }
 
-/** As upstream, relative paths in the file are resolved against its directory. */
-async function admissionConfiguration(path: string | undefined, readFile: ReadFile): Promise<AdmissionConfiguration> {
-  if (path === undefined) {
-    return defaultConfiguration;
+function tokensOf(path: string, text: string, warn: Warn): ReadonlyMap<string, UserInfo> {
+  try {
+    return readTokenFile(text, (problem) => warn(`token file ${path}: ${problem}`));
+  } catch (cause) {
+    throw new Error(`${path}: ${messageOf(cause)}`, { cause });
   }
-  const folder = path.slice(0, path.lastIndexOf('/') + 1);
-  const read = (file: string): Promise<Buffer> => readFile(file.startsWith('/') ? file : folder + file);
-  return readAdmissionConfiguration(
-    readYaml(await readFile(path)).value,
-    async (file) => readYaml(await read(file)).value,
-    async (file) => String(await read(file)),
-  );
+}
+
+async function admissionConfiguration(
+  flags: ApiserverFlags,
+  readFile: ReadFile,
+  warn: Warn,
+): Promise<AdmissionConfiguration> {
+  const path = flags['admission-control-config-file'];
+  if (!path) return defaultConfiguration;
+  const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
+  return readAdmissionFile(path, { enable, disable, readFile, warn });
 }
 
 /**
@@ -109,7 +106,7 @@ function frontProxyOf(
   clientAuthority: string,
   authority: string | undefined,
 ): FrontProxy | undefined {
-  checkLists(flags);
+  checkRequestHeaderFlags(flags);
   if (authority === undefined) return undefined;
   const allowedNames = flags['requestheader-allowed-names'];
   const ofClients = certificatesOf(clientAuthority);
@@ -128,17 +125,6 @@ function frontProxyOf(
     groupHeaders: flags['requestheader-group-headers'],
     extraPrefixes: flags['requestheader-extra-headers-prefix'],
   };
-}
-
-function checkLists(flags: ApiserverFlags): void {
-  const blank = listFlags.find((name) => flags[name]?.some((value) => value.trim() === ''));
-  if (blank !== undefined) throw new Error(`empty value in "${blank}"`);
-  const uidHeaders = flags['requestheader-uid-headers'];
-  if (uidHeaders.length > 0 && !uidHeaders.some((header) => header.toLowerCase() === 'x-remote-uid')) {
-    throw new Error(
-      '--requestheader-uid-headers is set without specifying the standard X-Remote-Uid header - API aggregation will not work',
-    );
-  }
 }
 
 /** The certificates of a file, encoded again so that they can be compared whatever the file's line ends are. */

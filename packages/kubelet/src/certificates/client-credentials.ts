@@ -12,7 +12,6 @@ import {
   type ServerConnection,
   SwitchingTransport,
   type Transport,
-  undiciTransport,
   withRetryAfter,
 } from '@wherry/client';
 import {
@@ -32,6 +31,7 @@ import { type CertificateMetrics, certificateMetrics } from './certificate-metri
 import { CertificateStore } from './certificate-store.ts';
 import { heldTransport } from './held-transport.ts';
 import { type ParsedKeyPair, readPair } from './key-pair.ts';
+import { followNamedCredentials } from './named-credentials.ts';
 import { nodeTemplate } from './plan/rotation.ts';
 import { startupClock } from './startup-clock.ts';
 
@@ -77,8 +77,11 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   const metrics = certificateMetrics('client', options.metrics, clock);
   metrics.use(found.pair);
   if (found.kind === 'ready' && !rotate) {
-    const fixed = undiciTransport({ ...found.connection, faults });
-    return connectionOn(fixed, found.connection.server, options);
+    const following = new SwitchingTransport({ ...found.connection, faults }, clock);
+    followNamedCredentials(kubeconfig, options, (credentials) =>
+      following.use({ ...found.connection, ...credentials, faults }),
+    );
+    return connectionOn(following, found.connection.server, options);
   }
   const { connection, pair } = found;
   // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
@@ -140,7 +143,7 @@ async function initialCredentials(
   try {
     // Upstream's well-known error for a missing file is that of stat.
     await stat(bootstrapKubeconfig);
-    return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig), pair: undefined };
+    return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig, logger), pair: undefined };
   } catch (cause) {
     throw new Error('failed to run Kubelet: unable to load bootstrap kubeconfig', { cause });
   }
@@ -149,7 +152,7 @@ async function initialCredentials(
 /** A rotated certificate takes precedence over the one in the kubeconfig. */
 async function ownCredentials(options: ClientCredentialsOptions, store: CertificateStore): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, rotate, clock } = options;
-  const connection = kubeletConnection(kubeconfig);
+  const connection = kubeletConnection(kubeconfig, options.logger);
   const { cert, key } = connection;
   const named = cert === undefined || key === undefined ? undefined : readPair({ cert, key });
   const renewed = rotate ? await store.current() : undefined;
@@ -195,9 +198,9 @@ function newCertificateManager(
   return new CertificateManager({ ...request, store, withClient, onChange, clock, random, logger }, found.pair);
 }
 
-function kubeletConnection(path: string): ServerConnection {
+function kubeletConnection(path: string, logger?: Logger): ServerConnection {
   // The API server also uses the user agent as the default field manager.
-  return { ...readConnection(path), userAgent: 'kubelet' };
+  return { ...readConnection(path, logger), userAgent: 'kubelet' };
 }
 
 /** The certificate replaces a token. */
