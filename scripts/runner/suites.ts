@@ -159,7 +159,7 @@ const full: Queue = [
   {
     name: 'oracles/apiserver/extremes',
     formerName: 'oracle-extremes',
-    what: 'the largest and deepest requests to both API servers',
+    what: 'the largest and deepest requests, and random blanks, to both API servers',
     needsKubectl: true,
   },
   { name: 'oracles/apiserver/families', what: 'Services of two IP families on both API servers', needsKubectl: true },

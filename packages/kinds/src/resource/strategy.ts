@@ -4,6 +4,7 @@
 import {
   type DeviceClass,
   type DeviceTaintRule,
+  isExtendedResourceName,
   type ResourceClaim,
   type ResourceClaimTemplate,
   type ResourceSlice,
@@ -18,7 +19,6 @@ import { validateConditions } from '../validation/conditions.ts';
 import { schemaOf } from '../validation/equality.ts';
 import { invalid, tooMany } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
-import { isExtendedResource } from '../validation/resource-names.ts';
 import { CONFIGS_MAX, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
 import { validateClaimStatus, withoutDeallocatedDevices } from './claim-status.ts';
 import { validateList } from './lists.ts';
@@ -34,7 +34,7 @@ export const deviceClassStrategy = defineStrategy<DeviceClass>({
     validateSelectors(errors, spec.selectors, 'spec.selectors');
     validateList(errors, spec.config, CONFIGS_MAX, 'spec.config', validateConfiguration);
     const name = spec.extendedResourceName;
-    if (name !== undefined && !isExtendedResource(name)) {
+    if (name !== undefined && !isExtendedResourceName(name)) {
       errors.push(invalid('spec.extendedResourceName', name, 'must be a valid extended resource name'));
     }
   },

@@ -1,6 +1,7 @@
 // The valid names of compute and quota resources, and their valid quantities.
 // Upstream: pkg/apis/core/helper/helpers.go; pkg/apis/core/validation/validation.go, validateResourceName.
 
+import { isExtendedResourceName } from '@wherry/api';
 import { type ErrorList, invalid } from './errors.ts';
 import { NOT_NEGATIVE, validateWith } from './fields.ts';
 import { qualifiedName } from './names.ts';
@@ -52,11 +53,6 @@ export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
 
-export function isExtendedResource(name: string): boolean {
-  if (isNativeResource(name) || name.startsWith('requests.')) return false;
-  return qualifiedName(`requests.${name}`).length === 0;
-}
-
 /** Whether requests may be lower than limits. */
 export function isOvercommitAllowed(name: string): boolean {
   return isNativeResource(name) && !isHugePages(name);
@@ -85,7 +81,7 @@ export function validateContainerResourceName(errors: ErrorList, name: string, p
   validateResourceName(errors, name, path);
   if (!name.includes('/')) {
     if (!isHugePages(name)) errors.push(invalid(path, name, 'must be a standard resource for containers'));
-  } else if (!isNativeResource(name) && !isExtendedResource(name)) {
+  } else if (!isNativeResource(name) && !isExtendedResourceName(name)) {
     errors.push(invalid(path, name, "doesn't follow extended resource name standard"));
   }
 }
@@ -100,7 +96,7 @@ export function validateQuotaResourceName(errors: ErrorList, name: string, path:
 /** A quantity is not negative, and is an integer for object counts and extended resources. */
 export function validateResourceQuantity(errors: ErrorList, name: string, quantity: string, path: string): void {
   if (isNegativeQuantity(quantity)) errors.push(invalid(path, quantity, NOT_NEGATIVE));
-  if ((integerResources.has(name) || isExtendedResource(name)) && !isWholeQuantity(quantity)) {
+  if ((integerResources.has(name) || isExtendedResourceName(name)) && !isWholeQuantity(quantity)) {
     errors.push(invalid(path, quantity, 'must be an integer'));
   }
 }

@@ -59,7 +59,8 @@ function allocatedPorts(stored: StoredObjects): readonly string[] {
     'RangeAllocation',
   );
   const from = Number.parseInt(range, 10);
-  return [...Buffer.from(data, 'base64')].flatMap((byte, at) =>
+  // The bitmap is one big-endian integer, so the first port is in its last byte.
+  return [...Buffer.from(data, 'base64').reverse()].flatMap((byte, at) =>
     [0, 1, 2, 3, 4, 5, 6, 7].flatMap((bit) => ((byte >> bit) & 1 ? [`port ${from + 8 * at + bit}`] : [])),
   );
 }
