@@ -86,6 +86,7 @@ export {
   decodeFields,
   decodeStrictFile,
   decodeTypedFile,
+  fileWarnings,
   parseTypedFile,
   type Warn,
   WrongKindError,

@@ -3,6 +3,7 @@ import {
   ClientThrottle,
   DelegatedAccess,
   EventRecorder,
+  fileWarnings,
   InformerFactory,
   type LeaderElectionOptions,
   LeaderElector,
@@ -138,7 +139,8 @@ async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatfor
   const source = platform.readFile(path);
   try {
     const read = parser.readConfiguration(source, host.disabledGates);
-    for (const warning of read.warnings) host.logger.warn({}, `${path}: ${warning}`);
+    const warn = fileWarnings(host.logger, path);
+    for (const warning of read.warnings) warn(warning);
     const settings = await settingsOf(flags, read, host, platform);
     if (settings.election.enabled && read.configuration.leaderElection) checkLease(settings.election.lease);
     return settings;

@@ -1,3 +1,4 @@
+import { fileWarnings } from '@wherry/client';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy-file.ts';
 import { truncateEvent } from '../audit/truncate.ts';
@@ -22,7 +23,7 @@ export async function startAudit(
     logger.warn({}, 'No audit policy file provided, no events will be recorded for log backend');
   if (file === undefined) return undefined;
   const warn = (problem: string): void =>
-    logger.warn({}, `Audit policy contains errors, falling back to lenient decoding: ${file}: ${problem}`);
+    fileWarnings(logger, file)(`Audit policy contains errors, falling back to lenient decoding: ${problem}`);
   const policy = await platform
     .readFile(file)
     .then((source) => parseAuditPolicy(source, warn))

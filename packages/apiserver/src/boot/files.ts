@@ -1,4 +1,5 @@
-import { checkRequestHeaderFlags, type FrontProxy, type Warn } from '@wherry/client';
+import { checkRequestHeaderFlags, type FrontProxy, fileWarnings } from '@wherry/client';
+import type { Logger } from '@wherry/daemon';
 import { decodePem, encodePem, messageOf } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
@@ -37,7 +38,7 @@ export function explained(words: string): (cause: unknown) => never {
   };
 }
 
-export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn: Warn): Promise<Files> {
+export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, logger: Logger): Promise<Files> {
   const read = async (path: string): Promise<string> => String(await readFile(path));
   const readOptional = async (path?: string) => (path === undefined ? undefined : await read(path));
   const readPair = async (certificatePath?: string, keyPath?: string): Promise<ProxyCredentials | undefined> => {
@@ -53,8 +54,8 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn:
   ]);
   const kubelet = await readPair(flags['kubelet-client-certificate'], flags['kubelet-client-key']);
   const tokenPath = flags['token-auth-file'];
-  const tokenFile = tokenPath === undefined ? new Map() : tokensOf(tokenPath, await read(tokenPath), warn);
-  const admission = await admissionConfiguration(flags, readFile, warn).catch(
+  const tokenFile = tokenPath === undefined ? new Map() : tokensOf(tokenPath, await read(tokenPath), logger);
+  const admission = await admissionConfiguration(flags, readFile, logger).catch(
     explained('failed to apply admission: failed to read plugin config'),
   );
   return {
@@ -76,9 +77,9 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, warn:
   };
 }
 
-function tokensOf(path: string, text: string, warn: Warn): ReadonlyMap<string, UserInfo> {
+function tokensOf(path: string, text: string, logger: Logger): ReadonlyMap<string, UserInfo> {
   try {
-    return readTokenFile(text, (problem) => warn(`token file ${path}: ${problem}`));
+    return readTokenFile(text, fileWarnings(logger, path));
   } catch (cause) {
     throw new Error(`${path}: ${messageOf(cause)}`, { cause });
   }
@@ -87,12 +88,12 @@ function tokensOf(path: string, text: string, warn: Warn): ReadonlyMap<string, U
 async function admissionConfiguration(
   flags: ApiserverFlags,
   readFile: ReadFile,
-  warn: Warn,
+  logger: Logger,
 ): Promise<AdmissionConfiguration> {
   const path = flags['admission-control-config-file'];
   if (!path) return defaultConfiguration;
   const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
-  return readAdmissionFile(path, { enable, disable, readFile, warn });
+  return readAdmissionFile(path, { enable, disable, readFile, logger });
 }
 
 /**

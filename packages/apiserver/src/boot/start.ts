@@ -52,7 +52,7 @@ interface StartOptions {
  */
 export async function startApiserver(flags: ApiserverFlags, host: Host, platform: ApiserverPlatform): Promise<Health> {
   const health = new Health(host.standsIn);
-  const files = await readFiles(flags, platform.readFile, (problem) => host.logger.warn({}, problem));
+  const files = await readFiles(flags, platform.readFile, host.logger);
   let plain: StartOptions;
   try {
     plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };

@@ -20,6 +20,7 @@ import { checkApiReachable, preflight } from '../checks/preflight.ts';
 import type { Context } from '../context/context.ts';
 import { tryFlags } from '../daemons/check-flags.ts';
 import { configPaths } from '../daemons/config-files.ts';
+import { FileWarnings } from '../daemons/file-warnings.ts';
 import { lastWarning, logPath, withoutLogPaths } from '../daemons/logs.ts';
 import type { DaemonAction } from '../daemons/plan.ts';
 import { observeDaemons } from '../daemons/records.ts';
@@ -157,6 +158,7 @@ class Startup {
     await this.#record(config, recorded, isFirst);
     if (flags.cni !== undefined) await setCniSample(this.#layout, config, flags.cni);
     const isNewCluster = isFirst && config.etcd === undefined;
+    const warnings = new FileWarnings(this.#layout, this.#daemonsWithExtraFlags(config));
     const actions = await this.#start(config, isNewCluster);
     const names = nodeNames(config);
     const nodes = names.length === 0 ? [] : await this.#waitForNodes(names);
@@ -164,6 +166,7 @@ class Startup {
     if (official?.['controller-manager'] !== undefined && runsController(config, 'serviceaccount-controller'))
       await waitForControllers(this.#context, this.#layout);
     const unhealthy = await waitForHealth(this.#context, this.#layout);
+    for (const warning of await warnings.read()) this.#progress.note(warning);
     const broken = unhealthy.find((each) => !isStoreAlarm(each) && changed.some(({ name }) => name === each.name));
     if (broken !== undefined) throw new Failure(`${broken.name} does not work with its new flags: ${broken.problem}`);
     if (unhealthy.length > 0) throw new Unhealthy(this.#layout.name, unhealthy);
@@ -186,6 +189,12 @@ class Startup {
         throw new Failure(`Cannot give flags to a ${kind}: cluster "${config.name}" has none`);
     }
     return specs.filter(({ kind }) => kinds.includes(kind));
+  }
+
+  /** Only these can have a file of the user's. */
+  #daemonsWithExtraFlags(config: ClusterConfig): readonly string[] {
+    const specs = daemonSpecs(config, this.#layout, readHostInfo(this.#context));
+    return specs.filter(({ kind }) => config.extraFlags?.[kind] !== undefined).map(({ name }) => name);
   }
 
   /** Restarts the daemons with the recorded flags. It ignores Ctrl-C, and is not itself rolled back. */

@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path';
 import type { Logger } from '@wherry/daemon';
 import { messageOf, parseBundle } from '@wherry/formats';
 import type { ServerConnection } from '../transport/undici-transport.ts';
+import { fileWarnings } from '../yaml/typed-file.ts';
 import { connectionOf, selectContext } from './kubeconfig.ts';
 import { decodeKubeconfig, type KubeconfigUser } from './kubeconfig-file.ts';
 
@@ -15,7 +16,7 @@ export function readConnection(kubeconfig: string, logger?: Pick<Logger, 'warn'>
   const source = readFileSync(kubeconfig);
   const readBeside = (path: string): string => readFileSync(resolve(dirname(kubeconfig), path), 'utf8');
   try {
-    const file = decodeKubeconfig(source, (problem) => logger?.warn({}, `${kubeconfig}: ${problem}`));
+    const file = decodeKubeconfig(source, fileWarnings(logger, kubeconfig));
     const selected = selectContext(file);
     const connection = connectionOf(selected, readBeside);
     const headers = headersOf(selected.user, connection);

@@ -1,5 +1,6 @@
 // Reads a configuration file that has an apiVersion and a kind.
 // Upstream: the universal decoder of k8s.io/apimachinery/pkg/runtime/serializer.
+import type { Logger } from '@wherry/daemon';
 import { type Decoded, decodeStruct, jsonSyntaxProblem, parseJson, type Shape } from '@wherry/formats';
 import { decodeText, type Source } from './encoding.ts';
 import { readYaml, YAML_STRICT_ERRORS, type YamlDocument } from './yaml.ts';
@@ -19,6 +20,11 @@ export interface FileFormat<S extends Shape> {
 }
 
 export type Warn = (problem: string) => void;
+
+/** Logs with the field `configFile`, by which `wherry up` finds the warnings that it shows. */
+export function fileWarnings(logger: Pick<Logger, 'warn'> | undefined, configFile: string): Warn {
+  return (problem) => logger?.warn({ configFile }, problem);
+}
 
 /** The file has no kind or no apiVersion, or not those of its format. */
 export class WrongKindError extends Error {

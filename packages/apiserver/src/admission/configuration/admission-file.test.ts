@@ -12,7 +12,7 @@ async function read(text: string, others: Record<string, string> = {}, enable: s
     enable,
     disable: [],
     readFile: async (path) => (path in files ? Buffer.from(files[path]) : Promise.reject(new Error(`no ${path}`))),
-    warn: (problem) => warnings.push(problem),
+    logger: { warn: ({ configFile }, problem) => warnings.push(`${configFile}: ${problem}`) },
   });
   return { configuration, warnings };
 }
@@ -56,7 +56,7 @@ it.each([
 ])('warns of the entry %s, which upstream ignores', async (entries, warning) => {
   const { configuration, warnings } = await read(`${HEAD}plugins: [${entries}]`);
   expect(configuration).toEqual(defaultConfiguration);
-  expect(warnings.at(-1)).toMatch(new RegExp(`^/etc/admission.yaml: plugins.*${warning}$`));
+  expect(warnings.at(-1)).toMatch(new RegExp(`^/etc/admission.yaml: .*${warning}$`));
 });
 
 it('names the file and the key of a mistake in a part', async () => {

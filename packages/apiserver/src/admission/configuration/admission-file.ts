@@ -1,5 +1,6 @@
 // Reads --admission-control-config-file. Upstream: k8s.io/apiserver/pkg/admission/config.go.
-import { decodeStrictFile, parseTypedFile, type Source, type Warn, WrongKindError } from '@wherry/client';
+import { decodeStrictFile, fileWarnings, parseTypedFile, type Source, type Warn, WrongKindError } from '@wherry/client';
+import type { Logger } from '@wherry/daemon';
 import { isObject, messageOf } from '@wherry/formats';
 import { type CredentialsByHost, readCredentials } from '../../webhook-client/credentials.ts';
 import type { PodSecurityOptions } from '../pod-security/plugin.ts';
@@ -40,7 +41,7 @@ export interface AdmissionFileOptions {
   readonly enable: readonly string[];
   readonly disable: readonly string[];
   readFile(path: string): Promise<Buffer>;
-  readonly warn: Warn;
+  readonly logger: Pick<Logger, 'warn'>;
 }
 
 const forms = [
@@ -65,31 +66,35 @@ interface Entry {
 interface Part {
   readonly plugin: string;
   readonly source: Source;
-  /** Where it is, for messages. */
-  readonly place: string;
+  readonly file: string;
+  /** Its path in the file, unless it is the whole file. */
+  readonly field?: string;
 }
 
 /** @throws Error that names the file and the field */
 export async function readAdmissionFile(path: string, options: AdmissionFileOptions): Promise<AdmissionConfiguration> {
-  const { enable, disable, readFile, warn } = options;
+  const { enable, disable, readFile, logger } = options;
+  const warn = fileWarnings(logger, path);
   const source = await readFile(path);
   const entries = await within(path, async () => entriesOf(source, path));
   let configuration = defaultConfiguration;
   for (const [index, { name = '', path: partPath, configuration: inline }] of entries.entries()) {
-    const place = partPath === path ? path : `${path}: plugins[${index}]`;
-    const ignore = (reason: string): void => warn(`${place}: the entry for "${name}" has no effect: ${reason}`);
+    const field = `plugins[${index}]`;
+    const ignore = (reason: string): void => warn(`the entry for "${name}" has no effect: ${reason}`);
     if (entries.findIndex((entry) => entry.name === name) < index && name !== '') {
       ignore('an earlier entry has the same name');
     } else if (disable.includes(name) || (OFF_BY_DEFAULT.includes(name) && !enable.includes(name))) {
       ignore('the plugin is not enabled');
     } else if (inline !== undefined) {
-      if (partPath) warn(`${place}: path has no effect beside configuration`);
-      const part = { plugin: name, source: JSON.stringify(inline), place: `${place}.configuration` };
+      if (partPath) warn(`${field}.path has no effect beside configuration`);
+      const part = { plugin: name, source: JSON.stringify(inline), file: path, field: `${field}.configuration` };
       configuration = await withPart(configuration, part, options);
     } else if (partPath) {
       const file = partPath === path ? path : beside(path, partPath);
-      const text = await within(`${place}.path: Couldn't open admission plugin configuration`, () => readFile(file));
-      configuration = await withPart(configuration, { plugin: name, source: text, place: file }, options);
+      const text = await within(`${path}: ${field}.path: Couldn't open admission plugin configuration`, () =>
+        readFile(file),
+      );
+      configuration = await withPart(configuration, { plugin: name, source: text, file }, options);
     } else {
       ignore('it has neither configuration nor path');
     }
@@ -118,10 +123,12 @@ function entriesOf(source: Source, path: string): readonly Entry[] {
 
 function withPart(
   configuration: AdmissionConfiguration,
-  { plugin, source, place }: Part,
+  { plugin, source, file, field }: Part,
   options: AdmissionFileOptions,
 ): Promise<AdmissionConfiguration> {
-  const warn: Warn = (problem) => options.warn(`${place}: ${problem}`);
+  const place = field === undefined ? file : `${file}: ${field}`;
+  const ofFile = fileWarnings(options.logger, file);
+  const warn: Warn = (problem) => ofFile(field === undefined ? problem : `${field}: ${problem}`);
   return within(`couldn't init admission plugin "${plugin}": ${place}`, async () => {
     switch (plugin) {
       case 'PodSecurity':
@@ -141,18 +148,18 @@ function withPart(
         return { ...configuration, credentials: { ...configuration.credentials, [type]: users } };
       }
       default:
-        warn(`has no effect: no plugin with the name "${plugin}" takes a configuration`);
+        warn(`it has no effect: no plugin with the name "${plugin}" takes a configuration`);
         return configuration;
     }
   });
 }
 
-function readUsers(kubeconfig: string, { readFile, warn }: AdmissionFileOptions): Promise<CredentialsByHost> {
+function readUsers(kubeconfig: string, { readFile, logger }: AdmissionFileOptions): Promise<CredentialsByHost> {
   return within(`kubeConfigFile ${kubeconfig}`, async () =>
     readCredentials(
       await readFile(kubeconfig),
       async (path) => String(await readFile(beside(kubeconfig, path))),
-      (problem) => warn(`${kubeconfig}: ${problem}`),
+      fileWarnings(logger, kubeconfig),
     ),
   );
 }

@@ -19,7 +19,7 @@ export function readNodeSelectors(source: Source, warn: Warn): Readonly<Record<s
     try {
       return selectorsOf(text, warn);
     } catch (error) {
-      warn(`has no effect: ${messageOf(error)}`);
+      warn(`a document has no effect: ${messageOf(error)}`);
     }
   }
   return {};
@@ -29,7 +29,7 @@ function selectorsOf(text: string, warn: Warn): Readonly<Record<string, string>>
   const { fields, problems } = decodeFields(readYaml(text), shape, true);
   for (const problem of problems) warn(problem);
   const { podNodeSelectorPluginConfig: selectors } = fields;
-  if (selectors === undefined) warn('has no effect: podNodeSelectorPluginConfig is missing');
+  if (selectors === undefined) warn('it has no effect: podNodeSelectorPluginConfig is missing');
   for (const key of Object.keys(selectors ?? {})) {
     if (key === 'clusterDefaultNodeSelector' || dns1123LabelProblems(key).length === 0) continue;
     warn(`"${key}" has no effect: it is neither clusterDefaultNodeSelector nor the name of a namespace`);
