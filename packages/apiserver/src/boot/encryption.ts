@@ -1,5 +1,6 @@
 // Loaded only with --encryption-provider-config.
 import { qualified } from '@wherry/api';
+import { fileWarnings, type Source } from '@wherry/client';
 import type { Host } from '@wherry/daemon';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import { providersOf, readEncryptionConfiguration } from '../encryption/configuration.ts';
@@ -22,7 +23,8 @@ export async function startEncryption(
   etcdPrefix: string,
   host: Host,
 ): Promise<Encryption> {
-  const file = await openConfiguration('encryption', path, readEncryptionConfiguration, host);
+  const read = (source: Source) => readEncryptionConfiguration(source, fileWarnings(host.logger, path));
+  const file = await openConfiguration('encryption', path, read, host);
   let rules = file.initial;
   const operations = host.metrics.counter(
     'apiserver_storage_transformation_operations_total',

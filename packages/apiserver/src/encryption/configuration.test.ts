@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { providersOf, readEncryptionConfiguration } from './configuration.ts';
 
-const read = (resources) =>
+const read = (resources, warnings = []) =>
   readEncryptionConfiguration(
     JSON.stringify({ apiVersion: 'apiserver.config.k8s.io/v1', kind: 'EncryptionConfiguration', resources }),
+    (problem) => warnings.push(problem),
   );
 const identity = [{ identity: {} }];
 const keys = [{ name: 'a', secret: btoa('x'.repeat(32)) }];
@@ -51,4 +52,13 @@ test.each([
     { resources: ['*.*'], providers: [{ secretbox: { keys } }] },
   ]);
   expect(providersOf(rules, { group, resource })?.[0]?.kind).toBe(kind);
+});
+
+test('warns of a name that no resource can have', () => {
+  const warnings = [];
+  const names = ['secret', 'secrets.v1', 'deployments', 'configmaps', '*.apps', 'widgets.example.test'];
+  read([{ resources: names, providers: identity }], warnings);
+  expect(warnings).toEqual(
+    names.slice(0, 3).map((name) => `resource "${name}" does not exist, so nothing is encrypted for it`),
+  );
 });

@@ -1,7 +1,15 @@
 // Upstream: k8s.io/apiserver/pkg/apis/apiserver/validation/validation_encryption.go, and
 // pkg/server/options/encryptionconfig/config.go.
-import { aggregateText, type FieldError, type GroupResource, invalidValue, quote, required } from '@wherry/api';
-import { decodeStrictFile, type Source } from '@wherry/client';
+import {
+  aggregateText,
+  type FieldError,
+  type GroupResource,
+  invalidValue,
+  quote,
+  required,
+  resourceTable,
+} from '@wherry/api';
+import { decodeStrictFile, type Source, type Warn } from '@wherry/client';
 import { type Decoded, isBase64 } from '@wherry/formats';
 import { ciphers } from './ciphers.ts';
 
@@ -47,9 +55,10 @@ export function providersOf(
 
 /**
  * Reads an EncryptionConfiguration.
+ * @param warn gets each name that no resource can have. Upstream says nothing, and encrypts nothing for it
  * @throws Error that names each wrong field, and never a secret
  */
-export function readEncryptionConfiguration(source: Source): EncryptionRules {
+export function readEncryptionConfiguration(source: Source, warn: Warn): EncryptionRules {
   const { resources } = decodeStrictFile(source, forms, fileShape);
   const errors: FieldError[] = [];
   const entries = atLeastOne(resources, 'resources', errors).map(([entry, path]) => {
@@ -63,12 +72,19 @@ export function readEncryptionConfiguration(source: Source): EncryptionRules {
   for (const { names, providers } of entries) {
     for (const name of names) {
       const { group, resource } = parseResource(name);
+      if (!canExist(group, resource)) warn(`resource ${quote(name)} does not exist, so nothing is encrypted for it`);
       const mask = [`*.${group}`, '*.*'].find((pattern) => rules.has(pattern));
       if (mask !== undefined) throw new Error(`resource ${quote(name)} is masked by earlier rule ${quote(mask)}`);
       rules.set(`${resource}.${group}`, [...(rules.get(`${resource}.${group}`) ?? []), ...providers]);
     }
   }
   return rules;
+}
+
+/** The group of a custom resource has a dot. */
+function canExist(group: string, resource: string): boolean {
+  if (group === '*' || group.includes('.')) return true;
+  return resourceTable.some((known) => known.group === group && (resource === '*' || known.resource === resource));
 }
 
 function parseResource(name: string): GroupResource {
