@@ -71,7 +71,9 @@ export async function createGenerated(
   manager: string,
 ): Promise<{ readonly resource: DiscoveredResource; readonly object: ApiObject }> {
   const resource = await session.discovery.ofObject(generated);
-  const plain = typed(recorded(generated, flags));
+  // `typed` makes an empty list of a null, which the API server would count as a field of ours.
+  const nulls = Object.entries(generated).filter(([, value]) => value === null);
+  const plain = { ...typed(recorded(generated, flags)), ...Object.fromEntries(nulls) };
   const object = flags.saveConfig === true ? withLastApplied(plain) : plain;
   if (flags.dryRun === 'client') return { resource, object };
   const namespace = resource.namespaced ? (object.metadata?.namespace ?? session.namespace) : undefined;

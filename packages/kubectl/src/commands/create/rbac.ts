@@ -37,7 +37,7 @@ export async function createRole(
     }
     const matchLabels = parseLabelPairs(flags.aggregationRule.split(','));
     const aggregationRule = { clusterRoleSelectors: [{ matchLabels }] };
-    return createOne(context, flags, { ...object, aggregationRule, rules: [] } as ApiObject);
+    return createOne(context, flags, { ...object, aggregationRule, rules: null } as ApiObject);
   }
   const verbs = flags.verb?.includes('*') === true ? ['*'] : [...new Set(flags.verb)];
   const path = flags.nonResourceUrl?.find((url) => url !== '*' && !url.startsWith('/'));
