@@ -12,6 +12,7 @@ import { createStoreClient, networkConnector, type StoreClient } from '@wherry/s
 import { spawnChild } from './child-process.ts';
 import { daemonFile } from './daemon-file.ts';
 import { reportDaemonLogs } from './daemon-logs.ts';
+import { DEADLINE_MS } from './deadline.ts';
 
 interface Member {
   readonly name: string;
@@ -132,7 +133,8 @@ export class StoreProcesses {
 
   /** Waits until one of the `asked` members reports that it is the leader, and returns it. */
   async leader(asked: readonly number[] = [...this.members.keys()]): Promise<number> {
-    for (;;) {
+    const endMs = Date.now() + DEADLINE_MS;
+    while (Date.now() < endMs) {
       for (const index of asked) {
         const text = await fetch(`${this.#member(index).metricsUrl}/metrics`, {
           signal: AbortSignal.timeout(2_000),
@@ -144,6 +146,7 @@ export class StoreProcesses {
       }
       await sleep(50);
     }
+    throw new Error(`No member is the leader within ${DEADLINE_MS} ms:\n${this.output.slice(-3000)}`);
   }
 
   /** Waits for a member to exit by itself. */
@@ -196,8 +199,11 @@ async function freePlaces(count: number): Promise<Omit<Member, 'name'>[]> {
   }));
 }
 
-/** Below the tests' fixed ports (from 17,000), those that `wherry up` picks, and those of outgoing connections. */
-const PORTS = { from: 10_000, count: 3_500 } as const;
+/**
+ * Above 10080, to which `fetch` refuses to connect, and the default ports of Kubernetes' daemons (up to 10259). Below the
+ * tests' fixed ports (from 17,000), those that `wherry up` picks, and those of outgoing connections.
+ */
+const PORTS = { from: 10_300, count: 3_350 } as const;
 
 /**
  * Reserves ports until this process exits, even while no server listens on them. It holds a second port for each as a
