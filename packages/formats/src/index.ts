@@ -5,7 +5,7 @@ export * from './collections/maps.ts';
 export { ScheduleError } from './cron/fields.ts';
 export * from './cron/schedule.ts';
 export * from './deprecated.ts';
-export { describeError, hasCode, messageOf } from './go/error-text.ts';
+export { describeError, explained, explaining, hasCode, messageOf } from './go/error-text.ts';
 export { type Decoded, decodeStruct, isBase64, type Shape } from './go/go-struct.ts';
 export { goText } from './go/go-text.ts';
 export { requestUriProblem, urlProblem } from './go/go-url.ts';

@@ -1,8 +1,8 @@
 import { fileWarnings } from '@wherry/client';
+import { explained } from '@wherry/formats';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
 import { parseAuditPolicy } from '../audit/policy-file.ts';
 import { truncateEvent } from '../audit/truncate.ts';
-import { explained } from './files.ts';
 import type { ApiserverFlags } from './flags.ts';
 import type { LoginHost } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';

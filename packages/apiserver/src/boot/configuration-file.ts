@@ -1,8 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Source } from '@wherry/client';
 import { pause } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
-import { explained } from './files.ts';
+import { explained, messageOf } from '@wherry/formats';
 import type { LoginHost } from './login-flags.ts';
 
 const RELOAD_EVERY_MS = 1_000;

@@ -1,6 +1,6 @@
 import { checkRequestHeaderFlags, type FrontProxy, fileWarnings } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import { decodePem, encodePem, messageOf } from '@wherry/formats';
+import { decodePem, encodePem, explained, explaining } from '@wherry/formats';
 import {
   type AdmissionConfiguration,
   defaultConfiguration,
@@ -30,13 +30,6 @@ export interface Files {
 }
 
 type ReadFile = (path: string) => Promise<Buffer>;
-
-/** For `catch`: puts upstream's words before an error's message. */
-export function explained(words: string): (cause: unknown) => never {
-  return (cause) => {
-    throw new Error(`${words}: ${messageOf(cause)}`, { cause });
-  };
-}
 
 export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, logger: Logger): Promise<Files> {
   const read = async (path: string): Promise<string> => String(await readFile(path));
@@ -78,11 +71,7 @@ export async function readFiles(flags: ApiserverFlags, readFile: ReadFile, logge
 }
 
 function tokensOf(path: string, text: string, logger: Logger): ReadonlyMap<string, UserInfo> {
-  try {
-    return readTokenFile(text, fileWarnings(logger, path));
-  } catch (cause) {
-    throw new Error(`${path}: ${messageOf(cause)}`, { cause });
-  }
+  return explaining(path, () => readTokenFile(text, fileWarnings(logger, path)));
 }
 
 async function admissionConfiguration(

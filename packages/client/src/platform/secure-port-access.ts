@@ -2,7 +2,7 @@
 // Upstream: authentication.go and authorization.go in k8s.io/apiserver/pkg/server/options.
 import { ignoreErrors, isNotFound, resources } from '@wherry/api';
 import type { Host, OpsServerOptions } from '@wherry/daemon';
-import { messageOf, parseBundle } from '@wherry/formats';
+import { explaining, parseBundle } from '@wherry/formats';
 import type { Authorities } from '../access/caller-of.ts';
 import { type Access, DelegatedAccess, refuseCaller } from '../access/delegated-access.ts';
 import { authoritiesIn } from '../access/published-authorities.ts';
@@ -144,14 +144,6 @@ function publishedAuthorities(client: ApiClient, { clock, logger }: Host): () =>
     await reading;
     return known;
   };
-}
-
-function explaining<T>(failure: string, work: () => T): T {
-  try {
-    return work();
-  } catch (cause) {
-    throw new Error(`${failure}: ${messageOf(cause)}`, { cause });
-  }
 }
 
 function matchesPath(pattern: string, path: string): boolean {

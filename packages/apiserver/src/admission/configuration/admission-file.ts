@@ -1,7 +1,7 @@
 // Reads --admission-control-config-file. Upstream: k8s.io/apiserver/pkg/admission/config.go.
 import { decodeStrictFile, fileWarnings, parseTypedFile, type Source, type Warn, WrongKindError } from '@wherry/client';
 import type { Logger } from '@wherry/daemon';
-import { isObject, messageOf } from '@wherry/formats';
+import { explained, explaining, isObject } from '@wherry/formats';
 import { type CredentialsByHost, readCredentials } from '../../webhook-client/credentials.ts';
 import type { PodSecurityOptions } from '../pod-security/plugin.ts';
 import { defaultPolicy } from '../pod-security/policy.ts';
@@ -76,7 +76,7 @@ export async function readAdmissionFile(path: string, options: AdmissionFileOpti
   const { enable, disable, readFile, logger } = options;
   const warn = fileWarnings(logger, path);
   const source = await readFile(path);
-  const entries = await within(path, async () => entriesOf(source, path));
+  const entries = explaining(path, () => entriesOf(source, path));
   let configuration = defaultConfiguration;
   for (const [index, { name = '', path: partPath, configuration: inline }] of entries.entries()) {
     const field = `plugins[${index}]`;
@@ -91,8 +91,8 @@ export async function readAdmissionFile(path: string, options: AdmissionFileOpti
       configuration = await withPart(configuration, part, options);
     } else if (partPath) {
       const file = partPath === path ? path : beside(path, partPath);
-      const text = await within(`${path}: ${field}.path: Couldn't open admission plugin configuration`, () =>
-        readFile(file),
+      const text = await readFile(file).catch(
+        explained(`${path}: ${field}.path: Couldn't open admission plugin configuration`),
       );
       configuration = await withPart(configuration, { plugin: name, source: text, file }, options);
     } else {
@@ -170,10 +170,6 @@ function beside(file: string, path: string): string {
 }
 
 /** Puts `place` before the message of an error. */
-async function within<T>(place: string, read: () => Promise<T>): Promise<T> {
-  try {
-    return await read();
-  } catch (cause) {
-    throw new Error(`${place}: ${messageOf(cause)}`, { cause });
-  }
+function within<T>(place: string, read: () => Promise<T>): Promise<T> {
+  return read().catch(explained(place));
 }
