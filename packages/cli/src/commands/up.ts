@@ -32,6 +32,8 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--kubeadm', 'make each node a machine with systemd, on which kubeadm installs the cluster; see below')
     .option('--control-planes <count>', 'with --kubeadm: number of control-plane machines (default: 1)', parseCount)
     .option('--bare', 'with --kubeadm: only boot the machines, so that you run "kubeadm init" and "join"')
+    .option('--addons', 'with --kubeadm: apply the StorageClass, the metrics-server and the ingress controller')
+    .option('--upgradable', 'with --kubeadm: begin on the official 1.34, so that "kubeadm upgrade" leads to Wherry')
     .option(
       '--hollow-nodes <count>',
       'number of additional nodes without containers, all in one process (default: 0)',

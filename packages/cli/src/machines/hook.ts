@@ -24,8 +24,8 @@ export async function runOnMachinesIfNeeded(context: Context, action: Command): 
     await (await import('./commands.ts')).runOnMachines(context, layout, action);
     throw new Exit(0);
   }
-  if (path === 'up' && (flags['controlPlanes'] !== undefined || flags['bare'] === true))
-    throw new Failure('--control-planes and --bare need --kubeadm');
+  if (path === 'up' && ['controlPlanes', 'bare', 'addons', 'upgradable'].some((flag) => flags[flag] !== undefined))
+    throw new Failure('--control-planes, --bare, --addons and --upgradable need --kubeadm');
   if (path === 'down' && flags['delete'] === true && !hasAnyRecord(layout))
     await (await import('./down.ts')).removeLostMachines(context, layout);
 }

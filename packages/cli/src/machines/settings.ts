@@ -8,6 +8,8 @@ export interface MachineFlags extends UpFlags {
   readonly kubeadm?: true;
   readonly controlPlanes?: number;
   readonly bare?: true;
+  readonly addons?: true;
+  readonly upgradable?: true;
 }
 
 const NODES_DEFAULT = 2;
@@ -15,7 +17,7 @@ const NODES_MAX = 20;
 const CONTROL_PLANES_MAX = 5;
 
 const ownFlags = new Set([
-  ...['kubeadm', 'controlPlanes', 'nodes', 'bare', 'cni', 'official', 'officialDir'],
+  ...['kubeadm', 'controlPlanes', 'nodes', 'bare', 'addons', 'upgradable', 'cni', 'official', 'officialDir'],
   ...['port', 'publish', 'yes'],
 ]);
 
