@@ -19,7 +19,7 @@ import { runProgram } from '../host/run-program.ts';
 import { readEntries } from '../images/program-files.ts';
 import { buildMachineImage, removeUnlessUsed } from './build-image.ts';
 import { findOutsidePrograms } from './installer/find-programs.ts';
-import { formatOfficial, isOfEtcd, neededPrograms } from './installer/outside-programs.ts';
+import { formatOfficial, isOfEtcd, neededPrograms, optionalPrograms } from './installer/outside-programs.ts';
 
 export interface ImageOptions {
   readonly official: readonly UpstreamProgram[];
@@ -28,7 +28,7 @@ export interface ImageOptions {
 }
 
 /** A change of any other file of the release, such as a page of the manual, needs no new image. */
-const usedByMachines = /^(deploy\/kubeadm|examples|lib\/programs)\//;
+const usedByMachines = /^(deploy\/(addons|kubeadm)|examples|lib\/programs)\//;
 
 /** The base that deploy/kubeadm/bootstrap.sh makes. */
 const BOOTSTRAP_IMAGE = 'wherry/debian:13';
@@ -49,7 +49,7 @@ export async function ensureMachineImage(
   // Debian 13 has etcd's programs.
   const accepted = neededPrograms(official).filter(isOfEtcd);
   const needed = neededPrograms(official).filter((program) => !isOfEtcd(program));
-  const search = { architecture, needed, wanted: ['crictl'] as const, accepted, officialDir, yes };
+  const search = { architecture, needed, wanted: optionalPrograms, accepted, officialDir, yes };
   const found = await findOutsidePrograms(context, search, progress);
   const programs = new Map([...found].map(([name, file]) => [`programs/${name}`, file]));
   if (await canRunHostPrograms(context, docker)) programs.set('programs/node', nodeForImages(context));

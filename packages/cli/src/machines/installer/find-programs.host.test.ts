@@ -14,6 +14,7 @@ import { findOutsidePrograms } from './find-programs.ts';
 
 const KUBEADM = '/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm';
 const COREDNS = '/github.com/coredns/coredns/releases/download/v1.12.1/coredns_1.12.1_linux_arm64.tgz';
+const HELM = '/get.helm.sh/helm-v3.19.0-linux-arm64.tar.gz';
 const ETCD = '/github.com/etcd-io/etcd/releases/download/v3.6.5';
 
 let folder: string;
@@ -39,14 +40,15 @@ function archive(member: string, content: Buffer) {
 }
 
 /** As on a Mac, where micromamba would give programs that no machine can run. */
-async function find(needed: string[], wanted: string[] = []) {
+async function find(needed: string[], wanted: string[] = [], laterMs = 0) {
   const terminal = { err: (line) => messages.push(line), status() {} };
   const environment = {
     PATH: `${folder}/bin:/usr/bin:/bin`,
     XDG_CACHE_HOME: join(folder, 'cache'),
     WHERRY_RELEASE_MIRROR: `http://127.0.0.1:${server.address().port}/`,
   };
-  const context = { platform: 'darwin', terminal, environment, signal: new AbortController().signal };
+  const clock = { now: () => systemClock.now() + laterMs };
+  const context = { platform: 'darwin', clock, terminal, environment, signal: new AbortController().signal };
   const search = { architecture: 'arm64', needed, wanted, accepted: [] };
   const found = await findOutsidePrograms(context, search, new Progress(terminal, systemClock));
   return [...found.values()].map((path) => readFileSync(path, 'latin1').slice(20));
@@ -87,9 +89,17 @@ test.each([
   expect(globSync('cache/wherry/official/*/*', { cwd: folder })).toEqual([]);
 });
 
-test('a machine can do without crictl', async () => {
-  expect(await find(['kubeadm'], ['crictl'])).toEqual(['released']);
-  expect(messages.join()).toContain('continuing without crictl');
+test('a wanted program that cannot be had is reported once, and tried again after a day', async () => {
+  const DAY_MS = 25 * 3_600_000;
+  expect(await find(['kubeadm'], ['helm'])).toEqual(['released']);
+  expect(await find(['kubeadm'], ['helm'], DAY_MS)).toEqual(['released']);
+  expect(messages.filter((line) => line.includes('continuing without helm'))).toHaveLength(1);
+  expect(readFileSync(join(folder, 'cache/wherry/official/helm-v3.19.0-linux-arm64.failed'), 'utf8')).toContain('404');
+
+  files[HELM] = archive('linux-arm64/helm', elf('helm'));
+  files[`${HELM}.sha256sum`] = `${sha256(files[HELM])}  helm-v3.19.0-linux-arm64.tar.gz\n`;
+  expect(await find(['kubeadm'], ['helm'])).toEqual(['released']);
+  expect(await find(['kubeadm'], ['helm'], DAY_MS)).toEqual(['released', 'helm']);
 });
 
 test.each([

@@ -1,5 +1,6 @@
-import { closeSync, openSync, readSync, realpathSync } from 'node:fs';
-import { basename, delimiter, join, resolve } from 'node:path';
+import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { findSystemProgram, isExecutable } from '@wherry/daemon';
 import { type Architecture, architectureOf } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
@@ -17,7 +18,7 @@ export interface Search {
   readonly architecture: Architecture;
   /** A program that is not found is fetched, and the search fails without it. */
   readonly needed: readonly OutsideProgram[];
-  /** These are fetched if that is possible. */
+  /** These are fetched if that is possible. Only the first failure is reported. */
   readonly wanted: readonly OutsideProgram[];
   /** These are only taken if they are at hand. */
   readonly accepted: readonly OutsideProgram[];
@@ -26,6 +27,9 @@ export interface Search {
   readonly installed?: string;
   readonly yes?: boolean | undefined;
 }
+
+/** Without a network, an attempt can take as long as the start of a cluster. */
+const RETRY_AFTER_MS = 24 * 3_600_000;
 
 /**
  * Finds programs for Linux where `--official` finds its own: in the named folder, on PATH, or in the user's cache. What
@@ -39,7 +43,11 @@ export async function findOutsidePrograms(
   progress: Progress,
 ): Promise<ReadonlyMap<OutsideProgram, string>> {
   const isMissing = (program: OutsideProgram): boolean => locate(context, search, program) === undefined;
-  const missing = [...search.needed, ...search.wanted].filter(isMissing);
+  const isDue = (program: OutsideProgram): boolean => {
+    const failure = statSync(failureFile(context, search, program), { throwIfNoEntry: false });
+    return failure === undefined || context.clock.now() - failure.mtimeMs > RETRY_AFTER_MS;
+  };
+  const missing = [...search.needed, ...search.wanted.filter(isDue)].filter(isMissing);
   const canUseConda = context.platform === 'linux' && architectureOf(process.arch) === search.architecture;
   const micromamba = canUseConda ? findSystemProgram('micromamba', context.environment) : undefined;
   if (search.needed.some(isMissing)) {
@@ -61,7 +69,13 @@ export async function findOutsidePrograms(
       context.signal.throwIfAborted();
       if (search.needed.includes(program))
         throw new Failure(`Cannot get ${program} (you can put it into the folder of --official-dir)`, { cause });
-      progress.note(`continuing without ${program}. ${describeError(cause)}`);
+      const file = failureFile(context, search, program);
+      if (!existsSync(file))
+        progress.note(
+          `continuing without ${program}, which cannot be fetched. ${file} says why; remove it to try again`,
+        );
+      await mkdir(dirname(file), { recursive: true });
+      await writeFile(file, `${describeError(cause)}\n`);
     }
   }
 
@@ -91,9 +105,13 @@ async function fetchProgram(
 }
 
 function releaseFolder({ environment }: Context, { architecture }: Search, program: OutsideProgram): string {
-  const version = /\/(v[\d.]+)\//.exec(releaseOf(program, architecture).location)?.[1];
+  const version = /[/-](v[\d.]+)[/-]/.exec(releaseOf(program, architecture).location)?.[1];
   return join(userCache(environment), 'official', `${program}-${version}-linux-${architecture}`);
 }
+
+/** Holds the error of the latest attempt to fetch a wanted program. */
+const failureFile = (context: Context, search: Search, program: OutsideProgram): string =>
+  `${releaseFolder(context, search, program)}.failed`;
 
 function locate(context: Context, search: Search, program: OutsideProgram): string | undefined {
   const conda = condaPackages[program];

@@ -16,7 +16,13 @@ import { nodeForImages } from '../../host/pinned-node.ts';
 import { runProgram } from '../../host/run-program.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
-import { neededPrograms, type OutsideProgram, parseOfficial, upstreamPrograms } from './outside-programs.ts';
+import {
+  neededPrograms,
+  type OutsideProgram,
+  optionalPrograms,
+  parseOfficial,
+  upstreamPrograms,
+} from './outside-programs.ts';
 import { KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
 import { imageName, podImages } from './pod-images.ts';
 
@@ -58,9 +64,9 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   const search = {
     architecture: architectureOf(process.arch),
     needed: neededPrograms(official),
-    // For an image, the host has tried to get it.
-    wanted: isImage ? [] : (['crictl'] as const),
-    accepted: ['crictl'] as const,
+    // For an image, the host has tried to get them.
+    wanted: isImage ? [] : optionalPrograms,
+    accepted: optionalPrograms,
     officialDir: flags.officialDir,
     installed: PROGRAMS,
     yes: true,
@@ -147,7 +153,7 @@ async function installPrograms(
 
   await link(official.includes('kubelet') ? 'kubelet' : 'wherry-kubelet', KUBELET);
   await link('node', join(RELEASE_FOLDER, 'bin/node'));
-  for (const tool of ['kubeadm', 'kubectl', 'etcdctl', 'etcdutl', 'crictl'] as const) {
+  for (const tool of ['kubeadm', 'kubectl', 'etcdctl', 'etcdutl', ...optionalPrograms] as const) {
     if (programs.has(tool)) await link(tool, join('/usr/bin', tool));
   }
 }

@@ -3,7 +3,8 @@ import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 
-export type OutsideProgram = UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl';
+export type OutsideProgram =
+  UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm';
 
 export const upstreamPrograms = Object.keys(standIns) as readonly UpstreamProgram[];
 
@@ -21,6 +22,8 @@ const KUBERNETES = '1.34.3';
 const COREDNS = '1.12.1';
 const ETCD = '3.6.5';
 const CRICTL = '1.34.0';
+/** Exercises use flags that Helm 4 has removed. */
+const HELM = '3.19.0';
 
 /** conda-forge has no crictl, and its etcd is too old for kubeadm. */
 export const condaPackages: Readonly<Partial<Record<OutsideProgram, string>>> = {
@@ -32,6 +35,7 @@ export const condaPackages: Readonly<Partial<Record<OutsideProgram, string>>> = 
   'kube-controller-manager': `kubernetes-server=${KUBERNETES}`,
   kubectl: `kubernetes-client=${KUBERNETES}`,
   coredns: 'coredns=1.8.4',
+  helm: `kubernetes-helm=${HELM}`,
 };
 
 export const isOfEtcd = (program: OutsideProgram): boolean => program.startsWith('etcd');
@@ -52,11 +56,17 @@ export function releaseOf(program: OutsideProgram, architecture: Architecture): 
     const location = `${onGitHub('kubernetes-sigs/cri-tools', CRICTL)}/crictl-v${CRICTL}-linux-${architecture}.tar.gz`;
     return { location, checksums: `${location}.sha256`, member: program };
   }
+  if (program === 'helm') {
+    const location = `get.helm.sh/helm-v${HELM}-linux-${architecture}.tar.gz`;
+    return { location, checksums: `${location}.sha256sum`, member: `linux-${architecture}/helm` };
+  }
   const location = `dl.k8s.io/release/v${KUBERNETES}/bin/linux/${architecture}/${program}`;
   return { location, checksums: `${location}.sha256` };
 }
 
-/** Without crictl, which a machine can do without. */
+/** A machine can do without these. */
+export const optionalPrograms: readonly OutsideProgram[] = ['crictl', 'helm'];
+
 export const neededPrograms = (official: readonly UpstreamProgram[]): readonly OutsideProgram[] => [
   'kubeadm',
   'kubectl',
