@@ -9,7 +9,7 @@ import type { Architecture } from './pause/program.ts';
 export function sandboxImage(architecture: Architecture): ImageSource {
   return {
     reference: SANDBOX_IMAGE_REFERENCE,
-    contentKey: `pause-1-${architecture}`,
+    contentKey: `pause-2-${architecture}`,
     architecture,
     config: { Entrypoint: ['/pause'], User: '65535:65535' },
     layers: async () => [[{ kind: 'file', path: 'pause', mode: 0o755, content: pauseElf(architecture) }]],

@@ -1,5 +1,5 @@
 // The sandbox's program for arm64, under qemu.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,8 @@ it.runIf(process.platform === 'linux').each([
     const qemu = join(await unpackedPackage('qemu-user-static', 'bookworm'), 'usr/bin/qemu-aarch64-static');
     const folder = mkdtempSync(join(tmpdir(), 'wherry-arm64-'));
     writeFileSync(join(folder, 'pause'), pauseElf('arm64'), { mode: 0o755 });
-    const child = spawn(qemu, ['-strace', '-p', String(pageBytes), join(folder, 'pause')]);
+    expect(String(execFileSync(qemu, [join(folder, 'pause'), '-v'], { timeout: 30_000 }))).toMatch(/^pause\.c v.*\n$/);
+    const child = spawn(qemu, ['-strace', '-p', String(pageBytes), join(folder, 'pause'), '-vv']);
     const ended = once(child, 'close');
     onTestFinished(() => {
       child.kill('SIGKILL');
