@@ -81,7 +81,11 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
     try {
       const isCri = flags.runtime === undefined ? await speaksCri(options.endpoint) : flags.runtime === 'cri';
       if (!isCri) return await connectDocker({ ...options, logLimits: ofCri.logLimits });
-      return await (await import('./runtime/cri/connect.ts')).connectCri({ ...options, ...ofCri });
+      return await (await import('./runtime/cri/connect.ts')).connectCri({
+        ...options,
+        ...ofCri,
+        adoptsPods: host.standsIn,
+      });
     } catch (error) {
       if (host.standsIn) {
         const step = `validate service connection: validate CRI v1 runtime API for endpoint "${options.endpoint}"`;

@@ -14,7 +14,7 @@ import type {
 import type { References } from '../apiclient/object-cache.ts';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { cgroupSettings } from '../cgroups/plan/container-cgroup.ts';
-import { containerHash } from '../podspec/container-hash.ts';
+import { containerHash, officialContainerHash } from '../podspec/container-hash.ts';
 import { ContainerConfigError, containerEnvironment } from '../podspec/environment.ts';
 import { expandAll } from '../podspec/expand.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
@@ -107,7 +107,8 @@ export function containerIdentity({
   image,
   imageReference,
 }: ContainerInputs) {
-  const run = { name: container.name, attempt, specHash: containerHash(container), backoffMs };
+  const hashes = { specHash: containerHash(container), officialSpecHash: officialContainerHash(container) };
+  const run = { name: container.name, attempt, ...hashes, backoffMs };
   const ofImage = { image: imageReference, imageId: image.reference, imageInfo: image };
   return { pod: identityOf(pod), sandboxId, graceSeconds: podGraceSeconds(pod), ...run, ...ofImage };
 }

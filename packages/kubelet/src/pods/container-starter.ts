@@ -4,7 +4,7 @@ import type { BoundPod, Container } from '@wherry/api';
 import { formatDuration, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import type { ImageOutcome } from '../images/image-puller.ts';
-import { containerHash } from '../podspec/container-hash.ts';
+import { isHashOf } from '../podspec/container-hash.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
 import { type BackoffEntry, backoffLeftMs, nextBackoff } from '../runtime/plan/backoff.ts';
@@ -47,7 +47,7 @@ const POST_START_MS_MAX = 3_600_000;
 
 /** The back-off of the last run, from its label. A changed spec resets it. */
 function crashEntry(previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
-  if (previous.backoffMs === 0 || previous.specHash !== containerHash(container)) return undefined;
+  if (previous.backoffMs === 0 || !isHashOf(previous.specHash, container)) return undefined;
   return { backoffMs: previous.backoffMs, updatedAtMs: previous.createdAtMs };
 }
 
@@ -98,7 +98,7 @@ export async function startContainer(
     return creationFailed(state, inputs, error, environment, signal);
   }
   if (volumes.kind === 'failed') return imageFailed(volumes);
-  const hasRun = previous?.specHash === containerHash(container);
+  const hasRun = isHashOf(previous?.specHash, container);
   const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
   const image = await puller.ensure(pod, request, signal);
   if (image.kind === 'failed') return imageFailed(image);

@@ -73,6 +73,8 @@ export interface ContainerSpec {
   readonly name: string;
   readonly attempt: number;
   readonly specHash: string;
+  /** The same as the official kubelet computes it, which a CRI runtime keeps for that kubelet. */
+  readonly officialSpecHash?: string;
   readonly backoffMs: number;
   readonly graceSeconds: number;
   readonly image: string;

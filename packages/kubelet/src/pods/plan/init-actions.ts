@@ -3,7 +3,7 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
 
 import { type Container, isSidecar, type Pod } from '@wherry/api';
-import { containerHash } from '../../podspec/container-hash.ts';
+import { isHashOf } from '../../podspec/container-hash.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { latestContainer, type RuntimeContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
 import { type ContainerKill, type ContainerUpdate, containerKill } from './container-actions.ts';
@@ -41,7 +41,7 @@ function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeConta
     if (startup === undefined) return { why: `waiting for the startup probe of ${name}` };
     if (startup === 'failure') return restart(containerKill('Init container', status, 'startup-probe'), false);
   }
-  if (status.specHash !== containerHash(container)) {
+  if (!isHashOf(status.specHash, container)) {
     return restart(containerKill('Init container', status, 'definition-changed'), true);
   }
   if (container.livenessProbe !== undefined && probes.liveness(status.id) === 'failure') {

@@ -16,7 +16,7 @@
 
 import type { Container, Pod } from '@wherry/api';
 import { type PodResize, podCgroup, podResize } from '../../cgroups/plan/pod-cgroup.ts';
-import { containerHash } from '../../podspec/container-hash.ts';
+import { isHashOf } from '../../podspec/container-hash.ts';
 import { ephemeralContainers } from '../../podspec/pod-containers.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
 import { KILLED_EXIT_CODE, latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
@@ -131,7 +131,7 @@ function decideContainer(
   const name = container.name;
   const restart = restartsAfterExit(pod, container, KILLED_EXIT_CODE);
   const kill = (reason: KillReason) => containerKill('Container', latest, reason);
-  if (latest.specHash !== containerHash(container)) {
+  if (!isHashOf(latest.specHash, container)) {
     return { kind: 'kill', kill: kill('definition-changed'), restart: true };
   }
   if (probes.liveness(latest.id) === 'failure') return { kind: 'kill', kill: kill('liveness-probe'), restart };

@@ -3,20 +3,24 @@
 import { join } from 'node:path';
 import type { CgroupSettings } from '../../cgroups/plan/container-cgroup.ts';
 import { numericId } from '../../podspec/security.ts';
-import { containerLabels, type Ownership, sandboxLabels } from '../docker/labels.ts';
+import { containerLabels, type Ownership, podOf, sandboxLabels } from '../docker/labels.ts';
 import { maskedPaths, readOnlyPaths } from '../docker/security-options.ts';
 import { type ContainerSpec, type PodIdentity, podLogsName, type SandboxSpec } from '../runtime.ts';
+import type { SandboxStatus } from './messages.ts';
+import { NODE_NAMESPACE, officialAnnotations, type RequestedSandbox } from './official-pods.ts';
 
 export interface CriSettings {
   readonly owner: Ownership;
   readonly podLogsDirectory: string;
   readonly isCgroupV2: boolean;
+  /** Whether the kubelet also manages the pods that the official kubelet has left on this runtime. */
+  readonly adoptsPods: boolean;
 }
 
 /** CreateContainer needs the sandbox's configuration again, also after a kubelet restart. */
 export const CONFIG_ANNOTATION = 'io.wherry.sandbox-config';
 
-const mode = { pod: 0, own: 1, host: 2, target: 3 } as const;
+const mode = { pod: 0, own: 1, host: NODE_NAMESPACE, target: 3 } as const;
 const profile = { runtime: 0, unconfined: 1, localhost: 2 } as const;
 const propagations = ['private', 'rslave', 'rshared'];
 const protocols = ['tcp', 'udp', 'sctp'];
@@ -36,7 +40,21 @@ function podLogDirectory({ podLogsDirectory }: CriSettings, pod: PodIdentity): s
 
 export type SandboxConfig = ReturnType<typeof baseConfig>;
 
-function baseConfig(settings: CriSettings, spec: SandboxSpec, cgroupParent: string | undefined) {
+type SandboxFacts = Pick<
+  SandboxSpec,
+  | 'pod'
+  | 'attempt'
+  | 'hostname'
+  | 'hostNetwork'
+  | 'hostPid'
+  | 'hostIpc'
+  | 'sharesProcesses'
+  | 'seLinux'
+  | 'privileged'
+  | 'sysctls'
+>;
+
+function baseConfig(settings: CriSettings, spec: SandboxFacts, cgroupParent: string | undefined) {
   const namespaces = {
     network: spec.hostNetwork ? mode.host : mode.pod,
     pid: spec.hostPid ? mode.host : spec.sharesProcesses === true ? mode.pod : mode.own,
@@ -54,6 +72,27 @@ function baseConfig(settings: CriSettings, spec: SandboxSpec, cgroupParent: stri
     logDirectory: podLogDirectory(settings, spec.pod),
     linux: { cgroupParent, security, sysctls: spec.sysctls },
   };
+}
+
+/** The configuration of a sandbox of the official kubelet, which lacks `CONFIG_ANNOTATION`. */
+export function officialSandboxConfig(
+  settings: CriSettings,
+  { labels, metadata, linux }: SandboxStatus,
+  requested: RequestedSandbox = {},
+): SandboxConfig {
+  const namespaces = linux?.namespaces?.options;
+  const facts = {
+    pod: podOf(labels),
+    attempt: metadata?.attempt ?? 0,
+    hostname: requested.hostname ?? '',
+    hostNetwork: namespaces?.network === mode.host,
+    hostPid: namespaces?.pid === mode.host,
+    hostIpc: namespaces?.ipc === mode.host,
+    sharesProcesses: namespaces?.pid === mode.pod,
+    privileged: requested.linux?.security_context?.privileged === true,
+    sysctls: requested.linux?.sysctls ?? {},
+  };
+  return baseConfig(settings, facts, requested.linux?.cgroup_parent);
 }
 
 /** @param cgroupParent undefined if the pod has no cgroup */
@@ -96,6 +135,7 @@ export function containerConfig(settings: CriSettings, spec: ContainerSpec, sand
     devices: spec.devices.map((device) => ({ ...device, permissions: device.readOnly ? 'rm' : 'rwm' })),
     cdiDevices: spec.cdiDevices?.map((name) => ({ name })),
     labels: containerLabels(settings.owner, spec),
+    annotations: officialAnnotations(spec),
     logPath: join(spec.name, `${spec.attempt}.log`),
     stdin: spec.stdin,
     stdinOnce: spec.stdinOnce,

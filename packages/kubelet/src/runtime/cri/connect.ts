@@ -12,7 +12,7 @@ import { runningPodUids } from './statuses.ts';
 
 export interface CriOptions
   extends ConnectOptions,
-    Pick<CriRuntimeOptions, 'podLogsDirectory' | 'logLimits' | 'logCheckMs'> {
+    Pick<CriRuntimeOptions, 'podLogsDirectory' | 'logLimits' | 'logCheckMs' | 'adoptsPods'> {
   readonly requestMs: number;
   /** Applies if the runtime does not report its own. */
   readonly cgroupDriver: string;

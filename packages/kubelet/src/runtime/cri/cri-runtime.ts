@@ -14,7 +14,7 @@ import type { PodCgroups } from '../../cgroups/pod-cgroups.ts';
 import { Semaphore } from '../../concurrency/semaphore.ts';
 import { upperFolder } from '../docker/container-disk.ts';
 import { throwRefused } from '../docker/errors.ts';
-import { ownedLabels, podOf } from '../docker/labels.ts';
+import { podOf } from '../docker/labels.ts';
 import type { RuntimePod } from '../plan/runtime-state.ts';
 import type { LogLimits } from '../runtime.ts';
 import {
@@ -82,7 +82,7 @@ export class CriRuntime extends CriImages implements Runtime {
     this.name = options.name;
     this.ownsMachine = options.ownsMachine;
     this.hasGroupsPolicy = options.hasGroupsPolicy;
-    this.#statuses = new Statuses(options.client);
+    this.#statuses = new Statuses(options.client, options);
     this.#groups.open(Promise.resolve(options.groups));
   }
 
@@ -106,7 +106,7 @@ export class CriRuntime extends CriImages implements Runtime {
 
   async list(): Promise<readonly RuntimePod[]> {
     const gone = new Set([...this.#statuses.known.keys(), ...this.#groups.containers]);
-    const listed = await this.#statuses.list(ownedLabels(this.#options.owner));
+    const listed = await this.#statuses.list();
     for (const { id } of listed) gone.delete(id);
     for (const id of gone) await this.#forget(id);
     const byPod = Map.groupBy(listed, ({ labels }) => podOf(labels).uid);
@@ -114,7 +114,7 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async pod(identity: PodIdentity): Promise<RuntimePod> {
-    return this.#podFrom(identity, await this.#statuses.list(ownedLabels(this.#options.owner, identity.uid)));
+    return this.#podFrom(identity, await this.#statuses.list(identity.uid));
   }
 
   async #podFrom(identity: PodIdentity, listed: readonly Listed[]): Promise<RuntimePod> {
@@ -140,7 +140,7 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async watch(onHint: (hint: RuntimeHint) => void, signal: AbortSignal): Promise<void> {
-    const list = () => this.#statuses.list(ownedLabels(this.#options.owner));
+    const list = () => this.#statuses.list();
     await Promise.all([this.#hints.watch(list, onHint, this.#options, signal), this.maintain(signal)]);
   }
 
@@ -260,7 +260,7 @@ export class CriRuntime extends CriImages implements Runtime {
         // CRI would remove its containers too, which hold the restart counts and the last logs.
         if ((await this.client.call('ListContainers', { filter: { sandboxId: id } })).items.length > 0) return;
         await this.client.call('RemovePodSandbox', { id }).catch(unlessNotFound);
-        if ((await this.#statuses.list(ownedLabels(this.#options.owner, entry.pod.uid))).length === 0) {
+        if ((await this.#statuses.list(entry.pod.uid)).length === 0) {
           await rm(entry.config.logDirectory, { recursive: true, force: true });
         }
       }

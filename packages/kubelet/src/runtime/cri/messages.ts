@@ -39,11 +39,15 @@ export const criMessages = new MessageSet({
   },
   RunSandbox: { config: [1, 'SandboxConfig'], runtimeHandler: [2, 'string'] },
   SandboxNetwork: { ip: [1, 'string'], additionalIps: [2, 'Id[]'] },
+  SandboxNamespaces: { options: [2, 'Namespaces'] },
+  LinuxSandboxStatus: { namespaces: [1, 'SandboxNamespaces'] },
   SandboxStatus: {
     id: [1, 'string'],
+    metadata: [2, 'SandboxMetadata'],
     state: [3, 'int32'],
     createdAt: [4, 'int64'],
     network: [5, 'SandboxNetwork'],
+    linux: [6, 'LinuxSandboxStatus'],
     labels: [7, 'text-map'],
     annotations: [8, 'text-map'],
   },
@@ -103,6 +107,7 @@ export const criMessages = new MessageSet({
     mounts: [7, 'Mount[]'],
     devices: [8, 'Device[]'],
     labels: [9, 'text-map'],
+    annotations: [10, 'text-map'],
     logPath: [11, 'string'],
     stdin: [12, 'bool'],
     stdinOnce: [13, 'bool'],
@@ -127,14 +132,18 @@ export const criMessages = new MessageSet({
   ContainerResources: { linux: [1, 'Resources'] },
   ContainerStatus: {
     id: [1, 'string'],
+    metadata: [2, 'ContainerMetadata'],
     state: [3, 'int32'],
     createdAt: [4, 'int64'],
     startedAt: [5, 'int64'],
     finishedAt: [6, 'int64'],
     exitCode: [7, 'int32'],
+    image: [8, 'ImageSpec'],
+    imageRef: [9, 'string'],
     reason: [10, 'string'],
     message: [11, 'string'],
     labels: [12, 'text-map'],
+    annotations: [13, 'text-map'],
     logPath: [15, 'string'],
     resources: [16, 'ContainerResources'],
   },
@@ -177,14 +186,22 @@ export interface Listed {
   readonly labels: Texts;
 }
 
+type Namespaces = Readonly<Record<'network' | 'pid' | 'ipc', number>>;
+
 /** Times are in nanoseconds. */
 export interface SandboxStatus extends Listed {
+  readonly metadata: { readonly attempt: number } | null;
+  readonly linux: { readonly namespaces: { readonly options: Namespaces | null } | null } | null;
   readonly createdAt: number;
   readonly network: { readonly ip: string; readonly additionalIps: readonly { readonly id: string }[] } | null;
   readonly annotations: Texts;
 }
 
 export interface ContainerStatus extends Listed {
+  readonly metadata: { readonly name: string; readonly attempt: number } | null;
+  readonly image: { readonly image: string; readonly userSpecifiedImage: string } | null;
+  readonly imageRef: string;
+  readonly annotations: Texts;
   readonly createdAt: number;
   readonly startedAt: number;
   readonly finishedAt: number;

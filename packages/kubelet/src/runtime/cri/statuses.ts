@@ -2,12 +2,22 @@
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_manager.go, GetPods and GetPodStatus.
 import { PLACEHOLDER_ADDRESS } from '@wherry/images';
 import { Semaphore } from '../../concurrency/semaphore.ts';
-import { containerFromLabels, isSandbox, type Labels, podOf, sandboxFromLabels } from '../docker/labels.ts';
+import {
+  containerFromLabels,
+  isOfOfficialKubelet,
+  isOwned,
+  isSandbox,
+  ownedLabels,
+  POD_UID_LABEL,
+  podOf,
+  sandboxFromLabels,
+} from '../docker/labels.ts';
 import type { RuntimeContainer, RuntimeSandbox } from '../plan/runtime-state.ts';
 import type { PodIdentity } from '../runtime.ts';
-import { CONFIG_ANNOTATION, type SandboxConfig } from './configs.ts';
+import { CONFIG_ANNOTATION, type CriSettings, officialSandboxConfig, type SandboxConfig } from './configs.ts';
 import { type CriClient, unlessNotFound } from './cri-client.ts';
 import { type ContainerStatus, containerPhases, type Listed, SANDBOX_READY, type SandboxStatus } from './messages.ts';
+import { officialContainer, officialSandbox, type RequestedSandbox } from './official-pods.ts';
 
 const STATUS_CALLS_MAX = 8;
 
@@ -25,6 +35,9 @@ export type Entry = SandboxEntry | ContainerEntry;
 interface Info {
   /** By default a sandbox of CRI-O has no process. */
   readonly pid?: number;
+  readonly sandboxID?: string;
+  /** Only containerd has it. */
+  readonly config?: RequestedSandbox;
   readonly runtimeSpec?: {
     process?: { user?: { uid: number; gid: number; additionalGids?: readonly number[] } };
   } | null;
@@ -34,20 +47,26 @@ const millis = (nanos: number): number => Math.floor(nanos / 1e6);
 
 export class Statuses {
   readonly #client: CriClient;
+  readonly #settings: CriSettings;
   readonly #calls = new Semaphore(STATUS_CALLS_MAX);
   readonly known = new Map<string, Entry>();
 
-  constructor(client: CriClient) {
+  constructor(client: CriClient, settings: CriSettings) {
     this.#client = client;
+    this.#settings = settings;
   }
 
-  /** Sandboxes and containers with these labels. */
-  async list(labels: Labels): Promise<readonly Listed[]> {
+  /** The sandboxes and containers that this kubelet manages, or those of one pod. */
+  async list(podUid?: string): Promise<readonly Listed[]> {
+    const { owner, adoptsPods } = this.#settings;
+    const ofPod = podUid === undefined ? {} : { [POD_UID_LABEL]: podUid };
+    const filter = { labels: adoptsPods ? ofPod : ownedLabels(owner, podUid) };
     const lists = await Promise.all([
-      this.#client.call('ListPodSandbox', { filter: { labels } }),
-      this.#client.call('ListContainers', { filter: { labels } }),
+      this.#client.call('ListPodSandbox', { filter }),
+      this.#client.call('ListContainers', { filter }),
     ]);
-    return lists.flatMap(({ items }): readonly Listed[] => items);
+    const listed = lists.flatMap(({ items }): readonly Listed[] => items);
+    return adoptsPods ? listed.filter(({ labels }) => isOwned(owner, labels) || isOfOfficialKubelet(labels)) : listed;
   }
 
   /** @returns undefined if it was removed meanwhile */
@@ -60,7 +79,7 @@ export class Statuses {
 
   async sandbox(id: string): Promise<SandboxEntry> {
     const { status, info } = await this.#client.call('PodSandboxStatus', { id, verbose: true });
-    return this.#keep(id, readSandbox(status, JSON.parse(info['info'] ?? '{}')));
+    return this.#keep(id, readSandbox(this.#settings, status, JSON.parse(info['info'] ?? '{}')));
   }
 
   async container(id: string): Promise<ContainerEntry> {
@@ -88,11 +107,12 @@ export async function runningPodUids(client: CriClient): Promise<ReadonlySet<str
   return new Set(running.map(({ labels }) => podOf(labels).uid));
 }
 
-function readSandbox(status: SandboxStatus, info: Info): SandboxEntry {
+function readSandbox(settings: CriSettings, status: SandboxStatus, info: Info): SandboxEntry {
   const { id, state, labels, network } = status;
   const ready = state === SANDBOX_READY;
   const pid = ready ? (info.pid ?? 0) : 0;
-  const labelled = sandboxFromLabels(labels);
+  const isOfficial = isOfOfficialKubelet(labels);
+  const labelled = isOfficial ? officialSandbox(status) : sandboxFromLabels(labels);
   const isWired = !labelled.hostNetwork && network !== null && !['', PLACEHOLDER_ADDRESS].includes(network.ip);
   const sandbox = {
     id,
@@ -102,7 +122,10 @@ function readSandbox(status: SandboxStatus, info: Info): SandboxEntry {
     createdAtMs: millis(status.createdAt),
     ...(pid > 0 && { pid }),
   };
-  return { state, pod: podOf(labels), pid, sandbox, config: JSON.parse(status.annotations[CONFIG_ANNOTATION] ?? '{}') };
+  const config = isOfficial
+    ? officialSandboxConfig(settings, status, info.config)
+    : JSON.parse(status.annotations[CONFIG_ANNOTATION] ?? '{}');
+  return { state, pod: podOf(labels), pid, sandbox, config };
 }
 
 function readContainer(status: ContainerStatus, info: Info): ContainerEntry {
@@ -113,7 +136,7 @@ function readContainer(status: ContainerStatus, info: Info): ContainerEntry {
   const groups = user && [...new Set([user.gid, ...(user.additionalGids ?? [])])].sort((left, right) => left - right);
   const container: RuntimeContainer = {
     id,
-    ...containerFromLabels(labels),
+    ...(isOfOfficialKubelet(labels) ? officialContainer(status, info.sandboxID ?? '') : containerFromLabels(labels)),
     phase,
     createdAtMs: millis(status.createdAt),
     // A container that could not be started has no start time.

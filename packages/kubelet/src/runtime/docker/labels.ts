@@ -24,6 +24,7 @@ const IMAGE_LABEL = 'io.wherry.image';
 const IMAGE_ID_LABEL = 'io.wherry.image-id';
 /** Differs from `POD_UID_LABEL`, which would make the container one of the pod's. */
 const HOLDER_LABEL = 'io.wherry.image-volume-of';
+const SANDBOX_NAME = 'POD';
 const HELD_IMAGE_ROLE = 'image-volume';
 
 export type Labels = Readonly<Record<string, string>>;
@@ -72,7 +73,7 @@ export function holderOf(labels: Labels): string {
 export function sandboxLabels(owner: Ownership, spec: SandboxSpec): Labels {
   return {
     ...common(owner, spec.pod, spec.graceSeconds),
-    [CONTAINER_NAME_LABEL]: 'POD',
+    [CONTAINER_NAME_LABEL]: SANDBOX_NAME,
     [ROLE_LABEL]: 'sandbox',
     [ATTEMPT_LABEL]: String(spec.attempt),
     [HOST_NETWORK_LABEL]: String(spec.hostNetwork),
@@ -119,6 +120,11 @@ export function isOwned(owner: Ownership, labels: Labels): boolean {
   );
 }
 
+/** Whether it is a pod's, and no kubelet of Wherry has made it. */
+export function isOfOfficialKubelet(labels: Labels): boolean {
+  return labels[CLUSTER_LABEL] === undefined && labels[POD_UID_LABEL] !== undefined;
+}
+
 export function podOf(labels: Labels): PodIdentity {
   return {
     uid: labels[POD_UID_LABEL] ?? '',
@@ -128,6 +134,8 @@ export function podOf(labels: Labels): PodIdentity {
 }
 
 export function isSandbox(labels: Labels): boolean {
+  // CRI-O gives a sandbox this name, and containerd none.
+  if (isOfOfficialKubelet(labels)) return (labels[CONTAINER_NAME_LABEL] ?? SANDBOX_NAME) === SANDBOX_NAME;
   return labels[ROLE_LABEL] === 'sandbox';
 }
 
