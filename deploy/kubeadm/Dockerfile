@@ -14,4 +14,5 @@ LABEL io.wherry.image=machine
 COPY programs /usr/local/lib/wherry-programs
 COPY release /usr/local/lib/wherry
 ARG OFFICIAL=none
-RUN PATH=/usr/local/lib/wherry-programs:$PATH /usr/local/lib/wherry/wherry node install --for-image --official "$OFFICIAL"
+ARG UPGRADABLE=
+RUN PATH=/usr/local/lib/wherry-programs:$PATH /usr/local/lib/wherry/wherry node install --for-image --official "$OFFICIAL" ${UPGRADABLE:+--upgradable}

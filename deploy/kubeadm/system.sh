@@ -33,12 +33,8 @@ cp -R "$here"/units/* /usr/lib/systemd/system/
 wanted='containerd.service wherry-images.service kubelet.service'
 unwanted=
 if [ "$cni" = none ]; then unwanted=wherry-pod-network.service; else wanted="$wanted wherry-pod-network.service"; fi
-coredns=$(/usr/local/lib/wherry-programs/coredns -version | sed -n 's/^CoreDNS-//p')
-if dpkg --compare-versions "$coredns" lt 1.10; then
-  wanted="$wanted wherry-old-coredns.path"
-else
-  unwanted="$unwanted wherry-old-coredns.path"
-fi
+# Release 0.4 installed this unit, whose work the image of CoreDNS now does.
+if [ -e /usr/lib/systemd/system/wherry-old-coredns.path ]; then unwanted="$unwanted wherry-old-coredns.path"; fi
 systemctl enable $wanted
 
 if [ "$place" = container ]; then exec "$here/container/prepare.sh"; fi

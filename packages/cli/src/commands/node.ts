@@ -34,6 +34,7 @@ export const nodeCommands: CommandDefinition = (parent, context) => {
         .default('ptp'),
     )
     .addOption(new Option('--for-image').hideHelp())
+    .addOption(new Option('--upgradable').hideHelp())
     .action(async (flags: InstallFlags) =>
       (await import('../machines/installer/install.ts')).installMachine(context, flags),
     );

@@ -19,10 +19,17 @@ import { runProgram } from '../host/run-program.ts';
 import { readEntries } from '../images/program-files.ts';
 import { buildMachineImage, removeUnlessUsed } from './build-image.ts';
 import { findOutsidePrograms } from './installer/find-programs.ts';
-import { formatOfficial, isOfEtcd, neededPrograms, optionalPrograms } from './installer/outside-programs.ts';
+import {
+  formatOfficial,
+  isOfEtcd,
+  neededPrograms,
+  nextPrograms,
+  optionalPrograms,
+} from './installer/outside-programs.ts';
 
 export interface ImageOptions {
   readonly official: readonly UpstreamProgram[];
+  readonly upgradable?: true | undefined;
   readonly officialDir?: string | undefined;
   readonly yes?: boolean | undefined;
 }
@@ -41,7 +48,7 @@ const DEBIAN_MIRROR = 'http://deb.debian.org/debian';
 export async function ensureMachineImage(
   context: Context,
   engine: Endpoint,
-  { official, officialDir, yes }: ImageOptions,
+  { official, upgradable, officialDir, yes }: ImageOptions,
   progress: Progress,
 ): Promise<string> {
   const docker = connectEngine(engine);
@@ -49,14 +56,15 @@ export async function ensureMachineImage(
   // Debian 13 has etcd's programs.
   const accepted = neededPrograms(official).filter(isOfEtcd);
   const needed = neededPrograms(official).filter((program) => !isOfEtcd(program));
-  const search = { architecture, needed, wanted: optionalPrograms, accepted, officialDir, yes };
+  const wanted = [...optionalPrograms, ...(upgradable ? nextPrograms : [])];
+  const search = { architecture, needed, wanted, accepted, officialDir, yes };
   const found = await findOutsidePrograms(context, search, progress);
   const programs = new Map([...found].map(([name, file]) => [`programs/${name}`, file]));
   if (await canRunHostPrograms(context, docker)) programs.set('programs/node', nodeForImages(context));
 
   const stamps = [...programs].map(([name, file]) => [name, statSync(file).size, statSync(file).mtimeMs]);
   const hash = createHash('sha256').update(
-    JSON.stringify([context.environment['WHERRY_BASE_IMAGE'], official, stamps]),
+    JSON.stringify([context.environment['WHERRY_BASE_IMAGE'], official, upgradable, stamps]),
   );
   const released = await releaseFiles(context.root);
   for (const { path, content } of released.filter((file) => usedByMachines.test(file.path)))
@@ -74,6 +82,7 @@ export async function ensureMachineImage(
     ...containerProxies(context, engine.host),
     BASE_IMAGE: base.image,
     OFFICIAL: formatOfficial(official),
+    UPGRADABLE: upgradable ? 'true' : '',
   };
   try {
     await progress.step(

@@ -16,6 +16,8 @@ export interface MachineSettings {
   readonly official: readonly UpstreamProgram[];
   /** The user runs kubeadm. */
   readonly bare: boolean;
+  /** It began on the official programs, and its machines have Wherry as the next version. */
+  readonly upgradable?: true;
   readonly cni: 'ptp' | 'none';
   readonly published: readonly PublishedPort[];
 }

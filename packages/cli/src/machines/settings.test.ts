@@ -38,3 +38,13 @@ test.each([
 ])('%j is refused', (flags, message) => {
   expect(() => applyFlags(flags, existing)).toThrow(message);
 });
+
+test('an upgradable cluster begins on the official programs, with either store, and stays upgradable', () => {
+  const upgradable = applyFlags({ upgradable: true }, undefined);
+  expect(upgradable.official).toHaveLength(6);
+  expect(applyFlags({}, upgradable)).toEqual(upgradable);
+  const withStore = { upgradable: true, official: 'apiserver,scheduler,controller-manager,proxy,kubelet' };
+  expect(applyFlags(withStore, undefined).official).not.toContain('etcd');
+  expect(() => applyFlags({ upgradable: true, official: 'etcd' }, undefined)).toThrow('--official can omit only etcd');
+  expect(() => applyFlags({ upgradable: true }, existing)).toThrow('Cannot make a cluster upgradable');
+});

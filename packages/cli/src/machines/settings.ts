@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 import { changePublished } from '../specs/published-ports.ts';
 import type { UpFlags } from '../state/config.ts';
-import { formatOfficial, parseOfficial } from './installer/outside-programs.ts';
+import { formatOfficial, isOfficialKubernetes, parseOfficial, upstreamPrograms } from './installer/outside-programs.ts';
 import type { MachineSettings } from './record.ts';
 
 export interface MachineFlags extends UpFlags {
@@ -47,11 +47,14 @@ export function applyFlags(flags: MachineFlags, before: MachineSettings | undefi
   rejectOtherFlags(flags);
   if (flags.cni === 'bridge')
     throw new Failure('With --kubeadm, --cni is ptp, or none for a network add-on of your own');
+  const isUpgradable = flags.upgradable ?? before?.upgradable ?? false;
+  const official = before?.official ?? (isUpgradable ? upstreamPrograms : []);
   const settings: MachineSettings = {
     controlPlanes: flags.controlPlanes ?? before?.controlPlanes ?? 1,
     nodes: flags.nodes ?? before?.nodes ?? NODES_DEFAULT,
-    official: flags.official === undefined ? (before?.official ?? []) : parseOfficial(flags.official),
+    official: flags.official === undefined ? official : parseOfficial(flags.official),
     bare: flags.bare ?? before?.bare ?? false,
+    ...(isUpgradable && { upgradable: true }),
     cni: flags.cni ?? before?.cni ?? 'ptp',
     published: changePublished(before?.published ?? [], flags.publish ?? []),
   };
@@ -63,6 +66,8 @@ export function applyFlags(flags: MachineFlags, before: MachineSettings | undefi
   const change = before && impossibleChange(before, settings);
   if (change !== undefined)
     throw new Failure(`Cannot ${change}: use another --name, or start over with "wherry down --delete"`);
+  if (isUpgradable && !isOfficialKubernetes(settings.official))
+    throw new Failure('With --upgradable the cluster begins on the official programs: --official can omit only etcd');
   return settings;
 }
 
@@ -78,6 +83,7 @@ function rejectOtherFlags(flags: MachineFlags): void {
 function impossibleChange(before: MachineSettings, after: MachineSettings): string | undefined {
   if (after.controlPlanes !== before.controlPlanes) return `change --control-planes, which is ${before.controlPlanes}`;
   if (after.nodes < before.nodes) return `lower --nodes, which is ${before.nodes}`;
+  if (after.upgradable !== before.upgradable) return 'make a cluster upgradable that was started without --upgradable';
   if (formatOfficial(after.official) !== formatOfficial(before.official))
     return `change --official, which is ${formatOfficial(before.official)}`;
   if (after.cni !== before.cni) return `change --cni, which is ${before.cni}`;

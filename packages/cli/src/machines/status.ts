@@ -9,6 +9,7 @@ import { activeFaults, faultLines } from '../operations/active-faults.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, type ProgramStatus, problemsOf } from './observe.ts';
+import { type VersionedProgram, withVersions } from './versions.ts';
 
 const LEASES_MS_MAX = 3000;
 
@@ -48,12 +49,16 @@ export async function showMachineStatus(cluster: MachineCluster, output: 'json' 
     ...observed.map(({ name, address, state, bare }) => ({ name, address, state, bare })),
     { name: balancer.name, address: balancer.address, state: await balancer.state(), bare: false },
   ].map((machine) => ({ ...machine, container: `${record.prefix}-${machine.name}` }));
-  const daemons = observed.flatMap(({ programs }) => programs);
+  const versioned = observed.map((status) => withVersions(cluster, cluster.machine(status.name), status));
+  const daemons = (await Promise.all(versioned)).flat();
   const isWhole = machines.every(({ state, bare }) => state === 'running' && (record.bare || !bare));
   const healthy = isWhole && observed.flatMap(problemsOf).length === 0;
   if (output === 'json') {
     const faults = await activeFaults(context, layout);
-    const status = { healthy, daemons, machines, official: record.official, failures: 'upstream', faults };
+    const runsOfficial = (program: string): boolean =>
+      daemons.some((daemon) => daemon.program === program && daemon.implementation === 'official');
+    const official = record.upgradable ? record.official.filter(runsOfficial) : record.official;
+    const status = { healthy, daemons, machines, official, failures: 'upstream', faults };
     return out(JSON.stringify(status, undefined, 2));
   }
 
@@ -63,13 +68,15 @@ export async function showMachineStatus(cluster: MachineCluster, output: 'json' 
   }
   const rows = machines.map((each) => [each.name, each.bare ? 'bare' : each.state, each.address, each.container]);
   out(table(['MACHINE', 'STATE', 'ADDRESS', 'CONTAINER'], rows));
-  const rowOf = (daemon: ProgramStatus): string[] =>
-    statusRow(daemon, { isGone: daemon.state === 'gone', ...(daemon.pid > 0 && { pid: daemon.pid }) });
-  out(`\n${table([...statusColumns], daemons.map(rowOf))}\n`);
+  out(`\n${table([...statusColumns, 'PROGRAM', 'VERSION'], daemons.map(rowOf))}\n`);
   for (const machine of observed.filter(({ problem }) => problem !== undefined)) out(problemsOf(machine).join());
-  if (record.official.length > 0) out(`Official: ${record.official.join(', ')}`);
   const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
   out(`These are processes and addresses on the machines. Published: ${published.join(', ')}`);
   for (const line of await faultLines(context, layout)) out(line);
   if (!healthy) throw new Exit(NOT_HEALTHY_CODE);
+}
+
+function rowOf(daemon: VersionedProgram): string[] {
+  const row = statusRow(daemon, { isGone: daemon.state === 'gone', ...(daemon.pid > 0 && { pid: daemon.pid }) });
+  return [...row, daemon.implementation ?? '-', daemon.version ?? '-'];
 }

@@ -30,6 +30,7 @@ import { ensureMachineImage, hasImage } from './machine-image.ts';
 import { type MachinesRecord, readMachinesRecord, writeMachinesRecord } from './record.ts';
 import { applyFlags, type MachineFlags } from './settings.ts';
 import { pinStoreTag } from './store-tag.ts';
+import { upgradeAdvice } from './upgrade-advice.ts';
 import { waitForBoot, waitForCluster } from './wait.ts';
 
 const LIST_MS_MAX = 10_000;
@@ -42,7 +43,9 @@ export async function runMachinesUp(context: Context, layout: ClusterLayout, fla
   const { cluster, hasKubeconfig } = await upMachines(context, layout, flags, new Progress(terminal, clock));
   await warnOfFaults(context, layout);
   terminal.err(`Cluster "${layout.name}" is up (${((clock.monotonicMs() - startedMs) / 1000).toFixed(1)} s)\n`);
-  if (cluster.record.official.length > 0) terminal.err(`Official: ${cluster.record.official.join(', ')}`);
+  const { official, upgradable } = cluster.record;
+  if (upgradable) terminal.err(`${await upgradeAdvice(cluster)}\n`);
+  else if (official.length > 0) terminal.err(`Official: ${official.join(', ')}`);
   if (hasKubeconfig) await showCluster(cluster, await shareKubeconfig(context, layout));
   else showBareMachines(cluster);
 }
@@ -112,7 +115,12 @@ async function nextRecord(
       `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with "${commandFor(layout, 'down --delete')}"`,
     );
   }
-  const options = { official: settings.official, officialDir: flags.officialDir, yes: flags.yes };
+  const options = {
+    official: settings.official,
+    upgradable: settings.upgradable,
+    officialDir: flags.officialDir,
+    yes: flags.yes,
+  };
   const keepsImage = before !== undefined && (await hasImage(docker, before.image));
   return {
     ...settings,

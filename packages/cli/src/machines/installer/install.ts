@@ -16,15 +16,19 @@ import { nodeForImages } from '../../host/pinned-node.ts';
 import { runProgram } from '../../host/run-program.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
+import { checkFirstVersion, installPackages, nextReferences } from './next-version.ts';
 import {
+  isOfficialKubernetes,
+  isOldCoreDns,
   neededPrograms,
+  nextPrograms,
   type OutsideProgram,
   optionalPrograms,
   parseOfficial,
-  upstreamPrograms,
 } from './outside-programs.ts';
 import { KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
 import { imageName, podImages } from './pod-images.ts';
+import { versionOf } from './program-version.ts';
 
 export interface InstallFlags {
   readonly official?: string;
@@ -33,6 +37,8 @@ export interface InstallFlags {
   readonly yes?: boolean;
   /** It runs in the build of a machine's image, where systemd does not. */
   readonly forImage?: boolean;
+  /** With `forImage`: the machine gets Wherry as its next version. */
+  readonly upgradable?: boolean;
 }
 
 const KUBELET = '/usr/bin/kubelet';
@@ -66,7 +72,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
     needed: neededPrograms(official),
     // For an image, the host has tried to get them.
     wanted: isImage ? [] : optionalPrograms,
-    accepted: optionalPrograms,
+    accepted: [...optionalPrograms, ...(flags.upgradable ? nextPrograms : [])],
     officialDir: flags.officialDir,
     installed: PROGRAMS,
     yes: true,
@@ -74,6 +80,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   const programs = await findOutsidePrograms(context, search, progress);
   // Before the programs are copied, since the next attempt would find a refused kubeadm among the copies.
   const tags = await imageTags(context, programs, official);
+  if (flags.upgradable) await checkFirstVersion(context, programs);
   await progress.step(
     'copying programs',
     () => installPrograms(context, programs, official),
@@ -81,9 +88,11 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   );
 
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
+  const next = flags.upgradable ? await nextReferences(context, programs) : [];
+  if (flags.upgradable) await installPackages(context, programs);
   await progress.step(
     'making images',
-    async () => writeImages(context, await podImages(context, references, official)),
+    async () => writeImages(context, await podImages(context, references, official, next)),
     () => 'images of the control plane, kube-proxy and CoreDNS made from files on this machine',
   );
 
@@ -171,31 +180,28 @@ async function imageTags(
   programs: ReadonlyMap<OutsideProgram, string>,
   official: readonly UpstreamProgram[],
 ): Promise<ImageTags> {
-  const versionOf = async (program: OutsideProgram, ...args: string[]): Promise<string> => {
-    const version = /\d+\.\d+\.\d+/.exec(await runProgram(programs.get(program) ?? program, args, context))?.[0];
-    if (version === undefined) throw new Failure(`"${program} ${args.join(' ')}" prints no version`);
-    return version;
-  };
-  const isAllOfficial = upstreamPrograms.every((program) => program === 'etcd' || official.includes(program));
-  const kubernetes = isAllOfficial ? `v${await versionOf('kube-apiserver', '--version')}` : KUBERNETES_VERSION;
-  const kubeadm = await versionOf('kubeadm', 'version', '--output=short');
-  const minorOf = (version: string): number => Number(version.split('.')[1]);
+  const version = (program: OutsideProgram): Promise<string> =>
+    versionOf(context, program, programs.get(program) ?? program);
+  const kubernetes = isOfficialKubernetes(official) ? `v${await version('kube-apiserver')}` : KUBERNETES_VERSION;
+  const kubeadm = await version('kubeadm');
+  const minorOf = (text: string): number => Number(text.split('.')[1]);
   if (Math.abs(minorOf(kubeadm) - minorOf(kubernetes)) > 1) {
     throw new Failure(
       `kubeadm ${kubeadm} cannot install Kubernetes ${kubernetes}: take it off PATH, or name a folder with another one in --official-dir`,
     );
   }
-  const kubeadmsEtcd = async (): Promise<string> => {
-    const list = ['config', 'images', 'list', `--kubernetes-version=${kubernetes}`];
-    const output = await runProgram(programs.get('kubeadm') ?? 'kubeadm', list, context);
-    const tag = /\/etcd:(\S+)$/m.exec(output)?.[1];
-    if (tag === undefined) throw new Failure(`"kubeadm ${list.join(' ')}" prints no image of etcd`);
+  const list = ['config', 'images', 'list', `--kubernetes-version=${kubernetes}`];
+  const listed = await runProgram(programs.get('kubeadm') ?? 'kubeadm', list, context);
+  const kubeadmsTag = (image: string): string => {
+    const tag = new RegExp(`/${image}:(\\S+)$`, 'm').exec(listed)?.[1];
+    if (tag === undefined) throw new Failure(`"kubeadm ${list.join(' ')}" prints no image of ${image}`);
     return tag;
   };
+  const coredns = await version('coredns');
   return {
     kubernetes,
-    coredns: `v${await versionOf('coredns', '-version')}`,
-    etcd: official.includes('etcd') ? `${await versionOf('etcd', '--version')}-0` : await kubeadmsEtcd(),
+    coredns: isOldCoreDns(coredns) ? kubeadmsTag('coredns') : `v${coredns}`,
+    etcd: official.includes('etcd') ? `${await version('etcd')}-0` : kubeadmsTag('etcd'),
   };
 }
 

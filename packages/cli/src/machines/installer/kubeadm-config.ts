@@ -3,6 +3,7 @@ import { toYaml } from '@wherry/client';
 /** The tags of the images, as kubeadm writes them. */
 export interface ImageTags {
   readonly kubernetes: string;
+  /** An old CoreDNS has the tag of kubeadm's own, since an upgrade checks the Corefile against that version. */
   readonly coredns: string;
   /** Wherry's store has the tag of kubeadm's own etcd, whose flags it takes. */
   readonly etcd: string;

@@ -1,10 +1,15 @@
 // The programs of other makers that a machine has, and where each comes from.
+import { KUBERNETES_VERSION } from '@wherry/daemon';
 import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 
 export type OutsideProgram =
-  UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm';
+  UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm' | NextProgram;
+
+/** With these, an upgrade to Wherry's version of Kubernetes needs no `--force`. */
+export const nextPrograms = ['kubeadm-1.35', 'kubectl-1.35'] as const;
+type NextProgram = (typeof nextPrograms)[number];
 
 export const upstreamPrograms = Object.keys(standIns) as readonly UpstreamProgram[];
 
@@ -38,6 +43,12 @@ export const condaPackages: Readonly<Partial<Record<OutsideProgram, string>>> = 
   helm: `kubernetes-helm=${HELM}`,
 };
 
+/** `kubeadm` for `kubeadm-1.35`. */
+export const commandOf = (program: OutsideProgram): string => program.replace(/-[\d.]+$/, '');
+
+/** Before 1.10, CoreDNS needs deploy/kubeadm/old-coredns.sh to start with kubeadm's Corefile. */
+export const isOldCoreDns = (version: string): boolean => /^1\.\d\./.test(version);
+
 export const isOfEtcd = (program: OutsideProgram): boolean => program.startsWith('etcd');
 
 export function releaseOf(program: OutsideProgram, architecture: Architecture): Release {
@@ -60,7 +71,8 @@ export function releaseOf(program: OutsideProgram, architecture: Architecture): 
     const location = `get.helm.sh/helm-v${HELM}-linux-${architecture}.tar.gz`;
     return { location, checksums: `${location}.sha256sum`, member: `linux-${architecture}/helm` };
   }
-  const location = `dl.k8s.io/release/v${KUBERNETES}/bin/linux/${architecture}/${program}`;
+  const version = nextPrograms.some((next) => next === program) ? KUBERNETES_VERSION : `v${KUBERNETES}`;
+  const location = `dl.k8s.io/release/${version}/bin/linux/${architecture}/${commandOf(program)}`;
   return { location, checksums: `${location}.sha256` };
 }
 
@@ -90,5 +102,9 @@ export function parseOfficial(flag = 'none'): readonly UpstreamProgram[] {
     throw new Failure(`--official has no "${unknown}": name some of ${known.join(',')}, or all, or none`);
   return upstreamPrograms.filter((program) => names.includes('all') || names.includes(short(program)));
 }
+
+/** Whether none of Kubernetes' own programs is Wherry's. The store may be. */
+export const isOfficialKubernetes = (official: readonly UpstreamProgram[]): boolean =>
+  upstreamPrograms.every((program) => program === 'etcd' || official.includes(program));
 
 export const formatOfficial = (official: readonly UpstreamProgram[]): string => official.join() || 'none';

@@ -11,8 +11,9 @@ import type { Context } from '../../context/context.ts';
 import { standInScript, standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
 import { sampleSources } from '../../images/sample-sources.ts';
-import { upstreamPrograms } from './outside-programs.ts';
-import { PROGRAMS, RELEASE_FOLDER } from './paths.ts';
+import { isOldCoreDns, upstreamPrograms } from './outside-programs.ts';
+import { PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
+import { versionOf } from './program-version.ts';
 
 const proxyTools = [
   ...['iptables', 'ip6tables'].flatMap((name) => [name, `${name}-save`, `${name}-restore`]),
@@ -25,11 +26,13 @@ export const imageName = (reference: string): string => reference.replace(/^.*\/
 /**
  * Those images and the sample images. They share the samples' first layer, with Node.js, the C library and a shell.
  * @param references as `kubeadm config images list` prints them; an image may have several
+ * @param next those of an upgrade, which have Wherry's programs whatever `official` says
  */
 export async function podImages(
   context: Context,
   references: readonly string[],
   official: readonly UpstreamProgram[],
+  next: readonly string[] = [],
 ): Promise<readonly ImageSource[]> {
   const samples = await sampleSources(context);
   const [base = []] = (await samples[0]?.layers()) ?? [];
@@ -38,6 +41,8 @@ export async function podImages(
     const image = await podImage(context, name, base, official);
     images.push(...aliases.map((reference) => ({ ...image, reference })));
   }
+  for (const reference of next)
+    images.push({ ...(await podImage(context, imageName(reference), base, [])), reference });
   return images;
 }
 
@@ -53,8 +58,10 @@ async function podImage(
     throw new Failure(`This kubeadm needs an image "${name}", which Wherry cannot make`);
 
   const isOutside = program === undefined || official.includes(program);
-  const layer = isOutside ? [await outsideEntry(name)] : daemonEntries(program);
-  if (name === 'etcd') layer.push(await outsideEntry('etcdctl'), await outsideEntry('etcdutl'));
+  const layer = isOutside ? [await programEntry(name)] : daemonEntries(program);
+  if (name === 'etcd') layer.push(await programEntry('etcdctl'), await programEntry('etcdutl'));
+  const needsScript = name === 'coredns' && isOldCoreDns(await versionOf(context, name, join(PROGRAMS, name)));
+  if (needsScript) layer.push(await programEntry('old-coredns', join(SCRIPTS, 'old-coredns.sh')));
   if (name === 'kube-proxy') {
     const tools = proxyTools.map((tool) => [tool, realpathSync(requireProgram(tool, context.environment))] as const);
     const { files, links } = await filesOfPrograms(context, new Map(tools));
@@ -62,13 +69,13 @@ async function podImage(
   }
   return {
     contentKey: isOutside ? 'official' : 'wherry',
-    config: { Entrypoint: [name], Env: ['PATH=/usr/local/bin:/usr/bin:/bin'] },
+    config: { Entrypoint: [needsScript ? 'old-coredns' : name], Env: ['PATH=/usr/local/bin:/usr/bin:/bin'] },
     layers: async () => [base, layer],
   };
 }
 
-async function outsideEntry(program: string): Promise<LayerEntry> {
-  const content = await readFile(join(PROGRAMS, program));
+async function programEntry(program: string, file = join(PROGRAMS, program)): Promise<LayerEntry> {
+  const content = await readFile(file);
   return { kind: 'file', path: `usr/local/bin/${program}`, mode: 0o755, content };
 }
 

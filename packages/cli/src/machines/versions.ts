@@ -1,0 +1,54 @@
+// Whose program each process of a machine is, and its version. An upgrade changes both, so the processes are asked.
+import { withTimeout } from '@wherry/client';
+import { PROGRAMS } from './installer/paths.ts';
+import { findVersion } from './installer/program-version.ts';
+import type { Machine } from './machine.ts';
+import type { MachineCluster } from './machine-cluster.ts';
+import type { MachineStatus, ProgramStatus } from './observe.ts';
+
+export interface VersionedProgram extends ProgramStatus {
+  /** Absent, like the version, unless its process could be asked. */
+  readonly implementation?: 'wherry' | 'official';
+  /** That of Kubernetes, etcd or containerd, such as `1.34.3`. */
+  readonly version?: string;
+}
+
+const SCRIPT_MS_MAX = 12_000;
+
+/** Node.js starts slowly, and all of Wherry's programs on a machine have one version, so only one is asked. */
+const SCRIPT = `
+for pid in "$@"; do
+  case $(readlink /proc/$pid/exe) in
+    '') ;;
+    */node) echo "$pid wherry \${ours:=$(${PROGRAMS}/wherry-kubelet --version 2>/dev/null | head -n 1)}" ;;
+    *) echo "$pid official $(/proc/$pid/exe --version | head -n 1)" ;;
+  esac
+done`;
+
+export async function withVersions(
+  { context }: MachineCluster,
+  machine: Machine,
+  status: MachineStatus,
+): Promise<readonly VersionedProgram[]> {
+  const pids = status.programs.filter(({ pid }) => pid > 0).map(({ pid }) => String(pid));
+  if (pids.length === 0) return status.programs;
+  // The machine may have stopped since it was observed. Its programs then have no version.
+  const output = await withTimeout(context.clock, SCRIPT_MS_MAX, (signal) =>
+    machine.shell(SCRIPT, pids, { signal }),
+  ).catch(() => '');
+  context.signal.throwIfAborted();
+  return readVersions(status, output);
+}
+
+export function readVersions({ programs, etcdMetrics }: MachineStatus, output: string): readonly VersionedProgram[] {
+  const lines = output.split('\n');
+  return programs.map((program) => {
+    const line = lines.find((each) => each.startsWith(`${program.pid} `));
+    if (line === undefined) return program;
+    const isWherry = line.startsWith(`${program.pid} wherry`);
+    // The store has the version of the etcd whose protocol it speaks.
+    const text = isWherry && program.program === 'etcd' ? /^etcd_server_version.*/m.exec(etcdMetrics)?.[0] : line;
+    const version = findVersion(text ?? '');
+    return { ...program, implementation: isWherry ? 'wherry' : 'official', ...(version !== undefined && { version }) };
+  });
+}
