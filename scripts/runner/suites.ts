@@ -386,6 +386,12 @@ const full: Queue = [
     minutesMax: 60,
   },
   {
+    name: 'containers/machines/upgrade',
+    what: 'kubeadm upgrades three control planes and a worker from the official programs to Wherry, under load',
+    packages: machines,
+    minutesMax: 60,
+  },
+  {
     name: 'containers/in-container',
     formerName: 'containers',
     what: 'clusters inside a container, also on remote engines',

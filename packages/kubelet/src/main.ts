@@ -84,7 +84,7 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
       return await (await import('./runtime/cri/connect.ts')).connectCri({
         ...options,
         ...ofCri,
-        adoptsPods: host.standsIn,
+        adoptsPods: host.standsIn === true,
       });
     } catch (error) {
       if (host.standsIn) {
