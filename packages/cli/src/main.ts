@@ -26,6 +26,7 @@ const context: Context = {
   // The file that Node was started with is three folders below the root, in a checkout and in a release.
   root: resolve(realpathSync(process.argv[1] ?? import.meta.filename), '../../../..'),
   home: resolve(process.env['WHERRY_HOME'] ?? join(homedir(), '.wherry')),
+  words: process.argv.slice(2),
   environment: process.env,
   terminal,
   clock: systemClock,
@@ -55,14 +56,14 @@ process.on('uncaughtException', (error) => process.exit(report(error)));
 process.stderr.on('error', () => undefined);
 
 try {
-  const words = process.argv.slice(2);
+  const { words } = context;
   // Not a commander option, which would also match in the arguments of "exec" and "daemon exec".
   if (words[0] === '--version') {
     const { describeCommit, releaseVersion } = await import('./bundles/release-version.ts');
     const release = releaseVersion(context.root);
     terminal.out(`wherry v${release.version} (${describeCommit(release)})`);
   } else {
-    const program = createProgram(context, words);
+    const program = createProgram(context);
     await program.parseAsync(normalizeArguments(words, program), { from: 'user' });
   }
 } catch (error) {

@@ -1,6 +1,7 @@
 import { type ConnectionFlags, durationMs, withConnectionFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
-import type { CommandDefinition } from '../context/context.ts';
+import { clusterEvenIfDamaged, targetOfKubeconfig } from '../clusters/open.ts';
+import type { CommandDefinition, Context } from '../context/context.ts';
 
 interface AddonsFlags extends ConnectionFlags {
   readonly advertiseServer?: string;
@@ -18,22 +19,28 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
     .option('--advertise-server <url>', 'API server URL for joining hosts (default: the one this command uses)')
     .option('--metrics', 'also register the metrics.k8s.io APIService, served by the metrics-server daemon')
     .option('--timeout <duration>', 'how long to wait for the API server; 0s waits forever', '2m0s')
-    .action(async (flags: AddonsFlags) => {
-      const [{ whenReady, withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
-        import('@wherry/kubectl/lazy'),
-        import('../addons/addons.ts'),
-        import('@wherry/presets/addons'),
-      ]);
-      const timeoutMs = durationMs('--timeout', flags.timeout);
-      if (timeoutMs < 0) throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);
-      await withSession(context, flags, (session) =>
-        whenReady(context, session, timeoutMs, async (signal) => {
-          const { client, connection } = session;
-          const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
-          await ensureAddons({ root: context.root, signal }, client, info);
-          if (flags.metrics) await ensureMetricsApi(client, info, signal);
-        }),
-      );
-      context.terminal.out('add-ons are there');
+    .action(async (flags: AddonsFlags, command) => {
+      const here = () => applyAddons(context, flags);
+      const target = await targetOfKubeconfig(context, flags);
+      await (target === undefined ? here() : clusterEvenIfDamaged(target, command).applyAddons(here));
     });
 };
+
+async function applyAddons(context: Context, flags: AddonsFlags): Promise<void> {
+  const [{ whenReady, withSession }, { ensureAddons }, { ensureMetricsApi }] = await Promise.all([
+    import('@wherry/kubectl/lazy'),
+    import('../addons/addons.ts'),
+    import('@wherry/presets/addons'),
+  ]);
+  const timeoutMs = durationMs('--timeout', flags.timeout);
+  if (timeoutMs < 0) throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);
+  await withSession(context, flags, (session) =>
+    whenReady(context, session, timeoutMs, async (signal) => {
+      const { client, connection } = session;
+      const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
+      await ensureAddons({ root: context.root, signal }, client, info);
+      if (flags.metrics) await ensureMetricsApi(client, info, signal);
+    }),
+  );
+  context.terminal.out('add-ons are there');
+}

@@ -1,4 +1,5 @@
 import { Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { ConsoleFlags } from '../console/run-console.ts';
 import type { PlaygroundFlags } from '../console/run-playground.ts';
 import type { CommandDefinition } from '../context/context.ts';
@@ -9,7 +10,7 @@ export const consoleCommand: CommandDefinition = (parent, context) => {
     .option('--port <port>', "the page's port on 127.0.0.1 (default: a free one)", parsePort)
     .option('--open', 'open the page in a browser')
     .addHelpText('after', "\nThe printed link gives an administrator's rights until the command ends.")
-    .action(async (flags: ConsoleFlags) => (await import('../console/run-console.ts')).runConsole(context, flags));
+    .action((flags: ConsoleFlags, command) => openCluster(context, command).console(flags));
 };
 
 export const playgroundCommand: CommandDefinition = (parent, context) => {

@@ -1,4 +1,5 @@
 import { Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { DoctorFlags } from '../operations/doctor.ts';
 import { clusterCommand } from './options.ts';
@@ -7,7 +8,7 @@ export const doctorCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'doctor', 'check this machine and a running cluster, and suggest fixes')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', outcome)
-    .action(async (flags: DoctorFlags) => (await import('../operations/doctor.ts')).doctor(context, flags));
+    .action((flags: DoctorFlags, command) => openCluster(context, command).doctor(flags));
 };
 
 const outcome = `

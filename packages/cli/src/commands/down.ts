@@ -1,3 +1,4 @@
+import { clusterEvenIfDamaged, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
@@ -8,7 +9,7 @@ interface DownFlags extends ClusterFlag {
 export const downCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'down', 'stop a cluster and keep its data')
     .option('--delete', 'also delete its data, certificates, containers and network')
-    .action(async (flags: DownFlags) =>
-      (await import('../operations/down.ts')).runDown(context, flags.name, flags.delete === true),
+    .action((flags: DownFlags, command) =>
+      clusterEvenIfDamaged(targetOf(context, flags.name), command).down(flags.delete === true),
     );
 };

@@ -1,6 +1,7 @@
 import type { FaultFlags } from '@wherry/lab';
 import { faultOptions } from '@wherry/presets';
 import { type Command, type CommandOptions, Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { SiteFlags } from '../lab/fault-actions.ts';
 import { clusterCommand } from './options.ts';
@@ -8,31 +9,33 @@ import { clusterCommand } from './options.ts';
 /** `wherry fault`: injects single faults by hand. `wherry lab` runs scripted experiments. */
 export const faultCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('fault').description('inject faults into a running cluster, and clear them');
-  const actions = () => import('../lab/fault-actions.ts');
+  const cluster = (flags: SiteFlags, command: Command) =>
+    openCluster(context, command, { hasOtherTarget: flags.compose !== undefined || flags.host !== undefined });
   const add = siteCommand(
     group,
     'add <kind> <targets...>',
     'inject a fault for a limited time; "wherry fault kinds" lists the kinds',
   );
   for (const [flag, help, initial] of faultOptions) add.option(flag, help, initial);
-  add.addHelpText('after', targets).action(async (kind: string, targets: string[], flags: FaultFlags & SiteFlags) => {
-    await (await actions()).addFault(context, kind, targets, flags);
-  });
+  add
+    .addHelpText('after', targets)
+    .action((kind: string, targets: string[], flags: FaultFlags & SiteFlags, command) =>
+      cluster(flags, command).addFault(kind, targets, flags),
+    );
   group
     .command('kinds')
     .description('list the kinds of faults')
-    .action(async () => (await actions()).listKinds(context));
-  siteCommand(group, 'list', 'list the active faults, and how often each has hit').action(async (flags: SiteFlags) =>
-    (await actions()).listFaults(context, flags),
+    .action(async () => (await import('../lab/fault-actions.ts')).listKinds(context));
+  siteCommand(group, 'list', 'list the active faults, and how often each has hit').action((flags: SiteFlags, command) =>
+    cluster(flags, command).listFaults(flags),
   );
   siteCommand(group, 'clear [id]', 'end a fault, or all of them with --all')
     .option('--all', 'end all faults, including those of experiments')
-    .action(async (id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }) => {
-      const { chosenFaults, clearFaults } = await actions();
-      await clearFaults(context, flags, chosenFaults(id, all));
-    });
-  siteCommand(group, 'keep', 'end faults when they expire', { hidden: true }).action(async (flags: SiteFlags) =>
-    (await actions()).keep(context, flags),
+    .action((id: string | undefined, { all, ...flags }: SiteFlags & { readonly all?: true }, command) =>
+      cluster(flags, command).clearFaults(id, all, flags),
+    );
+  siteCommand(group, 'keep', 'end faults when they expire', { hidden: true }).action((flags: SiteFlags, command) =>
+    cluster(flags, command).keepFaults(flags),
   );
 };
 

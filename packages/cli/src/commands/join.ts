@@ -1,5 +1,6 @@
 import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { JoinFlags } from '../joining/join.ts';
 import { clusterOption } from './options.ts';
@@ -41,7 +42,7 @@ export const joinCommand: CommandDefinition = (parent, context) => {
     .option('--kubelet-arg <name=value>', 'extra flag for the kubelet; may be repeated', collectArray, [])
     .option('--proxy-arg <name=value>', 'extra flag for the proxy; may be repeated', collectArray, [])
     .option('--out <folder>', 'write the kubelet bootstrap files to this folder and start nothing (for systemd)')
-    .action(async (endpoint: string, flags: JoinFlags) =>
-      (await import('../joining/join.ts')).join(context, endpoint, flags),
+    .action((endpoint: string, flags: JoinFlags, command) =>
+      openCluster(context, command, { hasOtherTarget: flags.out !== undefined }).join(endpoint, flags),
     );
 };

@@ -85,7 +85,7 @@ beforeAll(async () => {
     },
   });
   const { createProgram } = await import(`../program.ts${QUERY}`);
-  program = createProgram(context, context.words);
+  program = createProgram(context);
   commands = allCommands(program);
 });
 
@@ -130,7 +130,7 @@ async function outcome(home: string, line: string): Promise<string> {
   calls = [];
   const words = line.split(' ');
   context.home = home;
-  context.words.splice(0, Infinity, ...words);
+  context.words = words;
   context.environment.KUBECONFIG = join(home, 'c/kubeconfig');
   try {
     await program.parseAsync(words, { from: 'user' });

@@ -1,5 +1,6 @@
 import { collect } from '@wherry/kubectl';
 import { Option } from 'commander';
+import { clusterEvenIfDamaged, openCluster, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { ExploreFlags } from '../lab/explore.ts';
 import type { RunFlags } from '../lab/run-lab.ts';
@@ -72,7 +73,10 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .addOption(new Option('--own-cluster').hideHelp())
     .addOption(new Option('--print-clients').hideHelp())
     .addHelpText('after', outcome)
-    .action(async (name: string, flags: RunFlags) => (await import('../lab/run-lab.ts')).runLab(context, name, flags));
+    .action(async (name: string, flags: RunFlags, command) => {
+      if (flags.cluster === undefined) await (await import('../lab/run-lab.ts')).runLab(context, name, flags);
+      else await clusterEvenIfDamaged(targetOf(context, flags.cluster), command).runLab(name, flags);
+    });
   group
     .command('explore')
     .description('play random faults on simulated clusters until an invariant breaks, and save them as an experiment')
@@ -96,7 +100,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
     .option('--all', 'show every log record')
     .option('--browser', 'serve a live timeline page instead, and print its URL')
     .option('--port <port>', "the page's port (default: a free one)", parsePort)
-    .action(async (flags: WatchFlags) => (await import('../lab/watch-lab.ts')).watchLab(context, flags));
+    .action((flags: WatchFlags, command) => openCluster(context, command).watchLab(flags));
   group
     .command('report [run]')
     .description('print the path of the report of a run (default: the latest)')

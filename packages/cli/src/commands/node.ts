@@ -1,31 +1,26 @@
-import { Exit } from '@wherry/kubectl/failure';
 import { type Command, Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { InstallFlags } from '../machines/installer/install.ts';
 import type { ImageFlags } from '../machines/nodes.ts';
-import { clusterLayout } from '../state/layout.ts';
-import { type ClusterFlag, clusterCommand, officialOptions } from './options.ts';
+import { clusterCommand, officialOptions } from './options.ts';
 
 /** `wherry node`: operations on whole nodes. */
 export const nodeCommands: CommandDefinition = (parent, context) => {
   const group = parent
     .command('node')
     .description('kill and start whole nodes; open a shell on a machine, or prepare one');
-  const actions = () => import('../operations/node.ts');
   clusterCommand(group, 'kill <node>', "kill a node's kubelet, proxy and containers, like a power failure").action(
-    async (node: string, flags: ClusterFlag) => (await actions()).killNode(context, flags.name, node),
+    (node: string, _, command) => openCluster(context, command).killNode(node),
   );
   clusterCommand(group, 'start <node>', 'restart a killed node with the same name and address').action(
-    async (node: string, flags: ClusterFlag) => (await actions()).startNodeAndWait(context, flags.name, node),
+    (node: string, _, command) => openCluster(context, command).startNode(node),
   );
   clusterCommand(
     group,
     'shell <node> [command...]',
     'open a root shell on a machine of "up --kubeadm", or run the command after --',
-  ).action(async (node: string, words: string[], flags: ClusterFlag) => {
-    const { runShell } = await import('../machines/shell.ts');
-    throw new Exit(await runShell(context, clusterLayout(context.home, flags.name), node, words));
-  });
+  ).action((node: string, words: string[], _, command) => openCluster(context, command).shell(node, words));
   withPrograms(group.command('install'))
     .description('prepare this Debian or Ubuntu host for "kubeadm init" and "kubeadm join"')
     .addOption(

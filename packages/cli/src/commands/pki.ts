@@ -2,6 +2,7 @@ import { parseDuration } from '@wherry/formats';
 import { collect } from '@wherry/kubectl';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { PkiFolderOptions } from '../pki/folder.ts';
 import type { InitOptions } from '../pki/init.ts';
@@ -15,6 +16,8 @@ import { clusterCommand, clusterOption } from './options.ts';
 /** `wherry pki`: creates certificates for clusters that are assembled by hand, and renews them. */
 export const pkiCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('pki').description('create and renew certificates and kubeconfigs');
+  const cluster = (flags: PkiFolderOptions, command: Command) =>
+    openCluster(context, command, { hasOtherTarget: flags.out !== undefined });
   withPkiFolder(group.command('init'))
     .description("create a cluster's CAs, certificates and admin kubeconfig; valid ones are kept")
     .option(
@@ -23,28 +26,30 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
       collect,
       [],
     )
-    .action(async (flags: InitOptions) => (await import('../pki/init.ts')).initPki(context, flags));
+    .action((flags: InitOptions, command) => cluster(flags, command).initPki(flags));
   withPkiFolder(group.command('node <node>'))
     .description("create a node's certificates; valid ones are kept")
     .option('--address <address>', 'address of the node; may be repeated', collect, [])
     .option('--server <url>', 'URL of the API server; also writes the folder nodes/<node> to copy to the node')
-    .action(async (node: string, flags: NodeOptions) => (await import('../pki/node.ts')).nodePki(context, node, flags));
+    .action((node: string, flags: NodeOptions, command) => cluster(flags, command).nodePki(node, flags));
   withPkiFolder(group.command('store <member>'))
     .description('create the certificates of a store member on its own host; valid ones are kept')
     .option('--address <address>', 'address or name of the member; may be repeated', collect, [])
-    .action(async (member: string, flags: MemberOptions) =>
-      (await import('../pki/store.ts')).storePki(context, member, flags),
-    );
+    .action((member: string, flags: MemberOptions, command) => cluster(flags, command).storePki(member, flags));
   withPkiFolder(group.command('kubeconfig <identity>'))
     .description('write the kubeconfig of admin, scheduler, controller-manager, proxy, dns or node/<name>')
     .requiredOption('--server <url>', 'URL of the API server')
     .requiredOption('--file <file>', 'output file')
-    .action(async (identity: string, flags: KubeconfigOptions) =>
-      (await import('../pki/kubeconfig.ts')).writeKubeconfig(context, identity, flags),
+    .action((identity: string, flags: KubeconfigOptions, command) =>
+      cluster(flags, command).writeKubeconfig(identity, flags),
     );
   withPkiFolder(group.command('expiration'))
     .description('show when certificates expire')
-    .action(async (flags: PkiFolderOptions) => (await import('../pki/renew.ts')).showExpiration(context, flags));
+    .action((flags: PkiFolderOptions, command) =>
+      openCluster(context, command, { acceptsAnyFolder: true, hasOtherTarget: flags.out !== undefined }).showExpiration(
+        flags,
+      ),
+    );
   withPkiFolder(group.command('renew [certificates...]'))
     .description('renew the named certificates (see "pki expiration"), or all of them')
     .addOption(
@@ -52,14 +57,14 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
         .argParser(parseValidity)
         .default(365 * 86_400_000, '8760h'),
     )
-    .action(async (names: readonly string[], flags: RenewOptions) =>
-      (await import('../pki/renew.ts')).renewCertificates(context, names, flags),
+    .action((names: readonly string[], flags: RenewOptions, command) =>
+      cluster(flags, command).renewCertificates(names, flags),
     );
   clusterCommand(group, 'rotate-ca', 'replace the CAs of a cluster created by "wherry up"')
     .addHelpText('after', () => `\nSee ${shippedPath(context, 'docs/operate/certificates.md')}.`)
     .addOption(new Option('--until <phase>', 'stop after this phase').choices(['trust', 'reissue']))
     .option('--force', 'continue even if nodes have joined from other hosts; they must join again')
-    .action(async (flags: RotateOptions) => (await import('../pki/rotate.ts')).rotateAuthorities(context, flags));
+    .action((flags: RotateOptions, command) => openCluster(context, command).rotateAuthorities(flags));
 };
 
 function parseValidity(text: string): number {

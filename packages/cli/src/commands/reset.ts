@@ -1,3 +1,4 @@
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
@@ -9,7 +10,7 @@ interface ResetFlags extends ClusterFlag {
 export const resetCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'reset', 'undo "wherry join" on this host')
     .option('-f, --force', 'confirm that the pods of the node are stopped and its files deleted')
-    .action(async (flags: ResetFlags) =>
-      (await import('../joining/reset.ts')).reset(context, flags.name, flags.force === true),
+    .action((flags: ResetFlags, command) =>
+      openCluster(context, command, { acceptsAnyFolder: true }).reset(flags.force === true),
     );
 };

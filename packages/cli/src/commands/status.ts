@@ -1,4 +1,5 @@
 import { Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { StatusFlags } from '../operations/status.ts';
 import { clusterCommand } from './options.ts';
@@ -7,7 +8,7 @@ export const statusCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'status', 'show every daemon of a cluster and whether it is healthy, and the active faults')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', exitCodes)
-    .action(async (flags: StatusFlags) => (await import('../operations/status.ts')).showStatus(context, flags));
+    .action((flags: StatusFlags, command) => openCluster(context, command).status(flags));
 };
 
 const exitCodes = `

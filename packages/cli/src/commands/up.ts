@@ -3,9 +3,10 @@ import { collect, collectArray } from '@wherry/kubectl';
 import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
+import { clusterEvenIfDamaged, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { withWaitLimit } from '../context/wait-limit.ts';
-import type { UpFlags } from '../state/config.ts';
+import type { MachineFlags } from '../machines/settings.ts';
 import {
   type ClusterFlag,
   clusterCommand,
@@ -140,9 +141,9 @@ export const upCommand: CommandDefinition = (parent, context) => {
       'time limit for each step (default: wait while there is progress, up to 10m; env: WHERRY_TIMEOUT)',
     )
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
-    .action(async ({ name, timeout, ...flags }: ClusterFlag & UpFlags & { readonly timeout?: string }) => {
-      const { runUp } = await import('../operations/up.ts');
-      await runUp(withWaitLimit(context, timeout), name, flags);
+    .action(({ name, timeout, ...flags }: ClusterFlag & MachineFlags & { readonly timeout?: string }, command) => {
+      const target = targetOf(withWaitLimit(context, timeout), name);
+      return clusterEvenIfDamaged(target, command, flags.kubeadm).up(flags);
     });
   for (const { option, kind } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);

@@ -1,9 +1,10 @@
 import { collect, type FileFlags, withFiles } from '@wherry/kubectl';
 import { Exit } from '@wherry/kubectl/failure';
 import { type Command, Option } from 'commander';
+import { openCluster } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import type { UpFlags } from '../state/config.ts';
-import { type ClusterFlag, clusterCommand } from './options.ts';
+import { clusterCommand } from './options.ts';
 
 /** The exit code when wherry itself fails, as in `env`, `timeout` and `docker run`. */
 const OWN_FAILURE = 125;
@@ -71,7 +72,7 @@ The exit code is the command's, or 128 plus the number of the signal that ended 
 export const superviseCommand: CommandDefinition = (parent, context) => {
   clusterCommand(parent, 'supervise', 'manage a cluster on behalf of "with-cluster" or startCluster()', {
     hidden: true,
-  }).action(async (flags: ClusterFlag) => (await import('../supervisor/supervise.ts')).supervise(context, flags.name));
+  }).action((_, command) => openCluster(context, command).supervise());
 };
 
 /** `wherry envtest`, and the hidden commands that the scripts in its folder run. */

@@ -9,10 +9,27 @@ import { chooseApiserverPort } from '../specs/ports.ts';
 import type { ClusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import { ClusterContainer } from './cluster-container.ts';
-import type { Forwarded } from './forwarded-commands.ts';
 import { copyKubeconfig } from './lifecycle.ts';
 import type { ContainerRecord } from './record.ts';
 import { openTunnel } from './tunnel.ts';
+
+/** How to run a command inside a cluster's container. */
+export interface Forwarded {
+  readonly words: readonly string[];
+  /** `reads` is a host file to copy in first; `writes` is one to copy out afterwards. */
+  readonly reads?: string;
+  readonly writes?: string;
+  /** A host file of encryption keys. It is copied in, and out again if the command `writes`; either only if it exists. */
+  readonly keysFile?: string;
+  /** Other state to copy out afterwards. */
+  readonly changes?: 'kubeconfig' | 'runs';
+  /** The port on which the command serves a page; 0 for any free port. */
+  readonly pagePort?: number;
+  /** Receives its standard output, in place of the terminal. */
+  readonly onOutput?: (bytes: Buffer) => Promise<void>;
+  /** If the container is stopped, start it for this command, without its daemons. */
+  readonly worksWhenDown?: true;
+}
 
 /** @returns the command's exit code */
 export async function forward(

@@ -6,6 +6,8 @@ import type { Command } from 'commander';
 export interface Context extends Required<KubectlContext> {
   /** The checkout or the release that runs (bundles/release.ts). It may be read-only. */
   readonly root: string;
+  /** The command line's arguments, as typed. */
+  readonly words: readonly string[];
   readonly random: Random;
   /** The process's user id; undefined on Windows. */
   readonly userId: number | undefined;

@@ -17,13 +17,14 @@ const POLL_MS = 100;
 
 type Write = (bytes: Buffer) => Promise<void>;
 
+export interface LogOptions {
+  readonly follow: boolean;
+  readonly tail?: number;
+  readonly text?: boolean;
+}
+
 /** Prints a daemon's log and, with `follow`, new lines until interrupted. */
-export async function showLog(
-  context: Context,
-  cluster: string,
-  daemon: string,
-  options: { readonly follow: boolean; readonly tail?: number; readonly text?: boolean },
-): Promise<void> {
+export async function showLog(context: Context, cluster: string, daemon: string, options: LogOptions): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
   requireConfig(layout);
   const specs = observeDaemons(layout).map(({ record }) => record.spec);

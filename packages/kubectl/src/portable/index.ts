@@ -48,7 +48,7 @@ export { alignTabs } from '../printers/tabs.ts';
 export { simulatedMachine } from '../session/simulated.ts';
 export { storeCommands } from '../store/command.ts';
 export { confirmRecovery, inspectDataDir, reportRecovery, reportRestore } from '../store/recovery.ts';
-export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreSite } from '../store/site.ts';
+export type { RecoverFlags, RestoreFlags, Slot, StoreFlags, StoreOperations, StoreSite } from '../store/site.ts';
 export type { MemberHealth, Survivor } from '../store/survivors.ts';
 export { escapeControls } from '../terminal/escape.ts';
 export { table } from '../terminal/table.ts';

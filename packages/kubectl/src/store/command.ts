@@ -1,12 +1,16 @@
 import { type Command, InvalidArgumentError, type Option } from 'commander';
 import * as actions from './actions.ts';
-import type { RecoverFlags, RestoreFlags, StoreFlags, StoreSite } from './site.ts';
+import type { RecoverFlags, RestoreFlags, StoreFlags, StoreOperations, StoreSite } from './site.ts';
 
 export interface StoreCommandParts {
   /** Makes `--name`. */
   readonly clusterOption: () => Option;
   readonly open: (flags: StoreFlags) => Promise<StoreSite>;
+  /** The operations of the cluster that the flags select. Without it, `here` performs them in this process. */
+  readonly locate?: (flags: TargetFlags, command: Command, here: StoreOperations) => StoreOperations;
 }
+
+type TargetFlags = Pick<RecoverFlags, 'name' | 'endpoints' | 'dataDir'>;
 
 type Definition = (parent: Command, parts: StoreCommandParts) => void;
 
@@ -19,24 +23,34 @@ export const storeCommands: Definition = (parent, parts) => {
   const group = parent.command('store').description("manage a cluster's store: members, leadership, backups");
   withStoreConnection(group.command('env'), parts)
     .description('print the environment variables for etcdctl: eval "$(wherry store env)"')
-    .action(async (flags: StoreFlags) => (await parts.open(flags)).printEnvironment());
+    .action((flags: StoreFlags, command) => storeOf(parts, flags, command).printEnvironment());
   withOutput(withStoreConnection(group.command('status'), parts))
     .description("show each member's role, revision, Raft log position, size and alarms")
-    .action(async (flags: StoreFlags & OutputFlag) => actions.showStatus(await parts.open(flags), flags.output));
+    .action((flags: StoreFlags & OutputFlag, command) =>
+      storeOf(parts, flags, command).request('endpoint status --cluster -w table', (site) =>
+        actions.showStatus(site, flags.output),
+      ),
+    );
   withStoreConnection(group.command('hashkv'), parts)
     .description("show each member's hash of its key history at one revision; all must be equal")
-    .action(async (flags: StoreFlags) => actions.showHashes(await parts.open(flags)));
+    .action((flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('endpoint hashkv --cluster', actions.showHashes),
+    );
   withStoreConnection(group.command('move-leader <member>'), parts)
     .description('transfer leadership to a member, given by name or ID')
-    .action(async (member: string, flags: StoreFlags) => actions.moveLeader(await parts.open(flags), member));
+    .action((member: string, flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('move-leader', (site) => actions.moveLeader(site, member)),
+    );
   withStoreConnection(group.command('compact [revision]'), parts)
     .description('discard the history before a revision (default: the current one)')
-    .action(async (revision: string | undefined, flags: StoreFlags) =>
-      actions.compactStore(await parts.open(flags), revision === undefined ? undefined : parseRevisions(revision)),
+    .action((revision: string | undefined, flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('compaction REVISION', (site) =>
+        actions.compactStore(site, revision === undefined ? undefined : parseRevisions(revision)),
+      ),
     );
   withStoreConnection(group.command('defrag'), parts)
     .description('return the space that compactions have freed to the quota, one member after the other')
-    .action(async (flags: StoreFlags) => actions.defragmentStore(await parts.open(flags)));
+    .action((flags: StoreFlags, command) => storeOf(parts, flags, command).request('defrag', actions.defragmentStore));
   defineAlarm(group, parts);
   defineMember(group, parts);
   defineSnapshot(group, parts);
@@ -47,34 +61,44 @@ const defineAlarm: Definition = (group, parts) => {
   const alarm = group.command('alarm').description('list and disarm alarms, which block writes');
   withStoreConnection(alarm.command('list'), parts)
     .description('list active alarms')
-    .action(async (flags: StoreFlags) => actions.listAlarms(await parts.open(flags)));
+    .action((flags: StoreFlags, command) => storeOf(parts, flags, command).request('alarm list', actions.listAlarms));
   withStoreConnection(alarm.command('disarm'), parts)
     .description('disarm all alarms, after space has been freed')
-    .action(async (flags: StoreFlags) => actions.disarmAlarms(await parts.open(flags)));
+    .action((flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('alarm disarm', actions.disarmAlarms),
+    );
 };
 
 const defineMember: Definition = (group, parts) => {
   const member = group.command('member').description('list, add and remove members');
   withOutput(withStoreConnection(member.command('list'), parts))
     .description('list members')
-    .action(async (flags: StoreFlags & OutputFlag) => actions.listMembers(await parts.open(flags), flags.output));
+    .action((flags: StoreFlags & OutputFlag, command) =>
+      storeOf(parts, flags, command).request('member list', (site) => actions.listMembers(site, flags.output)),
+    );
   withStoreConnection(member.command('add <peer-url>'), parts)
     .description('add a member, to be started afterwards at this peer URL')
     .option('--learner', 'add it as a learner, which does not vote until promoted')
-    .action(async (peerUrl: string, flags: StoreFlags & { readonly learner?: true }) =>
-      actions.addMember(await parts.open(flags), peerUrl, flags.learner === true),
+    .action((peerUrl: string, flags: StoreFlags & { readonly learner?: true }, command) =>
+      storeOf(parts, flags, command).request('member add', (site) =>
+        actions.addMember(site, peerUrl, flags.learner === true),
+      ),
     );
   withStoreConnection(member.command('remove <member>'), parts)
     .description('remove a member, given by name or ID')
-    .action(async (name: string, flags: StoreFlags) => actions.removeMember(await parts.open(flags), name));
+    .action((name: string, flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('member remove', (site) => actions.removeMember(site, name)),
+    );
   withStoreConnection(member.command('update <member> <peer-url>'), parts)
     .description("change a member's peer URL")
-    .action(async (name: string, peerUrl: string, flags: StoreFlags) =>
-      actions.updateMember(await parts.open(flags), name, peerUrl),
+    .action((name: string, peerUrl: string, flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('member update', (site) => actions.updateMember(site, name, peerUrl)),
     );
   withStoreConnection(member.command('promote <member>'), parts)
     .description('promote a learner to a voting member')
-    .action(async (name: string, flags: StoreFlags) => actions.promoteMember(await parts.open(flags), name));
+    .action((name: string, flags: StoreFlags, command) =>
+      storeOf(parts, flags, command).request('member promote', (site) => actions.promoteMember(site, name)),
+    );
 };
 
 const defineRecover: Definition = (group, parts) => {
@@ -82,7 +106,7 @@ const defineRecover: Definition = (group, parts) => {
     .description('after a permanent loss of quorum, make the most up-to-date survivor a one-member cluster')
     .option('--data-dir <folder>', "the survivor's data directory, for a store that was not started by wherry up")
     .option('-y, --yes', 'do not ask for confirmation')
-    .action(async (flags: RecoverFlags) => (await parts.open(flags)).recover(flags));
+    .action((flags: RecoverFlags, command) => storeOf(parts, flags, command).recover(flags));
 };
 
 const defineSnapshot: Definition = (group, parts) => {
@@ -93,8 +117,8 @@ const defineSnapshot: Definition = (group, parts) => {
       '--keys-file <file>',
       'write the keys of its encrypted Secrets there (default for a cluster inside a container: <file>.keys.json)',
     )
-    .action(async (file: string, flags: StoreFlags & { readonly keysFile?: string }) =>
-      actions.saveSnapshot(await parts.open(flags), file, flags.keysFile),
+    .action((file: string, flags: StoreFlags & { readonly keysFile?: string }, command) =>
+      storeOf(parts, flags, command).save(file, flags.keysFile),
     );
   withOutput(snapshot.command('status <file>'))
     .description('show the hash, revision, key count and size of a backup')
@@ -119,8 +143,19 @@ const defineSnapshot: Definition = (group, parts) => {
       'etcd-cluster',
     )
     .option('--skip-hash-check', 'accept a file without a checksum, such as a copy of an etcd data directory')
-    .action(async (file: string, flags: RestoreFlags) => (await parts.open(flags)).restore(file, flags));
+    .action((file: string, flags: RestoreFlags, command) => storeOf(parts, flags, command).restore(file, flags));
 };
+
+function storeOf({ open, locate }: StoreCommandParts, flags: TargetFlags, command: Command): StoreOperations {
+  const here: StoreOperations = {
+    request: async (_, send) => send(await open(flags)),
+    printEnvironment: async () => (await open(flags)).printEnvironment(),
+    save: async (file, keysFile) => actions.saveSnapshot(await open(flags), file, keysFile),
+    restore: async (file, all) => (await open(flags)).restore(file, all),
+    recover: async (all) => (await open(flags)).recover(all),
+  };
+  return locate?.(flags, command, here) ?? here;
+}
 
 function parseRevisions(text: string): number {
   if (!/^\d{1,12}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');

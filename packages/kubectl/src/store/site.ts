@@ -36,6 +36,16 @@ export interface StoreSite {
   restore(file: string, flags: RestoreFlags): Promise<void>;
 }
 
+/** What the commands of `wherry store` ask of a cluster. */
+export interface StoreOperations {
+  /** @param etcdctl the words of etcdctl that send the same request */
+  request(etcdctl: string, send: (site: StoreSite) => Promise<void>): Promise<void>;
+  printEnvironment(): Promise<void>;
+  save(file: string, keysFile: string | undefined): Promise<void>;
+  restore(file: string, flags: RestoreFlags): Promise<void>;
+  recover(flags: RecoverFlags): Promise<void>;
+}
+
 export type StoreRequest = { readonly kind: string } & Readonly<Record<string, unknown>>;
 
 /** A member that a cluster has ports for. */

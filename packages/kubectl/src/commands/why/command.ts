@@ -26,14 +26,18 @@ export interface WhySite {
 
 export type OpenWhySite = (flags: WhyFlags) => Promise<WhySite>;
 
-export function whyCommand(parent: Command, context: Context, open: OpenWhySite): void {
+/** Runs the command where the cluster's logs are. `here` runs it in this process. */
+type Locate = (flags: WhyFlags, command: Command, here: () => Promise<void>) => Promise<void>;
+
+export function whyCommand(parent: Command, context: Context, open: OpenWhySite, locate?: Locate): void {
   withConnectionFlags(parent.command('why'))
     .description('Show who changed an object and why; for a pod, also explain the scheduling decision')
     .argument('<object...>', 'kind/name, kind name, or the name of a pod')
     .option('--all', 'show all nodes, scheduling attempts and changes')
     .option('-o, --output <format>', 'output format: json')
     .option('--scheduler <url>', "scheduler to ask (default: this machine's); may be repeated", collectArray)
-    .action(async (words: readonly string[], flags: WhyFlags) =>
-      (await import('./why.ts')).why(context, words, flags, open),
-    );
+    .action((words: readonly string[], flags: WhyFlags, command: Command) => {
+      const here = async () => (await import('./why.ts')).why(context, words, flags, open);
+      return locate?.(flags, command, here) ?? here();
+    });
 }

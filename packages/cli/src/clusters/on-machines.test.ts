@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '@wherry/daemon';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { writeMachinesRecord } from '../machines/record.ts';
+import { applyFlags } from '../machines/settings.ts';
 import { createProgram } from '../program.ts';
 import { clusterLayout } from '../state/layout.ts';
 import { writeLocation } from '../state/location.ts';
-import { writeMachinesRecord } from './record.ts';
-import { applyFlags } from './settings.ts';
 
 let home: string;
 
@@ -16,13 +16,14 @@ function wherry(line: string) {
   const environment = { DOCKER_HOST: `unix://${home}/no-engine.sock` };
   const context = {
     home,
+    words: line.split(' '),
     terminal,
     environment,
     clock: systemClock,
     pid: process.pid,
     signal: new AbortController().signal,
   };
-  return createProgram(context, line.split(' ')).parseAsync(line.split(' '), { from: 'user' });
+  return createProgram(context).parseAsync(context.words, { from: 'user' });
 }
 
 beforeEach(async () => {
@@ -60,7 +61,7 @@ test('a copy of the folder neither starts nor stops the machines, and is deleted
   cpSync(join(home, 'm'), join(home, 'copy'), { recursive: true });
   for (const command of ['up', 'down', 'node kill node-1'])
     await expect(wherry(`${command} --name copy`)).rejects.toThrow('is a copy of');
-  await expect(wherry('down --delete --name copy')).rejects.toMatchObject({ code: 0 });
+  await wherry('down --delete --name copy');
   expect([existsSync(join(home, 'copy')), existsSync(join(home, 'm'))]).toEqual([false, true]);
 });
 
