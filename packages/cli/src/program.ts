@@ -25,7 +25,7 @@ export function createProgram(context: Context): Command {
     if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;
   }
   return program.hook('preAction', (_, action) => {
-    // Commands such as `expose` have a --name that means something else, and check the format of their kubeconfig's cluster.
+    // The --name of `expose` means something else. Such commands check the format when they read the kubeconfig.
     if (action.options.some(({ flags }) => flags === '--name <cluster>'))
       checkFormat(clusterLayout(context.home, action.opts<ClusterFlag>().name).folder);
     else if (!withOwnCluster.some((command) => command === action || command === action.parent))

@@ -1,4 +1,5 @@
 import { Exit, Failure } from '@wherry/kubectl/failure';
+import type { Command } from 'commander';
 import type { Cluster, Target } from './cluster.ts';
 import { onHost } from './on-host.ts';
 
@@ -9,11 +10,11 @@ const MANIFESTS = '/etc/kubernetes/manifests';
 const nodes = () => import('../machines/nodes.ts');
 const images = () => import('../machines/images.ts');
 
-/**
- * A cluster of kubeadm's machines.
- * @param command such as `daemon kill`, for the message of an operation that machines lack
- */
-export function onMachines(target: Target, command: string): Cluster {
+const commandPath = (command: Command): string =>
+  command.parent?.parent ? `${commandPath(command.parent)} ${command.name()}` : command.name();
+
+/** A cluster of kubeadm's machines. The command is only named in the advice. */
+export function onMachines(target: Target, command: Command): Cluster {
   const { context, name, layout } = target;
   const host = onHost(target);
   const machines = async () => new (await import('../machines/machine-cluster.ts')).MachineCluster(context, layout);
@@ -25,7 +26,7 @@ export function onMachines(target: Target, command: string): Cluster {
   const faultSite = async (open = machines) => (await import('../machines/faults.ts')).machineSite(await open());
   const instead = (advice: string) => async (): Promise<never> => {
     const shell = (await machines()).quote('node shell control-plane-1');
-    throw new Failure(`"${command}" is not for a cluster of kubeadm. In ${shell}, ${advice}`);
+    throw new Failure(`"${commandPath(command)}" is not for a cluster of kubeadm. In ${shell}, ${advice}`);
   };
   const useCertsPhase = instead('use "kubeadm init phase certs" and the files in /etc/kubernetes/pki');
   const useEncryptionConfig = instead(`give --encryption-provider-config to ${MANIFESTS}/kube-apiserver.yaml`);

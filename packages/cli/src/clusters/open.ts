@@ -50,20 +50,17 @@ export async function targetOfKubeconfig(context: Context, flags: ConnectionFlag
 export function clusterAt(target: Target, command: Command): Cluster {
   const record = readContainerRecord(target.layout);
   if (record !== undefined) return inContainer(target, record);
-  return hasRecord(target.layout, 'machines') ? onMachines(target, commandPath(command)) : onHost(target);
+  return hasRecord(target.layout, 'machines') ? onMachines(target, command) : onHost(target);
 }
 
 /** For operations that a container shares with the host, and that must work without its record, such as `down`. */
-export function clusterEvenIfDamaged(target: Target, command: Command, isForKubeadm = false): Cluster {
-  if (isForKubeadm || hasRecord(target.layout, 'machines')) return onMachines(target, commandPath(command));
+export function clusterEvenIfDamaged(target: Target, command: Command): Cluster {
+  if (hasRecord(target.layout, 'machines')) return onMachines(target, command);
   const record = hasRecord(target.layout, 'container')
     ? unlessDamaged(() => readContainerRecord(target.layout))
     : undefined;
   return record === undefined ? onHost(target) : inContainer(target, record);
 }
-
-const commandPath = (command: Command): string =>
-  command.parent?.parent ? `${commandPath(command.parent)} ${command.name()}` : command.name();
 
 /** If nodes fell back to the hollow runtime, commands warn, so that simulated containers are not taken for real. */
 export function warnAboutHollowNodes(context: Context, layout: ClusterLayout): void {

@@ -45,11 +45,10 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     );
   withPkiFolder(group.command('expiration'))
     .description('show when certificates expire')
-    .action((flags: PkiFolderOptions, command) =>
-      openCluster(context, command, { acceptsAnyFolder: true, hasOtherTarget: flags.out !== undefined }).showExpiration(
-        flags,
-      ),
-    );
+    .action((flags: PkiFolderOptions, command) => {
+      const hasOtherTarget = flags.out !== undefined;
+      return openCluster(context, command, { acceptsAnyFolder: true, hasOtherTarget }).showExpiration(flags);
+    });
   withPkiFolder(group.command('renew [certificates...]'))
     .description('renew the named certificates (see "pki expiration"), or all of them')
     .addOption(

@@ -3,6 +3,7 @@ import { collect, collectArray } from '@wherry/kubectl';
 import { extraFlagOptions } from '@wherry/presets';
 import { InvalidArgumentError, Option } from 'commander';
 import { shippedPath } from '../bundles/invocation.ts';
+import { onMachines } from '../clusters/on-machines.ts';
 import { clusterEvenIfDamaged, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
 import { withWaitLimit } from '../context/wait-limit.ts';
@@ -143,7 +144,8 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
     .action(({ name, timeout, ...flags }: ClusterFlag & MachineFlags & { readonly timeout?: string }, command) => {
       const target = targetOf(withWaitLimit(context, timeout), name);
-      return clusterEvenIfDamaged(target, command, flags.kubeadm).up(flags);
+      const cluster = flags.kubeadm ? onMachines(target, command) : clusterEvenIfDamaged(target, command);
+      return cluster.up(flags);
     });
   for (const { option, kind } of extraFlagOptions)
     command.option(`--${option} <flag=value>`, `extra flag for each ${kind}, see below`, collectArray);
