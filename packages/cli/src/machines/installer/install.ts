@@ -14,6 +14,7 @@ import { confirmInstall } from '../../engine/install.ts';
 import { runtimeWrapper } from '../../engine/runtime-wrapper.ts';
 import { nodeForImages } from '../../host/pinned-node.ts';
 import { runProgram } from '../../host/run-program.ts';
+import { writeAddonManifests } from './addon-manifests.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
 import {
@@ -81,6 +82,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   );
 
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
+  await writeAddonManifests(context.root);
   await progress.step(
     'making images',
     async () => writeImages(context, await podImages(context, references, official)),

@@ -11,6 +11,7 @@ import type { Context } from '../../context/context.ts';
 import { standInScript, standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
 import { sampleSources } from '../../images/sample-sources.ts';
+import { addonImages } from './addon-images.ts';
 import { upstreamPrograms } from './outside-programs.ts';
 import { PROGRAMS, RELEASE_FOLDER } from './paths.ts';
 
@@ -23,7 +24,7 @@ const proxyTools = [
 export const imageName = (reference: string): string => reference.replace(/^.*\//, '').replace(/:.*$/, '');
 
 /**
- * Those images and the sample images. They share the samples' first layer, with Node.js, the C library and a shell.
+ * Those images, the add-ons' and the samples. They share the samples' first layer, with Node.js, the C library and a shell.
  * @param references as `kubeadm config images list` prints them; an image may have several
  */
 export async function podImages(
@@ -33,7 +34,7 @@ export async function podImages(
 ): Promise<readonly ImageSource[]> {
   const samples = await sampleSources(context);
   const [base = []] = (await samples[0]?.layers()) ?? [];
-  const images = [...samples];
+  const images = [...samples, ...(await addonImages(context, base))];
   for (const [name, aliases] of Map.groupBy(new Set(references), imageName)) {
     const image = await podImage(context, name, base, official);
     images.push(...aliases.map((reference) => ({ ...image, reference })));
