@@ -32,6 +32,9 @@ function check(flags: Flags): readonly string[] {
   if (flags['proxy-mode'] === 'ipvs' && !/^[a-z]+$/.test(flags['ipvs-scheduler'])) {
     throw new Error(`--ipvs-scheduler is "${flags['ipvs-scheduler']}", which is not a name such as rr, lc or sh`);
   }
+  if (!flags.services && !flags['network-policy']) {
+    throw new Error('With --services=false and --network-policy=false there is nothing to do');
+  }
   // This call throws if the request limit is not valid.
   failureChoices(flags, {});
   checkCidrs('cluster-cidr', flags['cluster-cidr']);

@@ -79,6 +79,11 @@ export const proxyFlags = {
     default: true,
     help: 'enforce NetworkPolicies; needs nft, and not userspace mode',
   },
+  services: {
+    kind: 'boolean',
+    default: true,
+    help: 'proxy Services; with false, only enforce NetworkPolicies, beside another kube-proxy and until a stop signal',
+  },
   cleanup: { kind: 'boolean', default: false, help: 'remove all rules and addresses of the proxy, then exit' },
 } as const satisfies FlagSpec;
 

@@ -15,6 +15,7 @@ import { completeFlags, proxyCommandLine } from './command-line.ts';
 import { awaitChange } from './config-change.ts';
 import { proxyConfigFormat } from './config-format.ts';
 import type { ProxyMode } from './dataplane/dataplane.ts';
+import { enforceOnly } from './enforce-only.ts';
 import { type Flags, proxyFlags } from './flags.ts';
 import { failureChoices, flagsInForce } from './mitigations.ts';
 import { chooseDataplane, removeRules } from './mode/choose-dataplane.ts';
@@ -37,7 +38,7 @@ async function start(given: Flags, host: Host): Promise<void> {
   const layout = host.standsIn ? kubeLayout(flags['iptables-localhost-nodeports']) : ownLayout;
   if (flags.cleanup) {
     const [failure] = await removeRules({ run, layout });
-    await removeNftTables(run, Object.values(POLICY_TABLES));
+    if (!host.standsIn || flags['network-policy']) await removeNftTables(run, Object.values(POLICY_TABLES));
     if (failure !== undefined) throw failure;
     host.exit(0, 'cleaned up');
     return;
@@ -58,6 +59,10 @@ async function start(given: Flags, host: Host): Promise<void> {
   // On a node that joined by token these are the node's credentials, which the kubelet rotates.
   const read = () => ({ ...readConnection(flags.kubeconfig), userAgent: 'kube-proxy' });
   const client = createReloadingClient({ read, clock, logger, scope, faults: host.faults, metrics: host.metrics });
+  if (!flags.services) {
+    await enforceOnly(flags, host, { client, run, families: () => familiesOf(localAddresses()) });
+    return;
+  }
   await runProxy(flags, host, {
     client,
     dataplane: (ranges) =>

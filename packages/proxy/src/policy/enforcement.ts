@@ -1,4 +1,4 @@
-import { nftRefusal, type RunCommand, removeNftTables, type Scope } from '@wherry/daemon';
+import { nftRefusal, type RunCommand, type Scope } from '@wherry/daemon';
 import type { ProxyMode } from '../dataplane/dataplane.ts';
 import { NftSession } from '../dataplane/nftables/nft-session.ts';
 import { KernelTables } from './kernel-tables.ts';
@@ -35,10 +35,8 @@ export async function startEnforcement(
   options: Omit<NetworkPoliciesOptions, 'tables'>,
 ): Promise<Enforcement> {
   const { clock, logger } = options;
-  if (!isWanted && !isAwaited) {
-    await removeNftTables(run, Object.values(POLICY_TABLES));
-    return { status: { enforced: false, reason: NOT_WANTED }, problem: () => undefined };
-  }
+  // The tables are left alone, since they may be those of a proxy with --services=false.
+  if (!isWanted && !isAwaited) return { status: { enforced: false, reason: NOT_WANTED }, problem: () => undefined };
   const session = new NftSession({ prefix: [], run, clock, logger });
   scope.onClose(() => session.close());
   const tables = new KernelTables(Object.values(POLICY_TABLES), run, session);
