@@ -49,6 +49,7 @@ export { type LeaderElectionOptions, LeaderElector } from './leader/leader-elect
 export { leaderElectionFlags } from './leader/leader-flags.ts';
 export { onLeaseLost } from './leader/lease-lost.ts';
 export { logPlan, type PlanRecord } from './plans/log-plan.ts';
+export { connectDaemon } from './platform/connect-daemon.ts';
 export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';

@@ -1,5 +1,5 @@
 import { type Ingress, resources, serviceKeyOf } from '@wherry/api';
-import { createClient, EventRecorder, InformerFactory, readConnection } from '@wherry/client';
+import { connectDaemon, EventRecorder, InformerFactory } from '@wherry/client';
 import {
   type FlagSpec,
   type FlagValues,
@@ -26,7 +26,11 @@ const GRACE_MS = 8_000;
 const GATEWAYS_MS_MAX = 5_000;
 
 const flags = {
-  kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
+  kubeconfig: {
+    kind: 'string',
+    default: '',
+    help: "kubeconfig of the API server; by default the pod's ServiceAccount",
+  },
   'bind-address': { kind: 'list', default: ['0.0.0.0'], help: 'addresses to listen on' },
   'http-port': { kind: 'integer', default: 80, min: 1, max: 65_535, help: 'port for HTTP' },
   'https-port': { kind: 'integer', default: 443, min: 1, max: 65_535, help: 'port for HTTPS' },
@@ -57,9 +61,11 @@ runDaemon({ name: 'ingress-controller', flags, start });
 
 async function start(options: Flags, host: Host): Promise<void> {
   const { clock, random, logger, metrics, scope } = host;
-  const connection = readConnection(options.kubeconfig, host.logger);
-  const client = createClient({ ...connection, faults: host.faults, userAgent: 'ingress-controller' });
-  scope.onClose(() => client.close());
+  const { client } = connectDaemon(
+    options.kubeconfig,
+    { environment: process.env, userAgent: 'ingress-controller' },
+    host,
+  );
   const factory = new InformerFactory({ ...host, client });
   const ingresses = factory.informer(resources.ingresses);
   const classes = factory.informer(resources.ingressclasses);

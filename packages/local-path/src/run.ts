@@ -5,7 +5,11 @@ import { type FlagSpec, type FlagValues, Health, type Host } from '@wherry/daemo
 import { type Directories, Provisioner } from './provisioner.ts';
 
 export const flags = {
-  kubeconfig: { kind: 'string', help: 'kubeconfig of the API server' },
+  kubeconfig: {
+    kind: 'string',
+    default: '',
+    help: "kubeconfig of the API server; by default the pod's ServiceAccount",
+  },
   path: { kind: 'string', help: 'parent directory of the volumes; the nodes must have it at the same path' },
   nodes: { kind: 'list', default: [], help: 'nodes that have this directory; by default all' },
   provisioner: { kind: 'string', default: 'wherry.io/local-path', help: 'provisioner name, as in StorageClasses' },

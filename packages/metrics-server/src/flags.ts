@@ -2,11 +2,15 @@ import type { FlagSpec, FlagValues } from '@wherry/daemon';
 
 /** The flags of upstream's metrics-server, with the values of its manifests as defaults. */
 export const flags = {
-  kubeconfig: { kind: 'string', help: 'kubeconfig of the API server; its credentials are also used for kubelets' },
+  kubeconfig: {
+    kind: 'string',
+    default: '',
+    help: "kubeconfig of the API server, also used for kubelets; by default the pod's ServiceAccount",
+  },
   'bind-address': { kind: 'string', default: '0.0.0.0', help: 'address to listen on' },
   'secure-port': { kind: 'integer', default: 10_250, min: 0, max: 65_535, help: 'HTTPS port' },
-  'tls-cert-file': { kind: 'string', help: 'serving certificate (PEM)' },
-  'tls-private-key-file': { kind: 'string', help: 'key of the serving certificate (PEM)' },
+  'tls-cert-file': { kind: 'string', optional: true, help: 'serving certificate (PEM); by default a self-signed one' },
+  'tls-private-key-file': { kind: 'string', optional: true, help: 'key of the serving certificate (PEM)' },
   'metric-resolution': { kind: 'duration', default: 15_000, help: 'how often kubelets are scraped' },
   'kubelet-request-timeout': { kind: 'duration', default: 10_000, help: 'timeout of one scrape' },
   'kubelet-certificate-authority': {
@@ -19,6 +23,11 @@ export const flags = {
     kind: 'list',
     default: ['InternalIP', 'ExternalIP', 'Hostname'],
     help: 'node addresses to try, in order',
+  },
+  'publish-endpoint': {
+    kind: 'boolean',
+    default: true,
+    help: 'write an EndpointSlice for this server; a pod that the Service selects needs none',
   },
   'publish-address': {
     kind: 'string',

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
-import { createClient, readConnection } from '@wherry/client';
-import { type Host, runDaemon } from '@wherry/daemon';
+import { connectDaemon } from '@wherry/client';
+import { type Host, runDaemon, selfSignedPair } from '@wherry/daemon';
 import { MetricsServer } from './api/server.ts';
 import { type Flags, flags } from './flags.ts';
 import { runMetricsServer } from './run.ts';
@@ -10,15 +10,18 @@ runDaemon({ name: 'metrics-server', flags, cachesPods: true, start });
 
 async function start(flags: Flags, host: Host): Promise<void> {
   const { clock, scope } = host;
-  const connection = readConnection(flags.kubeconfig, host.logger);
-  const client = createClient({ ...connection, faults: host.faults, userAgent: 'metrics-server' });
-  scope.onClose(() => client.close());
+  const tls = await servingPair(flags, host);
+  const source = { environment: process.env, userAgent: 'metrics-server' };
+  const { client, connection: latestConnection } = connectDaemon(flags.kubeconfig, source, host);
+  const connection = latestConnection();
   const authority = flags['kubelet-certificate-authority'];
   const kubelets = new Kubelets({
     credentials: {
       cert: connection.cert,
       key: connection.key,
-      token: connection.token,
+      get token() {
+        return latestConnection().token;
+      },
       authority: flags['kubelet-insecure-tls']
         ? undefined
         : authority === undefined
@@ -33,13 +36,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
     client,
     read: (node, signal) => kubelets.resourceMetrics(node, signal),
     async listen(serving) {
-      const cert = await readFile(flags['tls-cert-file'], 'utf8');
-      const key = await readFile(flags['tls-private-key-file'], 'utf8');
       const server = new MetricsServer({
         ...serving,
         host: flags['bind-address'],
         port: flags['secure-port'],
-        tls: { cert, key },
+        tls,
         authorities: { clients: connection.ca ?? '', frontProxy: undefined },
       });
       await server.listen();
@@ -47,4 +48,13 @@ async function start(flags: Flags, host: Host): Promise<void> {
       return server;
     },
   });
+}
+
+async function servingPair(flags: Flags, { clock, random }: Host): Promise<{ cert: string; key: string }> {
+  const { 'tls-cert-file': certFile, 'tls-private-key-file': keyFile } = flags;
+  if (certFile === undefined && keyFile === undefined)
+    return selfSignedPair(['localhost', '127.0.0.1'], clock.now(), random);
+  if (certFile === undefined || keyFile === undefined)
+    throw new Error('--tls-cert-file and --tls-private-key-file must be given together');
+  return { cert: await readFile(certFile, 'utf8'), key: await readFile(keyFile, 'utf8') };
 }

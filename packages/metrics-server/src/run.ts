@@ -57,7 +57,7 @@ export async function runMetricsServer(
     for await (const authorities of followAuthorities(client, host, signal)) {
       server.trust(authorities);
       // The endpoint is published only once the front proxy's CA is trusted.
-      if (!isPublished) publish(flags, server.port, client, informers, host);
+      if (!isPublished && flags['publish-endpoint']) publish(flags, server.port, client, informers, host);
       isPublished = true;
     }
   });
