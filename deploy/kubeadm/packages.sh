@@ -9,7 +9,10 @@ command -v containerd >/dev/null || packages="$packages containerd"
 command -v busybox >/dev/null || packages="$packages busybox-static"
 
 if [ "${1:-}" = container ]; then
-  packages="$packages systemd systemd-sysv dbus haproxy bash-completion iputils-ping jq kmod less mount nano net-tools netbase sudo vim-tiny"
+  packages="$packages systemd systemd-sysv dbus haproxy kmod mount netbase openssh-client openssh-server sudo"
+  # What exercises take for granted. binutils has strings, and bsdextrautils has hexdump and column.
+  packages="$packages bash-completion bind9-dnsutils binutils bsdextrautils file gpg iputils-ping jq less lsof nano"
+  packages="$packages net-tools netcat-openbsd psmisc strace tcpdump tree unzip vim wget xxd"
   printf 'force-unsafe-io\npath-exclude=/usr/share/locale/*\n' >/etc/dpkg/dpkg.cfg.d/wherry
   # A base of bootstrap.sh.
   if [ -d /var/cache/bootstrap ]; then
@@ -41,7 +44,19 @@ if [ ! -e $programs/etcdutl ] && dpkg --compare-versions "$version" ge 3.5.11; t
 fi
 mkdir -p $programs
 
+# Exercises use the yq of Mike Farah, which Debian 13 has only as a backport. Its package "yq" has another syntax.
+install_yq() {
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Codename: trixie' | head -n 1)
+  [ -n "$mirror" ] || return 1
+  echo "deb $mirror trixie-backports main" >/etc/apt/sources.list.d/wherry-backports.list
+  apt-get -q update && apt-get -q -y --no-install-recommends install yq-go && ln -s /usr/bin/yq-go /usr/local/bin/yq
+}
+
 if [ "${1:-}" = container ]; then
+  install_yq || echo 'packages.sh: continuing without yq' >&2
+  rm -f /etc/apt/sources.list.d/wherry-backports.list
+  # The package has made these, and clusters share the image.
+  rm -f /etc/ssh/ssh_host_*
   apt-get clean
   rm -r /var/lib/apt/lists/*
 fi

@@ -23,10 +23,33 @@ printf '[Manager]\nDefaultTimeoutStopSec=5s\n' >/etc/systemd/system.conf.d/wherr
 printf '[Journal]\nReadKMsg=no\nAudit=\nSystemMaxUse=200M\n' >/etc/systemd/journald.conf.d/wherry.conf
 # A manifest that was moved to /tmp is still there after a restart.
 echo 'd /tmp 1777 root root -' >/etc/tmpfiles.d/tmp.conf
-ln -sf /usr/bin/vim.tiny /usr/local/bin/vim
 ln -sf /etc/kubernetes/admin.conf /root/.kube/config
-for program in nc nslookup wget; do ln -sf "$(command -v busybox)" /usr/local/bin/$program; done
-for program in kubectl kubeadm; do $program completion bash >/usr/share/bash-completion/completions/$program; done
+# "wherry up" polls with it, and BIND's takes longer to start.
+ln -sf "$(command -v busybox)" /usr/local/bin/nslookup
+completions=/usr/share/bash-completion/completions
+for program in kubectl kubeadm crictl helm; do
+  if command -v $program >/dev/null; then $program completion bash >$completions/$program; fi
+done
+# A link works in scripts too, where an alias does not.
+ln -sf /usr/bin/kubectl /usr/local/bin/k
+printf '. %s/kubectl\ncomplete -o default -F __start_kubectl k\n' $completions >$completions/k
+
+# ssh-keys.sh makes the files that these name, and then starts sshd.
+mkdir -p /usr/lib/systemd/system/ssh.service.d
+printf '[Unit]\nConditionPathExists=/etc/ssh/ssh_host_ed25519_key\n' >/usr/lib/systemd/system/ssh.service.d/wherry.conf
+cat >/etc/ssh/sshd_config.d/wherry.conf <<END
+HostKey /etc/ssh/ssh_host_ed25519_key
+HostCertificate /etc/ssh/ssh_host_ed25519_key-cert.pub
+AuthorizedKeysFile .ssh/authorized_keys /etc/ssh/authorized_keys/%u
+END
+cat >/etc/ssh/ssh_config.d/wherry.conf <<END
+Match localuser root
+  IdentityFile /etc/ssh/cluster_key
+  # Naming one file turns the default ones off.
+  IdentityFile ~/.ssh/id_ed25519
+  IdentityFile ~/.ssh/id_ecdsa
+  IdentityFile ~/.ssh/id_rsa
+END
 
 rm -f /etc/containerd/config.toml.~* /var/lib/dbus/machine-id
 # An empty file tells boot.sh that this is the first boot.
