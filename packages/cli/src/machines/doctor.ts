@@ -1,16 +1,22 @@
 import { existsSync } from 'node:fs';
+import type { ApiClient } from '@wherry/client';
+import { describeError } from '@wherry/kubectl/failure';
 import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
 import { checkInotify, checkKernel } from '../checks/machine-checks.ts';
 import { probeInotify } from '../checks/machine-facts.ts';
 import { hostPorts } from '../container/record.ts';
+import { waitLimitMs } from '../context/wait-limit.ts';
 import { probeEngine } from '../engine/docker.ts';
 import { describeEndpoint } from '../engine/endpoint.ts';
 import { productOf } from '../engine/products.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { type Cures, checkNodes, checkService, summarize } from '../operations/cluster-checks.ts';
 import { checkFaults, checkPorts } from '../operations/doctor.ts';
+import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
+
+const REQUEST_MS_MAX = 10_000;
 
 /** The checks of `wherry doctor` for machines. Their cures name the tools that one has on any cluster of kubeadm. */
 export async function checkMachines(cluster: MachineCluster): Promise<readonly Check[]> {
@@ -67,5 +73,18 @@ async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[
   return withAdminClient(layout, async (client) => [
     await checkNodes(context, client, cures),
     await checkService(context, client, cures),
+    ...(await checkWorkloads(cluster, client)),
   ]);
+}
+
+async function checkWorkloads(cluster: MachineCluster, client: ApiClient): Promise<readonly Check[]> {
+  const { context } = cluster;
+  const signal = AbortSignal.any([context.signal, AbortSignal.timeout(waitLimitMs(context, REQUEST_MS_MAX))]);
+  try {
+    const workloads = await readWorkloads(client, signal);
+    return [checkPolicies(cluster, workloads), checkAddons(cluster, workloads)];
+  } catch (error) {
+    context.signal.throwIfAborted();
+    return [skip('add-ons', `the API request failed: ${describeError(error)}`)];
+  }
 }

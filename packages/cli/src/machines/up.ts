@@ -19,6 +19,7 @@ import { isForeignFolder } from '../state/foreign-folder.ts';
 import { type ClusterLayout, commandFor } from '../state/layout.ts';
 import { withLockInTurn } from '../state/lock.ts';
 import { reserveSubnet } from '../state/subnet.ts';
+import { applyAddons, describeAbsentAddons, readWorkloads } from './addons.ts';
 import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, machinesPrefix } from './containers.ts';
 import { deleteCluster, rejectCopiedFolder } from './down.ts';
 import { machineEngine } from './engine.ts';
@@ -29,6 +30,7 @@ import { MachineCluster } from './machine-cluster.ts';
 import { ensureMachineImage, hasImage } from './machine-image.ts';
 import { type MachinesRecord, readMachinesRecord, writeMachinesRecord } from './record.ts';
 import { applyFlags, type MachineFlags } from './settings.ts';
+import { shareSshKey } from './ssh-keys.ts';
 import { pinStoreTag } from './store-tag.ts';
 import { waitForBoot, waitForCluster } from './wait.ts';
 
@@ -71,8 +73,12 @@ export function upMachines(
     try {
       const hasStarted = await bootMachines(cluster, progress);
       hasBooted = true;
-      const hasKubeconfig = await finishCluster(cluster, hasStarted, progress);
+      const [hasKubeconfig] = await Promise.all([
+        finishCluster(cluster, hasStarted, progress),
+        enableSsh(cluster, progress),
+      ]);
       if (hasKubeconfig && !cluster.record.official.includes('etcd')) await keepStoreInUpgrades(cluster, progress);
+      if (flags.addons) await applyAddons(cluster, progress);
       return { cluster, hasKubeconfig };
     } catch (error) {
       if (before === undefined && (!hasBooted || context.signal.aborted)) {
@@ -171,6 +177,16 @@ async function finishCluster(cluster: MachineCluster, hasStarted: boolean, progr
   return hasKubeconfig;
 }
 
+/** A cluster works without ssh, so a failure only gets a note, and the next `up` tries again. */
+async function enableSsh({ context, machines }: MachineCluster, progress: Progress): Promise<void> {
+  try {
+    await shareSshKey(machines);
+  } catch (error) {
+    context.signal.throwIfAborted();
+    progress.note(`cannot set up ssh between the machines: ${describeError(error)}`);
+  }
+}
+
 /** The API may have been broken on purpose, so a failure only gets a note, and the next `up` tries again. */
 async function keepStoreInUpgrades({ layout, context }: MachineCluster, progress: Progress): Promise<void> {
   const signal = AbortSignal.any([context.signal, AbortSignal.timeout(LIST_MS_MAX)]);
@@ -192,10 +208,14 @@ async function showCluster(cluster: MachineCluster, kubeconfig: string): Promise
   const { out, err } = context.terminal;
   try {
     const signal = AbortSignal.timeout(LIST_MS_MAX);
-    const { items } = await withAdminClient(layout, (client) => client.list(resources.nodes, { signal }));
-    out(`${table([...nodeColumns], items.map(nodeRow))}\n`);
+    await withAdminClient(layout, async (client) => {
+      const { items } = await client.list(resources.nodes, { signal });
+      out(`${table([...nodeColumns], items.map(nodeRow))}\n`);
+      const absent = describeAbsentAddons(cluster, await readWorkloads(client, signal));
+      if (absent !== undefined) out(`${absent}.\n`);
+    });
   } catch (error) {
-    err(`Warning: cannot list the nodes (${describeError(error)}): see ${cluster.quote('status')}\n`);
+    err(`Warning: cannot list the nodes and add-ons (${describeError(error)}): see ${cluster.quote('status')}\n`);
   }
   for (const { port, target } of record.published) out(`${LOOPBACK}:${port} leads to port ${target} of the machines`);
   if (record.cni === 'none') out('The nodes are Ready once you have applied a network add-on for 10.244.0.0/16.');
