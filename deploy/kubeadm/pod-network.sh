@@ -33,12 +33,17 @@ echo 1 >"/proc/sys/net/ipv4/conf/$device/proxy_arp"
 echo 0 >"/proc/sys/net/ipv4/neigh/$device/proxy_delay"
 # systemd-networkd removes the routes of any other protocol when it restarts.
 ip route add "$range" dev "$device" protocol kernel
-# After the rules of kube-proxy, which have priority 100.
+# The first chain comes after the rules of kube-proxy, which have priority 100. The second is for pods that start before
+# kube-proxy: their connections to the Services of the API and DNS would leave by the default route, and stay on it.
 nft --file - <<END
 table ip wherry-pod-network {
   chain postrouting {
     type nat hook postrouting priority 110;
     ip saddr $range ip daddr != $range masquerade
+  }
+  chain forward {
+    type filter hook forward priority 0;
+    ip saddr $range ip daddr { 10.96.0.1, 10.96.0.10 } drop
   }
 }
 END
