@@ -14,6 +14,7 @@ import { confirmInstall } from '../../engine/install.ts';
 import { runtimeWrapper } from '../../engine/runtime-wrapper.ts';
 import { nodeForImages } from '../../host/pinned-node.ts';
 import { runProgram } from '../../host/run-program.ts';
+import { writeAddonManifests } from './addon-manifests.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
 import { checkFirstVersion, installPackages, nextReferences } from './next-version.ts';
@@ -88,6 +89,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   );
 
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
+  await writeAddonManifests(context.root);
   const next = flags.upgradable ? await nextReferences(context, programs) : [];
   if (flags.upgradable) await installPackages(context, programs);
   await progress.step(
