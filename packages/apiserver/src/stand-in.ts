@@ -36,6 +36,7 @@ export const standIn: StandIn = {
       'requestheader-uid-headers': [],
       'requestheader-username-headers': [],
       'service-cluster-ip-range': '10.0.0.0/24',
+      'storage-media-type': 'application/vnd.kubernetes.protobuf',
       'scheduler-healthz-url': 'https://127.0.0.1:10259/healthz',
       'controller-manager-healthz-url': 'https://127.0.0.1:10257/healthz',
     };
@@ -139,7 +140,6 @@ export const fixedFlags: FixedFlags = {
     'service-account-lookup': true,
     'shutdown-send-retry-after': false,
     'storage-initialization-timeout': '1m',
-    'storage-media-type': 'application/json',
     'tracing-config-file': '',
     'watch-cache': true,
     'watch-cache-sizes': '',

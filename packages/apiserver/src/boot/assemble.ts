@@ -32,6 +32,7 @@ import { ServiceAccountTokens, type TokenOptions } from '../auth/service-account
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
 import { ObjectReader } from '../cache/object-reader.ts';
+import type { StorageMediaType } from '../cache/stored-object.ts';
 import { WatchCache } from '../cache/watch-cache.ts';
 import type { Aggregation, ControllerContext } from '../controllers/context.ts';
 import { ClientFaults } from '../faults/client-faults.ts';
@@ -70,6 +71,7 @@ import { registerServerMetrics } from './server-metrics.ts';
 
 export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMsMax' | 'transportSecurity'> {
   readonly storage: Storage;
+  readonly mediaType?: StorageMediaType | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -127,8 +129,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const { defer, compression } = platform;
   const watchCache = new WatchCache({ rules: parts.cache, storage, clock, logger, faults, defer, compression });
   const reader = new ObjectReader(watchCache);
-  const { eventTtlSeconds, isServed } = options;
-  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed });
+  const { eventTtlSeconds, isServed, mediaType } = options;
+  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed, mediaType });
   const objects = new ObjectStore(storage, watchCache, faults);
   const tokens = new ServiceAccountTokens(options.tokens, reader, clock, random);
   const bearerTokens = new BearerTokens({
@@ -167,7 +169,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const allocation = new ServiceAllocation({
     objects,
     reader,
-    nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange)),
+    nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange), mediaType),
     ranges: serviceRanges,
     addresses,
     clock,
@@ -176,6 +178,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   });
   const registry: Registry = {
     storage,
+    mediaType,
     objects,
     watchCache,
     reader,

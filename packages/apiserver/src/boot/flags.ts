@@ -1,4 +1,5 @@
 import { bugFlag, type FlagSpec, type FlagValues, tlsPolicyFlags } from '@wherry/daemon';
+import { storageMediaTypes } from '../cache/stored-object.ts';
 import { REQUEST_MS_MAX, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { loginFlags } from './login-flags.ts';
 
@@ -68,6 +69,12 @@ export const flags = {
     default: 'etcd3',
     choices: ['etcd3'],
     help: "storage API; etcd3 covers both etcd and Wherry's store",
+  },
+  'storage-media-type': {
+    kind: 'string',
+    optional: true,
+    choices: storageMediaTypes,
+    help: 'how built-in kinds are written to the store; by default JSON, and with --stand-in protobuf',
   },
   'etcd-servers': { kind: 'list', help: 'addresses of the store or etcd: https://host:port, comma separated' },
   'etcd-cafile': { kind: 'string', optional: true, help: 'CA of the store (PEM)' },

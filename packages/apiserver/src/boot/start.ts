@@ -259,6 +259,7 @@ function assembleFromFlags(
   }
   return assemble({
     storage,
+    mediaType: flags['storage-media-type'],
     clock: host.clock,
     random: host.random,
     logger: host.logger,

@@ -3,7 +3,7 @@ import { goEscaped, parseJson } from '@wherry/formats';
 import { entriesJson } from '../managedfields/entries-json.ts';
 
 /**
- * Objects are stored as JSON without resourceVersion, in a fixed order: kind, apiVersion, metadata, the rest. The
+ * An object's JSON, which is also what is stored by default, has no resourceVersion, and is in a fixed order: kind, apiVersion, metadata, the rest. The
  * revision, known only after the write, can then be spliced in after `"metadata":{` without parsing. managedFields are
  * spliced in at the same place, because their JSON text already exists.
  */
@@ -21,7 +21,7 @@ export function encodingOf(kind: string, apiVersion: string): Encoding {
   };
 }
 
-/** The bytes to store. */
+/** The JSON without resourceVersion. */
 export function encodeForStorage(encoding: Encoding, object: ApiObject): Buffer {
   const { kind: _kind, apiVersion: _apiVersion, metadata, ...rest } = object;
   const { resourceVersion: _resourceVersion, managedFields, ...meta } = metadata ?? {};

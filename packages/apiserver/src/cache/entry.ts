@@ -23,8 +23,8 @@ export class Entry {
   readonly bytes: Buffer;
   readonly attributes: Attributes;
   /**
-   * The stored bytes lack current defaults, or have an old version or encryption key, so the next update writes even if
-   * nothing changed.
+   * The stored bytes lack current defaults, or have an old version, media type or encryption key, so the next update
+   * writes even if nothing changed.
    */
   readonly isOutdated: boolean;
   /** The cached protobuf encoding; only ProtobufMessages writes it. */

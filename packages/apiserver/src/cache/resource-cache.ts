@@ -10,7 +10,7 @@ import { PagedLists, type Snapshot } from './paged-lists.ts';
 import type { ProtobufMessages } from './protobuf-messages.ts';
 import { RETRY_MS_MAX } from './recovery.ts';
 import { SortedEntries } from './sorted-entries.ts';
-import { checkIdentity, readStored } from './stored-object.ts';
+import { checkIdentity, readStored, type StorageMediaType, type StoredObject, writeStored } from './stored-object.ts';
 import { isWithin, type UnreadableObject, UnreadableObjects, unreadableError } from './unreadable-objects.ts';
 
 export interface CachedResource {
@@ -18,6 +18,8 @@ export interface CachedResource {
   readonly prefix: string;
   readonly namespaced: boolean;
   readonly encoding: Encoding;
+  /** Undefined stores JSON, and leaves a value of another type as it is until the object changes. */
+  readonly mediaType?: StorageMediaType | undefined;
   attributesOf(object: ApiObject): Attributes;
   /**
    * Checks an object that this server has not written itself. Returns the same object if it can be served as it is.
@@ -33,11 +35,16 @@ export interface CachedResource {
   normalize?(object: ApiObject): ApiObject;
 }
 
-/** A write of this server that is on its way through the store. Remembering it saves decoding its watch event. */
-export interface PendingWrite {
-  readonly key: string;
+export interface EncodedObject {
   readonly stored: Buffer;
+  /** What every server reads from `stored`. Protobuf does not tell an empty list or map from a missing one. */
   readonly object: ApiObject;
+  readonly json: Buffer;
+}
+
+/** A write of this server that is on its way through the store. Remembering it saves decoding its watch event. */
+export interface PendingWrite extends EncodedObject {
+  readonly key: string;
   entry: Entry | undefined;
 }
 
@@ -276,8 +283,8 @@ export class ResourceCache {
   }
 
   /** Registers a write. Its `entry` is set by the store's response or by the watch event, whichever arrives first. */
-  beginWrite(key: string, stored: Buffer, object: ApiObject): PendingWrite {
-    const pending: PendingWrite = { key, stored, object, entry: undefined };
+  beginWrite(key: string, { stored, object, json }: EncodedObject): PendingWrite {
+    const pending: PendingWrite = { key, stored, object, json, entry: undefined };
     this.#pendingWrites.set(key, { write: pending });
     return pending;
   }
@@ -292,7 +299,7 @@ export class ResourceCache {
 
   /** The entry of a write that the store acknowledged. */
   commitWrite(pending: PendingWrite, revision: number): Entry {
-    pending.entry ??= this.#normalized(pending.key, pending.stored, revision, pending.object);
+    pending.entry ??= this.#normalized(pending.key, pending.json, revision, pending.object);
     return pending.entry;
   }
 
@@ -317,28 +324,45 @@ export class ResourceCache {
     if (problem !== undefined) return { ...this.#split(key), failedStep: 'decryption', problem };
     try {
       if (ownWrite !== undefined) return this.commitWrite(ownWrite, revision);
-      const { json, object } = readStored(item.value);
-      const decoded = this.resource.decode?.(object) ?? object;
-      checkIdentity(decoded, key.slice(this.resource.prefix.length), this.resource.namespaced);
-      return this.#normalized(key, decoded === object ? json : this.encode(decoded), revision, decoded, item.isStale);
+      const { mediaType, json, object } = this.#read(item.value);
+      checkIdentity(object, key.slice(this.resource.prefix.length), this.resource.namespaced);
+      const isStale = item.isStale || mediaType !== (this.resource.mediaType ?? mediaType);
+      return this.#normalized(key, json, revision, object, isStale);
     } catch (error) {
       this.decodeErrors++;
       return { ...this.#split(key), failedStep: 'decoding', problem: messageOf(error) };
     }
   }
 
+  #read(value: Buffer): StoredObject {
+    const stored = readStored(value);
+    const object = this.resource.decode?.(stored.object) ?? stored.object;
+    return object === stored.object ? stored : { ...stored, object, json: this.#jsonOf(object) };
+  }
+
   /** Also applied to this server's own writes, which may lack defaults, such as the status of a new custom object. */
-  #normalized(key: string, stored: Buffer, revision: number, object: ApiObject, isStale = false): Entry {
+  #normalized(key: string, json: Buffer, revision: number, object: ApiObject, isStale = false): Entry {
     const normalized = this.resource.normalize?.(object) ?? object;
     if (normalized === object) {
       const isOutdated = isStale || this.encodingOf(object) !== this.resource.encoding;
-      return this.#build(key, stored, revision, object, isOutdated);
+      return this.#build(key, json, revision, object, isOutdated);
     }
-    return this.#build(key, this.encode(normalized), revision, normalized, true);
+    return this.#build(key, this.#jsonOf(normalized), revision, normalized, true);
   }
 
-  /** The bytes to store. */
-  encode(object: ApiObject): Buffer {
+  encode(object: ApiObject): EncodedObject {
+    const { mediaType = 'application/json' } = this.resource;
+    if (mediaType === 'application/json') {
+      const json = this.#jsonOf(object);
+      return { stored: json, object, json };
+    }
+    const { kind, apiVersion } = this.encodingOf(object);
+    const { resourceVersion: _resourceVersion, ...metadata } = object.metadata ?? {};
+    const stored = writeStored({ ...object, kind, apiVersion, metadata }, mediaType);
+    return { stored, ...this.#read(stored) };
+  }
+
+  #jsonOf(object: ApiObject): Buffer {
     return encodeForStorage(this.encodingOf(object), object);
   }
 
@@ -357,12 +381,12 @@ export class ResourceCache {
     return pending;
   }
 
-  #build(key: string, stored: Buffer, revision: number, object: ApiObject, isOutdated: boolean): Entry {
+  #build(key: string, json: Buffer, revision: number, object: ApiObject, isOutdated: boolean): Entry {
     const encoding = this.encodingOf(object);
     const metadata =
       revision === UNSTORED ? { ...object.metadata } : { ...object.metadata, resourceVersion: `${revision}` };
     const served: ApiObject = { kind: encoding.kind, apiVersion: encoding.apiVersion, ...object, metadata };
-    const bytes = revision === UNSTORED ? stored : withRevision(encoding, stored, revision);
+    const bytes = revision === UNSTORED ? json : withRevision(encoding, json, revision);
     const attributes = this.resource.attributesOf(served);
     return new Entry(this.#split(key), revision, bytes, served, attributes, isOutdated);
   }

@@ -1,29 +1,65 @@
 import { type ApiObject, jsonKind, quote } from '@wherry/api';
+import { readYaml } from '@wherry/client';
 import { goEscaped, jsonSyntaxProblem } from '@wherry/formats';
+import { yamlOf } from '../codecs/indented.ts';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
-import { MAGIC } from '../codecs/protobuf/encode.ts';
+import { encodeObject, MAGIC } from '../codecs/protobuf/encode.ts';
 import { parseWithEntries } from '../managedfields/entries-json.ts';
 import { FieldsV1 } from '../managedfields/fields-v1.ts';
 
+/** The values of --storage-media-type. */
+export const storageMediaTypes = [
+  'application/json',
+  'application/vnd.kubernetes.protobuf',
+  'application/yaml',
+] as const;
+export type StorageMediaType = (typeof storageMediaTypes)[number];
+
+/** The value to store for an object that has its kind and no resourceVersion. */
+export function writeStored(object: object, mediaType: StorageMediaType = 'application/json'): Buffer {
+  switch (mediaType) {
+    case 'application/json':
+      return Buffer.from(JSON.stringify(object));
+    case 'application/vnd.kubernetes.protobuf':
+      return encodeObject(object);
+    case 'application/yaml':
+      return Buffer.from(yamlOf(object));
+  }
+}
+
 export interface StoredObject {
+  readonly mediaType: StorageMediaType;
   readonly json: Buffer;
   readonly object: ApiObject;
 }
 
 /**
- * Decodes a stored value. Wherry writes JSON, but kube-apiserver writes built-in kinds as protobuf and may have served
- * the cluster before.
- * @throws Error if it is neither an object in JSON nor one in protobuf
+ * Decodes a stored value of any media type, since the server that wrote it may have had another one.
+ * @throws Error if it is no object
  */
 export function readStored(value: Buffer): StoredObject {
   if (value.subarray(0, MAGIC.length).equals(MAGIC)) {
-    const object = decodeProtobuf(value) as ApiObject;
-    return { json: Buffer.from(goEscaped(JSON.stringify(object))), object };
+    return withJson('application/vnd.kubernetes.protobuf', decodeProtobuf(value) as ApiObject);
   }
   const text = value.toString();
+  if (/^\w+:\s/.test(text)) return withJson('application/yaml', parseStoredYaml(text));
   const object = parseStored(text);
   // In a watch, a line break ends an event.
-  return { json: text.includes('\n') ? Buffer.from(text.replaceAll('\n', '')) : value, object };
+  const json = text.includes('\n') ? Buffer.from(text.replaceAll('\n', '')) : value;
+  return { mediaType: 'application/json', json, object };
+}
+
+function withJson(mediaType: StorageMediaType, object: ApiObject): StoredObject {
+  return { mediaType, json: Buffer.from(goEscaped(JSON.stringify(object))), object };
+}
+
+function parseStoredYaml(text: string): ApiObject {
+  try {
+    return readYaml(text).value as ApiObject;
+  } catch {
+    // The parser's own error quotes the text, which may be a Secret's.
+    throw new Error('error converting YAML to JSON');
+  }
 }
 
 function parseStored(text: string): ApiObject {

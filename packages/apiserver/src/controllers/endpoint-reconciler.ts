@@ -2,6 +2,7 @@
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause, routineClock } from '@wherry/daemon';
 import { isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
+import { writeStored } from '../cache/stored-object.ts';
 import { MASTER_LEASES_PREFIX } from '../storage/storage.ts';
 import type { ControllerContext } from './context.ts';
 import { createIfMissing, createOrChange } from './loopback-writes.ts';
@@ -86,11 +87,11 @@ export class EndpointReconciler {
   }
 
   async #renew(): Promise<void> {
-    const { storage } = this.#server.registry;
+    const { storage, mediaType } = this.#server.registry;
     const subsets = [{ addresses: [{ ip: this.#address }] }];
     // Upstream's leases have a generation too. By its absence `sharedByteOrder` knows a server of an earlier release.
     const metadata = { generation: 1 };
-    const value = Buffer.from(JSON.stringify({ kind: 'Endpoints', apiVersion: 'v1', metadata, subsets }));
+    const value = writeStored({ kind: 'Endpoints', apiVersion: 'v1', metadata, subsets }, mediaType);
     const options = { ttlSeconds: LEASE_SECONDS };
     const existing = await storage.get(this.#key());
     if (existing === undefined) {

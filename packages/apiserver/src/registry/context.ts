@@ -6,6 +6,7 @@ import type { AdmissionChain, AdmissionContext } from '../admission/chain.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
+import type { StorageMediaType } from '../cache/stored-object.ts';
 import type { WatchCache } from '../cache/watch-cache.ts';
 import type { Representation } from '../codecs/negotiate.ts';
 import type { ClientFaults } from '../faults/client-faults.ts';
@@ -21,6 +22,7 @@ import type { WatchMetrics } from './watch-metrics.ts';
 /** The components that the verbs use, shared by all requests. */
 export interface Registry {
   readonly storage: Storage;
+  readonly mediaType?: StorageMediaType | undefined;
   readonly objects: ObjectStore;
   readonly watchCache: WatchCache;
   readonly reader: ObjectReader;

@@ -98,17 +98,17 @@ export class ObjectStore {
     const { namespace = '', name = '' } = object.metadata ?? {};
     const { cache } = storedKind;
     const key = cache.key(namespace, name);
-    const bytes = cache.encode(object);
+    const encoded = cache.encode(object);
 
     if (dryRun) {
       const existing = await this.current(storedKind, namespace, name);
       if (existing !== undefined) {
         throw existsError(storedKind, existing);
       }
-      return cache.commitWrite({ key, stored: bytes, object, entry: undefined }, UNSTORED);
+      return cache.commitWrite({ key, ...encoded, entry: undefined }, UNSTORED);
     }
 
-    const pending = cache.beginWrite(key, bytes, object);
+    const pending = cache.beginWrite(key, encoded);
     const outcome = await this.#write(storedKind, pending, undefined, signal);
     if (!outcome.done) {
       const found = await withStatusErrors(this.#storage.get(key, { signal }));
@@ -206,7 +206,7 @@ export class ObjectStore {
       case 'remove':
         return this.#remove(storedKind, current, decision.last, options);
       case 'write':
-        if (!current.isOutdated && sameContent(decision.object, current.object())) return { kind: 'notWritten' };
+        if (isUnchanged(decision.object, current)) return { kind: 'notWritten' };
         return this.#replace(storedKind, current, decision.object, options);
     }
   }
@@ -218,9 +218,12 @@ export class ObjectStore {
     { dryRun, signal }: UpdateOptions,
   ): Promise<Attempt> {
     const object = withFieldFault(storedKind, desired, this.#faults);
-    if (dryRun) return { kind: 'done', updated: { kind: 'written', entry: unstored(storedKind, current, object) } };
     const { cache } = storedKind;
-    const pending = cache.beginWrite(current.key, cache.encode(object), object);
+    const encoded = cache.encode(object);
+    // The change may have been lost in encoding, as an empty list is.
+    if (encoded.object !== object && isUnchanged(encoded.object, current)) return { kind: 'notWritten' };
+    if (dryRun) return { kind: 'done', updated: { kind: 'written', entry: unstored(storedKind, current, object) } };
+    const pending = cache.beginWrite(current.key, encoded);
     const outcome = await this.#write(storedKind, pending, current.revision, signal);
     if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
     return { kind: 'done', updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
@@ -293,10 +296,11 @@ function decoded(storedKind: StoredKind, value: StoredValue | undefined): Entry 
 
 /** An entry for a response that shows `object` in the place of `current`. The store never gets it. */
 function unstored({ cache }: StoredKind, current: Entry, object: ApiObject): Entry {
-  return cache.commitWrite(
-    { key: current.key, stored: cache.encode(object), object, entry: undefined },
-    current.revision,
-  );
+  return cache.commitWrite({ key: current.key, ...cache.encode(object), entry: undefined }, current.revision);
+}
+
+function isUnchanged(next: ApiObject, current: Entry): boolean {
+  return !current.isOutdated && sameContent(next, current.object());
 }
 
 /** Whether the objects are equal, ignoring the timestamps in managedFields. */

@@ -21,6 +21,7 @@ import { encodingOf } from '../cache/encoding.ts';
 import type { Attributes, Entry } from '../cache/entry.ts';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { ResourceCache } from '../cache/resource-cache.ts';
+import type { StorageMediaType } from '../cache/stored-object.ts';
 import { REGISTRY_PREFIX, type WatchCache } from '../cache/watch-cache.ts';
 import { storagePath } from '../storage/resource-paths.ts';
 import { type Conversion, conversionBetween } from './conversion.ts';
@@ -92,6 +93,9 @@ export interface StoredKind {
 /** Both Event APIs share their storage. */
 const sameStorage: Readonly<Record<string, string>> = { 'events.k8s.io/events': '/events' };
 
+/** Upstream serves these groups from servers of their own, which store JSON whatever --storage-media-type says. */
+const jsonGroups = new Set(['apiextensions.k8s.io', 'apiregistration.k8s.io']);
+
 /** Resources that are not stored. */
 const virtualResources = new Set([
   '/bindings',
@@ -111,6 +115,7 @@ export interface KindTableOptions {
   readonly watchCache: WatchCache;
   readonly reader: ObjectReader;
   readonly eventTtlSeconds: number;
+  readonly mediaType?: StorageMediaType | undefined;
   /** Selects the built-in resources that clients see; all if absent. The others are still stored. */
   readonly isServed?: ((resource: ServedResource) => boolean) | undefined;
 }
@@ -254,6 +259,7 @@ export class KindTable {
       prefix: `${REGISTRY_PREFIX}${storagePath(resource)}/`,
       namespaced: resource.namespaced,
       encoding: encodingOf(resource.kind, groupVersion(resource)),
+      mediaType: jsonGroups.has(resource.group) ? undefined : options.mediaType,
       attributesOf: attributeExtractor(strategy),
       decode: (object) => decodeBuiltIn(resource, object),
     });

@@ -17,6 +17,7 @@ import { type BootstrapOptions, bootstrapHooks } from '../boot/bootstrap.ts';
 import type { Login } from '../boot/login-flags.ts';
 import { failurePartsOf } from '../boot/mitigations.ts';
 import { nodePlatform } from '../boot/node-platform.ts';
+import type { StorageMediaType } from '../cache/stored-object.ts';
 import type { KubeletOptions } from '../proxying/kubelets.ts';
 import type { ApiRequest, ApiResponse, StreamOutput } from '../request/exchange.ts';
 import { ClientStorage } from '../storage/client-storage.ts';
@@ -99,6 +100,7 @@ export interface TestServerOptions {
   readonly serviceRange?: string;
   /** Shared with another server, which has bootstrapped it and closes it. */
   readonly storage?: ClientStorage;
+  readonly mediaType?: StorageMediaType;
 }
 
 export async function startTestServer(options: TestServerOptions = {}): Promise<TestServer> {
@@ -107,6 +109,7 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
   const storage = options.storage ?? new ClientStorage(createMemoryStore({ clock: stallFreeClock }), stallFreeClock);
   const server = assemble({
     storage,
+    mediaType: options.mediaType,
     clock: stallFreeClock,
     random: seededRandom(1),
     logger: options.logger ?? silentLogger,

@@ -1,6 +1,6 @@
 // The RangeAllocation in which API servers record the node ports in use.
 // Upstream: pkg/registry/core/service/allocator/bitmap.go, Snapshot and Restore.
-import { readStored } from '../../cache/stored-object.ts';
+import { readStored, type StorageMediaType, writeStored } from '../../cache/stored-object.ts';
 import { MASTER_LEASES_PREFIX, type Storage } from '../../storage/storage.ts';
 import { PortBitmap, type PortRange, parsePortRange } from './port-bitmap.ts';
 
@@ -27,7 +27,7 @@ export function decodeRecord(value: Buffer, ownRange: PortRange): NodePortRecord
   return { ports: stored.within(ownRange), order };
 }
 
-export function encodeRecord({ ports, order }: NodePortRecord): Buffer {
+export function encodeRecord({ ports, order }: NodePortRecord, mediaType?: StorageMediaType): Buffer {
   const { bytes, range } = ports;
   const isEarlier = order === 'littleEndian';
   // An integer has no leading zeros.
@@ -39,7 +39,7 @@ export function encodeRecord({ ports, order }: NodePortRecord): Buffer {
     range: `${range.from}-${range.to}`,
     data: Buffer.from(data).toString('base64'),
   };
-  return Buffer.from(JSON.stringify(record));
+  return writeStored(record, isEarlier ? 'application/json' : mediaType);
 }
 
 /**

@@ -2,6 +2,7 @@
 import { serviceUnavailable } from '@wherry/api';
 import type { Random } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import type { StorageMediaType } from '../../cache/stored-object.ts';
 import { unreadableError } from '../../cache/unreadable-objects.ts';
 import { withStatusErrors } from '../../resources/object-store.ts';
 import type { Storage } from '../../storage/storage.ts';
@@ -21,13 +22,15 @@ type Change<T> = (bits: PortBitmap) => { readonly write: boolean; readonly resul
 export class NodePorts {
   readonly #storage: Storage;
   readonly #random: Random;
+  readonly #mediaType: StorageMediaType | undefined;
   readonly range: PortRange;
   /** Serializes this server's updates, which would otherwise only conflict with each other. */
   #queue: Promise<unknown> = Promise.resolve();
   /** The allocated ports for which the last repair found no Service. */
   #suspects: ReadonlySet<number> = new Set();
 
-  constructor(storage: Storage, random: Random, range: PortRange) {
+  constructor(storage: Storage, random: Random, range: PortRange, mediaType?: StorageMediaType) {
+    this.#mediaType = mediaType;
     this.#storage = storage;
     this.#random = random;
     this.range = range;
@@ -112,7 +115,7 @@ export class NodePorts {
       if (!write && order === record?.order) {
         return result;
       }
-      const value = encodeRecord({ ports, order });
+      const value = encodeRecord({ ports, order }, this.#mediaType);
       const outcome = await withStatusErrors(
         existing === undefined ? this.#storage.create(KEY, value) : this.#storage.update(KEY, value, existing.revision),
       );
