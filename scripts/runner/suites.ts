@@ -163,6 +163,11 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'oracles/apiserver/families', what: 'Services of two IP families on both API servers', needsKubectl: true },
+  {
+    name: 'oracles/apiserver/stored-bytes',
+    what: 'both API servers on one store write the same bytes',
+    needsKubectl: true,
+  },
   { name: 'oracles/files/all', what: 'every mistaken configuration file' },
   { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
   {

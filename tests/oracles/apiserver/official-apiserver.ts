@@ -94,6 +94,12 @@ const olderVersions = [
   'storagemigration.k8s.io/v1alpha1',
 ];
 
+/** With these flags the official server has the resources and fields that Wherry has. */
+export const sameApis = [
+  `--runtime-config=${olderVersions.map((version) => `${version}=true`).join(',')}`,
+  `--feature-gates=${newerGates.map((gate) => `${gate}=true`).join(',')}`,
+];
+
 function storeUrl(home: string): string {
   const { ports } = JSON.parse(readFileSync(join(home, 'cluster.json'), 'utf8')) as {
     readonly ports: { readonly stores: readonly { readonly client: number }[] };
@@ -122,8 +128,7 @@ function flags(home: string, port: number, configuration: string): readonly stri
     '--enable-bootstrap-token-auth=true',
     '--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement',
     '--allow-privileged',
-    `--runtime-config=${olderVersions.map((version) => `${version}=true`).join(',')}`,
     `--authentication-config=${configuration}`,
-    `--feature-gates=${newerGates.map((gate) => `${gate}=true`).join(',')}`,
+    ...sameApis,
   ];
 }

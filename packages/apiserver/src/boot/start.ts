@@ -12,6 +12,7 @@ import {
 } from '@wherry/daemon';
 import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
+import { storageMediaTypes } from '../cache/stored-object.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
@@ -259,7 +260,7 @@ function assembleFromFlags(
   }
   return assemble({
     storage,
-    mediaType: flags['storage-media-type'],
+    mediaType: storageMediaTypes.find((type) => type === flags['storage-media-type']),
     clock: host.clock,
     random: host.random,
     logger: host.logger,

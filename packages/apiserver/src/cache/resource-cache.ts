@@ -25,7 +25,7 @@ export interface CachedResource {
    * Checks an object that this server has not written itself. Returns the same object if it can be served as it is.
    * @throws Error if it is not one of this resource
    */
-  decode?(object: ApiObject): ApiObject;
+  decode?(object: ApiObject, mediaType: StorageMediaType): ApiObject;
   /** For kinds whose objects are stored in several versions. */
   encodingOf?(object: ApiObject): Encoding;
   /**
@@ -334,10 +334,10 @@ export class ResourceCache {
     }
   }
 
-  #read(value: Buffer): StoredObject {
-    const stored = readStored(value);
-    const object = this.resource.decode?.(stored.object) ?? stored.object;
-    return object === stored.object ? stored : { ...stored, object, json: this.#jsonOf(object) };
+  #read(value: Buffer): Required<StoredObject> {
+    const { mediaType, json, object } = readStored(value);
+    const decoded = this.resource.decode?.(object, mediaType) ?? object;
+    return { mediaType, object: decoded, json: decoded === object && json ? json : this.#jsonOf(decoded) };
   }
 
   /** Also applied to this server's own writes, which may lack defaults, such as the status of a new custom object. */

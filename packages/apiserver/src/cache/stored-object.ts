@@ -1,6 +1,6 @@
 import { type ApiObject, jsonKind, quote } from '@wherry/api';
 import { readYaml } from '@wherry/client';
-import { goEscaped, jsonSyntaxProblem } from '@wherry/formats';
+import { jsonSyntaxProblem } from '@wherry/formats';
 import { yamlOf } from '../codecs/indented.ts';
 import { decodeProtobuf } from '../codecs/protobuf/decode.ts';
 import { encodeObject, MAGIC } from '../codecs/protobuf/encode.ts';
@@ -29,7 +29,8 @@ export function writeStored(object: object, mediaType: StorageMediaType = 'appli
 
 export interface StoredObject {
   readonly mediaType: StorageMediaType;
-  readonly json: Buffer;
+  /** Only if that is the media type. */
+  readonly json?: Buffer;
   readonly object: ApiObject;
 }
 
@@ -39,18 +40,14 @@ export interface StoredObject {
  */
 export function readStored(value: Buffer): StoredObject {
   if (value.subarray(0, MAGIC.length).equals(MAGIC)) {
-    return withJson('application/vnd.kubernetes.protobuf', decodeProtobuf(value) as ApiObject);
+    return { mediaType: 'application/vnd.kubernetes.protobuf', object: decodeProtobuf(value) as ApiObject };
   }
   const text = value.toString();
-  if (/^\w+:\s/.test(text)) return withJson('application/yaml', parseStoredYaml(text));
+  if (/^\w+:\s/.test(text)) return { mediaType: 'application/yaml', object: parseStoredYaml(text) };
   const object = parseStored(text);
   // In a watch, a line break ends an event.
   const json = text.includes('\n') ? Buffer.from(text.replaceAll('\n', '')) : value;
   return { mediaType: 'application/json', json, object };
-}
-
-function withJson(mediaType: StorageMediaType, object: ApiObject): StoredObject {
-  return { mediaType, json: Buffer.from(goEscaped(JSON.stringify(object))), object };
 }
 
 function parseStoredYaml(text: string): ApiObject {

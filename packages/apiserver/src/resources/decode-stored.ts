@@ -17,9 +17,10 @@ import { converterBetween, definitionToV1 } from '@wherry/kinds';
 
 /**
  * Returns the object itself if it is as an API server writes it, and otherwise a copy in the storage version.
+ * @param lacksDefaults as with protobuf, which does not store the kind of a StatefulSet's claim templates
  * @throws Error if it has another kind, or a field of a wrong type
  */
-export function decodeBuiltIn(resource: Resource, stored: ApiObject): ApiObject {
+export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaults = false): ApiObject {
   const object = stored.apiVersion === 'apiextensions.k8s.io/v1beta1' ? definitionToV1(stored) : stored;
   const storageVersion = groupVersion(resource);
   const apiVersion = String(object.apiVersion || storageVersion);
@@ -30,7 +31,9 @@ export function decodeBuiltIn(resource: Resource, stored: ApiObject): ApiObject 
   if (kind !== resource.kind)
     throw new Error(`converting (${version}.${kind}) to (${resource.kind}): unknown conversion`);
   const isTyped = stored.apiVersion === storageVersion && object.kind === kind;
-  if (isTyped && fitsSchema(node, object) && hasServersMetadata(object)) return object;
+  if (isTyped && fitsSchema(node, object) && hasServersMetadata(object)) {
+    return lacksDefaults ? applyDefaults(group, version, kind, object) : object;
+  }
   const defaulted = applyDefaults(group, version, kind, { ...decoded(node, object), apiVersion, kind });
   return converterBetween({ ...resource, group, version }, resource)?.(defaulted) ?? defaulted;
 }

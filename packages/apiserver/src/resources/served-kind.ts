@@ -261,7 +261,7 @@ export class KindTable {
       encoding: encodingOf(resource.kind, groupVersion(resource)),
       mediaType: jsonGroups.has(resource.group) ? undefined : options.mediaType,
       attributesOf: attributeExtractor(strategy),
-      decode: (object) => decodeBuiltIn(resource, object),
+      decode: (object, mediaType) => decodeBuiltIn(resource, object, mediaType !== 'application/json'),
     });
     const storedKind: StoredKind = {
       group: resource.group,

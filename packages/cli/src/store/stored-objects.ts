@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { ApiObject } from '@wherry/api';
+import { Failure } from '@wherry/kubectl/failure';
 import type { StoredHistory } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import type { ClusterLayout } from '../state/layout.ts';
@@ -20,6 +21,9 @@ export async function storedObjects(context: Context, layout: ClusterLayout, pat
     request,
   );
   return values.map(({ value, modRevision }) => {
+    if (!value.startsWith('{')) {
+      throw new Failure(`Cannot read ${path} from the store: the lab needs them as JSON, and without encryption`);
+    }
     const object = JSON.parse(value) as ApiObject;
     return { ...object, metadata: { ...object.metadata, resourceVersion: String(modRevision) } };
   });
