@@ -75,6 +75,9 @@ export class StoreSimulation {
         `--pre-vote=${preVote}`,
         `--check-quorum=${checkQuorum}`,
         `--failures=${failures}`,
+        '--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true',
+        '--corrupt-check-time=700ms',
+        '--compact-hash-check-time=900ms',
       ],
       diskMs: () => this.#diskMs(),
       clockRate: () => Math.min(CLOCK_RATE_MAX, 1 + (2 * random.next() - 1) * clockDrift),
@@ -114,6 +117,7 @@ export class StoreSimulation {
       await this.timeline.advance(Math.min(left, LOOK_MS));
       this.raft.check();
       const { leader } = this.cluster;
+      if (leader?.replica.cluster.hasAlarm('CORRUPT')) throw new Error(`${leader.name} has the CORRUPT alarm`);
       if (leader !== undefined) this.#leases.leads(leader.replica.options.memberId, leader.replica.raft.term);
     }
   }

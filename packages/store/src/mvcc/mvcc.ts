@@ -32,7 +32,7 @@ import { NO_VERSION, type VersionMeta, VersionTable } from './version-table.ts';
 import { WatchHub } from './watch-hub.ts';
 
 const NO_LEASE = 0 as LeaseId;
-const FIRST_REVISION = 1 as Revision;
+export const FIRST_REVISION = 1 as Revision;
 const EMPTY = Buffer.alloc(0);
 /** Value bytes that one `defragment` call may move. */
 const MOVED_BYTES_MAX = 1 << 20;

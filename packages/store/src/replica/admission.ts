@@ -93,7 +93,7 @@ export class Admission {
   }
 }
 
-/** As in etcd, CORRUPT blocks all client commands and NOSPACE those that add data. */
+/** As in etcd, CORRUPT blocks all writes of clients, and NOSPACE those that add data. Neither blocks reads. */
 function refusedByAlarm(cluster: ClusterState, command: Command): StoreErrorKind | undefined {
   const isInternal = command.kind === 'alarm' || command.kind === 'memberAttributes';
   if (!isInternal && cluster.hasAlarm('CORRUPT')) return 'corrupt';

@@ -23,7 +23,7 @@ import type { Entry, LogIndex, SnapshotMeta, Term } from '../raft/types.ts';
 import type { LeaseId } from '../schema/messages.ts';
 import { applyCommand, type Command, type CommandResponse, decodeCommand, readProposalId } from './command.ts';
 import type { LeaseTimer } from './lease-timer.ts';
-import type { ReplicaOptions } from './options.ts';
+import type { ReplicaOptions, ReplicaParts } from './options.ts';
 import type { Peers } from './peers.ts';
 import {
   applyReconfiguration,
@@ -35,7 +35,7 @@ import type { RecoveredMember } from './recovery.ts';
 import type { ReceivedState, State } from './snapshots.ts';
 import type { Waiters } from './waiters.ts';
 
-export interface ApplierParts {
+export interface ApplierParts extends Pick<ReplicaParts, 'beforeCompaction'> {
   readonly options: ReplicaOptions;
   readonly raft: Raft;
   /** Local proposals, completed when applied. The context is the command, which saves decoding it. */
@@ -56,6 +56,7 @@ export class Applier {
   #term: Term;
   /** Entries up to this one were applied before the start too. */
   readonly #replayedIndex: LogIndex;
+  #recoveredRevision: number;
 
   constructor(parts: ApplierParts, { mvcc, cluster, persisted }: RecoveredMember) {
     this.#parts = parts;
@@ -63,6 +64,12 @@ export class Applier {
     this.#index = persisted.snapshot.index;
     this.#term = persisted.snapshot.term;
     this.#replayedIndex = persisted.hardState.commit;
+    this.#recoveredRevision = mvcc.revision;
+  }
+
+  /** The revision that this member had reached before its start, as far as it has replayed its log. */
+  get recoveredRevision(): number {
+    return this.#recoveredRevision;
   }
 
   get state(): State {
@@ -83,6 +90,7 @@ export class Applier {
     this.#term = entry.term;
     if (entry.kind === 'configuration') this.#reconfigure(entry);
     else if (entry.data.length > 0) this.#applyCommand(entry.data);
+    if (entry.index <= this.#replayedIndex) this.#recoveredRevision = this.#state.mvcc.revision;
   }
 
   /** Replaces the state with a leader's snapshot. */
@@ -100,6 +108,9 @@ export class Applier {
     const proposalId = readProposalId(data);
     const own = proposalId.memberId === options.memberId;
     const command = (own ? proposals.context(proposalId.sequence) : undefined) ?? decodeCommand(data);
+    if (command.kind === 'compact' && this.#index > this.#replayedIndex) {
+      this.#parts.beforeCompaction?.(this.#state.mvcc, command.request.revision);
+    }
     const outcome = applyCommand(this.#state, command);
     if (!isRefusal(outcome)) this.#afterApply(command);
     if (own) proposals.answer(proposalId.sequence, outcome);

@@ -1,5 +1,6 @@
 import type { Clock, Logger, Random } from '@wherry/daemon';
 import type { RaftEvents } from '../diagnostics/raft-events.ts';
+import type { Mvcc } from '../mvcc/mvcc.ts';
 import type { Raft } from '../raft/raft.ts';
 import { type NodeId, type RaftConfig, raftDefaults } from '../raft/types.ts';
 import type { SlabFiles } from '../slabs/slab.ts';
@@ -75,6 +76,8 @@ export interface ReplicaParts {
   readonly random: Random;
   readonly logger: Logger;
   readonly events?: RaftEvents;
+  /** Called before a compaction is applied for the first time. */
+  readonly beforeCompaction?: ((mvcc: Mvcc, revision: number) => void) | undefined;
   /** Called on a broken invariant or disk failure. The process must exit and restart from durable state. */
   readonly onFatal: (error: unknown) => void;
 }

@@ -133,6 +133,7 @@ export class Replica {
         leases: this.leases,
         peers: parts.peers,
         logger,
+        beforeCompaction: parts.beforeCompaction,
         removed: (reason) => exitAfterRemoval(clock, this.#raft, () => this.#fatal(new Error(reason))),
       },
       recovered,
@@ -213,6 +214,10 @@ export class Replica {
 
   get applied(): LogIndex {
     return this.#applier.index;
+  }
+
+  get recoveredRevision(): number {
+    return this.#applier.recoveredRevision;
   }
 
   get isLeader(): boolean {

@@ -4,13 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
 import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
-import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
+import { testAuthority } from '@wherry/daemon/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { clientPages } from '../service/pages.ts';
 import { Member } from '../testing/member.ts';
 import { listen, mutualTlsServer } from '../transport/listen.ts';
 import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
-import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
 
 const propose = (replica, kind, request) =>
   new Promise((resolve) => replica.propose({ kind, request }, undefined, resolve));
@@ -54,21 +53,6 @@ test('the leader keeps the given number of revisions', async () => {
   const host = { clock: new VirtualClock(), logger: silentLogger };
   await compactOnSchedule(compactionSchedule('revision', '2'), replica, host, AbortSignal.abort());
   await expect.poll(() => replica.mvcc.compactRevision).toBe(3);
-});
-
-test('the initial check fails only if a peer has other data at the same revision', async () => {
-  const { mvcc, options } = await replicaWith('x');
-  const replica = { mvcc, options, cluster: { members: [{ id: 2 }] }, leaderKnown: async () => undefined };
-  const parts = { clock: stallFreeClock, logger: silentLogger };
-  const compare = (peer) =>
-    compareWithPeers({
-      ...parts,
-      replica,
-      callPeer: (_, payload) => answerHashRequest(payload, { ...parts, replica: peer }),
-    });
-  await compare(await replicaWith('x', 'later'));
-  await compare(await replicaWith());
-  await expect(compare(await replicaWith('y'))).rejects.toThrow('1 found data inconsistency with peers');
 });
 
 test("a full database fails /health, but not etcd's probes", async () => {

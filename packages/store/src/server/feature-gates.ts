@@ -4,7 +4,6 @@ import { isKubernetesGate, parseBoolean } from '@wherry/daemon';
 const withoutEffect: readonly string[] = [
   'AllAlpha',
   'AllBeta',
-  'CompactHashCheck',
   'LeaseCheckpoint',
   'LeaseCheckpointPersist',
   'SetMemberLocalAddr',
@@ -18,9 +17,11 @@ const withoutEffect: readonly string[] = [
  */
 export function readGates(items: readonly string[]): {
   readonly initialCorruptCheck: boolean;
+  readonly compactHashCheck: boolean;
   readonly warnings: readonly string[];
 } {
   let initialCorruptCheck = false;
+  let compactHashCheck = false;
   const warnings: string[] = [];
   for (const item of items) {
     const [name = '', text] = item.split('=').map((part) => part.trim());
@@ -28,9 +29,10 @@ export function readGates(items: readonly string[]): {
     const value = parseBoolean(text);
     if (value === undefined) throw new Error(`invalid value of ${item}`);
     if (name === 'InitialCorruptCheck') initialCorruptCheck = value;
+    else if (name === 'CompactHashCheck') compactHashCheck = value;
     else if (withoutEffect.includes(name) || isKubernetesGate(name))
       warnings.push(`feature gate ${item} has no effect`);
     else throw new Error(`unrecognized feature gate: ${name}`);
   }
-  return { initialCorruptCheck, warnings };
+  return { initialCorruptCheck, compactHashCheck, warnings };
 }

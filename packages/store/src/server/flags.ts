@@ -1,4 +1,5 @@
 import { bugFlag, FlagError, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { INITIAL_CLUSTER_TOKEN } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { PROGRESS_INTERVAL_MS, REQUEST_BYTES_MAX, TXN_OPS_MAX } from '../schema/limits.ts';
@@ -118,10 +119,35 @@ export const flags = {
     default: false,
     help: "etcd 3.5's name of the feature gate InitialCorruptCheck",
   },
+  'corrupt-check-time': {
+    kind: 'duration',
+    default: 0,
+    help: "time between the leader's comparisons of all members' latest revision; 0 turns them off",
+  },
+  'experimental-corrupt-check-time': {
+    kind: 'duration',
+    optional: true,
+    help: "etcd 3.5's name of --corrupt-check-time",
+  },
+  'experimental-compact-hash-check-enabled': {
+    kind: 'boolean',
+    default: false,
+    help: "etcd 3.5's name of the feature gate CompactHashCheck",
+  },
+  'compact-hash-check-time': {
+    kind: 'duration',
+    default: 60_000,
+    help: "time between the leader's comparisons of all members' compactions, with CompactHashCheck=true",
+  },
+  'experimental-compact-hash-check-time': {
+    kind: 'duration',
+    optional: true,
+    help: "etcd 3.5's name of --compact-hash-check-time",
+  },
   'feature-gates': {
     kind: 'list',
     default: [],
-    help: "with InitialCorruptCheck=true, a member exits before it serves clients if its data differ from a peer's",
+    help: 'InitialCorruptCheck=true and CompactHashCheck=true compare the data of members, at a start and after compactions',
   },
   'auto-compaction-mode': {
     kind: 'string',
@@ -170,6 +196,10 @@ export function checkFlags(values: StoreFlags): void {
     throw new Error(
       `--election-timeout[${election}ms] should be at least as 5 times as --heartbeat-interval[${heartbeat}ms]`,
     );
+  }
+  for (const name of ['experimental-compact-hash-check-time', 'compact-hash-check-time'] as const) {
+    const ms = values[name];
+    if (ms !== undefined && ms <= 0) throw new Error(`--${name} must be >0 (set to ${formatDuration(ms)})`);
   }
   if (values['listen-peer-urls'].length !== 1) throw new Error('Give exactly one --listen-peer-urls');
 }

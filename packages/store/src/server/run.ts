@@ -1,4 +1,5 @@
 import { bugParts, Health, type Host } from '@wherry/daemon';
+import { formatDuration } from '@wherry/formats';
 import { parseInitialCluster } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
@@ -25,6 +26,8 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
   const own = initialCluster.find(({ name }) => name === values.name);
   const schedule = compactionSchedule(values['auto-compaction-mode'], values['auto-compaction-retention']);
   const progressMs = values['experimental-watch-progress-notify-interval'] ?? values['watch-progress-notify-interval'];
+  const gates = readGates(values['feature-gates']);
+  const checksCompactions = values['experimental-compact-hash-check-enabled'] || gates.compactHashCheck;
   const server = await startStoreServer(
     {
       name: values.name,
@@ -48,8 +51,9 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
       },
       keptEntries: values['snapshot-catchup-entries'],
       progressMs: progressMs > 0 ? Math.max(progressMs, PROGRESS_MS_MIN) : undefined,
-      initialCorruptCheck:
-        values['experimental-initial-corrupt-check'] || readGates(values['feature-gates']).initialCorruptCheck,
+      initialCorruptCheck: values['experimental-initial-corrupt-check'] || gates.initialCorruptCheck,
+      // etcd hashes every compaction, so that the leader's flag is enough.
+      hashesCompactions: checksCompactions || host.standsIn === true,
       startsAsEtcd: host.standsIn,
       hasExtensiveMetrics: values.metrics === 'extensive',
       hasEtcdProbes: host.standsIn,
@@ -70,6 +74,15 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
   host.scope.onClose(() => server.close());
   if (schedule)
     host.scope.run('auto compaction', (signal) => compactOnSchedule(schedule, server.replica, host, signal));
+  const corruptCheckMs = values['experimental-corrupt-check-time'] ?? values['corrupt-check-time'];
+  if (corruptCheckMs > 0) {
+    logger.info({ interval: formatDuration(corruptCheckMs) }, 'enabled corruption checking');
+    host.scope.run('corruption check', (signal) => server.corruption.repeat('periodicCheck', corruptCheckMs, signal));
+  }
+  if (checksCompactions) {
+    const everyMs = values['experimental-compact-hash-check-time'] ?? values['compact-hash-check-time'];
+    host.scope.run('compaction hash check', (signal) => server.corruption.repeat('compactHashCheck', everyMs, signal));
+  }
   return server;
 }
 

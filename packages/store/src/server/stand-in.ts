@@ -36,10 +36,8 @@ export function logLevel({ 'log-level': level }: StoreFlags): LogLevel {
 /** In etcd 3.5 these names begin with `experimental-`. */
 const formerlyExperimental = {
   'bootstrap-defrag-threshold-megabytes': 0,
-  'compact-hash-check-time': '1m',
   'compaction-batch-limit': 1000,
   'compaction-sleep-interval': '10ms',
-  'corrupt-check-time': '0s',
   'downgrade-check-time': '5s',
   'enable-distributed-tracing': false,
   'memory-mlock': false,
@@ -58,7 +56,6 @@ export const fixedFlags: FixedFlags = {
     'enable-log-rotation': false,
     'enable-pprof': false,
     'enable-v2': false,
-    'experimental-compact-hash-check-enabled': false,
     'experimental-enable-lease-checkpoint': false,
     'experimental-enable-lease-checkpoint-persist': false,
     'experimental-stop-grpc-service-on-defrag': false,

@@ -33,8 +33,9 @@ import { faultyDisk } from '../wal/faulty-disk.ts';
 import { isSegmentName, type WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
 import { ClientGate } from './client-gate.ts';
-import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
+import { CorruptionChecker } from './corruption-check.ts';
 import { FramedSession } from './framed-session.ts';
+import { MemberHashes } from './member-hashes.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
 import { publishAttributes } from './publish.ts';
@@ -65,6 +66,8 @@ export interface StoreServerOptions
   readonly hasExtensiveMetrics?: boolean;
   readonly requestLimits?: RequestLimits;
   readonly initialCorruptCheck?: boolean;
+  /** Whether each compaction is hashed, for a leader's compaction hash check. */
+  readonly hashesCompactions?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
   /** If empty, the replicated peer URLs are kept. */
@@ -88,6 +91,7 @@ export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
   readonly links: PeerHub['links'];
+  readonly corruption: CorruptionChecker;
   close(): Promise<void>;
 }
 
@@ -157,6 +161,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       keptEntries,
       progressMs: options.progressMs,
     };
+    const hashes = new MemberHashes(parts);
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
       {
@@ -171,6 +176,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
           { memberId, heartbeatMs, electionMs, requestTimeoutMs: requestTimeoutMs(electionMs) },
           parts,
         ),
+        beforeCompaction: (mvcc, revision) => {
+          if (options.hashesCompactions) hashes.recordCompaction(mvcc, revision).catch(platform.onFatal);
+        },
         onFatal: platform.onFatal,
         Raft: bugs.Raft,
         LeaderLoss: failures.LeaderLoss,
@@ -201,10 +209,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       logger,
       alarmsNeedQuorum: options.startsAsEtcd,
     });
-    const checkParts = { replica, callPeer, clock, logger };
+    const corruption = new CorruptionChecker({ replica, hashes, callPeer, clock, logger });
     hub.onRequest(
-      (payload) =>
-        cluster.answer(payload) ?? answerHashRequest(payload, checkParts) ?? handleLeaseRequest(requests, payload),
+      (payload) => cluster.answer(payload) ?? hashes.answer(payload, replica) ?? handleLeaseRequest(requests, payload),
     );
     const onRequest = countRequests(metrics);
     const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, healthReports(parts));
@@ -212,7 +219,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);
     const mayServe = failures.mayServe(replica);
-    const checked = options.initialCorruptCheck ? mayServe.then(() => compareWithPeers(checkParts)) : mayServe;
+    const checked = options.initialCorruptCheck ? mayServe.then(() => corruption.initialCheck()) : mayServe;
     checked.then(() => gate.open(), platform.onFatal);
     const openSession = (stream: ByteStream): void => {
       const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest, calls });
@@ -240,7 +247,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { ...member, clients, links: hub.links, close };
+    return { ...member, clients, links: hub.links, corruption, close };
   } catch (error) {
     await close();
     throw error;

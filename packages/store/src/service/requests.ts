@@ -86,10 +86,6 @@ export class Requests {
       answer(refusal);
       return;
     }
-    if (this.#replica.cluster.hasAlarm('CORRUPT')) {
-      answer({ refused: 'corrupt' });
-      return;
-    }
     const ended = this.#timeRange?.(request);
     const serve = (failure: Refusal | undefined): void => {
       const outcome = failure ?? limitedRange(range(this.#replica.mvcc, request));
