@@ -57,6 +57,8 @@ const commonFlags = {
   ...failureFlags,
 } as const satisfies FlagSpec;
 
+const VERSION_FLAG = /^--?version(=true|=raw)?$/;
+
 const helpFlag = { help: { kind: 'boolean', default: false, help: '' } } as const satisfies FlagSpec;
 
 export type Settings<S extends FlagSpec> = Configured<S & typeof commonFlags> & Mitigated;
@@ -70,6 +72,9 @@ export async function readCommandLine<S extends FlagSpec>(daemon: CommandLine<S>
     const outcome = await readSettings(daemon, standIn, argv);
     if (typeof outcome !== 'string') return outcome;
     process.stdout.write(outcome);
+    // kubeadm and scripts parse the version on standard output, so it must be upstream's text and nothing else.
+    const asksForVersion = daemon.standIn && argv.some((word) => VERSION_FLAG.test(word));
+    if (asksForVersion) process.stderr.write(`This is Wherry's ${daemon.standIn?.program}.\n`);
   } catch (error) {
     process.exitCode = report(daemon.name, standIn, error);
   }

@@ -35,6 +35,14 @@ import { runDaemon } from '${new URL('../index.ts', import.meta.url)}';
 runDaemon({ name: 'kubelet', standIn: { program: 'kubelet' }, flags: {}, start: () => readFile('/no/file') });
 `;
 
+it("--version has upstream's text on standard output, and says on standard error whose program it is", async () => {
+  const args = ['--input-type=module', '--eval', failing, '--', 'kubelet', '--stand-in', '--version'];
+  expect(await promisify(execFile)(process.execPath, args)).toEqual({
+    stdout: 'Kubernetes v1.35.0\n',
+    stderr: "This is Wherry's kubelet.\n",
+  });
+});
+
 it("a stand-in that cannot start ends with upstream's line, and no stack trace", async () => {
   const options = { env: { ...process.env, WHERRY_STAND_IN: 'true' } };
   const ended = promisify(execFile)(process.execPath, ['--input-type=module', '--eval', failing], options);
