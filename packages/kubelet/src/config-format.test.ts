@@ -37,6 +37,8 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     'clusterDomain: example.test',
     'serializeImagePulls: false',
     'authentication: { x509: { clientCAFile: ca.crt }, anonymous: { enabled: true } }',
+    'authorization: { mode: AlwaysAllow }',
+    'syncFrequency: 5s',
     'registerWithTaints: [{ key: a, effect: NoSchedule }]',
     'crashLoopBackOff: { maxContainerRestartPeriod: 5s }',
     'imageMaximumGCAge: 1h',
@@ -52,8 +54,9 @@ it('the kubelet takes a required flag from its file, and names what has no effec
     ...[`--config=${folder}/config.yaml`, '--config-overrides=cluster-domain', '--check-flags'],
   ]);
   expect(stdout.trim().split('\n')).toEqual([
-    'kubelet: field "authentication.anonymous.enabled" has no effect: it is always false',
+    'kubelet: field "syncFrequency" has no effect: it is always "1m0s"',
     'kubelet: field "port" has no effect: --port=10250 overrides it',
+    'kubelet: with anonymous requests and AlwaysAllow, anyone who reaches the kubelet controls its pods',
   ]);
 });
 
@@ -70,4 +73,10 @@ it("takes kubeadm's configuration without a warning", async () => {
   ];
   const { stdout } = await promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
   expect(stdout).toBe('');
+});
+
+it('says that Wherry has no CPU manager', async () => {
+  const flags = ['--stand-in', '--kubeconfig=k', '--cpu-manager-policy=static', '--check-flags'];
+  const ended = promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...flags]);
+  await expect(ended).rejects.toThrow('--cpu-manager-policy=static is not implemented: Wherry has no CPU manager');
 });

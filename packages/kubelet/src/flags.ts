@@ -142,6 +142,11 @@ export const kubeletFlags = {
     help: 'resources that pods cannot use, for Kubernetes itself: cpu=200m,memory=500Mi,ephemeral-storage=1Gi',
   },
   'system-reserved': { kind: 'list', default: [], help: 'resources that pods cannot use, for the rest of the system' },
+  'reserved-cpus': {
+    kind: 'string',
+    optional: true,
+    help: 'CPUs such as 0-1,4, whose number replaces the cpu of --kube-reserved and --system-reserved; pods still run on them',
+  },
   'capacity-divisor': {
     kind: 'integer',
     default: 1,
@@ -199,6 +204,7 @@ export const kubeletFlags = {
     optional: true,
     help: 'file or folder with manifests of static pods, which run without the API server',
   },
+  'manifest-url': { kind: 'string', optional: true, help: 'URL of a Pod or PodList of further static pods' },
   'suggest-image-load': {
     kind: 'boolean',
     default: false,

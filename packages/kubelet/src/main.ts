@@ -22,7 +22,7 @@ import { hollowAdapters } from './hollow/adapters.ts';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { simulateDevices } from './hollow/simulated-devices.ts';
 import { runCommand } from './host/commands.ts';
-import { requireCgroupV2, requireKernelTunables, requireNoSwap } from './host/host-checks.ts';
+import { requireCgroupV2, requireKernelTunables, requireNoSwap, setKernelTunables } from './host/host-checks.ts';
 import { machineInfo, measureHost } from './host/machine-info.ts';
 import { nodeAddress, withoutForeignAddresses } from './host/node-address.ts';
 import type { MachineInfo } from './host/plan/machine.ts';
@@ -39,6 +39,7 @@ import { connectDocker } from './runtime/docker/connect.ts';
 import { meteredRuntime } from './runtime/metered-runtime.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { KubeletServer } from './server/kubelet-server.ts';
+import { serveReadOnly } from './server/read-only-server.ts';
 import { Logind } from './shutdown/logind.ts';
 
 runDaemon({ ...kubeletCommandLine, hasBuildInfo: true, start });
@@ -146,11 +147,13 @@ function certificateDirectory(flags: Flags): string {
   return resolve(flags['cert-dir'] ?? join(flags['root-dir'], 'pki'));
 }
 
-async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
+async function prepareHost(flags: Flags, { clock, logger, scope, standsIn }: Host): Promise<void> {
   if (flags.runtime === 'hollow') return;
   if (flags['fail-cgroupv1']) await requireCgroupV2();
   if (flags['fail-swap-on']) await requireNoSwap();
   if (flags['protect-kernel-defaults']) await requireKernelTunables();
+  // Without --stand-in the host may be a user's own computer, whose kernel settings are not the kubelet's to change.
+  else if (standsIn) await setKernelTunables();
   if (flags['make-iptables-util-chains'])
     scope.run('iptables chains', (signal) => keepUtilChains(commandRunner(), clock, logger, signal));
 }
@@ -178,7 +181,8 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const clientCa = await followClientCa(flags['client-ca-file'], host);
   await prepareHost(flags, host);
   const { manifestPath: path, nodeName } = config;
-  const statics = path === undefined ? undefined : new StaticPods({ ...host, path, nodeName });
+  const url = flags['manifest-url'] || undefined;
+  const statics = (path ?? url) === undefined ? undefined : new StaticPods({ ...host, path, url, nodeName });
   const connection = await connectToApi({
     ...host,
     nodeName: config.nodeName,
@@ -206,6 +210,10 @@ async function start(flags: Flags, host: Host): Promise<void> {
       await server.listen();
       host.scope.onClose(() => server.close());
       credentials.follow((pair) => server.useCertificate(pair));
+    }
+    if (flags['read-only-port'] > 0) {
+      const readOnly = await serveReadOnly(serving, flags.address, flags['read-only-port']);
+      host.scope.onClose(readOnly.close);
     }
     // `wherry join` takes a healthy kubelet for one that has joined. kubeadm expects it to be healthy before that.
     if (!host.standsIn) await connection.bootstrapped;

@@ -19,3 +19,8 @@ it.each([
 it('adds up the reserved processes', () => {
   expect(configWith('--kube-reserved=pid=100 --system-reserved=pid=1k').reserved?.amounts.processes).toBe(1_100);
 });
+
+it('reserves as many CPUs as --reserved-cpus names, in place of the others', () => {
+  expect(configWith('--kube-reserved=cpu=1 --reserved-cpus=0-1,1,3').reserved?.amounts.cpuMillis).toBe(3_000);
+  expect(() => configWith('--reserved-cpus=2-1')).toThrow('unable to parse reservedSystemCPUs');
+});

@@ -18,14 +18,14 @@ import {
 } from './config/plan/node-flags.ts';
 import { configurationProblems } from './config/plan/validation.ts';
 import { pullLimitsOf, pullProblems, withPullDefaults } from './config/pull-flags.ts';
-import { parseReserved } from './config/reservation.ts';
+import { countCpus, parseReserved, type ReservedAmounts } from './config/reservation.ts';
 import { kubeletConfigFormat } from './config-format.ts';
 import { parseThresholds } from './eviction/plan/eviction.ts';
 import { kubeletFlags } from './flags.ts';
 import { verificationPolicyOf } from './images/plan/pull-verification.ts';
 import { startKubelet } from './kubelet.ts';
 import { checkAllowedSysctl } from './podspec/sysctls.ts';
-import { disabledEndpoints, kubeletAccess } from './server/authorize.ts';
+import { accessWarnings, disabledEndpoints, kubeletAccess } from './server/authorize.ts';
 import type { Serving } from './server/routes.ts';
 
 export type Flags = FlagValues<typeof kubeletFlags>;
@@ -46,7 +46,17 @@ export async function runKubelet(
   const logFolder = isHollow ? undefined : flags['node-log-dir'];
   const servedAt = () => ({ nodeName, directory, runtime, stats, configuration, logFolder, isHollow });
   const access = kubeletAccess(client, clock, flags);
-  await serve({ servedAt, access, disabled: disabledEndpoints(flags), health, metrics, clock, logger });
+  const allowsAnonymous = flags['anonymous-auth'];
+  await serve({
+    servedAt,
+    access,
+    allowsAnonymous,
+    disabled: disabledEndpoints(flags),
+    health,
+    metrics,
+    clock,
+    logger,
+  });
   logger.info({ node: nodeName, ips: config.nodeIps, port: flags.port }, 'kubelet started');
 }
 
@@ -65,7 +75,7 @@ export function checkFlags(flags: Flags, disabledGates?: ReadonlySet<string>): r
     );
   }
   if (problems.length > 0) throw new FlagError(problems);
-  return [];
+  return accessWarnings(flags);
 }
 
 /** @throws FlagError that names each flag whose value cannot be parsed */
@@ -77,6 +87,7 @@ function checkEach(flags: Flags): void {
     'register-with-taints': () => flags['register-with-taints'].map(parseTaint).map(checkTaint),
     'allowed-unsafe-sysctls': () => flags['allowed-unsafe-sysctls'].map(checkAllowedSysctl),
     'container-log-max-size': () => quantityToNumber(flags['container-log-max-size']),
+    'reserved-cpus': () => flags['reserved-cpus'] && countCpus(flags['reserved-cpus']),
     'tls-min-version': () => tlsPolicyOf(pick(flags, 'tls-min-version')),
     'tls-cipher-suites': () => tlsPolicyOf(pick(flags, 'tls-cipher-suites')),
   };
@@ -89,6 +100,12 @@ function checkEach(flags: Flags): void {
     }
   }
   if (problems.length > 0) throw new FlagError(problems);
+}
+
+function reservedOf(flags: Flags): ReservedAmounts {
+  const amounts = parseReserved(pick(flags, 'kube-reserved', 'system-reserved'));
+  const cpus = flags['reserved-cpus'];
+  return cpus ? { ...amounts, cpuMillis: 1000 * countCpus(cpus) } : amounts;
 }
 
 /** @param host its mitigations decide the defaults of some flags */
@@ -116,7 +133,7 @@ export function configOf(flags: Flags, host: Mitigated = {}): KubeletConfig {
     cpu: flags.cpu,
     memory: flags.memory,
     capacityDivisor: flags['capacity-divisor'],
-    reserved: { amounts: parseReserved(pick(flags, 'kube-reserved', 'system-reserved')), hardThresholds },
+    reserved: { amounts: reservedOf(flags), hardThresholds },
     port: flags.port,
     statusCheckMs: flags['node-status-update-frequency'],
     leaseSeconds: flags['node-lease-duration-seconds'],

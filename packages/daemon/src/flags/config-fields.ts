@@ -2,7 +2,7 @@
 import { isList, isObject, type Json, type JsonObject, jsonEqual, ownValue, parseDuration } from '@wherry/formats';
 import type { ConfigFormat, FixedField, FlagField } from './config-format.ts';
 import { checkType, type FieldType, unknownItemKeys } from './field-types.ts';
-import { NOT_IMPLEMENTED } from './fixed-flags.ts';
+import { whyRefused } from './fixed-flags.ts';
 import type { FlagSpec } from './flags.ts';
 
 export interface FieldText {
@@ -99,7 +99,7 @@ function isAsAlways({ always }: FixedField, type: FieldType, value: Json): boole
   return jsonEqual(value, always);
 }
 
-function fixedProblem({ choices, range, isStricter }: FixedField, value: Json): string | undefined {
+function fixedProblem({ choices, range, isStricter, lacks }: FixedField, value: Json): string | undefined {
   if (choices !== undefined && ![value].flat().every((item) => choices.includes(String(item)))) {
     return `must be one of ${choices.join(', ')}`;
   }
@@ -109,7 +109,7 @@ function fixedProblem({ choices, range, isStricter }: FixedField, value: Json): 
     if (amount < min) return `must be ${min} or greater`;
     if (amount > max) return `must be ${max} or less`;
   }
-  return isStricter?.(String(value)) ? NOT_IMPLEMENTED : undefined;
+  return isStricter?.(String(value)) ? whyRefused(lacks) : undefined;
 }
 
 /** As in Go, null in a list or a map is the zero value. */

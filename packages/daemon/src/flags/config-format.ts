@@ -39,6 +39,8 @@ export interface FixedField extends Field {
   readonly range?: readonly [min: number, max?: number];
   /** Whether another value, given as on a command line, would restrict something. */
   readonly isStricter?: (text: string) => boolean;
+  /** What Wherry lacks for such a value, for the error. */
+  readonly lacks?: string;
 }
 
 export interface ConfigFormat {

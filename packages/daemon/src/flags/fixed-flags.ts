@@ -10,6 +10,8 @@ export interface OneWaySetting<Value = FixedValues[string]> {
   readonly always: Value;
   /** @param text another value, as on a command line */
   isStricter(text: string): boolean;
+  /** What Wherry lacks for a stricter value, for the error. */
+  readonly lacks?: string;
 }
 
 /** A limit that the daemon cannot lower. */
@@ -18,6 +20,10 @@ export function fixedLimit(always: number): OneWaySetting {
 }
 
 export const NOT_IMPLEMENTED = 'is not implemented, and ignoring it would not be safe';
+
+/** Follows a refused setting and its value. */
+export const whyRefused = (lacks: string | undefined): string =>
+  lacks === undefined ? NOT_IMPLEMENTED : `is not implemented: Wherry has no ${lacks}`;
 
 /** Flags of upstream's program that cannot change what the daemon does. */
 export interface FixedFlags {
@@ -81,7 +87,9 @@ export function checkFixed(flags: FixedFlags, values: Readonly<Record<string, un
     );
   const others = changed({ ...ignored, ...valuesOf(oneWay) });
   const stricter = others.filter((name) => oneWay?.[name]?.isStricter(String(values[name])));
-  const problems = [...changed(refused), ...stricter].map((name) => `--${name}=${values[name]} ${NOT_IMPLEMENTED}`);
+  const problems = [...changed(refused), ...stricter].map(
+    (name) => `--${name}=${values[name]} ${whyRefused(oneWay?.[name]?.lacks)}`,
+  );
   if (problems.length > 0) throw new FlagError(problems);
   return others.map((name) => `--${name}=${values[name]} has no effect`);
 }

@@ -5,16 +5,11 @@ import { oneWayFlags } from './fixed-flags.ts';
 
 const unsupported = (type: FieldType): FixedField => ({ always: null, type });
 const period = (always: string): FixedField => ({ always, type: 'duration' });
-/** As its flag, it takes no other value. */
-const refused = (always: string | null): FixedField => ({ always, isStricter: () => true });
 
 const options: FieldType = { map: 'string' };
 
 export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   ...fixedLoggingFields,
-  readOnlyPort: { always: 0, range: [0, 65_535] },
-  'authentication.anonymous.enabled': { always: false },
-  'authorization.mode': { always: 'Webhook', choices: ['Webhook', 'AlwaysAllow'] },
   enableProfilingHandler: { always: false },
   enableContentionProfiling: { always: false },
   enableDebugFlagsHandler: { always: false },
@@ -30,7 +25,7 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   volumeStatsAggPeriod: period('1m0s'),
   cpuManagerReconcilePeriod: period('10s'),
 
-  cgroupRoot: refused('/'),
+  cgroupRoot: { always: '/', isStricter: () => true },
   cgroupsPerQOS: { always: true },
   kubeletCgroups: unsupported('string'),
   systemCgroups: unsupported('string'),
@@ -49,7 +44,6 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
       'system-reserved-compressible',
     ],
   },
-  reservedSystemCPUs: refused(null),
   reservedMemory: unsupported({ list: { struct: { numaNode: 'int32', limits: { map: 'quantity' } } } }),
   qosReserved: unsupported(options),
   cpuCFSQuota: { always: true },
@@ -70,7 +64,6 @@ export const fixedKubeletFields: Readonly<Record<string, FixedField>> = {
   oomScoreAdj: { always: 0, range: [-1000, 1000] },
   'userNamespaces.idsPerPod': { always: null, type: 'int64', range: [65_536, 2 ** 32 - 1] },
 
-  staticPodURL: refused(null),
   staticPodURLHeader: unsupported({ map: { list: 'string' } }),
   runOnce: { always: false, isStricter: () => true },
   imageServiceEndpoint: unsupported('string'),

@@ -2,11 +2,15 @@ import { type FixedFlags, fixedLimit, type OneWaySetting } from '@wherry/daemon'
 
 /** Stricter values give pods resources of their own, refuse pods, or limit the node's daemons. */
 export const oneWayFlags = {
-  'cpu-manager-policy': { always: 'none', isStricter: (text) => text !== '' },
+  'cpu-manager-policy': { always: 'none', isStricter: (text) => text !== '', lacks: 'CPU manager' },
   'enforce-node-allocatable': { always: 'pods', isStricter: (text) => text.includes('-reserved') },
   'max-open-files': fixedLimit(1_000_000),
-  'memory-manager-policy': { always: 'None', isStricter: (text) => text !== '' },
-  'topology-manager-policy': { always: 'none', isStricter: (text) => text !== 'best-effort' },
+  'memory-manager-policy': { always: 'None', isStricter: (text) => text !== '', lacks: 'memory manager' },
+  'topology-manager-policy': {
+    always: 'none',
+    isStricter: (text) => text !== 'best-effort',
+    lacks: 'topology manager',
+  },
 } as const satisfies Record<string, OneWaySetting>;
 
 /** With these values upstream refuses pods that use a feature, demands more permissions, or limits memory. */
@@ -25,10 +29,6 @@ export const restrictingGates: Readonly<Record<string, boolean>> = {
 
 export const fixedKubeletFlags: FixedFlags = {
   ignored: {
-    // Other values of these three would give more access.
-    'anonymous-auth': false,
-    'authorization-mode': 'Webhook',
-    'read-only-port': 0,
     'cgroups-per-qos': true,
     'contention-profiling': false,
     'cpu-cfs-quota': true,
@@ -62,7 +62,5 @@ export const fixedKubeletFlags: FixedFlags = {
     'image-credential-provider-bin-dir': '',
     'image-credential-provider-config': '',
     'image-service-endpoint': '',
-    'manifest-url': '',
-    'reserved-cpus': '',
   },
 };

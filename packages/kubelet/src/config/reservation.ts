@@ -42,6 +42,25 @@ export function parseReserved(flags: Readonly<Record<string, readonly string[]>>
   return sum;
 }
 
+/** Linux supports no more. */
+const CPUS_MAX = 8192;
+
+/**
+ * The number of CPUs in a list such as `0-1,4`.
+ * @throws Error
+ */
+export function countCpus(list: string): number {
+  const cpus = new Set<number>();
+  for (const range of list.split(',')) {
+    const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+    const isValid = Number(from) <= Number(to) && Number(to) < CPUS_MAX;
+    if (!isValid)
+      throw new Error(`unable to parse reservedSystemCPUs (--reserved-cpus) ${list}: want a list like 0-1,4`);
+    for (let cpu = Number(from); cpu <= Number(to); cpu++) cpus.add(cpu);
+  }
+  return cpus.size;
+}
+
 /**
  * Capacity less the reserved resources and the hard eviction thresholds.
  * @throws Error if that is more than the node has

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { requireCgroupV2, requireKernelTunables, requireNoSwap } from './host-checks.ts';
+import { requireCgroupV2, requireKernelTunables, requireNoSwap, setKernelTunables } from './host-checks.ts';
 
 function proc(files) {
   const folder = mkdtempSync(join(tmpdir(), 'wherry-proc-'));
@@ -25,7 +25,7 @@ it('refuses a host only if it has cgroup v1', async () => {
   await expect(requireCgroupV2(proc({ 'cpu/tasks': '' }))).rejects.toThrow('not run on a host using cgroup v1');
 });
 
-it('names a sysctl that differs', async () => {
+it('names a sysctl that differs, until that is set', async () => {
   const right = {
     'sys/vm/overcommit_memory': 1,
     'sys/vm/panic_on_oom': 0,
@@ -35,7 +35,10 @@ it('names a sysctl that differs', async () => {
     'sys/kernel/keys/root_maxbytes': 25_000_000,
   };
   await requireKernelTunables(proc(right));
-  await expect(requireKernelTunables(proc({ ...right, 'sys/kernel/panic': 0 }))).rejects.toThrow(
+  const fresh = proc({ ...right, 'sys/kernel/panic': 0 });
+  await expect(requireKernelTunables(fresh)).rejects.toThrow(
     'invalid kernel flag: kernel/panic, expected value: 10, actual value: 0',
   );
+  await setKernelTunables(fresh);
+  await requireKernelTunables(fresh);
 });

@@ -1,7 +1,8 @@
-// What the kubelet can be told to demand of its host before it starts.
+// What the kubelet can be told to demand of its host before it starts, and the sysctls that it sets otherwise.
 // Upstream: pkg/kubelet/cm/container_manager_linux.go, NewContainerManager and setupKernelTunables.
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { messageOf } from '@wherry/formats';
 import { unlessMissing } from './errors.ts';
 
 const kernelTunables = {
@@ -31,11 +32,30 @@ export async function requireCgroupV2(mount = '/sys/fs/cgroup'): Promise<void> {
 
 /** @throws Error with upstream's message */
 export async function requireKernelTunables(proc = '/proc'): Promise<void> {
-  const problems: string[] = [];
+  const problems = (await differingTunables(proc)).map(
+    ({ name, expected, actual }) =>
+      `invalid kernel flag: ${name}, expected value: ${expected}, actual value: ${actual}`,
+  );
+  if (problems.length > 0) throw new Error(`Failed to start ContainerManager: ${problems.join(', ')}`);
+}
+
+/**
+ * Changes the whole host until its next boot: among other things, it reboots after a kernel oops.
+ * @throws Error if one cannot be set
+ */
+export async function setKernelTunables(proc = '/proc'): Promise<void> {
+  for (const { name, expected } of await differingTunables(proc)) {
+    await writeFile(join(proc, 'sys', name), String(expected)).catch((error: unknown) => {
+      throw new Error(`Failed to start ContainerManager: ${messageOf(error)}`, { cause: error });
+    });
+  }
+}
+
+async function differingTunables(proc: string): Promise<readonly { name: string; expected: number; actual: number }[]> {
+  const differing = [];
   for (const [name, expected] of Object.entries(kernelTunables)) {
     const actual = Number(await readFile(join(proc, 'sys', name), 'utf8'));
-    if (actual !== expected)
-      problems.push(`invalid kernel flag: ${name}, expected value: ${expected}, actual value: ${actual}`);
+    if (actual !== expected) differing.push({ name, expected, actual });
   }
-  if (problems.length > 0) throw new Error(`Failed to start ContainerManager: ${problems.join(', ')}`);
+  return differing;
 }

@@ -1,8 +1,9 @@
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { silentLogger, systemClock } from '@wherry/daemon';
-import { expect, it, onTestFinished } from 'vitest';
+import { closerOf, listenOn, silentLogger, systemClock, VirtualClock } from '@wherry/daemon';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { StaticPods } from './static-pods.ts';
 
 it('StaticPods reports every change, and skips an invalid manifest', async () => {
@@ -71,4 +72,29 @@ it('StaticPods ends its first attempt, but is not synced, while its path cannot 
   end.abort();
   await running;
   expect(first).toBe('attempted');
+});
+
+it('runs the pods of a URL beside those of files, and keeps them while it fails', async () => {
+  const items = [{ metadata: { name: 'web' }, spec: { containers: [{ name: 'c', image: 'x' }] } }];
+  let served = { status: 200, body: JSON.stringify({ apiVersion: 'v1', kind: 'PodList', items }) };
+  const server = createServer((_, response) => response.writeHead(served.status).end(served.body));
+  onTestFinished(closerOf(server));
+  const { port } = await listenOn(server, { host: '127.0.0.1', port: 0 });
+  const clock = new VirtualClock();
+  const logger = { ...silentLogger, warn: vi.fn() };
+  const url = `http://127.0.0.1:${port}/`;
+  const pods = new StaticPods({ path: await folderWithPod(), url, nodeName: 'n', clock, logger });
+  const stop = new AbortController();
+  onTestFinished(() => stop.abort());
+  void pods.run(stop.signal);
+  const sources = () => pods.list().map(({ metadata }) => metadata.annotations['kubernetes.io/config.source']);
+  await pods.synced;
+  expect(sources().sort()).toEqual(['file', 'http']);
+  served = { status: 500, body: '' };
+  await clock.advance(20_000);
+  await expect.poll(() => logger.warn).toHaveBeenCalled();
+  expect(sources()).toHaveLength(2);
+  served = { status: 200, body: '' };
+  await clock.advance(20_000);
+  await expect.poll(sources).toEqual(['file']);
 });

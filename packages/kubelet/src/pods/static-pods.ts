@@ -1,4 +1,4 @@
-// Reads static pods from the manifests in a file or directory. They run with or without an API server.
+// Reads static pods from the manifests in a file or directory, and at a URL. They run with or without an API server.
 // Upstream: pkg/kubelet/config/file.go.
 
 import { readdir, readFile, stat, watch } from 'node:fs/promises';
@@ -8,12 +8,14 @@ import { readYaml } from '@wherry/client';
 import { type Clock, type Logger, pause } from '@wherry/daemon';
 import { type Json, jsonEqual, messageOf } from '@wherry/formats';
 import { unlessMissing } from '../host/errors.ts';
+import { fetchManifests, MANIFEST_BYTES_MAX } from './manifest-url.ts';
 import { notAPod } from './plan/pod-manifest.ts';
 import { staticPod } from './plan/static-pod.ts';
 
 export interface StaticPodsOptions {
   /** Need not exist yet. */
-  readonly path: string;
+  readonly path: string | undefined;
+  readonly url?: string | undefined;
   readonly nodeName: string;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -24,10 +26,9 @@ export interface StaticPodChange {
   readonly object: BoundPod;
 }
 
-/** Upstream's --file-check-frequency. Changes that inotify reports are seen at once. */
+/** Upstream's --file-check-frequency and --http-check-frequency. Changes that inotify reports are seen at once. */
 const CHECK_MS = 20_000;
 const MISSING_CHECK_MS = 1_000;
-const MANIFEST_BYTES_MAX = 10 << 20;
 /** Editors write a file in several steps. */
 const SETTLE_MS = 100;
 
@@ -36,12 +37,17 @@ export class StaticPods {
   readonly #pods = new Map<string, BoundPod>();
   readonly #handlers = new Set<(change: StaticPodChange) => void>();
   #isMissing = false;
+  /** The pods of each source; undefined until it has been read. */
+  #ofFiles: readonly BoundPod[] | undefined;
+  #ofUrl: readonly BoundPod[] | undefined;
 
   readonly #firstAttempt = Promise.withResolvers<void>();
   readonly #firstRead = Promise.withResolvers<void>();
 
   constructor(options: StaticPodsOptions) {
     this.#options = options;
+    if (options.path === undefined) this.#ofFiles = [];
+    if (options.url === undefined) this.#ofUrl = [];
   }
 
   /** @param key `namespace/name` */
@@ -64,24 +70,44 @@ export class StaticPods {
     return Promise.race([this.#firstAttempt.promise, this.synced]);
   }
 
-  /** Resolves after the first read that succeeds. Before that, a running static pod would look like an orphan. */
+  /** Resolves once each source has been read. Before that, a running static pod would look like an orphan. */
   get synced(): Promise<void> {
     return this.#firstRead.promise;
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger, path } = this.#options;
+    const { path, url } = this.#options;
+    await Promise.all([path !== undefined && this.#followPath(path, signal), url && this.#followUrl(url, signal)]);
+  }
+
+  /** While the URL cannot be read, or has an invalid pod, its earlier pods stay. */
+  async #followUrl(url: string, signal: AbortSignal): Promise<void> {
+    const { clock, logger, nodeName } = this.#options;
+    do {
+      try {
+        const origin = { file: url, isUrl: true, nodeName, nowMs: clock.now() };
+        this.#ofUrl = (await fetchManifests(url, signal)).map((manifest) => staticPod(manifest, origin));
+        this.#publish();
+      } catch (error) {
+        if (!signal.aborted) logger.warn({ err: error }, 'Failed to read pods from URL');
+        if (this.#ofFiles !== undefined) this.#firstAttempt.resolve();
+      }
+    } while (await pause(clock, CHECK_MS, signal));
+  }
+
+  async #followPath(path: string, signal: AbortSignal): Promise<void> {
+    const { clock, logger } = this.#options;
     while (!signal.aborted) {
       const round = new AbortController();
       const either = AbortSignal.any([signal, round.signal]);
       // The watch begins first, so that a change during the read is not missed.
-      const due = Promise.race([pause(clock, CHECK_MS, either), this.#changed(either)]);
+      const due = Promise.race([pause(clock, CHECK_MS, either), this.#changed(path, either)]);
       try {
         await this.read();
       } catch (error) {
         logger.error({ err: error, path }, 'Unable to read config path');
-        this.#firstAttempt.resolve();
       }
+      this.#firstAttempt.resolve();
       await due;
       round.abort();
       await pause(clock, SETTLE_MS, signal);
@@ -89,9 +115,9 @@ export class StaticPods {
   }
 
   /** Resolves when the path changes, or after a short delay if it does not exist. */
-  async #changed(signal: AbortSignal): Promise<void> {
+  async #changed(path: string, signal: AbortSignal): Promise<void> {
     try {
-      for await (const { filename } of watch(this.#options.path, { signal })) if (!filename?.startsWith('.')) return;
+      for await (const { filename } of watch(path, { signal })) if (!filename?.startsWith('.')) return;
     } catch {
       // The path does not exist yet, inotify is used up, or the wait was aborted.
       await pause(this.#options.clock, MISSING_CHECK_MS, signal);
@@ -100,12 +126,18 @@ export class StaticPods {
 
   /** Reads the manifests and notifies the handlers of the differences. */
   async read(): Promise<void> {
-    const found = new Map<string, BoundPod>();
+    const pods: BoundPod[] = [];
     for (const file of await this.#files()) {
       const pod = await this.#podIn(file);
-      // Of two manifests for one pod, the later name wins.
-      if (pod !== undefined) found.set(objectKey(pod), pod);
+      if (pod !== undefined) pods.push(pod);
     }
+    this.#ofFiles = pods;
+    this.#publish();
+  }
+
+  #publish(): void {
+    // Of two manifests for one pod, the file with the later name wins.
+    const found = new Map([...(this.#ofUrl ?? []), ...(this.#ofFiles ?? [])].map((pod) => [objectKey(pod), pod]));
     for (const [key, pod] of this.#pods) {
       const next = found.get(key);
       // A manifest that states its UID keeps it when it changes.
@@ -118,7 +150,7 @@ export class StaticPods {
       this.#pods.set(key, pod);
       this.#notify({ kind: 'updated', object: pod });
     }
-    this.#firstRead.resolve();
+    if (this.#ofFiles !== undefined && this.#ofUrl !== undefined) this.#firstRead.resolve();
   }
 
   #notify(change: StaticPodChange): void {
@@ -127,6 +159,7 @@ export class StaticPods {
 
   async #files(): Promise<readonly string[]> {
     const { path, logger } = this.#options;
+    if (path === undefined) return [];
     const stats = await stat(path).catch(unlessMissing);
     if (stats === undefined && !this.#isMissing)
       logger.info({ err: 'path does not exist, ignoring', path }, 'Unable to read config path');

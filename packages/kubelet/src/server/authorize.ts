@@ -8,6 +8,8 @@ import { HttpError } from './http-error.ts';
 
 type AccessFlags = FlagValues<typeof accessFlags>;
 
+export const ANONYMOUS: Caller = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
+
 /** Unlike the other components, a kubelet exempts no group from reviews. */
 export function kubeletAccess(client: ApiClient, clock: Clock, flags?: AccessFlags): Access {
   const ages = flags && {
@@ -16,8 +18,24 @@ export function kubeletAccess(client: ApiClient, clock: Clock, flags?: AccessFla
     deniedMs: flags['authorization-webhook-cache-unauthorized-ttl'],
   };
   const access = new DelegatedAccess(client, clock, ages ?? accessAges, []);
-  if (flags?.['authentication-token-webhook'] !== false) return access;
-  return { authenticate: () => Promise.resolve(undefined), permit: (caller, action) => access.permit(caller, action) };
+  if (flags === undefined) return access;
+  // Without the webhook a token is ignored, so it does not count as a wrong one either.
+  const withToken = flags['anonymous-auth'] ? ANONYMOUS : undefined;
+  return {
+    authenticate: async (token) => (flags['authentication-token-webhook'] ? access.authenticate(token) : withToken),
+    permit: async (caller, action) =>
+      flags['authorization-mode'] === 'AlwaysAllow' ? { allowed: true } : access.permit(caller, action),
+  };
+}
+
+/** The settings that open the kubelet to callers without credentials. */
+export function accessWarnings(flags: AccessFlags): readonly string[] {
+  const isOpen = flags['anonymous-auth'] && flags['authorization-mode'] === 'AlwaysAllow';
+  const port = flags['read-only-port'];
+  return [
+    ...(isOpen ? ['with anonymous requests and AlwaysAllow, anyone who reaches the kubelet controls its pods'] : []),
+    ...(port > 0 ? [`anyone who reaches the read-only port ${port} can read the pods of this node`] : []),
+  ];
 }
 
 const debuggingSegments = ['run', 'exec', 'attach', 'portForward', 'containerLogs', 'runningpods', 'logs'];
@@ -111,6 +129,11 @@ export async function authorize(
   if (!isExempt) await review(caller, verbs.get(method) ?? '', segment, nodeName, access);
   const refusal = disabled?.get(segment);
   if (refusal !== undefined) throw refusal;
+  checkMethod(segment, method);
+}
+
+/** @throws HttpError 405 */
+export function checkMethod(segment: string, method: string): void {
   if (methods.get(segment)?.includes(method) === false) throw new HttpError(405, '405: Method Not Allowed');
 }
 

@@ -18,7 +18,9 @@ import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
 import type { ExecOptions, LogOptions, Session } from '../runtime/runtime.ts';
 import { nodeStats } from '../stats/node-stats.ts';
 import { SpdyTestClient, webSocketMessages } from '../testing/spdy-client.ts';
-import { KubeletServer } from './kubelet-server.ts';
+import { kubeletAccess } from './authorize.ts';
+import { KubeletServer, type KubeletServerOptions } from './kubelet-server.ts';
+import { serveReadOnly } from './read-only-server.ts';
 
 /** Echoes its input, in capitals on standard error, and exits with its last argument. As `head` it exits after one message. */
 class EchoRuntime extends HollowRuntime {
@@ -144,6 +146,7 @@ let authority: TestAuthority;
 let clientCa: string;
 let caller: TestPair;
 let server: KubeletServer;
+let serverOptions: KubeletServerOptions;
 let port: number;
 let logFolder: string;
 
@@ -247,7 +250,7 @@ beforeAll(async () => {
   clientCa = authority.cert;
   caller = await authority.issue('kube-apiserver-kubelet-client');
   port = await freePort();
-  server = new KubeletServer({
+  serverOptions = {
     address: '127.0.0.1',
     port,
     tls: { ...(await authority.issue('n1')), clientCa: () => clientCa },
@@ -273,7 +276,8 @@ beforeAll(async () => {
     metrics: createMetrics(),
     clock: stallFreeClock,
     logger,
-  });
+  };
+  server = new KubeletServer(serverOptions);
   await server.listen();
 });
 
@@ -292,6 +296,33 @@ async function freePort(): Promise<number> {
   await new Promise((resolve) => probe.close(resolve));
   return found;
 }
+
+it.each([
+  ['GET', '/pods', 200],
+  ['GET', '/metrics', 200],
+  ['GET', '/healthz', 200],
+  ['DELETE', '/pods', 405],
+  ['GET', '/configz', 404],
+  ['GET', '/metrics/../containerLogs/default/web/c', 404],
+])('the read-only port answers %s %s with %i', async (method, path, status) => {
+  const readOnly = await serveReadOnly(serverOptions, '127.0.0.1', 0);
+  onTestFinished(readOnly.close);
+  expect((await fetch(`http://127.0.0.1:${readOnly.port}${path}`, { method })).status).toBe(status);
+});
+
+it.each([
+  ['Webhook', {}, 403],
+  ['AlwaysAllow', {}, 200],
+  ['AlwaysAllow', { authorization: 'Bearer wrong' }, 401],
+])('with --anonymous-auth and %s, a request with the headers %j gets %i', async (mode, headers, status) => {
+  const flags = { 'anonymous-auth': true, 'authorization-mode': mode, 'authentication-token-webhook': true };
+  const refusing = { create: async () => ({ status: { allowed: false, authenticated: false } }) };
+  const own = { port: await freePort(), access: kubeletAccess(refusing, stallFreeClock, flags), allowsAnonymous: true };
+  const open = new KubeletServer({ ...serverOptions, ...own });
+  await open.listen();
+  onTestFinished(() => open.close());
+  expect((await get('/pods', { port: own.port }, headers)).status).toBe(status);
+});
 
 describe('KubeletServer', () => {
   it.each([

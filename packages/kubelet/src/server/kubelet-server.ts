@@ -21,7 +21,7 @@ import { HEADER_BYTES_MAX, hasCode, messageOf } from '@wherry/formats';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { readySandbox } from '../runtime/plan/runtime-state.ts';
 import type { Session } from '../runtime/runtime.ts';
-import { authorize, isPodTunnel, urlOf } from './authorize.ts';
+import { ANONYMOUS, authorize, isPodTunnel, urlOf } from './authorize.ts';
 import { ChannelSocket } from './channel-socket.ts';
 import { channelClient } from './command-channels.ts';
 import { serveCommandSpdy } from './command-spdy.ts';
@@ -165,12 +165,18 @@ export class KubeletServer {
   async #authorized(request: IncomingMessage): Promise<ServedNode> {
     const { tls, access, logger } = this.#options;
     const served = servedNode(this.#options, dialledAddress(request.socket));
-    const onRefused = (error: Error): void => logger.warn({ err: error }, NOT_AUTHENTICATED);
+    // Wrong credentials get 401 even where none are needed.
+    let fallback = this.#options.allowsAnonymous ? ANONYMOUS : undefined;
+    const onRefused = (error: Error): void => {
+      fallback = undefined;
+      logger.warn({ err: error }, NOT_AUTHENTICATED);
+    };
     const authenticating = callerOf(request, { clients: tls.clientCa() }, access, onRefused);
     const caller = await authenticating.catch((error: unknown): undefined => {
+      fallback = undefined;
       logger[levelOfFailure(error)]({ err: error }, NOT_AUTHENTICATED);
     });
-    await authorize(request, caller, served.nodeName, access, this.#options.disabled);
+    await authorize(request, caller ?? fallback, served.nodeName, access, this.#options.disabled);
     return served;
   }
 

@@ -28,6 +28,8 @@ export interface Serving {
   /** The node that has this address; undefined if none does. */
   readonly servedAt: (localAddress: string) => ServedNode | undefined;
   readonly access: Access;
+  /** Whether a request without credentials is `system:anonymous`. Otherwise it gets 401. */
+  readonly allowsAnonymous?: boolean;
   /** From `disabledEndpoints`. */
   readonly disabled?: ReadonlyMap<string, HttpError>;
   readonly health: Health;

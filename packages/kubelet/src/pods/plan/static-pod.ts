@@ -13,7 +13,9 @@ import { referencedResource } from './api-references.ts';
 import { decodePod } from './pod-manifest.ts';
 
 export interface ManifestOrigin {
+  /** A path, or with `isUrl` a URL. */
   readonly file: string;
+  readonly isUrl?: boolean;
   readonly nodeName: string;
   readonly nowMs: number;
 }
@@ -34,7 +36,7 @@ export function staticPod(document: Json, origin: ManifestOrigin): BoundPod {
   return pod;
 }
 
-function withDefaults(manifest: Pod, uid: string, { nodeName, nowMs }: ManifestOrigin): BoundPod {
+function withDefaults(manifest: Pod, uid: string, { nodeName, nowMs, isUrl }: ManifestOrigin): BoundPod {
   const { name, namespace, annotations, creationTimestamp: _made, ...metadata } = manifest.metadata ?? {};
   const anyTaint = { operator: 'Exists', effect: 'NoExecute' };
   const otherTolerations = (manifest.spec?.tolerations ?? []).filter(
@@ -51,15 +53,15 @@ function withDefaults(manifest: Pod, uid: string, { nodeName, nowMs }: ManifestO
         ...annotations,
         [CONFIG_HASH_ANNOTATION]: uid,
         [CONFIG_SEEN_ANNOTATION]: rfc3339(nowMs),
-        [CONFIG_SOURCE_ANNOTATION]: 'file',
+        [CONFIG_SOURCE_ANNOTATION]: isUrl ? 'http' : 'file',
       },
     },
     spec: {
       containers: [],
       ...manifest.spec,
       nodeName,
-      // A static pod cannot be rescheduled, so it tolerates all NoExecute taints.
-      tolerations: [...otherTolerations, anyTaint],
+      // A static pod cannot be rescheduled, so it tolerates all NoExecute taints. Upstream leaves out those of a URL.
+      ...(!isUrl && { tolerations: [...otherTolerations, anyTaint] }),
     },
     status: { phase: 'Pending' },
   });
