@@ -217,10 +217,9 @@ describe('etcdctl with one member', () => {
   });
 
   it('reports that there are no users', async () => {
-    expect(await ctl.lines('user', 'list')).toEqual(['']);
-    expect(await ctl.failure('role', 'get', 'r')).toBe('Error: etcdserver: role name not found');
-    expect(await ctl.failure('role', 'add', 'r')).toBe('Error: etcdserver: authentication is not enabled');
-    expect(await ctl.failure('auth', 'enable')).toBe('Error: etcdserver: root user does not exist');
+    for (const command of ['user list', 'user add root:x', 'role get r', 'role add r', 'auth enable'])
+      expect(await ctl.failure(...command.split(' '))).toContain("Wherry's store has no users or roles");
+    await ctl.lines('get', 'a', '--user=root:x');
     expect(await ctl.lines('auth', 'disable')).toEqual(['Authentication Disabled']);
   });
 

@@ -68,6 +68,12 @@ export const storeErrors = {
   userNotFound: spec('user name not found', FAILED_PRECONDITION),
   emptyRole: spec('role name is empty', INVALID_ARGUMENT),
   roleNotFound: spec('role name not found', FAILED_PRECONDITION),
+  /** Only this store has it. */
+  noUsers: {
+    message: "Wherry's store has no users or roles: a client that may connect has full access",
+    grpcCode: UNIMPLEMENTED,
+    outcome: 'none',
+  },
   badDowngradeVersion: spec('wrong downgrade target version format', INVALID_ARGUMENT),
   noDowngradeTo: spec('invalid downgrade target version', INVALID_ARGUMENT),
   noDowngrade: spec('no inflight downgrade job', FAILED_PRECONDITION),

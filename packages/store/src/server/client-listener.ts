@@ -7,6 +7,7 @@ import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/page.ts';
 import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
 import type { RunningMember } from './platform.ts';
+import type { StoreServer } from './store-server.ts';
 
 /** Connections served at once. */
 const CONNECTIONS_MAX = 4096;
@@ -65,9 +66,9 @@ export function listenWithoutTls(address: Address, parts: RunningMember): Promis
 export async function listenForMetrics(
   url: string,
   tls: TlsFiles | undefined,
-  { grpc }: RunningMember,
+  { grpc, metricsPages }: StoreServer,
 ): Promise<() => Promise<void>> {
-  const pages = pagesServer(grpc.pages);
+  const pages = pagesServer(metricsPages);
   const isSecure = tls !== undefined && url.startsWith('https:');
   const { host, port } = addressOf(url, isSecure ? 'https' : 'http');
   const refused = (fields: LogFields): void => grpc.logger.warn(fields, REJECTED);

@@ -72,6 +72,7 @@ export const fixedFlags: FixedFlags = {
     'strict-reconfig-check': true,
   },
   oneWay: {
+    'auth-token': { always: 'simple', isStricter: () => true, lacks: 'users in its store' },
     'experimental-max-learners': fixedLimit(1),
     'grpc-keepalive-min-time': {
       always: formatDuration(GRPC_PING_INTERVAL_MS_MIN),
@@ -85,7 +86,6 @@ export const fixedFlags: FixedFlags = {
     'max-learners': fixedLimit(1),
   },
   refused: {
-    'auth-token': 'simple',
     'auto-tls': false,
     'client-cert-allowed-hostname': '',
     'client-cert-file': '',

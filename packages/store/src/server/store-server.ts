@@ -25,7 +25,8 @@ import { Replica } from '../replica/replica.ts';
 import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
-import { clientPages } from '../service/pages.ts';
+import type { Pages } from '../service/page.ts';
+import { clientPages, withEtcdReadiness } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
@@ -91,6 +92,8 @@ export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
   readonly links: PeerHub['links'];
+  /** What --listen-metrics-urls serve. */
+  readonly metricsPages: Pages;
   readonly corruption: CorruptionChecker;
   close(): Promise<void>;
 }
@@ -214,7 +217,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       (payload) => cluster.answer(payload) ?? hashes.answer(payload, replica) ?? handleLeaseRequest(requests, payload),
     );
     const onRequest = countRequests(metrics);
-    const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, healthReports(parts));
+    const reports = healthReports(parts);
+    const metricsPages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, reports);
+    const pages = withEtcdReadiness(metricsPages, replica, reports);
     const calls = new CallMetrics(parts, options.hasExtensiveMetrics === true);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);
@@ -247,7 +252,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { ...member, clients, links: hub.links, corruption, close };
+    return { ...member, clients, links: hub.links, corruption, metricsPages, close };
   } catch (error) {
     await close();
     throw error;

@@ -8,7 +8,7 @@ import { raftPage } from './raft-page.ts';
 
 /**
  * The HTTP endpoints of the client port and of --listen-metrics-urls: etcd's, and /raft.
- * @param health the checks that `wherry status` shows; without them, /livez and /readyz have etcd's
+ * @param health the checks that `wherry status` shows, among them NOSPACE; without them, /livez and /readyz have etcd's
  */
 export function clientPages(
   replica: Replica,
@@ -32,5 +32,13 @@ export function clientPages(
     if (path === '/metrics/slis') return textPage(200, health.slis());
     const answer = await health.answer(path, query.has('verbose'));
     return answer === undefined ? probePage(replica, path, query, reports) : textPage(answer.status, answer.body);
+  };
+}
+
+/** On the client port /readyz is always etcd's: a full store stays ready, so that clients can still repair it. */
+export function withEtcdReadiness(pages: Pages, replica: Replica, reports?: HealthReports): Pages {
+  return (target) => {
+    const [path = '', search] = target.split('?');
+    return path === '/readyz' ? probePage(replica, path, new URLSearchParams(search), reports) : pages(target);
   };
 }

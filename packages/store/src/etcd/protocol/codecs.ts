@@ -263,9 +263,6 @@ export const snapshotResponse = message<SnapshotResponse>(
   { revision: NO_REVISION, remainingBytes: 0, blob: EMPTY },
 );
 
-/** The name in a UserAdd or RoleAdd request. */
-export const named = message<{ readonly name: string }>({ name: [1, text] }, { name: '' });
-
 export interface DowngradeRequest {
   readonly action: 'validate' | 'enable' | 'cancel';
   readonly version: string;
