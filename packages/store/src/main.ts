@@ -1,18 +1,18 @@
-import { readFile } from 'node:fs/promises';
-import { failsAsUpstream, type Host, readEtcdBundle, runDaemon } from '@wherry/daemon';
+import { failsAsUpstream, type Host, runDaemon } from '@wherry/daemon';
 import { watchPresence } from './directory/presence.ts';
 import { probePeers } from './peer/prober.ts';
 import { listenForMetrics } from './server/client-listener.ts';
 import { isRemoval, reportFatal } from './server/fatal-error.ts';
 import { readGates } from './server/feature-gates.ts';
-import { checkTlsFlags, flags, type StoreFlags, warningsOf } from './server/flags.ts';
+import { flags, type StoreFlags, warningsOf } from './server/flags.ts';
 import { listenOnceAvailable } from './server/late-address.ts';
 import { type NodePlatformParts, nodePlatform, platformWithoutTls } from './server/node-platform.ts';
 import type { StorePlatform } from './server/platform.ts';
 import { raisePriority } from './server/priority.ts';
 import { runMember } from './server/run.ts';
 import { fixedFlags, logLevel, standIn } from './server/stand-in.ts';
-import type { TlsFiles } from './transport/listen.ts';
+import { checkTlsFlags, tlsFlagsOf } from './server/tls-flags.ts';
+import { readCertificates } from './transport/certificates.ts';
 
 async function start(values: StoreFlags, host: Host): Promise<void> {
   try {
@@ -31,7 +31,7 @@ async function serve(values: StoreFlags, host: Host): Promise<void> {
   } catch (error) {
     host.logger.debug({ err: error }, 'not permitted to raise the process priority');
   }
-  const tls = values['unsafe-no-tls'] ? undefined : await readCertificates(values, host);
+  const tls = values['unsafe-no-tls'] ? undefined : await readBothSides(values, host);
   const server = await runMember(values, host, platformOf(values, tls, host));
   host.scope.run('prober', (signal) => probePeers(server, host, signal));
   if (failsAsUpstream(host)) {
@@ -55,31 +55,20 @@ function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Hos
     waitsForLock: failsAsUpstream(host),
   };
   if (tls === undefined) return platformWithoutTls(common);
-  return nodePlatform({ ...common, ...tls, peerCommonName: values['peer-cert-allowed-cn'], faults });
+  const peerCommonName = values['peer-cert-allowed-cn'];
+  return nodePlatform({ ...common, ...tls, peerCommonName, allowsPlain: host.standsIn, faults });
 }
 
 function check(values: StoreFlags): readonly string[] {
-  checkTlsFlags(values);
-  return [...warningsOf(values), ...readGates(values['feature-gates']).warnings];
+  return [...checkTlsFlags(values), ...warningsOf(values), ...readGates(values['feature-gates']).warnings];
 }
 
-async function readCertificates(values: StoreFlags, host: Host): Promise<Certificates> {
+async function readBothSides(values: StoreFlags, host: Host): Promise<Certificates> {
   const [clientTls, peerTls] = await Promise.all([
-    readTls(host, values['trusted-ca-file'], values['cert-file'], values['key-file']),
-    readTls(host, values['peer-trusted-ca-file'], values['peer-cert-file'], values['peer-key-file']),
+    readCertificates(tlsFlagsOf('client', values), host),
+    readCertificates(tlsFlagsOf('peer', values), host),
   ]);
   return { clientTls, peerTls };
-}
-
-/** `checkTlsFlags` has made sure that the paths are given. */
-async function readTls(host: Host, ca = '', cert = '', key = ''): Promise<TlsFiles> {
-  const [caText, certText, keyText] = await Promise.all([ca, cert, key].map((path) => readFile(path, 'utf8')));
-  return {
-    ca: readEtcdBundle(caText ?? '', failsAsUpstream(host)),
-    cert: certText ?? '',
-    key: keyText ?? '',
-    paths: { cert, key },
-  };
 }
 
 // The same bundle runs the operations of `wherry store`, so they need no second program.

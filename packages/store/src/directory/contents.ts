@@ -8,6 +8,8 @@ import { ETCD_GUARD, isGuarded, isWithoutData } from './etcd-guard.ts';
 
 /** As in etcd, it has all of a member's files. Without it the data directory is empty, which etcdutl requires. */
 export const MEMBER = 'member';
+/** As in etcd, it is beside `member`, and has the certificates of --auto-tls. */
+export const FIXTURES = 'fixtures';
 export const SLABS = 'slabs';
 /** Exists in `member` from the start of an import to its end. */
 export const IMPORT = 'etcd-import';
@@ -42,7 +44,7 @@ export async function readContents(dataDir: string, ignoresOthers = false): Prom
   const leftByEtcd = await namesLeftByEtcd(join(dataDir, MEMBER), inMember);
   const inner = inMember.filter((name) => !leftByEtcd.includes(name));
   const unknown = [
-    ...outer.filter((name) => name !== MEMBER && !formerName.test(name)),
+    ...outer.filter((name) => name !== MEMBER && name !== FIXTURES && !formerName.test(name)),
     ...inner.filter((name) => !isKnownInMember(name)).map((name) => join(MEMBER, name)),
   ];
   const kind = kindOfMember(dataDir, inner);

@@ -132,22 +132,27 @@ function first52Bits(digest: Buffer): number {
 export interface Address {
   readonly host: string;
   readonly port: number;
+  /** The URL was http://, so connections have no TLS. */
+  readonly isPlain?: boolean;
 }
 
 /**
- * Host and port of a listen or peer URL, which must have this scheme.
+ * Host and port of a listen or peer URL. `checkTlsFlags` and the platform decide whether it may be http://.
  * @throws Error
  */
-export function addressOf(url: string, scheme: 'http' | 'https' = 'https'): Address {
-  if (!URL.canParse(url)) throw new Error(`Cannot use "${url}": it must look like ${scheme}://host:port`);
+export function addressOf(url: string): Address {
+  if (!URL.canParse(url)) throw new Error(`Cannot use "${url}": it must look like https://host:port`);
   const { protocol, hostname, port } = new URL(url);
-  if (protocol !== `${scheme}:`) throw new Error(`Cannot use ${url}: the store supports only ${scheme}`);
+  if (!/^https?:$/.test(protocol)) throw new Error(`Cannot use ${url}: the store supports only https and http`);
   if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
-  return { host: hostWithoutBrackets(hostname), port: Number(port) };
+  return { host: hostWithoutBrackets(hostname), port: Number(port), ...(protocol === 'http:' && { isPlain: true }) };
 }
 
+/** Whether `addressOf` accepts the URL, and it is https://. */
+export const isValidUrl = (url: string): boolean => isAddress(url) && !addressOf(url).isPlain;
+
 /** Whether `addressOf` accepts the URL. */
-export function isValidUrl(url: string): boolean {
+export function isAddress(url: string): boolean {
   try {
     addressOf(url);
     return true;

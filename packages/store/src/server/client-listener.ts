@@ -5,7 +5,7 @@ import { serveGrpc } from '../etcd/server/grpc-server.ts';
 import { type Address, addressOf } from '../replica/identity.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/page.ts';
-import { type Listener, listen, mutualTlsServer, type TlsFiles } from '../transport/listen.ts';
+import { type Listener, listen, mutualTlsServer, requireTls, type TlsFiles } from '../transport/listen.ts';
 import type { RunningMember } from './platform.ts';
 import type { StoreServer } from './store-server.ts';
 
@@ -24,8 +24,8 @@ const NEEDS_HTTP2: Page = {
 };
 
 /**
- * Opens the client port. ALPN selects the framed protocol, gRPC or HTTP/1.1. All of them require TLS and a client
- * certificate from the store's CA.
+ * Opens the client port. ALPN selects the framed protocol, gRPC or HTTP/1.1. All of them require TLS and, unless `tls.isOpen`,
+ * a client certificate from the store's CA.
  */
 export function listenForClients(address: Address, tls: TlsFiles, parts: RunningMember): Promise<Listener> {
   const pages = pagesServer(parts.grpc.pages);
@@ -69,10 +69,10 @@ export async function listenForMetrics(
   { grpc, metricsPages }: StoreServer,
 ): Promise<() => Promise<void>> {
   const pages = pagesServer(metricsPages);
-  const isSecure = tls !== undefined && url.startsWith('https:');
-  const { host, port } = addressOf(url, isSecure ? 'https' : 'http');
+  const { host, port, isPlain } = addressOf(url);
   const refused = (fields: LogFields): void => grpc.logger.warn(fields, REJECTED);
-  const server = isSecure ? mutualTlsServer(tls, {}, (socket) => pages.emit('connection', socket), refused) : pages;
+  const accept = (socket: Socket): boolean => pages.emit('connection', socket);
+  const server = isPlain ? pages : mutualTlsServer(requireTls(tls, url), {}, accept, refused);
   server.maxConnections = CONNECTIONS_MAX;
   const close = closerOf(server);
   await listenOn(server, { host: listenHost(host), port }, url);

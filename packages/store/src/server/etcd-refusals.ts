@@ -30,8 +30,11 @@ export function checkAsEtcd(given: (name: string) => string | undefined): void {
   if (given('listen-client-urls') && !given('advertise-client-urls')) {
     throw new Error('--advertise-client-urls is required when --listen-client-urls is set explicitly');
   }
+  if (given('cipher-suites') && given('tls-min-version') === 'TLS1.3') {
+    throw new Error('cipher suites cannot be configured when only TLS1.3 is enabled');
+  }
   const secure = urlsOf('listen-client-urls').find((url) => url.startsWith('https:'));
-  if (secure !== undefined && !given('cert-file') && !given('key-file')) {
+  if (secure !== undefined && !given('cert-file') && !given('key-file') && given('auto-tls') !== 'true') {
     throw new Error(
       `TLS key/cert (--cert-file, --key-file) must be provided for client url ${secure} with HTTPS scheme`,
     );

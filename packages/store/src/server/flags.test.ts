@@ -1,11 +1,13 @@
 import { parseFlags } from '@wherry/daemon';
 import { expect, test } from 'vitest';
-import { checkTlsFlags, flags } from './flags.ts';
+import { flags } from './flags.ts';
+import { checkTlsFlags } from './tls-flags.ts';
 
 const check = (...args) => checkTlsFlags(parseFlags(flags, ['--data-dir=d', ...args]));
 
 test('an http:// URL does not do away with certificates', () => {
   expect(() => check('--listen-client-urls=http://127.0.0.1:1')).toThrow('--trusted-ca-file is required');
+  expect(() => check('--initial-cluster=a=http://a:1')).toThrow('the store supports only https');
 });
 
 test.each(['http://127.0.0.1:1', 'http://[::1]:1', 'http://localhost:1'])('--unsafe-no-tls serves %s', (url) => {

@@ -1,10 +1,10 @@
-import { bugFlag, FlagError, type FlagSpec, type FlagValues } from '@wherry/daemon';
+import { bugFlag, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { INITIAL_CLUSTER_TOKEN } from '../replica/identity.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { PROGRESS_INTERVAL_MS, REQUEST_BYTES_MAX, TXN_OPS_MAX } from '../schema/limits.ts';
 
-/** Flag names are etcd's, apart from `--unsafe-no-tls`. Without that one, every client needs a certificate. */
+/** Flag names are etcd's, apart from `--unsafe-no-tls`. Without that one or `--stand-in`, every client needs a certificate. */
 export const flags = {
   name: { kind: 'string', default: 'default', help: 'human-readable name of this member' },
   'data-dir': { kind: 'string', help: 'directory of the log and the snapshots' },
@@ -44,12 +44,18 @@ export const flags = {
   'cert-file': { kind: 'string', optional: true, help: 'server certificate for clients' },
   'key-file': { kind: 'string', optional: true, help: 'private key of --cert-file' },
   'trusted-ca-file': { kind: 'string', optional: true, help: 'CA that must have signed client certificates' },
-  'client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
+  'client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; so does a CA' },
+  'auto-tls': {
+    kind: 'boolean',
+    default: false,
+    help: 'with --stand-in and no --cert-file: serve anyone, self-signed',
+  },
   'peer-cert-file': { kind: 'string', optional: true, help: 'certificate for peer connections' },
   'peer-key-file': { kind: 'string', optional: true, help: 'private key of --peer-cert-file' },
   'peer-trusted-ca-file': { kind: 'string', optional: true, help: 'CA that must have signed peer certificates' },
   'peer-cert-allowed-cn': { kind: 'string', optional: true, help: 'common name required in peer certificates' },
-  'peer-client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; cannot be turned off' },
+  'peer-client-cert-auth': { kind: 'boolean', default: true, help: 'require certificates; so does a CA' },
+  'peer-auto-tls': { kind: 'boolean', default: false, help: '--auto-tls for peers' },
   'heartbeat-interval': {
     kind: 'integer',
     default: replicaDefaults.heartbeatMs,
@@ -162,11 +168,17 @@ export const flags = {
   },
   'tls-min-version': {
     kind: 'string',
-    optional: true,
+    default: 'TLS1.3',
     choices: ['TLS1.2', 'TLS1.3'],
-    help: 'always met: only TLS 1.3 is served',
+    help: 'oldest version of TLS that is served',
   },
-  'cipher-suites': { kind: 'list', default: [], help: 'always met: it restricts TLS 1.2, which is not served' },
+  'tls-max-version': {
+    kind: 'string',
+    default: 'TLS1.3',
+    choices: ['TLS1.2', 'TLS1.3'],
+    help: 'newest version of TLS',
+  },
+  'cipher-suites': { kind: 'list', default: [], help: "cipher suites to allow with TLS 1.2, by IANA's names" },
   'log-level': {
     kind: 'string',
     default: 'info',
@@ -207,45 +219,5 @@ export function checkFlags(values: StoreFlags): void {
 export function warningsOf(values: StoreFlags): readonly string[] {
   const bytes = values['max-request-bytes'];
   const ofLimit = `--max-request-bytes=${bytes} has no effect: a request has at most ${REQUEST_BYTES_MAX} bytes`;
-  return [...tlsWarnings(values), ...(bytes > REQUEST_BYTES_MAX ? [ofLimit] : [])];
-}
-
-function tlsWarnings(values: StoreFlags): readonly string[] {
-  if (values['unsafe-no-tls']) return ['--unsafe-no-tls: every user of this machine can read and change the data'];
-  // etcd too requires certificates whenever it has a CA.
-  const off = (['client-cert-auth', 'peer-client-cert-auth'] as const).filter((name) => !values[name]);
-  return off.map((name) => `--${name}=false has no effect: every client needs a certificate from the trusted CA`);
-}
-
-export const certificateFlags = [
-  'cert-file',
-  'key-file',
-  'trusted-ca-file',
-  'peer-cert-file',
-  'peer-key-file',
-  'peer-trusted-ca-file',
-] as const;
-
-/** @throws FlagError unless a member has all certificates, or has none and cannot be reached from another host */
-export function checkTlsFlags(values: StoreFlags): void {
-  const problems = values['unsafe-no-tls'] ? problemsWithoutTls(values) : missingCertificates(values);
-  if (problems.length > 0) throw new FlagError(problems);
-}
-
-function missingCertificates(values: StoreFlags): readonly string[] {
-  const missing = certificateFlags.filter((name) => values[name] === undefined);
-  return missing.map((name) => `--${name} is required: ${flags[name].help}`);
-}
-
-const plainLoopbackUrl = /^http:\/\/(127\.\d+\.\d+\.\d+|\[::1\]|localhost):\d+\/?$/;
-
-function problemsWithoutTls(values: StoreFlags): readonly string[] {
-  const given: string[] = certificateFlags.filter((name) => values[name] !== undefined);
-  if (values['initial-cluster']?.some((member) => !member.startsWith(`${values.name}=http://`)))
-    given.push('initial-cluster');
-  const exposed = values['listen-client-urls'].filter((url) => !plainLoopbackUrl.test(url));
-  return [
-    ...given.map((name) => `Cannot use --${name} with --unsafe-no-tls`),
-    ...exposed.map((url) => `Cannot listen on ${url} with --unsafe-no-tls: it must look like http://127.0.0.1:2379`),
-  ];
+  return bytes > REQUEST_BYTES_MAX ? [ofLimit] : [];
 }

@@ -20,8 +20,6 @@ export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
   readonly peers: PeerNetwork;
   /** Lets the simulation observe and lose single Raft messages. */
   wrapPeers?(peers: Peers): Peers;
-  /** The scheme of the URLs that `listenForClients` serves; https if absent. */
-  readonly clientScheme?: 'http';
   listenForClients(address: Address, member: RunningMember): Promise<Listener>;
 }
 

@@ -2,21 +2,27 @@ import { type FixedFlags, fixedLimit, type LogLevel, platformName, type StandIn 
 import { formatDuration, parseDuration } from '@wherry/formats';
 import { ETCD_VERSION, GRPC_CALLS_MAX, GRPC_PING_INTERVAL_MS_MIN } from '../schema/limits.ts';
 import { checkAsEtcd } from './etcd-refusals.ts';
-import { certificateFlags, type StoreFlags } from './flags.ts';
+import type { StoreFlags } from './flags.ts';
+import { certificateFlags, plainLoopbackUrl } from './tls-flags.ts';
+
+const securingFlags = ['auto-tls', 'peer-auto-tls', 'peer-cert-allowed-cn'];
 
 export const standIn: StandIn = {
   program: 'etcd',
   defaults({ texts }) {
-    const restricting = [...certificateFlags, 'peer-cert-allowed-cn'].some((name) => texts.has(name));
-    const hasTls = restricting || texts.get('client-cert-auth')?.at(-1) === 'true';
+    const needsPeersOrTls = [...certificateFlags, ...securingFlags, 'initial-cluster'].some((name) => texts.has(name));
+    const clientUrls = (texts.get('listen-client-urls') ?? []).flatMap((text) => text.split(','));
+    const requires = (side: string): boolean => Boolean(texts.get(`${side}trusted-ca-file`)?.at(-1));
     return {
       'data-dir': `${texts.get('name')?.at(-1) ?? 'default'}.etcd`,
       'watch-progress-notify-interval': 600_000,
-      ...(!hasTls && {
-        'unsafe-no-tls': true,
-        'listen-client-urls': ['http://localhost:2379'],
-        'listen-peer-urls': ['http://localhost:2380'],
-      }),
+      'listen-client-urls': ['http://localhost:2379'],
+      'listen-peer-urls': ['http://localhost:2380'],
+      'client-cert-auth': requires(''),
+      'peer-client-cert-auth': requires('peer-'),
+      'tls-min-version': 'TLS1.2',
+      // Such a member, as test suites start it, opens no port for peers.
+      'unsafe-no-tls': !needsPeersOrTls && clientUrls.every((url) => plainLoopbackUrl.test(url)),
     };
   },
   check: checkAsEtcd,
@@ -67,6 +73,7 @@ export const fixedFlags: FixedFlags = {
     logger: 'zap',
     'max-snapshots': 5,
     'max-wals': 5,
+    'self-signed-cert-validity': 1,
     'socket-reuse-address': true,
     'socket-reuse-port': false,
     'strict-reconfig-check': true,
@@ -86,7 +93,6 @@ export const fixedFlags: FixedFlags = {
     'max-learners': fixedLimit(1),
   },
   refused: {
-    'auto-tls': false,
     'client-cert-allowed-hostname': '',
     'client-cert-file': '',
     'client-crl-file': '',
@@ -101,14 +107,12 @@ export const fixedFlags: FixedFlags = {
     'force-new-cluster-bump-amount': 0,
     'host-whitelist': '*',
     'listen-client-http-urls': '',
-    'peer-auto-tls': false,
     'peer-cert-allowed-hostname': '',
     'peer-client-cert-file': '',
     'peer-client-key-file': '',
     'peer-crl-file': '',
     'peer-skip-client-san-verification': true,
     proxy: 'off',
-    'tls-max-version': 'TLS1.3',
     'wal-dir': '',
   },
 };

@@ -211,6 +211,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       random,
       logger,
       alarmsNeedQuorum: options.startsAsEtcd,
+      allowsPlainPeers: options.startsAsEtcd,
     });
     const corruption = new CorruptionChecker({ replica, hashes, callPeer, clock, logger });
     hub.onRequest(
@@ -243,7 +244,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const clients: Listener[] = [];
     opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await platform.listenForClients(addressOf(url, platform.clientScheme), member);
+      const listener = await platform.listenForClients(addressOf(url), member);
       opened.push(() => listener.close());
       clients.push(listener);
     }
@@ -272,10 +273,7 @@ function openPeers(
     hidesEmptyLog: options.startsAsEtcd,
     probesListedUrls: options.startsAsEtcd,
     flagUrls: new Map(options.startsAsEtcd ? [] : options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
-    listen: addressOf(
-      options.listenPeerUrl,
-      options.listenPeerUrl.startsWith('http:') ? platform.clientScheme : 'https',
-    ),
+    listen: addressOf(options.listenPeerUrl),
     network: platform.peers,
     clock,
     logger,

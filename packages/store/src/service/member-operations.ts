@@ -4,7 +4,7 @@ import { votersOf } from '../raft/quorum.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
 import type { Member } from '../replica/cluster-state.ts';
 import type { CommandResponse } from '../replica/command.ts';
-import { isValidUrl } from '../replica/identity.ts';
+import { isAddress, isValidUrl } from '../replica/identity.ts';
 import type { Reconfiguration } from '../replica/reconfiguration.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { StatusResponse } from '../schema/messages.ts';
@@ -39,6 +39,8 @@ export interface MemberOperationsParts {
   readonly logger: Logger;
   /** As in etcd, only a member with a quorum lists the alarms. */
   readonly alarmsNeedQuorum?: boolean | undefined;
+  /** As in etcd, a peer URL may be http://. */
+  readonly allowsPlainPeers?: boolean | undefined;
 }
 
 /**
@@ -163,7 +165,7 @@ export class MemberOperations implements ClusterOperations {
   async #add(peerUrls: readonly string[], isLearner: boolean): Promise<ChangeResult | Refusal> {
     const { replica, random } = this.#parts;
     const { learners } = replica.raft.inspect.configuration;
-    if (!areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
+    if (!this.#areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
     if (isLearner && learners.length >= LEARNERS_MAX) return { refused: 'tooManyLearners' };
     if (this.#urlsInUse(undefined, peerUrls)) return { refused: 'peerUrlExists' };
     const refusal = isLearner ? undefined : mayAddVoter(replica);
@@ -176,7 +178,7 @@ export class MemberOperations implements ClusterOperations {
   async #update(id: NodeId, peerUrls: readonly string[]): Promise<ChangeResult | Refusal> {
     const known = this.#parts.replica.cluster.member(id);
     if (known === undefined) return { refused: 'memberNotFound' };
-    if (!areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
+    if (!this.#areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
     if (this.#urlsInUse(id, peerUrls)) return { refused: 'peerUrlExists' };
     const outcome = await this.#command({ kind: 'memberAttributes', request: { ...known, peerUrls } });
     return isRefusal(outcome) ? outcome : { id, members: this.#members() };
@@ -202,6 +204,10 @@ export class MemberOperations implements ClusterOperations {
       .filter((id) => inspect.connected.has(id))
       .sort((a, b) => matchOf(b) - matchOf(a));
     return successor === undefined ? { refused: 'unhealthy' } : this.moveLeader(successor);
+  }
+
+  #areValidPeerUrls(urls: readonly string[]): boolean {
+    return urls.length > 0 && urls.every(this.#parts.allowsPlainPeers ? isAddress : isValidUrl);
   }
 
   #urlsInUse(id: NodeId | undefined, urls: readonly string[]): boolean {
@@ -238,8 +244,4 @@ export class MemberOperations implements ClusterOperations {
 
 function singleChange(kind: 'addVoter' | 'addLearner' | 'remove', id: NodeId): Reconfiguration['change'] {
   return { transition: 'auto', changes: [{ kind, id }] };
-}
-
-function areValidPeerUrls(urls: readonly string[]): boolean {
-  return urls.length > 0 && urls.every(isValidUrl);
 }

@@ -21,6 +21,18 @@ export interface TlsFiles extends KeyPair {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
+  /** The server asks for no certificate. */
+  readonly isOpen?: boolean;
+  /** The own certificate was generated, so the client does not verify the server's. */
+  readonly isSelfSigned?: boolean;
+  /** By default only TLS 1.3 is served. */
+  readonly policy?: Pick<TlsOptions, 'minVersion' | 'maxVersion' | 'ciphers'>;
+}
+
+/** @throws Error with etcd's message if there are none */
+export function requireTls(tls: TlsFiles | undefined, address: string): TlsFiles {
+  if (tls === undefined) throw new Error(`cannot listen on TLS for ${address}: KeyFile and CertFile are not presented`);
+  return tls;
 }
 
 export interface Listener {
@@ -40,7 +52,7 @@ export async function listen(
 }
 
 /**
- * A TLS 1.3 server that closes the connections of clients without a certificate from the CA, before it reads from them.
+ * A TLS server that closes the connections of clients without a certificate from the CA, before it reads from them.
  * @param refused gets the log fields that say why
  */
 export function mutualTlsServer(
@@ -51,14 +63,16 @@ export function mutualTlsServer(
 ): Server {
   const optionsOf = (pair: TlsFiles): TlsOptions => ({
     ...serverOptions(pair),
-    requestCert: true,
+    requestCert: !tls.isOpen,
     minVersion: 'TLSv1.3',
+    ...tls.policy,
     ...options,
   });
   const report = ({ remoteAddress: remote, remotePort = 0 }: Socket, message: string, more: LogFields = {}): void =>
     refused({ err: new Error(message), ...more, remote, 'remote-addr': remote && formatHostPort(remote, remotePort) });
   const alerts = new TlsAlerts('server');
   const server = createServer(optionsOf(tls), (socket) => {
+    if (tls.isOpen) return accept(socket, '');
     const certificate = clientCertificate(socket, tls.ca);
     if (certificate.kind === 'trusted') return accept(socket, certificate.commonName);
     const certificateError = certificate.kind === 'none' ? NO_CERTIFICATE : certificate.reason;
