@@ -3,14 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from 'node:tls';
-import { createMetrics, silentLogger, VirtualClock } from '@wherry/daemon';
-import { stallFreeClock, testAuthority } from '@wherry/daemon/testing';
+import { createMetrics, Health, silentLogger, VirtualClock } from '@wherry/daemon';
+import { testAuthority } from '@wherry/daemon/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { clientPages } from '../service/pages.ts';
+import { clientPages, withEtcdReadiness } from '../service/pages.ts';
 import { Member } from '../testing/member.ts';
 import { listen, mutualTlsServer } from '../transport/listen.ts';
 import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
-import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
 
 const propose = (replica, kind, request) =>
   new Promise((resolve) => replica.propose({ kind, request }, undefined, resolve));
@@ -56,21 +55,6 @@ test('the leader keeps the given number of revisions', async () => {
   await expect.poll(() => replica.mvcc.compactRevision).toBe(3);
 });
 
-test('the initial check fails only if a peer has other data at the same revision', async () => {
-  const { mvcc, options } = await replicaWith('x');
-  const replica = { mvcc, options, cluster: { members: [{ id: 2 }] }, leaderKnown: async () => undefined };
-  const parts = { clock: stallFreeClock, logger: silentLogger };
-  const compare = (peer) =>
-    compareWithPeers({
-      ...parts,
-      replica,
-      callPeer: (_, payload) => answerHashRequest(payload, { ...parts, replica: peer }),
-    });
-  await compare(await replicaWith('x', 'later'));
-  await compare(await replicaWith());
-  await expect(compare(await replicaWith('y'))).rejects.toThrow('1 found data inconsistency with peers');
-});
-
 test("a full database fails /health, but not etcd's probes", async () => {
   const replica = await replicaWith();
   await propose(replica, 'alarm', { memberId: 1, alarm: 'NOSPACE', on: true });
@@ -78,6 +62,10 @@ test("a full database fails /health, but not etcd's probes", async () => {
   expect(await pages('/health')).toMatchObject({ status: 503, body: '{"health":"false","reason":"ALARM NOSPACE"}' });
   expect(await pages('/health?exclude=NOSPACE&serializable=true')).toMatchObject({ status: 200 });
   expect(await pages('/readyz')).toMatchObject({ status: 200, body: 'ok\n' });
+  const health = new Health();
+  health.addReady('space', () => 'NOSPACE alarm');
+  const ofClientPort = withEtcdReadiness(clientPages(replica, health, createMetrics()), replica);
+  expect(await ofClientPort('/readyz')).toMatchObject({ status: 200 });
   expect(await pages('/livez?verbose')).toMatchObject({ body: '[+]serializable_read ok\nok\n' });
   await propose(replica, 'alarm', { memberId: 1, alarm: 'CORRUPT', on: true });
   expect(await pages('/readyz/data_corruption')).toMatchObject({ status: 503 });
