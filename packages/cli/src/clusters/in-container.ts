@@ -22,7 +22,15 @@ export function inContainer(target: Target, record: ContainerRecord): Cluster {
     down: host.down,
     status: host.status,
     doctor: host.doctor,
-    console: host.console,
+    async console({ name, port = 0, open }) {
+      // The link is all that the command prints to stdout.
+      const onOutput = async (bytes: Buffer) => {
+        await context.terminal.write(bytes);
+        const [link] = /^http:\/\/127\.0\.0\.1:\d+\/\w+\/$/m.exec(String(bytes)) ?? [];
+        if (link !== undefined && open) await (await import('../console/run-console.ts')).showLink(context, link);
+      };
+      await inside({ words: ['console', '--name', name], pagePort: port, changes: 'runs', onOutput });
+    },
     why: () => inside(),
     applyAddons: host.applyAddons,
     join: host.join,

@@ -41,7 +41,9 @@ export function onMachines(target: Target, command: Command): Cluster {
     },
     console: async (flags) => (await import('../machines/console.ts')).runMachineConsole(await withEngine(), flags),
     why: host.why,
-    applyAddons: instead('run "kubeadm init phase addon all --config /etc/kubernetes/kubeadm.yaml"'),
+    applyAddons: instead(
+      'run "kubeadm init phase addon all --config /etc/kubernetes/kubeadm.yaml", and "kubectl apply -f /etc/kubernetes/addons"',
+    ),
     join: instead('run "kubeadm token create --print-join-command"'),
     reset: instead('run "kubeadm reset"'),
     store: () => ({
@@ -67,9 +69,9 @@ export function onMachines(target: Target, command: Command): Cluster {
       throw new Exit(await (await import('../machines/shell.ts')).runShell(context, layout, node, words));
     },
 
-    makeSamples: async () => (await images()).makeSamples(context, name),
-    loadImage: async (source) => (await images()).loadImage(context, name, source),
-    importFolder: async (...args) => (await images()).importFolder(context, name, ...args),
+    makeSamples: async () => (await images()).makeSamples(await machines()),
+    loadImage: async (source) => (await images()).loadImage(await machines(), source),
+    importFolder: async (...args) => (await images()).importFolder(await machines(), ...args),
 
     addFault: async (kind, targets, flags) =>
       host.addFault(kind, targets, { ...flags, site: await faultSite(withEngine) }),

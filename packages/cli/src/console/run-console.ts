@@ -1,11 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import type { ApiClient } from '@wherry/client';
 import { type ConsoleCluster, consoleServer, Monitor } from '@wherry/console';
-import { describeError, Exit } from '@wherry/kubectl/failure';
+import { describeError } from '@wherry/kubectl/failure';
 import { reloadingClient } from '@wherry/lab';
 import { MITIGATED_NOTE } from '@wherry/presets';
 import { programFile } from '../bundles/programs.ts';
-import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { openBrowser } from '../lab/open-browser.ts';
 import { servePage } from '../lab/serve-page.ts';
@@ -22,21 +21,7 @@ export interface ConsoleFlags {
 
 /** `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it. */
 export async function runConsole(context: Context, flags: ConsoleFlags): Promise<void> {
-  const { name, port = 0, open } = flags;
-  const { terminal } = context;
-  const layout = clusterLayout(context.home, name);
-  const record = readContainerRecord(layout);
-  if (record !== undefined) {
-    const { forward } = await import('../container/forward.ts');
-    // The link is all that the command prints to stdout.
-    const onOutput = async (bytes: Buffer) => {
-      await terminal.write(bytes);
-      const [link] = /^http:\/\/127\.0\.0\.1:\d+\/\w+\/$/m.exec(String(bytes)) ?? [];
-      if (link !== undefined && open) await show(context, link);
-    };
-    const command = { words: ['console', '--name', name], pagePort: port, changes: 'runs', onOutput } as const;
-    throw new Exit(await forward(context, layout, record, command));
-  }
+  const layout = clusterLayout(context.home, flags.name);
   const { failures } = requireConfig(layout);
   const note = failures === 'upstream' ? undefined : MITIGATED_NOTE;
   await serveConsole(context, layout, flags, (client) => consoleCluster(context, layout, client), note);
@@ -60,13 +45,13 @@ export async function serveConsole(
     terminal.out(link);
     terminal.err(`The console of cluster "${name}". Whoever has this link is its administrator. Press Ctrl-C to stop.`);
     if (note !== undefined) terminal.err(note);
-    await Promise.all([monitor.run(signal), open && show(context, link)]);
+    await Promise.all([monitor.run(signal), open && showLink(context, link)]);
   } finally {
     await client.close();
   }
 }
 
 /** Without a browser the link is still of use. */
-async function show(context: Context, link: string): Promise<void> {
+export async function showLink(context: Context, link: string): Promise<void> {
   await openBrowser(context, link).catch((error: unknown) => context.terminal.err(describeError(error)));
 }

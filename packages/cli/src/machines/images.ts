@@ -1,13 +1,13 @@
-// `wherry image` for machines, with the signatures of operations/image.ts. Each machine's containerd has its own images.
-import { createReadStream, existsSync, statSync } from 'node:fs';
+// `wherry image` for machines. Each machine's containerd has its own images.
+import { createReadStream } from 'node:fs';
 import { Readable } from 'node:stream';
 import { architectureOf, imageArchive } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { engineVersion } from '../engine/docker.ts';
-import { engineImage, folderImage, type ImportOptions } from '../operations/image.ts';
+import { engineImage, folderImage, type ImportOptions, isArchiveFile } from '../operations/image.ts';
 import { hasRecord } from '../state/folder-contents.ts';
-import { type ClusterLayout, clusterLayout } from '../state/layout.ts';
+import type { ClusterLayout } from '../state/layout.ts';
 import { SCRIPTS } from './installer/paths.ts';
 import type { Machine } from './machine.ts';
 import { MachineCluster } from './machine-cluster.ts';
@@ -18,30 +18,26 @@ export async function hasRunningMachines(context: Context, layout: ClusterLayout
   return (await engineVersion(cluster.record.engine.host)) !== undefined && (await cluster.running()).length > 0;
 }
 
-export async function makeSamples(context: Context, name: string): Promise<void> {
-  const machines = await receivers(new MachineCluster(context, clusterLayout(context.home, name)));
+export async function makeSamples(cluster: MachineCluster): Promise<void> {
+  const machines = await receivers(cluster);
   await Promise.all(machines.map((machine) => machine.run([`${SCRIPTS}/import-images.sh`])));
-  context.terminal.out(`The sample images are on ${namesOf(machines)}`);
+  cluster.context.terminal.out(`The sample images are on ${namesOf(machines)}`);
 }
 
 /** @param source a file path or, if there is no such file, an image name */
-export async function loadImage(context: Context, name: string, source: string): Promise<void> {
-  const cluster = new MachineCluster(context, clusterLayout(context.home, name));
-  const isArchive = existsSync(source) && !statSync(source).isDirectory();
-  const image = isArchive ? undefined : await engineImage(cluster.record.engine, source);
+export async function loadImage(cluster: MachineCluster, source: string): Promise<void> {
+  const image = isArchiveFile(source) ? undefined : await engineImage(cluster.record.engine, source);
   await load(cluster, source, async () =>
     image === undefined ? createReadStream(source) : Readable.from(await image.get()),
   );
 }
 
 export async function importFolder(
-  context: Context,
-  name: string,
+  cluster: MachineCluster,
   folder: string,
   reference: string,
   options: ImportOptions,
 ): Promise<void> {
-  const cluster = new MachineCluster(context, clusterLayout(context.home, name));
   const architecture = architectureOf((await cluster.docker.version()).Arch);
   const pieces = await imageArchive([folderImage(folder, reference, options)], architecture);
   await load(cluster, reference, async () => Readable.from(pieces));

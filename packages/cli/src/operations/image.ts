@@ -27,13 +27,15 @@ export async function makeSamples(context: Context, cluster: string): Promise<vo
     context.terminal.out(`${reference} ${built.has(reference) ? 'made' : 'is there already'}`);
 }
 
+/** An image is often named like the folder that it was built from. */
+export const isArchiveFile = (source: string): boolean => existsSync(source) && !statSync(source).isDirectory();
+
 /**
  * Loads a `docker save` archive, or an image from the user's engine, into the nodes' engine.
  * @param source a file path or, if there is no such file, an image name
  */
 export async function loadImage(context: Context, cluster: string, source: string): Promise<void> {
-  // An image is often named like the folder that it was built from.
-  const isArchive = existsSync(source) && !statSync(source).isDirectory();
+  const isArchive = isArchiveFile(source);
   const own = containerdCluster(context, cluster);
   if (own !== undefined) {
     const archive = isArchive
