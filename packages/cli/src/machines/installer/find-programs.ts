@@ -1,7 +1,7 @@
 import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
-import { findSystemProgram, isExecutable } from '@wherry/daemon';
+import { findSystemProgram, isExecutable, writeAtomically } from '@wherry/daemon';
 import { type Architecture, architectureOf } from '@wherry/images';
 import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
@@ -75,7 +75,7 @@ export async function findOutsidePrograms(
           `continuing without ${program}, which cannot be fetched. ${file} says why; remove it to try again`,
         );
       await mkdir(dirname(file), { recursive: true });
-      await writeFile(file, `${describeError(cause)}\n`);
+      await writeAtomically(file, `${describeError(cause)}\n`);
     }
   }
 
