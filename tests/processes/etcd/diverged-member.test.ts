@@ -1,5 +1,5 @@
 // etcd's page "Data Corruption", on the store and on etcd 3.5.
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Etcdctl } from '../../harness/etcdctl.ts';
@@ -87,4 +87,28 @@ describe.each(Object.entries(programs))('%s', (_, make) => {
     await isAlarmed();
     await logs('failed compaction hash check');
   });
+});
+
+// etcd replays its WAL instead, which lacks the keys of a restored backup.
+it("the store takes the leader's data once member/snap is moved away, and keeps its own without a leader", async () => {
+  const store = await programs['the store'](['--experimental-corrupt-check-time=1s']);
+  const { ctl, diverged, logs, isAlarmed } = await divergedCluster(store);
+  const purge = async (copy) => {
+    await store.stop(DIVERGED, 'SIGKILL');
+    await rename(join(store.folder, 'store-3/member/snap'), join(store.folder, copy));
+    store.start(DIVERGED, '--initial-cluster-state=existing');
+  };
+  const value = () => eventually('it serves', () => diverged.lines('get', 'key'));
+  store.start(DIVERGED);
+  await isAlarmed();
+  await purge('first');
+  expect(await value()).toEqual(['key', 'right']);
+  await ctl.lines('alarm', 'disarm');
+  await diverged.lines('put', 'key', 'later');
+
+  await Promise.all([0, 1].map((index) => store.stop(index, 'SIGKILL')));
+  await purge('second');
+  await logs('no leader has sent a snapshot; keeping the data');
+  store.start(0);
+  expect(await value()).toEqual(['key', 'later']);
 });

@@ -293,6 +293,19 @@ export class Replica {
     else if (this.#reads.add(answer)) this.#loop.scheduleFlush();
   }
 
+  /**
+   * Sends a snapshot of the present state to a member that has asked for one.
+   * @returns false if this member is not the leader
+   */
+  sendState(to: NodeId): boolean {
+    if (!this.isLeader || this.#stop.signal.aborted) return false;
+    if (!this.#snapshots.taking && this.applied > this.#snapshots.last) this.#guard(() => this.#takeSnapshot());
+    const envelope = { from: this.options.memberId, to, term: this.#raft.term };
+    const { snapshot } = this.#raft.inspect.log;
+    void this.#snapshotTransfers.sendOnceTaken({ ...envelope, kind: 'installSnapshot', snapshot });
+    return true;
+  }
+
   /** Transfers leadership to another member. */
   transfer(to: NodeId): void {
     this.#step({ kind: 'transfer', to });

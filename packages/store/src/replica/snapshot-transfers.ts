@@ -60,6 +60,12 @@ export class SnapshotTransfers {
     step({ kind: 'snapshotSent', peer: message.to, delivered });
   }
 
+  /** Sends the snapshot that is being taken, or else the newest. */
+  async sendOnceTaken(message: MessageOf<'installSnapshot'>): Promise<void> {
+    await this.#taking;
+    if (!this.#parts.stop.aborted) await this.send(message);
+  }
+
   async receive(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> {
     const { snapshots, step, fatal } = this.#parts;
     const state = await snapshots.receive(message.snapshot, chunks).catch((error: unknown) => {

@@ -75,6 +75,11 @@ export class Snapshots {
     return this.#taking;
   }
 
+  /** The index of the newest snapshot. */
+  get last(): LogIndex {
+    return this.#last;
+  }
+
   isDue(applied: LogIndex, stateBytes: number): boolean {
     if (this.#taking || this.#receiving || applied <= this.#last) return false;
     if (this.#diskFullRetry !== undefined) {

@@ -1,9 +1,10 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Logger, systemClock, systemRandom } from '@wherry/daemon';
-import { listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
+import { ETCD_SNAP, listed, MEMBER, readContents, SLABS } from '../directory/contents.ts';
 import { lockDirectory, waitForDirectory } from '../directory/data-lock.ts';
 import { guardAgainstEtcd } from '../directory/etcd-guard.ts';
+import { createSnap, isPurged, keepsSnap } from '../directory/purge-mark.ts';
 import type { ClusterFlags } from '../replica/identity.ts';
 import { type Disk, isDiskFull } from '../wal/disk.ts';
 import { openRealDisk } from '../wal/real-disk.ts';
@@ -39,8 +40,9 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
       if (kind === 'etcd') await importRestored(real, flags, logger);
       else await finishImport(real);
     }
-    await guardUnlessFull(real, logger);
-    if (leftByEtcd.length > 0) {
+    const isPurging = kind === 'own' && isPurged(real.path);
+    await guardUnlessFull(real, startsAsEtcd === true && !isPurging, logger);
+    if (leftByEtcd.some((name) => name !== join(MEMBER, ETCD_SNAP) || !keepsSnap(real.path))) {
       const fields = { dataDir, files: listed(leftByEtcd) };
       logger.warn(fields, 'etcd was started in this data directory; ignoring its empty files, which can be removed');
     }
@@ -49,7 +51,8 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
     await rm(join(dataDir, SLABS), { recursive: true, force: true });
     const files = new RealSlabFiles(join(real.path, SLABS), logger, onFatal);
     const disk = skipsSync ? withoutSync(real) : real;
-    return { disk, files, mayBlock: true, close: () => files.close().then(unlock) };
+    const endPurge = isPurging ? () => guardUnlessFull(real, true, logger) : undefined;
+    return { disk, files, mayBlock: true, endPurge, close: () => files.close().then(unlock) };
   } catch (error) {
     await unlock();
     throw error;
@@ -57,9 +60,10 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
 }
 
 /** A member must start on a full disk, so that keys can be deleted. */
-async function guardUnlessFull(disk: Disk, logger: Logger): Promise<void> {
+async function guardUnlessFull(disk: Disk, withSnap: boolean, logger: Logger): Promise<void> {
   try {
     await guardAgainstEtcd(disk);
+    if (withSnap) await createSnap(disk);
   } catch (error) {
     if (!isDiskFull(error)) throw error;
     logger.warn({ err: error }, 'until the next start, nothing keeps etcd from starting empty in this data directory');

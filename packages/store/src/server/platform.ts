@@ -26,6 +26,8 @@ export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
 export interface MemberData extends Pick<ReplicaParts, 'disk' | 'files'> {
   /** See `ReplicaParts.mayBlock`. */
   readonly mayBlock: boolean;
+  /** Present if the operator has asked that the state be replaced. Call it once that has been attempted. */
+  readonly endPurge?: (() => Promise<void>) | undefined;
   close(): Promise<void>;
 }
 

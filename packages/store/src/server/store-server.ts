@@ -14,10 +14,11 @@ import { slowRanges } from '../diagnostics/slow-ranges.ts';
 import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
 import { forceNewCluster } from '../operator/force-new-cluster.ts';
 import { bootstrapAsEtcd, joinAsEtcd } from '../peer/etcd-bootstrap.ts';
+import { answerSnapshotRequest, fetchState } from '../peer/fetch-state.ts';
 import { bootstrapFromPeers, type JoiningParts } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
-import { addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
+import { type Address, addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
 import { Ticker } from '../replica/loop/ticker.ts';
 import { type ReplicaOptions, replicaDefaults, requestTimeoutMs } from '../replica/options.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
@@ -30,6 +31,7 @@ import { clientPages, withEtcdReadiness } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
+import type { Disk } from '../wal/disk.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import { isSegmentName, type WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
@@ -141,6 +143,10 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     if (options.forcesNewCluster && (await disk.list()).some(isSegmentName)) {
       await forceNewCluster(disk, await recover(), logger);
     }
+    if (data.endPurge !== undefined) {
+      await replaceState(options, disk, await recover(), parts);
+      await data.endPurge();
+    }
     const recovered = await recover();
     // No closure may refer to `recovered`: its entries would keep the whole WAL in memory.
     const { wal } = recovered;
@@ -215,7 +221,11 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     });
     const corruption = new CorruptionChecker({ replica, hashes, callPeer, clock, logger });
     hub.onRequest(
-      (payload) => cluster.answer(payload) ?? hashes.answer(payload, replica) ?? handleLeaseRequest(requests, payload),
+      (payload) =>
+        cluster.answer(payload) ??
+        hashes.answer(payload, replica) ??
+        answerSnapshotRequest(payload, replica) ??
+        handleLeaseRequest(requests, payload),
     );
     const onRequest = countRequests(metrics);
     const reports = healthReports(parts);
@@ -257,6 +267,31 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
   } catch (error) {
     await close();
     throw error;
+  }
+}
+
+/** Without a leader among the others the member keeps its data, which may be the only copy. */
+async function replaceState(
+  options: StoreServerOptions,
+  disk: Disk,
+  recovered: RecoveredMember,
+  parts: StoreServerParts,
+): Promise<void> {
+  const { clock, logger, platform } = parts;
+  const flagged = options.initialCluster.map(({ peerUrl }) => peerUrl);
+  const known = [...flagged, ...recovered.cluster.members.flatMap((member) => member.peerUrls)];
+  const peerUrls = [...new Set(known)].filter((url) => !options.advertisePeerUrls.includes(url));
+  let hub: PeerHub | undefined;
+  try {
+    hub = await openPeers(options, recovered, parts);
+    const connect = (address: Address) => platform.peers.connect(address);
+    if (await fetchState(recovered, { disk, hub, peerUrls, connect, clock, logger })) {
+      logger.info({}, "member/snap was removed; replaced the data with the leader's snapshot");
+    } else logger.warn({ peerUrls }, 'member/snap was removed, but no leader has sent a snapshot; keeping the data');
+  } finally {
+    await hub?.close();
+    recovered.mvcc.discard();
+    await recovered.wal.close();
   }
 }
 
