@@ -19,6 +19,7 @@ const exceptions = {
   'cli/src/host/limit-cgroup.ts': 'settings of cgroups',
   'cli/src/lab/sites/pod-faults.ts': 'settings of cgroups',
   'kubelet/src/cgroups': 'settings of cgroups',
+  'kubelet/src/host/host-checks.ts': 'settings of the kernel',
   'kubelet/src/network/kernel-plugin.ts': 'settings of the kernel',
   'kubelet/src/assembly/real-machine.ts': 'the last pod address: a hint, of which any contents will do',
   'kubelet/src/pods': 'files that are mounted into containers, and must keep their inodes',
