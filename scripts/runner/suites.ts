@@ -168,6 +168,7 @@ const full: Queue = [
     what: 'both API servers on one store write the same bytes',
     needsKubectl: true,
   },
+  { name: 'oracles/apiserver/flags', what: 'the flags of exercises on both API servers', needsKubectl: true },
   { name: 'oracles/files/all', what: 'every mistaken configuration file' },
   { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
   {

@@ -1,4 +1,4 @@
-import { checkRequestHeaderFlags } from '@wherry/client';
+import { checkHttp2Suites, checkRequestHeaderFlags } from '@wherry/client';
 import { runDaemon, tlsPolicyOf } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';
 import { nodePlatform } from './boot/node-platform.ts';
@@ -24,13 +24,24 @@ runDaemon({
   check(values) {
     if (values['etcd-servers'].length === 0) throw new Error('--etcd-servers must be specified');
     if (values['request-timeout'] <= 0) throw new Error('--request-timeout must be longer than 0');
+    if (
+      values['enable-priority-and-fairness'] &&
+      values['max-requests-inflight'] + values['max-mutating-requests-inflight'] === 0
+    ) {
+      throw new Error(
+        'invalid configuration: MaxRequestsInFlight=0 and MaxMutatingRequestsInFlight=0; they must add up to something positive',
+      );
+    }
     tlsPolicyOf(values);
     checkRequestHeaderFlags(values);
     checkPublishedValues(values);
     return readRuntimeConfig(values['runtime-config']).warnings;
   },
   start: async (values, host) => {
-    if (host.standsIn) await ensureCertificate(values, host);
+    if (host.standsIn) {
+      checkHttp2Suites(values);
+      await ensureCertificate(values, host);
+    }
     await startApiserver(values, host, nodePlatform(host));
   },
 });

@@ -30,6 +30,7 @@ export const standIn: StandIn = {
       'etcd-servers': [],
       'kubelet-preferred-address-types': ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP'],
       'livez-grace-period': 0,
+      profiling: true,
       'requestheader-allowed-names': [],
       'requestheader-extra-headers-prefix': [],
       'requestheader-group-headers': [],
@@ -106,7 +107,7 @@ export const restrictingGates: Readonly<Record<string, boolean>> = {
 
 export const fixedFlags: FixedFlags = {
   ignored: {
-    ...omit(fixedServerFlags.ignored, 'emulated-version', 'min-compatibility-version'),
+    ...omit(fixedServerFlags.ignored, 'emulated-version', 'min-compatibility-version', 'profiling'),
     'apiserver-count': 1,
     'audit-log-batch-buffer-size': 10000,
     'audit-log-batch-max-size': 1,
@@ -137,7 +138,6 @@ export const fixedFlags: FixedFlags = {
     'peer-advertise-port': '',
     'peer-ca-file': '',
     'runtime-config-emulation-forward-compatible': false,
-    'service-account-lookup': true,
     'shutdown-send-retry-after': false,
     'storage-initialization-timeout': '1m',
     'tracing-config-file': '',
@@ -149,11 +149,9 @@ export const fixedFlags: FixedFlags = {
     ...fixedServerFlags.refused,
     'admission-control': '',
     'audit-log-version': 'audit.k8s.io/v1',
-    'authorization-policy-file': '',
     'disable-http2-serving': false,
     'egress-selector-config-file': '',
     'etcd-servers-overrides': '',
-    'kubernetes-service-node-port': 0,
     'max-connection-bytes-per-sec': 0,
     'service-account-signing-endpoint': '',
   },

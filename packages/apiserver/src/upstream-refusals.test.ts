@@ -12,6 +12,7 @@ const check = (flag: string, text: string) => () => checkAsUpstream((name) => (n
 
 test.each([
   ['advertise-address', 'cp', 'failed to parse IP: "cp"'],
+  ['storage-media-type', 'json', '--storage-media-type "json" invalid, allowed values: application/json, '],
   ['secure-port', '0', 'It cannot be turned off with 0'],
   ['service-account-issuer', '', 'service-account-issuer is a required flag'],
   ['service-account-max-token-expiration', '1m', 'must be between 1 hour and 2^32 seconds'],

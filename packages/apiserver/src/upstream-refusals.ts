@@ -2,6 +2,7 @@
 import { FlagError, UsageError } from '@wherry/daemon';
 import { parseDuration, parseIp } from '@wherry/formats';
 import type { ApiserverFlags } from './boot/flags.ts';
+import { storageMediaTypes } from './cache/stored-object.ts';
 import { checkRegistered } from './resources/runtime-config.ts';
 
 const TOKEN_MS_MIN = 3_600_000;
@@ -21,6 +22,10 @@ export function checkAsUpstream(given: (name: string) => string | undefined): vo
   }
   const problems: string[] = [];
   if (!given('etcd-servers')) problems.push('--etcd-servers must be specified');
+  const mediaType = given('storage-media-type');
+  if (mediaType && !storageMediaTypes.some((known) => known === mediaType)) {
+    problems.push(`--storage-media-type "${mediaType}" invalid, allowed values: ${storageMediaTypes.join(', ')}`);
+  }
   if (given('secure-port') === '0') {
     problems.push('--secure-port 0 must be between 1 and 65535, inclusive. It cannot be turned off with 0');
   }

@@ -52,8 +52,14 @@ export { logPlan, type PlanRecord } from './plans/log-plan.ts';
 export { leaderConnections } from './platform/leader-connections.ts';
 export { nodePlatform } from './platform/node-platform.ts';
 export type { Platform } from './platform/platform.ts';
+export { nodeProfiles, type Profiles } from './platform/profiles.ts';
 export { serveSecurePort } from './platform/secure-port.ts';
-export { checkSecurePortFlags, fixedLeaderFlags, securePortFlags } from './platform/secure-port-flags.ts';
+export {
+  checkHttp2Suites,
+  checkSecurePortFlags,
+  fixedLeaderFlags,
+  securePortFlags,
+} from './platform/secure-port-flags.ts';
 export { pollUntil } from './poll/poll-until.ts';
 export { ownSlice } from './publish/endpoint-plan.ts';
 export { EndpointPublisher } from './publish/endpoint-publisher.ts';

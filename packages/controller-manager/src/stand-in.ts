@@ -3,7 +3,12 @@ import { type FixedFlags, fixedLimit, type StandIn } from '@wherry/daemon';
 
 export const standIn: StandIn = {
   program: 'kube-controller-manager',
-  defaults: () => ({ 'bind-address': ['0.0.0.0'], kubeconfig: '', 'authentication-tolerate-lookup-failure': false }),
+  defaults: () => ({
+    'bind-address': ['0.0.0.0'],
+    kubeconfig: '',
+    profiling: true,
+    'authentication-tolerate-lookup-failure': false,
+  }),
 };
 
 export const fixedFlags: FixedFlags = {

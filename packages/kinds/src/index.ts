@@ -2,6 +2,7 @@ export { scaleStrategy } from './autoscaling/scale.ts';
 export { strategyFor } from './built-in.ts';
 export { converterBetween } from './conversion/convert.ts';
 export { definitionToV1 } from './conversion/definition.ts';
+export { validateTolerations } from './core/scheduling/constraints.ts';
 export { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from './core/service/allocation.ts';
 export { type CustomResourceDecoder, customResourceDecoder } from './crd/custom-resource/decoder.ts';
 export { customResourceFacts } from './crd/custom-resource/field-facts.ts';

@@ -6,7 +6,7 @@ import { attemptsEndpoint } from './serving/attempts-endpoint.ts';
 
 runDaemon({
   name: NAME,
-  standIn: { program: 'kube-scheduler', defaults: () => ({ kubeconfig: '' }) },
+  standIn: { program: 'kube-scheduler', defaults: () => ({ kubeconfig: '', profiling: true }) },
   fixedFlags: {
     ignored: { ...fixedLeaderFlags.ignored, 'pod-max-in-unschedulable-pods-duration': '5m' },
     refused: { ...fixedLeaderFlags.refused, 'write-config-to': '' },

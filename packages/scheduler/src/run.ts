@@ -85,7 +85,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   health.addReadyzOnly('sched-handler-sync', isSynced);
   health.addReadyzOnly('shutdown', () => (scope.signal.aborted ? 'process is shutting down' : undefined));
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
-  await serveSecurePort(flags, host, platform, health, (clientCa) =>
+  await serveSecurePort({ ...flags, profiling: settings.profiling }, host, platform, health, (clientCa) =>
     platform.attemptsEndpoint?.(attempts, new DelegatedAccess(connection, clock), clientCa),
   );
   const { election } = settings;
@@ -114,6 +114,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
 interface Settings extends SchedulingSettings {
   readonly kubeconfig: string;
   readonly limit: RequestLimit | undefined;
+  readonly profiling: boolean;
   readonly election: { readonly enabled: boolean; readonly lease: LeaseSettings };
 }
 
@@ -164,6 +165,8 @@ async function settingsOf(
   return {
     kubeconfig,
     limit: schedulerLimit(flags, read?.configuration, host),
+    // kube-scheduler ignores --profiling too, and its default is true.
+    profiling: read?.configuration.enableProfiling ?? (read && host.standsIn ? true : flags.profiling),
     profiles: read?.profiles ?? [disabledGates?.size ? makeProfile({}, { disabledGates }) : defaultProfile],
     extenders: await platform.connectExtenders(extenders),
     limits: { ...QUEUE_LIMITS, ...read?.limits },

@@ -67,7 +67,7 @@ beforeAll(async () => {
     }),
   );
   const hardened =
-    '--bind-address=127.0.0.1 --profiling=false --tls-min-version=VersionTLS12 --tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384';
+    '--bind-address=127.0.0.1 --profiling=false --tls-min-version=VersionTLS12 --tls-cipher-suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256';
   start(
     'store',
     `--listen-client-urls=http://127.0.0.1:${etcdPort} --advertise-client-urls=http://127.0.0.1:${etcdPort}
@@ -109,15 +109,16 @@ test.each([
   ['API server', apiPort],
   ['scheduler', schedulerPort],
   ['manager', managerPort],
-])('the %s restricts ciphers, and its metrics also on loopback', async (_, port) => {
+])('the %s restricts ciphers, has no profiles, and guards its metrics also on loopback', async (_, port) => {
   const withAes = (name) => get(port, '/livez', { maxVersion: 'TLSv1.2', ciphers: `ECDHE-ECDSA-${name}` });
-  expect(await withAes('AES256-GCM-SHA384')).toMatchObject({ status: 200 });
-  await expect(withAes('AES128-GCM-SHA256')).rejects.toThrow('handshake failure');
+  expect(await withAes('AES128-GCM-SHA256')).toMatchObject({ status: 200 });
+  await expect(withAes('AES256-GCM-SHA384')).rejects.toThrow('handshake failure');
   expect(await (await fetch(`http://127.0.0.1:${port}`)).text()).toBe(
     'Client sent an HTTP request to an HTTPS server.\n',
   );
   expect(await get(port, '/metrics')).toMatchObject({ status: 403 });
   expect(await get(port, '/metrics', first.admin)).toMatchObject({ status: 200 });
+  expect(await get(port, '/debug/pprof/', first.admin)).toMatchObject({ status: 404 });
 });
 
 test('each new leader writes an Event', async () => {

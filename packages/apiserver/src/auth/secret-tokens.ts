@@ -23,9 +23,10 @@ const INVALID_SINCE = 'kubernetes.io/legacy-token-invalid-since';
  */
 export class SecretTokens {
   readonly #tokens: ServiceAccountTokens;
-  readonly #reader: ObjectReader;
+  readonly #reader: ObjectReader | undefined;
 
-  constructor(tokens: ServiceAccountTokens, reader: ObjectReader) {
+  /** @param reader undefined with --service-account-lookup=false: the signature alone then makes a token valid */
+  constructor(tokens: ServiceAccountTokens, reader: ObjectReader | undefined) {
     this.#tokens = tokens;
     this.#reader = reader;
   }
@@ -62,29 +63,8 @@ export class SecretTokens {
     if (claims.sub !== serviceAccountUser(namespace, name)) {
       return invalidToken('sub claim is invalid');
     }
-    const secret = await this.#reader.readFresh(resources.secrets, namespace, claim('secret.name'));
-    if (secret === undefined || secret.metadata?.deletionTimestamp !== undefined) {
-      return invalidToken('Token has been invalidated');
-    }
-    if (Buffer.from(secret.data?.['token'] ?? '', 'base64').toString() !== token) {
-      return invalidToken("Token does not match server's copy");
-    }
-    if (secret.metadata?.labels?.[INVALID_SINCE] !== undefined) {
-      const subject = `${namespace}/${claim('secret.name')} for service account ${namespace}/${name}`;
-      return invalidToken(
-        `the token in secret ${subject} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`,
-      );
-    }
-    const account = await this.#reader.readFresh(resources.serviceaccounts, namespace, name);
-    if (account === undefined) {
-      return invalidToken(notFound(resources.serviceaccounts, name).message);
-    }
-    if (account.metadata?.deletionTimestamp !== undefined) {
-      return invalidToken(`ServiceAccount ${namespace}/${name} has been deleted`);
-    }
-    if (account.metadata?.uid !== uid) {
-      return invalidToken(`ServiceAccount UID (${account.metadata.uid}) does not match claim (${uid})`);
-    }
+    const problem = this.#reader && (await lookUp(this.#reader, token, { namespace, name, uid }, claim('secret.name')));
+    if (problem !== undefined) return problem;
     const user = {
       name: claims.sub,
       uid,
@@ -93,4 +73,37 @@ export class SecretTokens {
     };
     return { kind: 'user', user, audiences: matching };
   }
+}
+
+/** @returns the refusal, unless the token's Secret and ServiceAccount are as they were when it was issued */
+async function lookUp(
+  reader: ObjectReader,
+  token: string,
+  { namespace, name, uid }: Readonly<Record<'namespace' | 'name' | 'uid', string>>,
+  secretName: string,
+): Promise<TokenResult | undefined> {
+  const secret = await reader.readFresh(resources.secrets, namespace, secretName);
+  if (secret === undefined || secret.metadata?.deletionTimestamp !== undefined) {
+    return invalidToken('Token has been invalidated');
+  }
+  if (Buffer.from(secret.data?.['token'] ?? '', 'base64').toString() !== token) {
+    return invalidToken("Token does not match server's copy");
+  }
+  if (secret.metadata?.labels?.[INVALID_SINCE] !== undefined) {
+    const subject = `${namespace}/${secretName} for service account ${namespace}/${name}`;
+    return invalidToken(
+      `the token in secret ${subject} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`,
+    );
+  }
+  const account = await reader.readFresh(resources.serviceaccounts, namespace, name);
+  if (account === undefined) {
+    return invalidToken(notFound(resources.serviceaccounts, name).message);
+  }
+  if (account.metadata?.deletionTimestamp !== undefined) {
+    return invalidToken(`ServiceAccount ${namespace}/${name} has been deleted`);
+  }
+  if (account.metadata?.uid !== uid) {
+    return invalidToken(`ServiceAccount UID (${account.metadata.uid}) does not match claim (${uid})`);
+  }
+  return undefined;
 }

@@ -1,4 +1,4 @@
-import type { FrontProxy } from '@wherry/client';
+import type { FrontProxy, Profiles } from '@wherry/client';
 import {
   type Clock,
   type FaultRegistry,
@@ -18,6 +18,7 @@ import { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import { ExtensionServers } from '../aggregation/extension-servers.ts';
 import { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { Auditor } from '../audit/auditor.ts';
+import { abacAuthorizer } from '../auth/abac.ts';
 import { AuthMetrics } from '../auth/auth-metrics.ts';
 import { Authenticator, CLUSTER_INFO_PATH } from '../auth/authenticate.ts';
 import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
@@ -35,6 +36,7 @@ import { ObjectReader } from '../cache/object-reader.ts';
 import type { StorageMediaType } from '../cache/stored-object.ts';
 import { WatchCache } from '../cache/watch-cache.ts';
 import type { Aggregation, ControllerContext } from '../controllers/context.ts';
+import { createIfMissing } from '../controllers/loopback-writes.ts';
 import { ClientFaults } from '../faults/client-faults.ts';
 import { FlowControl } from '../flowcontrol/flow-control.ts';
 import { type InflightLimits, MaxInFlight } from '../flowcontrol/max-in-flight.ts';
@@ -85,6 +87,10 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   /** Undefined: this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
   readonly bootstrapTokenAuth: boolean;
+  /** --service-account-lookup=false */
+  readonly trustsLegacyTokens?: boolean;
+  /** Absent without --profiling. */
+  readonly profiles?: Profiles | undefined;
   /** Users from --token-auth-file, by token hash. */
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly kubelets: KubeletOptions | undefined;
@@ -136,7 +142,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const bearerTokens = new BearerTokens({
     file: options.tokenFile,
     accounts: tokens,
-    secrets: new SecretTokens(tokens, reader),
+    secrets: new SecretTokens(tokens, options.trustsLegacyTokens ? undefined : reader),
     bootstrap: options.bootstrapTokenAuth ? new BootstrapTokens(reader, clock) : undefined,
     external: options.externalTokens,
   });
@@ -160,8 +166,10 @@ export function assemble(options: ApiserverOptions): Apiserver {
     conversion,
   });
   const quotas = kinds.storedKind('', 'resourcequotas');
+  const ensureNamespace = (name: string): Promise<boolean> =>
+    createIfMissing(registry, kinds, '', 'namespaces', { kind: 'Namespace', apiVersion: 'v1', metadata: { name } });
   const admission = new AdmissionChain(
-    admissionPlugins({ ...options, reader, objects, quotas, kinds, rbac, authorizer, webhooks }),
+    admissionPlugins({ ...options, reader, objects, quotas, kinds, rbac, authorizer, webhooks, ensureNamespace }),
     new AdmissionMetrics(metrics, clock),
   );
   const addresses = kinds.storedKind('networking.k8s.io', 'ipaddresses');
@@ -227,6 +235,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     loaded: platform.loaded,
     kinds,
     flowControl,
+    profiles: options.profiles,
     health: options.health,
     metrics,
     tokens,
@@ -304,7 +313,7 @@ function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, r
       case 'AlwaysDeny':
         return alwaysDeny;
       case 'ABAC':
-        throw new Error('authorization-mode "ABAC" is not implemented');
+        return abacAuthorizer(login.abacPolicies ?? []);
       default:
         throw new Error(`authorization-mode ${JSON.stringify(mode)} is not a valid mode`);
     }

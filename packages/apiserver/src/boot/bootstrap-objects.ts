@@ -7,7 +7,7 @@ export const systemNamespaces: readonly Namespace[] = ['default', 'kube-system',
 );
 
 /** The Service by which pods reach the API. Its endpoints are the API servers themselves. */
-export function kubernetesService(clusterIP: string, port: number): Service {
+export function kubernetesService(clusterIP: string, port: number, nodePort?: number): Service {
   return {
     kind: 'Service',
     apiVersion: 'v1',
@@ -17,12 +17,12 @@ export function kubernetesService(clusterIP: string, port: number): Service {
       labels: { component: 'apiserver', provider: 'kubernetes' },
     },
     spec: {
-      type: 'ClusterIP',
+      type: nodePort ? 'NodePort' : 'ClusterIP',
       clusterIP,
       clusterIPs: [clusterIP],
       ipFamilyPolicy: 'SingleStack',
       sessionAffinity: 'None',
-      ports: [{ name: 'https', protocol: 'TCP', port: 443, targetPort: port }],
+      ports: [{ name: 'https', protocol: 'TCP', port: 443, targetPort: port, ...(nodePort && { nodePort }) }],
     },
   };
 }

@@ -10,7 +10,7 @@ import {
   type ServiceCIDR,
 } from '@wherry/api';
 import type { FrontProxy } from '@wherry/client';
-import { type Json, jsonEqual, pick } from '@wherry/formats';
+import { type Json, jsonEqual, omit, pick } from '@wherry/formats';
 import { bootstrapPolicy, systemPriorityClasses } from '@wherry/kinds';
 import { flowControlSteps } from '../controllers/flowcontrol-controller.ts';
 import { changeExisting, changeIfPresent, createIfMissing, createOrChange } from '../controllers/loopback-writes.ts';
@@ -26,6 +26,8 @@ import { isProtected, reconciledBinding, reconciledRole } from './rbac-reconcili
 export interface BootstrapOptions {
   readonly serviceRange: string;
   readonly securePort: number;
+  /** Of the Service default/kubernetes. */
+  readonly nodePort?: number;
   /** PEM. It may change. */
   readonly clientAuthority: string;
   /** Undefined without --requestheader-client-ca-file. */
@@ -83,7 +85,7 @@ export function bootstrapHooks(
       retryMs: 10_000,
       run: () =>
         runSteps([
-          () => ensureService(server, kubernetesService(addressAt(ranges[0], 1), options.securePort)),
+          () => ensureService(server, kubernetesService(addressAt(ranges[0], 1), options.securePort, options.nodePort)),
           () => ensureServiceCidr(server, serviceCidr(ranges.map(({ cidr }) => cidr))),
         ]),
     },
@@ -99,7 +101,7 @@ export function bootstrapHooks(
 /** Those objects of the hooks that a running server creates again. */
 export function systemObjects(options: BootstrapOptions): readonly SystemObjects[] {
   const ranges = parseServiceRanges(options.serviceRange);
-  const service = kubernetesService(addressAt(ranges[0], 1), options.securePort);
+  const service = kubernetesService(addressAt(ranges[0], 1), options.securePort, options.nodePort);
   const range = serviceCidr(ranges.map(({ cidr }) => cidr));
   const authentication = () => [extensionAuthentication(options.clientAuthority, options.frontProxy)];
   return [
@@ -190,7 +192,10 @@ function releaseOwnAddress(server: Apiserver, { metadata, spec }: Service): Prom
   });
 }
 
-/** Creates default/kubernetes, or updates its target port if the API servers have moved to another one. */
+/**
+ * Creates default/kubernetes, or updates its target port if the API servers have moved to another one. As upstream, it
+ * keeps its type and its node port until it is deleted.
+ */
 async function ensureService(server: Apiserver, desired: Service): Promise<void> {
   const { registry, kinds } = server;
   if (await createService(server, desired)) {
@@ -199,8 +204,10 @@ async function ensureService(server: Apiserver, desired: Service): Promise<void>
   const { namespace = '', name = '' } = desired.metadata ?? {};
   await changeExisting(registry, kinds, '', 'services', namespace, name, (object) => {
     const { spec, ...rest } = object as Service;
-    const same = jsonEqual(spec?.ports as unknown as Json, desired.spec?.ports as unknown as Json);
-    return same ? undefined : ({ ...rest, spec: { ...spec, ports: desired.spec?.ports } } as ApiObject);
+    const nodePort = spec?.ports?.[0]?.nodePort;
+    const ports = desired.spec?.ports?.map((port) => ({ ...omit(port, 'nodePort'), ...(nodePort && { nodePort }) }));
+    const same = jsonEqual(spec?.ports as unknown as Json, ports as unknown as Json);
+    return same ? undefined : ({ ...rest, spec: { ...spec, ports } } as ApiObject);
   });
 }
 

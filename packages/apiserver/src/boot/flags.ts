@@ -120,6 +120,11 @@ export const flags = {
     default: 0,
     help: 'maximum lifetime of a requested service account token; 0 for no limit',
   },
+  'service-account-lookup': {
+    kind: 'boolean',
+    default: true,
+    help: 'accept a legacy token only while its Secret and its ServiceAccount exist',
+  },
   'api-audiences': {
     kind: 'list',
     optional: true,
@@ -131,6 +136,14 @@ export const flags = {
     help: 'CIDR of cluster IPs; for dual stack one per family, comma separated, the default family first',
   },
   'service-node-port-range': { kind: 'string', default: '30000-32767', help: 'range of node ports' },
+  'kubernetes-service-node-port': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    max: 65_535,
+    help: 'node port with which the Service default/kubernetes is created; 0 for none',
+  },
+  profiling: { kind: 'boolean', default: false, help: 'serve profiles below /debug/pprof/' },
   'allow-privileged': { kind: 'boolean', default: true, help: 'allow privileged containers' },
   'runtime-config': {
     kind: 'list',
@@ -291,14 +304,14 @@ export const flags = {
   'max-requests-inflight': {
     kind: 'integer',
     default: 400,
-    min: 1,
-    help: 'maximum number of read-only requests in flight',
+    min: 0,
+    help: 'maximum number of read-only requests in flight; without priority and fairness, 0 for no limit',
   },
   'max-mutating-requests-inflight': {
     kind: 'integer',
     default: 200,
-    min: 1,
-    help: 'maximum number of mutating requests in flight',
+    min: 0,
+    help: 'maximum number of mutating requests in flight; without priority and fairness, 0 for no limit',
   },
   'scheduler-healthz-url': {
     kind: 'string',

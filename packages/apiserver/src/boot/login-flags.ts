@@ -1,4 +1,5 @@
 import type { FlagSpec, Host } from '@wherry/daemon';
+import type { AbacPolicy } from '../auth/abac.ts';
 import type { AnonymousPaths } from '../auth/authenticate.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
 import type { ExternalTokens } from '../auth/bearer-tokens.ts';
@@ -8,6 +9,7 @@ export interface Login {
   readonly anonymous?: AnonymousPaths | undefined;
   readonly externalTokens?: ExternalTokens;
   readonly authorizationModes: readonly string[];
+  readonly abacPolicies?: readonly AbacPolicy[];
   /** Builds the chain, if it has webhooks or comes from a file. */
   readonly authorizers?: (builtIn: (mode: string) => Authorizer) => Authorizer;
 }
@@ -53,11 +55,12 @@ export const loginFlags = {
     kind: 'list',
     keepsEmptyItems: true,
     default: ['Node', 'RBAC'],
-    help: 'authorizers in order: Node, RBAC, Webhook, AlwaysAllow, AlwaysDeny',
+    help: 'authorizers in order: Node, RBAC, ABAC, Webhook, AlwaysAllow, AlwaysDeny',
   },
   'authorization-config': optional(
     'AuthorizationConfiguration (YAML), in place of --authorization-mode; reloaded on change',
   ),
+  'authorization-policy-file': optional('policies of --authorization-mode=ABAC, one JSON object a line; read at start'),
   'authorization-webhook-config-file': optional('kubeconfig of the webhook of --authorization-mode=Webhook'),
   'authorization-webhook-version': version('SubjectAccessReview'),
   'authorization-webhook-cache-authorized-ttl': duration(300_000, 'how long answers that allow are cached'),

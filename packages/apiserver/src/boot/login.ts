@@ -1,5 +1,7 @@
 import { quote } from '@wherry/api';
+import { fileWarnings } from '@wherry/client';
 import type { FlagSpec } from '@wherry/daemon';
+import { readAbacPolicies } from '../auth/abac.ts';
 import type { ApiserverFlags } from './flags.ts';
 import { type Login, type LoginHost, loginFlags } from './login-flags.ts';
 import type { ApiserverPlatform } from './platform.ts';
@@ -11,7 +13,7 @@ import type { ApiserverPlatform } from './platform.ts';
 export async function loginFromFlags(
   flags: ApiserverFlags,
   host: LoginHost,
-  { load }: ApiserverPlatform,
+  { load, readFile }: ApiserverPlatform,
 ): Promise<Login> {
   const isSet = (prefix: string): boolean =>
     Object.entries(loginFlags as FlagSpec).some(
@@ -36,8 +38,17 @@ export async function loginFromFlags(
         ? "authorization-mode Webhook's authorization config file not passed"
         : 'cannot specify --authorization-webhook-config-file without mode Webhook',
     );
+  const policyPath = flags['authorization-policy-file'];
+  if (modes.includes('ABAC') && !policyPath)
+    throw new Error("authorization-mode ABAC's authorization policy file not passed");
+  if (policyPath && !modes.includes('ABAC'))
+    throw new Error('cannot specify --authorization-policy-file without mode ABAC');
   const allowsAnonymous = flags['anonymous-auth'] ?? (host.standsIn ? true : undefined);
   let login: Login = { anonymous: anonymousPaths(allowsAnonymous), authorizationModes: modes };
+  if (policyPath) {
+    const text = String(await readFile(policyPath));
+    login = { ...login, abacPolicies: readAbacPolicies(text, policyPath, fileWarnings(host.logger, policyPath)) };
+  }
   if (isSet('oidc-') || isSet('authentication-')) {
     const { startAuthentication } = await load.authentication();
     login = { ...login, ...(await startAuthentication(flags, host)) };

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { nodeProfiles } from '@wherry/client';
 import { checkSignature, failsAsUpstream, followFiles, type Host, platformName, readEtcdBundle } from '@wherry/daemon';
 import { networkConnector } from '@wherry/store/client';
 import { AuditLog } from '../audit/audit-log.ts';
@@ -27,6 +28,7 @@ export function nodePlatform({ faults, mitigations }: Pick<Host, 'faults' | 'mit
       networkConnector(tls.ca === undefined ? tls : { ...tls, ca: readEtcdBundle(tls.ca, isUpstream) }, faults),
     listen: (options) => HttpServer.listen(options),
     followFiles,
+    profiles: nodeProfiles,
     openAuditLog: (options) => new AuditLog(options),
     tokenKeys: (signingKey, verifyingKeys) => pemTokenKeys(signingKey, verifyingKeys, !isUpstream),
     load: {

@@ -1,3 +1,4 @@
+import type { Profiles } from '@wherry/client';
 import type { Clock, followFiles, Loaded } from '@wherry/daemon';
 import type { CheckSignature } from '@wherry/formats';
 import type { StoreConnector, StoreTls } from '@wherry/store/client';
@@ -41,6 +42,8 @@ export interface ApiserverPlatform extends CorePlatform {
   listen(options: ServerOptions): Promise<Listener>;
   /** Absent where certificates are not real, and never change. */
   readonly followFiles?: typeof followFiles;
+  /** Absent where the server has no process of its own. */
+  profiles?(clock: Clock): Profiles;
   openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;
   /** From the texts of --service-account-signing-key-file and --service-account-key-file. */
   tokenKeys(signingKey: string, verifyingKeys: readonly string[]): TokenKeys;

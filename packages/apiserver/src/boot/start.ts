@@ -14,6 +14,7 @@ import { formatHostPort, isIpv6, messageOf, parseIp } from '@wherry/formats';
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
+import { parsePortRange } from '../registry/allocation/port-bitmap.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
 import { isHookBlocked, unsyncedInformers } from '../startup/informer-sync.ts';
@@ -67,6 +68,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const options = { ...plain, storage };
   const { scope, logger } = host;
   checkFamilies(flags);
+  checkNodePort(flags);
   const parts = failurePartsOf(host);
   const auditor = await startAudit(flags, host, platform);
   const login = await loginFromFlags(flags, host, platform);
@@ -111,6 +113,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const bootstrap: BootstrapOptions = {
     serviceRange: flags['service-cluster-ip-range'],
     securePort: port,
+    nodePort: flags['kubernetes-service-node-port'],
     get clientAuthority() {
       return files.clientAuthority;
     },
@@ -248,6 +251,15 @@ function checkFamilies(flags: ApiserverFlags): void {
   throw new Error(`service IP family "${range.cidr}" must match public address family "${address}"`);
 }
 
+function checkNodePort({
+  'kubernetes-service-node-port': port,
+  'service-node-port-range': range,
+}: ApiserverFlags): void {
+  const { from, to } = parsePortRange(range);
+  if (port === 0 || (port >= from && port <= to)) return;
+  throw new Error(`kubernetes service node port range ${from}-${to} doesn't contain ${port}`);
+}
+
 function assembleFromFlags(
   options: StartOptions,
   files: Files,
@@ -277,6 +289,8 @@ function assembleFromFlags(
     },
     jwksUri: flags['service-account-jwks-uri'],
     tokenFile: files.tokenFile,
+    trustsLegacyTokens: !flags['service-account-lookup'],
+    profiles: flags.profiling ? platform.profiles?.(host.clock) : undefined,
     bootstrapTokenAuth: flags['enable-bootstrap-token-auth'],
     kubelets: files.kubelet,
     podsByKubelet: flags['pods-by-kubelet'],

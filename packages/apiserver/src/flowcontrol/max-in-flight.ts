@@ -24,7 +24,7 @@ export interface RequestLimiter {
   ): Permit | Promise<Permit>;
 }
 
-/** Upstream's --max-requests-inflight and --max-mutating-requests-inflight. */
+/** Upstream's --max-requests-inflight and --max-mutating-requests-inflight; 0 for no limit. */
 export interface InflightLimits {
   readonly readOnly: number;
   readonly mutating: number;
@@ -63,7 +63,7 @@ export class MaxInFlight implements RequestLimiter {
       return unlimited;
     }
     const kind = isMutating(info.verb) ? 'mutating' : 'readOnly';
-    if (this.#inFlight[kind] >= this.#limits[kind]) return rejected;
+    if (this.#limits[kind] > 0 && this.#inFlight[kind] >= this.#limits[kind]) return rejected;
     this.#inFlight[kind]++;
     return this.#permits[kind];
   }

@@ -1,4 +1,5 @@
 import { groupVersion } from '@wherry/api';
+import type { Profiles } from '@wherry/client';
 import type { Health, Loaded, Metrics, VersionInfo } from '@wherry/daemon';
 import { formatHostPort, isInCidr } from '@wherry/formats';
 import type { MergedDiscovery } from '../aggregation/merged-discovery.ts';
@@ -35,6 +36,7 @@ export interface RouteOptions {
   /** Undefined with --enable-priority-and-fairness=false. */
   readonly flowControl: FlowControl | undefined;
   readonly mergedDiscovery: MergedDiscovery;
+  readonly profiles?: Profiles | undefined;
 }
 
 /** The non-resource paths: discovery, OpenAPI, version, health, metrics and OIDC discovery. */
@@ -98,6 +100,7 @@ export class Routes {
       case 'metrics':
         return third === undefined ? this.#metrics(second) : undefined;
       case 'debug':
+        if (second === 'pprof') return this.#profile(request.path, query);
         return second === 'api_priority_and_fairness' && rest.length === 0
           ? this.#flowDump(third ?? '', query)
           : undefined;
@@ -166,6 +169,11 @@ export class Routes {
   async #health(path: string, query: URLSearchParams): Promise<ApiResponse | undefined> {
     const answer = await this.#options.health.answer(path, query.has('verbose'), query.getAll('exclude'));
     return answer === undefined ? undefined : textResponse(answer.status, answer.body);
+  }
+
+  async #profile(path: string, query: URLSearchParams): Promise<ApiResponse | undefined> {
+    const answer = await this.#options.profiles?.(path, query);
+    return answer && bytesResponse(answer.status, answer.headers, Buffer.from(answer.body));
   }
 
   #flowDump(name: string, query: URLSearchParams): ApiResponse | undefined {

@@ -6,6 +6,7 @@ import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-connection.ts';
 import type { Platform } from './platform.ts';
+import { nodeProfiles } from './profiles.ts';
 
 export function nodePlatform({ scope, faults, logger, clock, random }: Host, source: ConnectionSource = {}): Platform {
   let hasConnected = false;
@@ -14,6 +15,7 @@ export function nodePlatform({ scope, faults, logger, clock, random }: Host, sou
     callerOf,
     followFiles,
     recordsLeaders: true,
+    profiles: nodeProfiles(clock),
     selfSign: (hosts) => selfSignedPair(hosts, clock.now(), random),
     readFile: (path) => readFileSync(path),
     connect(kubeconfig, { metrics, isAnonymous, ...options }) {

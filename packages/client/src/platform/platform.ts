@@ -1,6 +1,7 @@
 import type { followFiles, Metrics, OpsServerOptions } from '@wherry/daemon';
 import type { callerOf } from '../access/caller-of.ts';
 import type { ApiClient } from '../api/api-client.ts';
+import type { Profiles } from './profiles.ts';
 
 export interface ConnectOptions {
   readonly userAgent: string;
@@ -28,6 +29,8 @@ export interface Platform {
   readonly recordsLeaders?: true;
   /** Absent where certificates are not real, and never change. */
   readonly followFiles?: typeof followFiles;
+  /** Absent where the daemon has no process of its own. */
+  readonly profiles?: Profiles;
   /** Makes a certificate for these hosts. Absent where there is no TLS. */
   selfSign?(hosts: readonly string[]): { readonly cert: string; readonly key: string };
 }

@@ -1,6 +1,6 @@
 import { parseFlags } from '@wherry/daemon';
 import { expect, it } from 'vitest';
-import { checkSecurePortFlags, securePortFlags } from './secure-port-flags.ts';
+import { checkHttp2Suites, checkSecurePortFlags, securePortFlags } from './secure-port-flags.ts';
 
 const check = (flag: string) =>
   checkSecurePortFlags({ ...parseFlags(securePortFlags, [flag]), 'bind-address': [], 'secure-port': 0 });
@@ -20,4 +20,11 @@ it.each([
 
 it('takes an empty list, as upstream does', () => {
   expect(check('--requestheader-allowed-names=')).toEqual([]);
+});
+
+it('requires the cipher suite of HTTP/2, unless TLS 1.2 is off', () => {
+  const suites = '--tls-cipher-suites=TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384';
+  const checkWith = (flag: string) => () => checkHttp2Suites(parseFlags(securePortFlags, [suites, flag]));
+  expect(checkWith('--tls-min-version=VersionTLS12')).toThrow('missing an HTTP/2-required AES_128_GCM_SHA256 cipher');
+  expect(checkWith('--tls-min-version=VersionTLS13')).not.toThrow();
 });

@@ -6,6 +6,7 @@ import {
   tlsPolicyFlags,
   tlsPolicyOf,
 } from '@wherry/daemon';
+import { omit } from '@wherry/formats';
 import { checkRequestHeaderFlags } from '../access/request-header-flags.ts';
 
 export const securePortFlags = {
@@ -92,6 +93,7 @@ export const securePortFlags = {
     default: ['/healthz', '/readyz', '/livez'],
     help: 'paths that need no authorization; a trailing * matches any rest',
   },
+  profiling: { kind: 'boolean', default: false, help: 'serve profiles below /debug/pprof/' },
 } as const satisfies FlagSpec;
 
 export type SecurePortFlags = FlagValues<typeof securePortFlags> & {
@@ -115,10 +117,26 @@ export function checkSecurePortFlags(flags: SecurePortFlags): readonly string[] 
   return [];
 }
 
+/**
+ * Upstream's servers do not start without a suite that HTTP/2 requires of TLS 1.2 (RFC 7540, 9.2.2).
+ * @throws Error with upstream's message
+ */
+export function checkHttp2Suites(
+  flags: FlagValues<typeof tlsPolicyFlags> & { readonly 'disable-http2-serving'?: boolean },
+): void {
+  const { 'tls-cipher-suites': suites, 'tls-min-version': version } = flags;
+  if (suites.length === 0 || version === 'VersionTLS13' || flags['disable-http2-serving']) return;
+  const required = ['TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256', 'TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256'];
+  if (required.some((suite) => suites.includes(suite))) return;
+  throw new Error(
+    `error configuring http2: http2: TLSConfig.CipherSuites is missing an HTTP/2-required AES_128_GCM_SHA256 cipher (need at least one of ${required.join(' or ')})`,
+  );
+}
+
 /** Those that the scheduler and the controller manager share. */
 export const fixedLeaderFlags: FixedFlags = {
   ignored: {
-    ...fixedServerFlags.ignored,
+    ...omit(fixedServerFlags.ignored, 'profiling'),
     'cert-dir': '',
     'disable-http2-serving': true,
     'http2-max-streams-per-connection': 0,

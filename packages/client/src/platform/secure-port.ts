@@ -1,10 +1,11 @@
 // The port of the scheduler and of the controller-manager for health checks and metrics.
 // Upstream: k8s.io/apiserver/pkg/server/options: serving.go, authentication.go and authorization.go.
 import { type Host, type OpsServerOptions, tlsPolicyOf } from '@wherry/daemon';
-import { parseKeyPair, withoutUndefined } from '@wherry/formats';
+import { messageOf, parseKeyPair, withoutUndefined } from '@wherry/formats';
 import type { Platform } from './platform.ts';
+import type { Profiles } from './profiles.ts';
 import { checkLookup, delegatedAuthorization, readAuthorities } from './secure-port-access.ts';
-import type { SecurePortFlags } from './secure-port-flags.ts';
+import { checkHttp2Suites, type SecurePortFlags } from './secure-port-flags.ts';
 
 /** @param extra given the client CA, returns the handler of further paths */
 export async function serveSecurePort(
@@ -17,6 +18,7 @@ export async function serveSecurePort(
   const { standsIn = false } = host;
   const port = flags['secure-port'];
   if (standsIn && port === 0) return;
+  if (standsIn) checkHttp2Suites(flags);
   const pair = keyPair(flags, host, platform);
   const authorities = pair === undefined ? { clients: undefined } : readAuthorities(flags, host, platform);
   const clientCa = authorities.clients;
@@ -35,7 +37,7 @@ export async function serveSecurePort(
     ...withoutUndefined({
       tls,
       refuse: delegatedAuthorization(flags, host, platform, authorities),
-      extra: extra?.(clientCa),
+      extra: withProfiles(flags.profiling ? platform.profiles : undefined, extra?.(clientCa)),
     }),
   };
   if (standsIn) await checkLookup(flags, host, platform, authorities);
@@ -44,6 +46,21 @@ export async function serveSecurePort(
       throw new Error(`failed to create listener: ${cause.message}`, { cause });
     });
   }
+}
+
+function withProfiles(profiles: Profiles | undefined, others: OpsServerOptions['extra']): OpsServerOptions['extra'] {
+  if (profiles === undefined) return others;
+  return (request, response) => {
+    const { pathname, searchParams } = new URL(request.url ?? '/', 'http://daemon');
+    profiles(pathname, searchParams).then(
+      (answer) => {
+        if (answer !== undefined) response.writeHead(answer.status, answer.headers).end(answer.body);
+        else if (others !== undefined) others(request, response);
+        else response.writeHead(404).end('404 page not found\n');
+      },
+      (error: unknown) => response.writeHead(500).end(messageOf(error)),
+    );
+  };
 }
 
 /** @returns undefined for plain HTTP */

@@ -6,6 +6,7 @@ export interface SchedulerConfiguration {
   readonly kind: 'KubeSchedulerConfiguration';
   readonly clientConnection?: { readonly kubeconfig?: string; readonly qps?: number; readonly burst?: number };
   readonly leaderElection?: LeaderElectionConfiguration;
+  readonly enableProfiling?: boolean;
   /** @default 1 */
   readonly podInitialBackoffSeconds?: number;
   /** @default 10 */

@@ -11,6 +11,7 @@ import { type EventLimit, readEventLimits } from './event-rate-limit.ts';
 import { type ImagePolicy, readImagePolicy } from './image-policy.ts';
 import { readNodeSelectors } from './pod-node-selector.ts';
 import { readPodSecurity } from './pod-security.ts';
+import { type ClusterTolerations, readClusterTolerations } from './pod-toleration-restriction.ts';
 import { readLimitedResources } from './resource-quota.ts';
 import { readKubeconfigPath } from './webhooks.ts';
 
@@ -25,6 +26,8 @@ export interface AdmissionConfiguration {
   readonly imagePolicy?: ImagePolicy;
   /** Of PodNodeSelector: by namespace, and `clusterDefaultNodeSelector`. */
   readonly nodeSelectors?: Readonly<Record<string, string>>;
+  /** Of PodTolerationRestriction. */
+  readonly tolerations?: ClusterTolerations;
 }
 
 export const defaultConfiguration: AdmissionConfiguration = {
@@ -51,7 +54,7 @@ const forms = [
 const shape = { plugins: [{ name: 'string', path: 'string', configuration: 'any' }] } as const;
 
 /** The plugins that have a configuration and are off by default. */
-const OFF_BY_DEFAULT = ['EventRateLimit', 'ImagePolicyWebhook', 'PodNodeSelector'];
+const OFF_BY_DEFAULT = ['EventRateLimit', 'ImagePolicyWebhook', 'PodNodeSelector', 'PodTolerationRestriction'];
 
 /** Before AdmissionConfiguration existed, the file had only these keys. Upstream still reads that form. */
 const legacyKeys = { ImagePolicyWebhook: 'imagePolicy', PodNodeSelector: 'podNodeSelectorPluginConfig' } as const;
@@ -141,6 +144,8 @@ function withPart(
         return { ...configuration, imagePolicy: readImagePolicy(source, place, warn) };
       case 'PodNodeSelector':
         return { ...configuration, nodeSelectors: readNodeSelectors(source, warn) };
+      case 'PodTolerationRestriction':
+        return { ...configuration, tolerations: readClusterTolerations(source, warn) };
       case 'MutatingAdmissionWebhook':
       case 'ValidatingAdmissionWebhook': {
         const type = plugin === 'MutatingAdmissionWebhook' ? 'admit' : 'validating';

@@ -13,7 +13,9 @@ import type { AdmissionConfiguration } from '../configuration/admission-file.ts'
 import { MatchConditions } from '../matching/conditions.ts';
 import { alwaysPullImages } from '../optional/always-pull-images.ts';
 import { eventRateLimit } from '../optional/event-rate-limit.ts';
+import { namespaceAutoProvision } from '../optional/namespace-auto-provision.ts';
 import { podNodeSelector } from '../optional/pod-node-selector.ts';
+import { podTolerationRestriction } from '../optional/pod-toleration-restriction.ts';
 import {
   alwaysDeny,
   denyServiceExternalIps,
@@ -90,10 +92,9 @@ export interface AdmissionDependencies {
   readonly tolerations: TolerationSeconds;
   readonly webhooks: WebhookClient;
   readonly logger: Logger;
+  ensureNamespace(name: string): Promise<unknown>;
 }
 
-/** Upstream's plugins that can only be disabled. */
-const notImplemented = new Set(['NamespaceAutoProvision', 'NodeDeclaredFeatureValidator', 'PodTolerationRestriction']);
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
 const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificateSigning', 'RBACEscalation']);
 
@@ -106,12 +107,10 @@ export function admissionPlugins(dependencies: AdmissionDependencies): readonly 
   const all = allPlugins(dependencies);
   const known = all.map(({ name }) => name).filter((name) => !alwaysOn.has(name));
   for (const [flag, names] of Object.entries({ enable, disable })) {
-    const unknown = names.find((name) => !known.includes(name) && !notImplemented.has(name));
+    const unknown = names.find((name) => !known.includes(name));
     if (unknown !== undefined)
       throw new Error(`${flag}-admission-plugins plugin ${JSON.stringify(unknown)} is unknown`);
   }
-  const missing = enable.find((name) => notImplemented.has(name));
-  if (missing !== undefined) throw new Error(`enable-admission-plugins plugin "${missing}" is not implemented`);
   return all
     .filter(({ name }) => !disable.includes(name))
     .flatMap((entry) => {
@@ -142,7 +141,14 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
   const { imagePolicyWebhook = withoutImagePolicy } = dependencies.admission;
   const { reader, objects, quotas, rbac, authorizer, clock, random, metrics } = dependencies;
   const { configuration } = dependencies.admission;
-  const { limitedResources, credentials, eventLimits, imagePolicy, nodeSelectors = {} } = configuration;
+  const {
+    limitedResources,
+    credentials,
+    eventLimits,
+    imagePolicy,
+    nodeSelectors = {},
+    tolerations = {},
+  } = configuration;
   const caller = new WebhookCaller({
     ...dependencies,
     client: dependencies.webhooks,
@@ -160,6 +166,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
   };
   return [
     { name: 'AlwaysAdmit', create: () => ({}) },
+    { name: 'NamespaceAutoProvision', create: () => namespaceAutoProvision(dependencies.ensureNamespace) },
     namespaceLifecycle(reader),
     { name: 'NamespaceExists', create: () => namespaceExists(reader) },
     { name: 'LimitPodHardAntiAffinityTopology', create: () => limitAntiAffinityTopology },
@@ -173,6 +180,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     { name: 'PodNodeSelector', create: () => podNodeSelector(nodeSelectors, reader) },
     priority(reader),
     defaultTolerationSeconds(dependencies.tolerations),
+    { name: 'PodTolerationRestriction', create: () => podTolerationRestriction(tolerations, reader) },
     { name: 'EventRateLimit', create: () => eventRateLimit(eventLimits, clock) },
     { name: 'ExtendedResourceToleration', create: () => extendedResourceToleration },
     defaultStorageClass(reader),
@@ -190,6 +198,8 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     defaultIngressClass(reader),
     { name: 'DenyServiceExternalIPs', create: () => denyServiceExternalIps },
     podTopologyLabels(reader),
+    // Upstream's acts only with the feature gate NodeDeclaredFeatures, which is off here.
+    { name: 'NodeDeclaredFeatureValidator', create: () => ({}) },
     deviceAdminAccess(reader),
     parameterAccess(dependencies),
     podCertificateSigning(authorizer),
