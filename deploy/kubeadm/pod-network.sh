@@ -47,3 +47,10 @@ table ip wherry-pod-network {
   }
 }
 END
+
+# Likewise for the API server, which does not verify the metrics-server: it would keep talking to a transparent proxy that
+# answered in its place. A VM's own network may have addresses of this range.
+if [ -d /run/wherry ]; then
+  nft "table ip wherry-pod-network { chain leaving { type filter hook postrouting priority 0
+    oifname $device ip daddr 10.96.0.0/12 tcp dport 443 drop; }; }"
+fi
