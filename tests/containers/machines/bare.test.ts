@@ -21,6 +21,8 @@ async function joinWorker() {
 
 async function expectWorkingCluster() {
   await cluster.on(FIRST, 'kubectl -n kube-system rollout status deploy/coredns --timeout 3m');
+  await cluster.on(FIRST, 'kubectl -n kube-system wait daemonset/network-policy --for create --timeout 3m');
+  await cluster.on(FIRST, 'kubectl -n kube-system rollout status daemonset/network-policy --timeout 3m');
   await cluster.wherry('up');
   await cluster.healthy();
   expect(await cluster.wherry('doctor')).toContain('a pod on node-1 reaches kubernetes.default');
@@ -47,6 +49,21 @@ test('the API server and etcd serve renewed certificates without a restart', asy
     await eventually(`${file} is served`, async () => expect(await cluster.on(FIRST, served)).toBe(serial), SLOW);
   }
   expect(await pids()).toBe(before);
+});
+
+test('a renewal of certificates does not bring back the deleted enforcer of policies', async () => {
+  await cluster.on(FIRST, 'kubectl delete -f /etc/kubernetes/network-policy.yaml');
+  const runs = async () =>
+    (await cluster.on(FIRST, 'journalctl -u wherry-network-policy.service')).match(/Deactivated/g).length;
+  await eventually(
+    'earlier runs have ended',
+    () => cluster.on(FIRST, '! systemctl is-active wherry-network-policy.service'),
+    SLOW,
+  );
+  const before = await runs();
+  await cluster.on(FIRST, 'kubeadm certs renew super-admin.conf');
+  await eventually('the unit has run again', async () => expect(await runs()).toBeGreaterThan(before), SLOW);
+  expect(await cluster.wherry('get daemonsets -n kube-system -o name')).toBe('daemonset.apps/kube-proxy\n');
 });
 
 test('the console shows the programs and Events, and pauses a machine until it ends', async () => {

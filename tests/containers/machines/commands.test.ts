@@ -10,6 +10,7 @@ import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 import { DockerMember } from '../in-container/docker-member.ts';
+import { expectAddonsWork, expectPoliciesEnforced } from './addon-checks.ts';
 import { docker, ETCDCTL, FIRST, SLOW, TestMachines } from './test-machines.ts';
 
 const PUBLISHED = 19_467;
@@ -47,7 +48,7 @@ beforeAll(async () => {
   mkdirSync(programs);
   // With their times, so that the image of the other tests fits.
   await succeed('cp', ['-p', process.execPath, programs]);
-  for (const name of ['kubeadm', 'kubectl', 'coredns'])
+  for (const name of ['kubeadm', 'kubectl', 'coredns', 'helm'])
     await succeed('cp', ['-p', join(await fetchFromConda([condaPackages[name]]), name), programs]);
   cluster = new TestMachines('machines-member', join(member.home, '.wherry'));
   cluster.launch = (words, { environment, ...options }) =>
@@ -84,6 +85,28 @@ test('the commands of a real cluster work', async () => {
   // CoreDNS forwards this name to the engine's resolver.
   expect(await cluster.wherry('exec deploy/echo -- nslookup -type=a balancer.')).toMatch(/Address: 172[\d.]+\.10$/m);
 });
+
+test('the tools of exercises are there', async () => {
+  await cluster.on(
+    'node-1',
+    'type hexdump xxd strings dig tcpdump strace lsof vim wget watch tree file ss nc gpg helm',
+  );
+  expect(await cluster.on('node-1', 'k get node node-1 -o yaml | yq e .metadata.name -')).toBe('node-1\n');
+  const completion = '. /usr/share/bash-completion/bash_completion; _comp_load k; complete -p k';
+  expect(await cluster.on('node-1', `bash -c '${completion}'`)).toContain('__start_kubectl');
+});
+
+test('root logs in from each machine to the other without a question, with keys that the image lacks', async () => {
+  expect(await cluster.on(FIRST, 'ssh node-1 sudo -i hostname 2>&1')).toBe('node-1\n');
+  expect(await cluster.on('node-1', `scp ${FIRST}:/etc/hostname /tmp/copy 2>&1; cat /tmp/copy`)).toBe(`${FIRST}\n`);
+  const { container } = (await cluster.status()).machines[0];
+  const image = (await docker('inspect', '--format={{.Image}}', container)).trim();
+  expect(await docker('run', '--rm', '--network=none', '--entrypoint=ls', image, '/etc/ssh')).not.toContain('_key');
+});
+
+test('NetworkPolicies are enforced, until their DaemonSet is deleted', () => expectPoliciesEnforced(cluster));
+
+test('a later up applies the add-ons', () => expectAddonsWork(cluster, PUBLISHED + 2));
 
 test('node shell passes on words, input, both outputs and the exit code', async () => {
   const script = 'cat; echo "$1" >&2; exit 7';
@@ -162,6 +185,7 @@ test('the cluster outlives the removal of its network and of a stopped container
   await docker('network', 'rm', container.replace(`-${FIRST}`, ''));
   await cluster.wherry('up');
   await echoAnswers();
+  expect(await cluster.on(FIRST, `ssh node-1 ssh ${FIRST} hostname 2>&1`)).toBe(`${FIRST}\n`);
 });
 
 test('the machines of a deleted folder are not taken over, and down --delete leaves nothing', async () => {

@@ -46,8 +46,10 @@ test.skipIf(program === undefined)('the compose file makes a cluster that outliv
   expect(ready.match(/(?<=node\/)\S+/g)).toEqual(machines);
   await compose(`exec -T ${FIRST} kubectl apply -f /usr/local/lib/wherry/examples/echo.yaml`);
   await eventually('echo answers', echoAnswers, SLOW);
+  await compose(`exec -T ${FIRST} kubectl -n kube-system rollout status daemonset/network-policy --timeout 5m`);
 
   await compose('down');
   await compose('up --wait');
   await eventually('echo answers again', echoAnswers, SLOW);
+  expect(await compose('exec -T node-2 ssh control-plane-2 hostname')).toBe('control-plane-2\n');
 });

@@ -1,5 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { expectAddonsWork, expectPoliciesEnforced } from './addon-checks.ts';
 import { FIRST, TestMachines } from './test-machines.ts';
+
+const INGRESS_PORT = 19_472;
 
 const all = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-proxy', 'kube-scheduler', 'kubelet'];
 
@@ -20,4 +23,8 @@ test.each([
   await cluster.deployEcho();
   expect(await cluster.wherry('exec deploy/echo -- cat /etc/resolv.conf')).toContain('nameserver 10.96.0.10');
   expect(await cluster.wherry('doctor')).toContain('a pod on node-1 reaches kubernetes.default');
+  if (flag === 'all') {
+    await expectPoliciesEnforced(cluster);
+    await expectAddonsWork(cluster, INGRESS_PORT);
+  }
 });
