@@ -1,4 +1,4 @@
-import type { FrontProxy } from '@wherry/client';
+import type { FrontProxy, Profiles } from '@wherry/client';
 import {
   type Clock,
   type FaultRegistry,
@@ -18,6 +18,7 @@ import { ExtensionProxy } from '../aggregation/extension-proxy.ts';
 import { ExtensionServers } from '../aggregation/extension-servers.ts';
 import { MergedDiscovery } from '../aggregation/merged-discovery.ts';
 import type { Auditor } from '../audit/auditor.ts';
+import { abacAuthorizer } from '../auth/abac.ts';
 import { AuthMetrics } from '../auth/auth-metrics.ts';
 import { Authenticator, CLUSTER_INFO_PATH } from '../auth/authenticate.ts';
 import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
@@ -32,8 +33,10 @@ import { ServiceAccountTokens, type TokenOptions } from '../auth/service-account
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
 import { ObjectReader } from '../cache/object-reader.ts';
+import type { StorageMediaType } from '../cache/stored-object.ts';
 import { WatchCache } from '../cache/watch-cache.ts';
 import type { Aggregation, ControllerContext } from '../controllers/context.ts';
+import { createIfMissing } from '../controllers/loopback-writes.ts';
 import { ClientFaults } from '../faults/client-faults.ts';
 import { FlowControl } from '../flowcontrol/flow-control.ts';
 import { type InflightLimits, MaxInFlight } from '../flowcontrol/max-in-flight.ts';
@@ -70,6 +73,7 @@ import { registerServerMetrics } from './server-metrics.ts';
 
 export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMsMax' | 'transportSecurity'> {
   readonly storage: Storage;
+  readonly mediaType?: StorageMediaType | undefined;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -83,6 +87,10 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   /** Undefined: this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
   readonly bootstrapTokenAuth: boolean;
+  /** --service-account-lookup=false */
+  readonly trustsLegacyTokens?: boolean;
+  /** Absent without --profiling. */
+  readonly profiles?: Profiles | undefined;
   /** Users from --token-auth-file, by token hash. */
   readonly tokenFile: ReadonlyMap<string, UserInfo>;
   readonly kubelets: KubeletOptions | undefined;
@@ -127,14 +135,14 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const { defer, compression } = platform;
   const watchCache = new WatchCache({ rules: parts.cache, storage, clock, logger, faults, defer, compression });
   const reader = new ObjectReader(watchCache);
-  const { eventTtlSeconds, isServed } = options;
-  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed });
+  const { eventTtlSeconds, isServed, mediaType } = options;
+  const kinds = new KindTable({ watchCache, reader, eventTtlSeconds, isServed, mediaType });
   const objects = new ObjectStore(storage, watchCache, faults);
   const tokens = new ServiceAccountTokens(options.tokens, reader, clock, random);
   const bearerTokens = new BearerTokens({
     file: options.tokenFile,
     accounts: tokens,
-    secrets: new SecretTokens(tokens, reader),
+    secrets: new SecretTokens(tokens, options.trustsLegacyTokens ? undefined : reader),
     bootstrap: options.bootstrapTokenAuth ? new BootstrapTokens(reader, clock) : undefined,
     external: options.externalTokens,
   });
@@ -158,8 +166,10 @@ export function assemble(options: ApiserverOptions): Apiserver {
     conversion,
   });
   const quotas = kinds.storedKind('', 'resourcequotas');
+  const ensureNamespace = (name: string): Promise<boolean> =>
+    createIfMissing(registry, kinds, '', 'namespaces', { kind: 'Namespace', apiVersion: 'v1', metadata: { name } });
   const admission = new AdmissionChain(
-    admissionPlugins({ ...options, reader, objects, quotas, kinds, rbac, authorizer, webhooks }),
+    admissionPlugins({ ...options, reader, objects, quotas, kinds, rbac, authorizer, webhooks, ensureNamespace }),
     new AdmissionMetrics(metrics, clock),
   );
   const addresses = kinds.storedKind('networking.k8s.io', 'ipaddresses');
@@ -167,7 +177,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const allocation = new ServiceAllocation({
     objects,
     reader,
-    nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange)),
+    nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange), mediaType),
     ranges: serviceRanges,
     addresses,
     clock,
@@ -176,6 +186,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   });
   const registry: Registry = {
     storage,
+    mediaType,
     objects,
     watchCache,
     reader,
@@ -224,6 +235,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     loaded: platform.loaded,
     kinds,
     flowControl,
+    profiles: options.profiles,
     health: options.health,
     metrics,
     tokens,
@@ -301,7 +313,7 @@ function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, r
       case 'AlwaysDeny':
         return alwaysDeny;
       case 'ABAC':
-        throw new Error('authorization-mode "ABAC" is not implemented');
+        return abacAuthorizer(login.abacPolicies ?? []);
       default:
         throw new Error(`authorization-mode ${JSON.stringify(mode)} is not a valid mode`);
     }

@@ -1,4 +1,5 @@
 import { bugFlag, type FlagSpec, type FlagValues, tlsPolicyFlags } from '@wherry/daemon';
+import { storageMediaTypes } from '../cache/stored-object.ts';
 import { REQUEST_MS_MAX, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { loginFlags } from './login-flags.ts';
 
@@ -69,6 +70,12 @@ export const flags = {
     choices: ['etcd3'],
     help: "storage API; etcd3 covers both etcd and Wherry's store",
   },
+  'storage-media-type': {
+    kind: 'string',
+    optional: true,
+    choices: storageMediaTypes,
+    help: 'how built-in kinds are written to the store; by default JSON, and with --stand-in protobuf',
+  },
   'etcd-servers': { kind: 'list', help: 'addresses of the store or etcd: https://host:port, comma separated' },
   'etcd-cafile': { kind: 'string', optional: true, help: 'CA of the store (PEM)' },
   'etcd-certfile': { kind: 'string', optional: true, help: 'client certificate for the store (PEM)' },
@@ -113,6 +120,11 @@ export const flags = {
     default: 0,
     help: 'maximum lifetime of a requested service account token; 0 for no limit',
   },
+  'service-account-lookup': {
+    kind: 'boolean',
+    default: true,
+    help: 'accept a legacy token only while its Secret and its ServiceAccount exist',
+  },
   'api-audiences': {
     kind: 'list',
     optional: true,
@@ -124,6 +136,14 @@ export const flags = {
     help: 'CIDR of cluster IPs; for dual stack one per family, comma separated, the default family first',
   },
   'service-node-port-range': { kind: 'string', default: '30000-32767', help: 'range of node ports' },
+  'kubernetes-service-node-port': {
+    kind: 'integer',
+    default: 0,
+    min: 0,
+    max: 65_535,
+    help: 'node port with which the Service default/kubernetes is created; 0 for none',
+  },
+  profiling: { kind: 'boolean', default: false, help: 'serve profiles below /debug/pprof/' },
   'allow-privileged': { kind: 'boolean', default: true, help: 'allow privileged containers' },
   'runtime-config': {
     kind: 'list',
@@ -284,14 +304,14 @@ export const flags = {
   'max-requests-inflight': {
     kind: 'integer',
     default: 400,
-    min: 1,
-    help: 'maximum number of read-only requests in flight',
+    min: 0,
+    help: 'maximum number of read-only requests in flight; without priority and fairness, 0 for no limit',
   },
   'max-mutating-requests-inflight': {
     kind: 'integer',
     default: 200,
-    min: 1,
-    help: 'maximum number of mutating requests in flight',
+    min: 0,
+    help: 'maximum number of mutating requests in flight; without priority and fairness, 0 for no limit',
   },
   'scheduler-healthz-url': {
     kind: 'string',

@@ -133,6 +133,7 @@ export class Replica {
         leases: this.leases,
         peers: parts.peers,
         logger,
+        beforeCompaction: parts.beforeCompaction,
         removed: (reason) => exitAfterRemoval(clock, this.#raft, () => this.#fatal(new Error(reason))),
       },
       recovered,
@@ -215,6 +216,10 @@ export class Replica {
     return this.#applier.index;
   }
 
+  get recoveredRevision(): number {
+    return this.#applier.recoveredRevision;
+  }
+
   get isLeader(): boolean {
     return this.#raft.role === 'leader';
   }
@@ -286,6 +291,19 @@ export class Replica {
   read(answer: Answer<undefined>): void {
     if (this.#stop.signal.aborted) answer({ refused: 'stopped' });
     else if (this.#reads.add(answer)) this.#loop.scheduleFlush();
+  }
+
+  /**
+   * Sends a snapshot of the present state to a member that has asked for one.
+   * @returns false if this member is not the leader
+   */
+  sendState(to: NodeId): boolean {
+    if (!this.isLeader || this.#stop.signal.aborted) return false;
+    if (!this.#snapshots.taking && this.applied > this.#snapshots.last) this.#guard(() => this.#takeSnapshot());
+    const envelope = { from: this.options.memberId, to, term: this.#raft.term };
+    const { snapshot } = this.#raft.inspect.log;
+    void this.#snapshotTransfers.sendOnceTaken({ ...envelope, kind: 'installSnapshot', snapshot });
+    return true;
   }
 
   /** Transfers leadership to another member. */

@@ -20,14 +20,14 @@ export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
   readonly peers: PeerNetwork;
   /** Lets the simulation observe and lose single Raft messages. */
   wrapPeers?(peers: Peers): Peers;
-  /** The scheme of the URLs that `listenForClients` serves; https if absent. */
-  readonly clientScheme?: 'http';
   listenForClients(address: Address, member: RunningMember): Promise<Listener>;
 }
 
 export interface MemberData extends Pick<ReplicaParts, 'disk' | 'files'> {
   /** See `ReplicaParts.mayBlock`. */
   readonly mayBlock: boolean;
+  /** Present if the operator has asked that the state be replaced. Call it once that has been attempted. */
+  readonly endPurge?: (() => Promise<void>) | undefined;
   close(): Promise<void>;
 }
 

@@ -14,10 +14,11 @@ import { slowRanges } from '../diagnostics/slow-ranges.ts';
 import { createEtcdApi, type EtcdApi } from '../etcd/server/etcd-api.ts';
 import { forceNewCluster } from '../operator/force-new-cluster.ts';
 import { bootstrapAsEtcd, joinAsEtcd } from '../peer/etcd-bootstrap.ts';
+import { answerSnapshotRequest, fetchState } from '../peer/fetch-state.ts';
 import { bootstrapFromPeers, type JoiningParts } from '../peer/joining.ts';
 import { PeerHub } from '../peer/peer-hub.ts';
 import { NO_MEMBER, type NodeId } from '../raft/types.ts';
-import { addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
+import { type Address, addressOf, bootstrapFromFlags, type ClusterFlags, checkDirectory } from '../replica/identity.ts';
 import { Ticker } from '../replica/loop/ticker.ts';
 import { type ReplicaOptions, replicaDefaults, requestTimeoutMs } from '../replica/options.ts';
 import { type Bootstrap, type RecoveredMember, recoverMember } from '../replica/recovery.ts';
@@ -25,16 +26,19 @@ import { Replica } from '../replica/replica.ts';
 import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
-import { clientPages } from '../service/pages.ts';
+import type { Pages } from '../service/page.ts';
+import { clientPages, withEtcdReadiness } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
+import type { Disk } from '../wal/disk.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import { isSegmentName, type WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
 import { ClientGate } from './client-gate.ts';
-import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
+import { CorruptionChecker } from './corruption-check.ts';
 import { FramedSession } from './framed-session.ts';
+import { MemberHashes } from './member-hashes.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
 import { publishAttributes } from './publish.ts';
@@ -65,6 +69,8 @@ export interface StoreServerOptions
   readonly hasExtensiveMetrics?: boolean;
   readonly requestLimits?: RequestLimits;
   readonly initialCorruptCheck?: boolean;
+  /** Whether each compaction is hashed, for a leader's compaction hash check. */
+  readonly hashesCompactions?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
   /** If empty, the replicated peer URLs are kept. */
@@ -88,6 +94,9 @@ export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
   readonly links: PeerHub['links'];
+  /** What --listen-metrics-urls serve. */
+  readonly metricsPages: Pages;
+  readonly corruption: CorruptionChecker;
   close(): Promise<void>;
 }
 
@@ -134,6 +143,10 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     if (options.forcesNewCluster && (await disk.list()).some(isSegmentName)) {
       await forceNewCluster(disk, await recover(), logger);
     }
+    if (data.endPurge !== undefined) {
+      await replaceState(options, disk, await recover(), parts);
+      await data.endPurge();
+    }
     const recovered = await recover();
     // No closure may refer to `recovered`: its entries would keep the whole WAL in memory.
     const { wal } = recovered;
@@ -157,6 +170,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       keptEntries,
       progressMs: options.progressMs,
     };
+    const hashes = new MemberHashes(parts);
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
       {
@@ -171,6 +185,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
           { memberId, heartbeatMs, electionMs, requestTimeoutMs: requestTimeoutMs(electionMs) },
           parts,
         ),
+        beforeCompaction: (mvcc, revision) => {
+          if (options.hashesCompactions) hashes.recordCompaction(mvcc, revision).catch(platform.onFatal);
+        },
         onFatal: platform.onFatal,
         Raft: bugs.Raft,
         LeaderLoss: failures.LeaderLoss,
@@ -200,19 +217,25 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       random,
       logger,
       alarmsNeedQuorum: options.startsAsEtcd,
+      allowsPlainPeers: options.startsAsEtcd,
     });
-    const checkParts = { replica, callPeer, clock, logger };
+    const corruption = new CorruptionChecker({ replica, hashes, callPeer, clock, logger });
     hub.onRequest(
       (payload) =>
-        cluster.answer(payload) ?? answerHashRequest(payload, checkParts) ?? handleLeaseRequest(requests, payload),
+        cluster.answer(payload) ??
+        hashes.answer(payload, replica) ??
+        answerSnapshotRequest(payload, replica) ??
+        handleLeaseRequest(requests, payload),
     );
     const onRequest = countRequests(metrics);
-    const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, healthReports(parts));
+    const reports = healthReports(parts);
+    const metricsPages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, reports);
+    const pages = withEtcdReadiness(metricsPages, replica, reports);
     const calls = new CallMetrics(parts, options.hasExtensiveMetrics === true);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);
     const mayServe = failures.mayServe(replica);
-    const checked = options.initialCorruptCheck ? mayServe.then(() => compareWithPeers(checkParts)) : mayServe;
+    const checked = options.initialCorruptCheck ? mayServe.then(() => corruption.initialCheck()) : mayServe;
     checked.then(() => gate.open(), platform.onFatal);
     const openSession = (stream: ByteStream): void => {
       const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest, calls });
@@ -231,7 +254,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const clients: Listener[] = [];
     opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await platform.listenForClients(addressOf(url, platform.clientScheme), member);
+      const listener = await platform.listenForClients(addressOf(url), member);
       opened.push(() => listener.close());
       clients.push(listener);
     }
@@ -240,10 +263,35 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { ...member, clients, links: hub.links, close };
+    return { ...member, clients, links: hub.links, corruption, metricsPages, close };
   } catch (error) {
     await close();
     throw error;
+  }
+}
+
+/** Without a leader among the others the member keeps its data, which may be the only copy. */
+async function replaceState(
+  options: StoreServerOptions,
+  disk: Disk,
+  recovered: RecoveredMember,
+  parts: StoreServerParts,
+): Promise<void> {
+  const { clock, logger, platform } = parts;
+  const flagged = options.initialCluster.map(({ peerUrl }) => peerUrl);
+  const known = [...flagged, ...recovered.cluster.members.flatMap((member) => member.peerUrls)];
+  const peerUrls = [...new Set(known)].filter((url) => !options.advertisePeerUrls.includes(url));
+  let hub: PeerHub | undefined;
+  try {
+    hub = await openPeers(options, recovered, parts);
+    const connect = (address: Address) => platform.peers.connect(address);
+    if (await fetchState(recovered, { disk, hub, peerUrls, connect, clock, logger })) {
+      logger.info({}, "member/snap was removed; replaced the data with the leader's snapshot");
+    } else logger.warn({ peerUrls }, 'member/snap was removed, but no leader has sent a snapshot; keeping the data');
+  } finally {
+    await hub?.close();
+    recovered.mvcc.discard();
+    await recovered.wal.close();
   }
 }
 
@@ -260,10 +308,7 @@ function openPeers(
     hidesEmptyLog: options.startsAsEtcd,
     probesListedUrls: options.startsAsEtcd,
     flagUrls: new Map(options.startsAsEtcd ? [] : options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
-    listen: addressOf(
-      options.listenPeerUrl,
-      options.listenPeerUrl.startsWith('http:') ? platform.clientScheme : 'https',
-    ),
+    listen: addressOf(options.listenPeerUrl),
     network: platform.peers,
     clock,
     logger,
