@@ -45,8 +45,9 @@ test('an empty list that protobuf loses is no change, and all servers agree abou
   await using writer = await startTestServer({ mediaType: PROTOBUF });
   await using reader = await startTestServer({ storage: writer.storage, mediaType: PROTOBUF });
   const slices = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices';
-  const body = { metadata: { name: 'a' }, addressType: 'IPv4', endpoints: [], ports: [] };
+  const body = { metadata: { name: 'a' }, addressType: 'IPv4', endpoints: [{ addresses: ['10.0.0.1'] }], ports: [] };
   const created = await writer.request('POST', slices, { body });
+  expect(created.json.ports).toEqual([]);
   expect((await reader.request('GET', `${slices}/a`)).text).toBe(created.text);
   const replaced = await writer.request('PUT', `${slices}/a`, { body: { ...body, metadata: created.json.metadata } });
   expect(replaced.text).toBe(created.text);

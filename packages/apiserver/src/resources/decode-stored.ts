@@ -17,7 +17,7 @@ import { converterBetween, definitionToV1 } from '@wherry/kinds';
 
 /**
  * Returns the object itself if it is as an API server writes it, and otherwise a copy in the storage version.
- * @param lacksDefaults as with protobuf, which does not store the kind of a StatefulSet's claim templates
+ * @param lacksDefaults as with protobuf, which stores neither empty lists nor the kind of a StatefulSet's claim templates
  * @throws Error if it has another kind, or a field of a wrong type
  */
 export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaults = false): ApiObject {
@@ -31,9 +31,7 @@ export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaul
   if (kind !== resource.kind)
     throw new Error(`converting (${version}.${kind}) to (${resource.kind}): unknown conversion`);
   const isTyped = stored.apiVersion === storageVersion && object.kind === kind;
-  if (isTyped && fitsSchema(node, object) && hasServersMetadata(object)) {
-    return lacksDefaults ? applyDefaults(group, version, kind, object) : object;
-  }
+  if (!lacksDefaults && isTyped && fitsSchema(node, object) && hasServersMetadata(object)) return object;
   const defaulted = applyDefaults(group, version, kind, { ...decoded(node, object), apiVersion, kind });
   return converterBetween({ ...resource, group, version }, resource)?.(defaulted) ?? defaulted;
 }
