@@ -48,9 +48,12 @@ table ip wherry-pod-network {
 }
 END
 
-# Likewise for the API server, which does not verify the metrics-server: it would keep talking to a transparent proxy that
-# answered in its place. A VM's own network may have addresses of this range.
+# In a container, no connection to a Service leaves by the default route: a transparent proxy outside would answer in its
+# place. The host's own network may have this range too, so other name servers and a configured proxy stay reachable.
 if [ -d /run/wherry ]; then
+  ports=1-65535
+  if [ -s /run/wherry/proxies ]; then ports=443; fi
   nft "table ip wherry-pod-network { chain leaving { type filter hook postrouting priority 0
-    oifname $device ip daddr 10.96.0.0/12 tcp dport 443 drop; }; }"
+    oifname $device ip daddr 10.96.0.10 drop
+    oifname $device ip daddr 10.96.0.0/12 tcp dport $ports drop; }; }"
 fi

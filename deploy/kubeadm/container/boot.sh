@@ -21,6 +21,9 @@ protect_kernel_settings() {
   for name in vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops kernel/keys/root_maxkeys kernel/keys/root_maxbytes; do
     if [ -e /proc/sys/$name ]; then cover /proc/sys/$name </proc/sys/$name; fi
   done
+  # Their values in /etc/sysctl.d hold after a boot, as protectKernelDefaults needs. The unit for that is masked.
+  /usr/lib/systemd/systemd-sysctl --prefix=vm/overcommit_memory --prefix=vm/panic_on_oom --prefix=kernel/panic \
+    --prefix=kernel/panic_on_oops --prefix=kernel/keys || echo 'boot.sh: cannot apply /etc/sysctl.d' >&2
   if [ -e /proc/sysrq-trigger ]; then cover /proc/sysrq-trigger </dev/null; fi
   # The journal and the kubelet tell one boot from the next by this.
   cover /proc/sys/kernel/random/boot_id </proc/sys/kernel/random/uuid
