@@ -198,12 +198,12 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     defaultIngressClass(reader),
     { name: 'DenyServiceExternalIPs', create: () => denyServiceExternalIps },
     podTopologyLabels(reader),
-    // Upstream's acts only with the feature gate NodeDeclaredFeatures, which is off here.
-    { name: 'NodeDeclaredFeatureValidator', create: () => ({}) },
     deviceAdminAccess(reader),
     parameterAccess(dependencies),
     podCertificateSigning(authorizer),
     escalationCheck(rbac, authorizer, reader),
+    // Upstream's acts only with the feature gate NodeDeclaredFeatures, which is off here.
+    { name: 'NodeDeclaredFeatureValidator', create: () => ({}) },
     mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating')),
     mutatingAdmissionWebhook(reader, selection, caller),
     validatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'validating')),
