@@ -24,13 +24,13 @@ import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, ma
 import { deleteCluster, rejectCopiedFolder } from './down.ts';
 import { machineEngine } from './engine.ts';
 import { KUBEADM_CONFIG } from './installer/paths.ts';
+import { shareSshKey } from './installer/ssh-keys.ts';
 import { copyAdminKubeconfig, installCluster } from './kubeadm.ts';
 import type { Machine } from './machine.ts';
 import { MachineCluster } from './machine-cluster.ts';
 import { ensureMachineImage, hasImage } from './machine-image.ts';
 import { type MachinesRecord, readMachinesRecord, writeMachinesRecord } from './record.ts';
 import { applyFlags, type MachineFlags } from './settings.ts';
-import { shareSshKey } from './ssh-keys.ts';
 import { pinStoreTag } from './store-tag.ts';
 import { upgradeAdvice } from './upgrade-advice.ts';
 import { waitForBoot, waitForCluster } from './wait.ts';

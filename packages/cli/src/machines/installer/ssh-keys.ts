@@ -1,6 +1,11 @@
 import { Readable } from 'node:stream';
-import { SCRIPTS } from './installer/paths.ts';
-import type { Machine } from './machine.ts';
+import { SCRIPTS } from './paths.ts';
+
+/** Both return the standard output, and throw unless the command succeeds. */
+export interface Machine {
+  run(command: readonly string[], options?: { readonly input: AsyncIterable<Uint8Array> }): Promise<string>;
+  shell(script: string): Promise<string>;
+}
 
 const SCRIPT = `${SCRIPTS}/container/ssh-keys.sh`;
 const KEY = '/etc/ssh/cluster_key';
