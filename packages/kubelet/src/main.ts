@@ -172,6 +172,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const config: KubeletConfig = {
     ...given,
     probesOnSync: host.standsIn,
+    mountsEachSecret: host.standsIn,
     nodeIps: await Promise.all(givenIps.map((ip) => nodeAddress(ip, given.nodeName))),
     rootDirectory,
     credentialPlaces: { root: rootDirectory, working: process.cwd(), homes: [homedir(), '/'] },

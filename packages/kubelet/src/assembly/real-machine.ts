@@ -141,6 +141,7 @@ async function diskVolumes(
   const persistentVolumes = new PersistentVolumes({ rootDirectory, objects, csi, run, logger });
   const volumes = new DiskVolumes({
     rootDirectory,
+    mountsEachSecret: config.mountsEachSecret,
     logPath: (path) => (config.logs === undefined ? path : realLogPath(path, config.logs.directories)),
     sources,
     csi,

@@ -58,6 +58,8 @@ export interface KubeletConfig extends Pick<NodeDescription, 'hasCloudProvider' 
   readonly restartBackoffMsMax?: number;
   /** See `ProbeManagerOptions`. */
   readonly probesOnSync?: boolean | undefined;
+  /** See `DiskVolumesOptions`. */
+  readonly mountsEachSecret?: boolean | undefined;
   readonly hasSeccompDefault?: boolean;
   /** Absent on a node without a disk. */
   readonly logs?: PodLogsSettings;

@@ -73,6 +73,38 @@ async function configMapVolume(items: readonly { key: string; path: string }[]) 
   return { setUp: () => volumes.setUp(pod, 0), path: podPaths(rootDirectory, 'u').volume('configmap', 'v') };
 }
 
+it.runIf(process.platform === 'linux').each([
+  ["where upstream has it, on a tmpfs, under upstream's name", true, undefined, 'own', ['mount']],
+  ['where the official kubelet has written it', true, 'own', 'own', []],
+  ['where release 0.4 has written it', true, 'shared', 'shared', []],
+  ['on the shared tmpfs otherwise', false, undefined, 'shared', []],
+])('DiskVolumes keeps a Secret %s', async (_, mountsEachSecret, before, expected, commands) => {
+  const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
+  onTestFinished(() => rm(rootDirectory, { recursive: true }));
+  const places = {
+    own: join(rootDirectory, 'pods/u/volumes/kubernetes.io~secret/v'),
+    shared: join(secretRoot(rootDirectory), 'u/v'),
+  };
+  if (before !== undefined) {
+    await mkdir(join(places[before], '..old'), { recursive: true });
+    await symlink('..old', join(places[before], '..data'));
+  }
+  const ran = [];
+  const volumes = new DiskVolumes({
+    rootDirectory,
+    mountsEachSecret,
+    sources: { references: { secret: async () => ({ data: { a: btoa('new') } }) } },
+    run: async (program) => ran.push(program),
+    clock: new VirtualClock(),
+    metrics: createMetrics(),
+  });
+  const containers = [{ name: 'c', volumeMounts: [{ name: 'v', mountPath: '/v' }] }];
+  const pod = { metadata: { uid: 'u' }, spec: { containers, volumes: [{ name: 'v', secret: { secretName: 's' } }] } };
+  expect((await volumes.setUp(pod, 0)).ready.get('v').path).toBe(places[expected]);
+  expect(await readFile(join(places[expected], 'a'), 'utf8')).toBe('new');
+  expect(ran).toEqual(commands);
+});
+
 it('DiskVolumes completes the symlinks of a write that was interrupted after the switch of ..data', async () => {
   const { setUp, path } = await configMapVolume([]);
   await setUp();

@@ -55,6 +55,8 @@ export interface PodVolumes {
 
 export interface DiskVolumesOptions {
   readonly rootDirectory: string;
+  /** As upstream, each volume that may hold secrets has a tmpfs of its own in its pod's directory. */
+  readonly mountsEachSecret?: boolean | undefined;
   readonly sources: PayloadSources;
   readonly csi: CsiVolumes;
   /** Maps a hostPath in /var/log to this node's own logs. */
@@ -185,13 +187,18 @@ export class DiskVolumes implements PodVolumes {
     return path;
   }
 
+  /** A volume that has been written stays where it is, since containers may have it mounted. */
   async #payloadPlace(podUid: string, volume: Volume): Promise<{ readonly path: string; readonly inMemory: boolean }> {
-    const { rootDirectory } = this.#options;
-    const isConfigMap = volume.configMap !== undefined;
-    const path = podPaths(rootDirectory, podUid).volume(isConfigMap ? 'configmap' : 'downward-api', volume.name);
-    // Pods that an earlier release started have their downward API volumes on the disk.
-    if (isConfigMap || (await currentVersion(path)) !== undefined) return { path, inMemory: false };
-    return { path: join(secretRoot(rootDirectory), podUid, volume.name), inMemory: true };
+    const { rootDirectory, run, mountsEachSecret } = this.#options;
+    const own = podPaths(rootDirectory, podUid).volume(payloadPlugin(volume), volume.name);
+    if (volume.configMap !== undefined) return { path: own, inMemory: false };
+    // Without the option, it is on the disk: an earlier release put the volumes of the downward API there.
+    if ((await currentVersion(own)) !== undefined) return { path: own, inMemory: mountsEachSecret === true };
+    const shared = join(secretRoot(rootDirectory), podUid, volume.name);
+    if (!mountsEachSecret || (await currentVersion(shared)) !== undefined) return { path: shared, inMemory: true };
+    await mkdir(own, { recursive: true });
+    await mountTmpfs(run, own, undefined);
+    return { path: own, inMemory: true };
   }
 
   release(podUid: string): Promise<void> {
@@ -244,6 +251,13 @@ async function removeUnmounted(folder: string): Promise<void> {
   const left = await mountsBelow(folder);
   if (left.length > 0) throw new Error(`Cannot remove ${folder}: ${left[0]} is still mounted`);
   await rm(folder, { recursive: true, force: true });
+}
+
+/** Upstream's name of the volume's plugin. */
+function payloadPlugin({ configMap, secret, projected }: Volume): string {
+  if (configMap !== undefined) return 'configmap';
+  if (secret !== undefined) return 'secret';
+  return projected === undefined ? 'downward-api' : 'projected';
 }
 
 function readableByGroup(payload: Payload): Payload {
