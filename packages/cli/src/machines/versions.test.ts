@@ -8,7 +8,7 @@ process 71 S kubelet
 process 72 S kube-apiserver
 process 73 S etcd
 process 74 S kube-proxy
-etcd_server_version{server_version="3.6.5"} 1`;
+etcd_server_version{server_version="0.4.0"} 1`;
 
 const answers = `7 official containerd github.com/containerd/containerd 1.7.24~ds1 1.7.24~ds1-6
 71 official Kubernetes v1.34.3
@@ -22,7 +22,7 @@ test('each process has its own maker and version, and one that did not answer ha
     ['containerd', 'official', '1.7.24'],
     ['kubelet', 'official', '1.34.3'],
     ['kube-proxy', undefined, undefined],
-    ['etcd', 'wherry', '3.6.5'],
+    ['etcd', 'wherry', '0.4.0'],
     ['kube-apiserver', 'wherry', '1.35.0'],
     ['kube-scheduler', undefined, undefined],
     ['kube-controller-manager', undefined, undefined],

@@ -9,7 +9,7 @@ import type { MachineStatus, ProgramStatus } from './observe.ts';
 export interface VersionedProgram extends ProgramStatus {
   /** Absent, like the version, unless its process could be asked. */
   readonly implementation?: 'wherry' | 'official';
-  /** That of Kubernetes, etcd or containerd, such as `1.34.3`. */
+  /** That of Kubernetes, etcd, the store or containerd, such as `1.34.3`. */
   readonly version?: string;
 }
 
@@ -46,7 +46,7 @@ export function readVersions({ programs, etcdMetrics }: MachineStatus, output: s
     const line = lines.find((each) => each.startsWith(`${program.pid} `));
     if (line === undefined) return program;
     const isWherry = line.startsWith(`${program.pid} wherry`);
-    // The store has the version of the etcd whose protocol it speaks.
+    // The store has no version of Kubernetes, and reports that of Wherry's release.
     const text = isWherry && program.program === 'etcd' ? /^etcd_server_version.*/m.exec(etcdMetrics)?.[0] : line;
     const version = findVersion(text ?? '');
     return { ...program, implementation: isWherry ? 'wherry' : 'official', ...(version !== undefined && { version }) };

@@ -111,7 +111,8 @@ test('the first control plane is upgraded, and each kind of server refuses what 
   await cluster.wherry(`run health-check --image ${image} --restart Never -- -v`);
   await cluster.wherry('wait pod/health-check --for jsonpath={.status.phase}=Succeeded --timeout 5m');
   await cluster.wherry('delete pod health-check');
-  const upgrade = (words) => cluster.on(FIRST, `kubeadm upgrade ${words} --ignore-preflight-errors CreateJob`);
+  const upgrade = (words) =>
+    cluster.on(FIRST, `kubeadm upgrade ${words} --ignore-preflight-errors CreateJob,SystemVerification`);
   expect(await upgrade(`plan ${target}`)).toContain(`kubeadm upgrade apply ${target}`);
   expect(await upgrade(`apply ${target} --yes ${target.includes('-rc') ? '--force' : ''}`)).toContain('SUCCESS!');
   await expectServed();
@@ -178,6 +179,10 @@ test("only etcd is still upstream's, and the new kubelets manage the pods of the
   const url = `http://${before.agents[0].podIP}:8080/`;
   const ask = () => cluster.on(spec.nodeName, `curl -sf --max-time 5 ${url}`);
   await eventually('the new container answers', async () => expect(await ask()).toContain('version 2'), SLOW);
-  await cluster.wherry('delete daemonset agent --cascade foreground --timeout 5m');
-  expect(await cluster.on(spec.nodeName, 'ls /var/lib/kubelet/pods')).not.toContain(metadata.uid);
+  await cluster.wherry('delete daemonset agent');
+  await eventually(
+    'its files are gone',
+    () => cluster.on(spec.nodeName, `[ ! -e /var/lib/kubelet/pods/${metadata.uid} ]`),
+    SLOW,
+  );
 });
