@@ -8,7 +8,7 @@ export async function upgradeAdvice(cluster: MachineCluster): Promise<string> {
   const command = version.includes('-')
     ? `kubeadm 1.35 could not be downloaded, so kubeadm 1.34 upgrades: "kubeadm upgrade apply ${version} --force"`
     : `apt-get has kubeadm 1.35, which upgrades: "kubeadm upgrade apply ${version}"`;
-  return `The cluster begins on the official programs, and the next version is Wherry. ${cluster.quote('status')} tells which run.
+  return `This cluster can be upgraded from the official programs to Wherry. ${cluster.quote('status')} tells which run.
 ${command}
 All steps: ${shippedPath(cluster.context, 'docs/operate/kubeadm-upgrade.md')}`;
 }
