@@ -1,5 +1,6 @@
 // Upstream: k8s.io/component-base/featuregate/feature_gate.go.
 
+import type { Metrics } from '../ops/metrics.ts';
 import { NOT_IMPLEMENTED } from './fixed-flags.ts';
 import { knownGates } from './known-gates.ts';
 import { parseBoolean } from './upstream-syntax.ts';
@@ -14,6 +15,11 @@ export interface FeatureGates {
 }
 
 const groups: Readonly<Record<string, string>> = { ALPHA: 'AllAlpha', BETA: 'AllBeta' };
+
+function isEnabled(name: string, given: ReadonlyMap<string, boolean>): boolean | undefined {
+  const gate = knownGates.get(name);
+  return given.get(name) ?? given.get(groups[gate?.stage ?? ''] ?? '') ?? gate?.default;
+}
 
 /**
  * @param items each `Name=true` or `Name=false`; a later one wins
@@ -71,14 +77,19 @@ export function readFeatureGates(
     const source = setter === name ? '' : `, which ${setter}=${value} sets,`;
     problems.push(`feature gate ${name}=${value}${source} ${NOT_IMPLEMENTED}`);
   }
-  const isEnabled = (name: string): boolean | undefined => {
-    const gate = knownGates.get(name);
-    return given.get(name) ?? given.get(groups[gate?.stage ?? ''] ?? '') ?? gate?.default;
-  };
   return {
     given: Object.fromEntries(given),
-    disabled: new Set(own.filter((name) => !isEnabled(name))),
+    disabled: new Set(own.filter((name) => !isEnabled(name, given))),
     warnings,
     problems,
   };
+}
+
+/** @param items those of `--feature-gates` */
+export function registerFeatureGates(metrics: Metrics, items: readonly string[]): void {
+  const given = new Map(Object.entries(readFeatureGates(items, [], false).given));
+  const gauge = metrics.gauge('kubernetes_feature_enabled', 'Whether a feature gate is set to true', ['name', 'stage']);
+  for (const [name, { stage }] of knownGates) {
+    if (stage !== 'REMOVED') gauge.set({ name, stage: stage === 'GA' ? '' : stage }, isEnabled(name, given) ? 1 : 0);
+  }
 }

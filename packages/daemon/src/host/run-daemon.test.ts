@@ -51,3 +51,29 @@ it("a stand-in that cannot start ends with upstream's line, and no stack trace",
     stderr: expect.stringMatching(/^E\d{4} .*\] "command failed" err="open \/no\/file: no such file or directory"\n$/),
   });
 });
+
+const printingMetrics = `
+import { runDaemon } from '${new URL('../index.ts', import.meta.url)}';
+const start = async (flags, host) => {
+  console.log(await host.metrics.registry.metrics());
+  host.exit(0, 'printed');
+};
+runDaemon({ name: 'kubelet', standIn: { program: 'kubelet' }, flags: {}, start });
+`;
+
+it('the metrics of a component have the stage and the value of each feature gate', async () => {
+  const gates = '--feature-gates=AllBeta=false,WatchList=true,HPAScaleToZero=true';
+  const args = ['--input-type=module', '--eval', printingMetrics, '--', 'kubelet', gates];
+  const { stdout } = await promisify(execFile)(process.execPath, args);
+  expect(stdout.split('\n')).toEqual(
+    expect.arrayContaining([
+      'kubernetes_feature_enabled{name="HPAScaleToZero",stage="ALPHA"} 1',
+      'kubernetes_feature_enabled{name="MemoryQoS",stage="ALPHA"} 0',
+      'kubernetes_feature_enabled{name="WatchList",stage="BETA"} 1',
+      'kubernetes_feature_enabled{name="PodDeletionCost",stage="BETA"} 0',
+      'kubernetes_feature_enabled{name="SidecarContainers",stage=""} 1',
+      'kubernetes_feature_enabled{name="KMSv1",stage="DEPRECATED"} 0',
+    ]),
+  );
+  expect(stdout).not.toContain('PodIndexLabel');
+});

@@ -7,6 +7,7 @@ import { FaultRegistry } from '../faults/fault-registry.ts';
 import { startFaultServer } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import type { Mitigated } from '../faults/mitigations.ts';
+import { registerFeatureGates } from '../flags/feature-gates.ts';
 import type { FlagSpec, FlagValues } from '../flags/flags.ts';
 import { FATAL_EXIT_CODE, type Logger, type LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
@@ -112,6 +113,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   const metrics = createMetrics();
   addProcessMetrics(metrics.registry);
   if (daemon.hasBuildInfo) registerBuildInfo(metrics, versionInfo(platformName(), process.version));
+  if (daemon.standIn && !daemon.readsFeatureGates) registerFeatureGates(metrics, flags['feature-gates'] as string[]);
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
   const faults = faultSocket === undefined ? undefined : enableFaultInjection(daemon, faultSocket, logger, scope);
   const clock = faults === undefined ? systemClock : faultyClock(systemClock, faults.registry);
