@@ -175,14 +175,17 @@ export function parseValue(
   }
 }
 
-/** Formats the flags for --help. */
-export function describeFlags(spec: FlagSpec): string {
+/**
+ * Formats the flags for --help.
+ * @param separator stands between a flag and its description
+ */
+export function describeFlags(spec: FlagSpec, separator = '\n        '): string {
   return Object.entries(spec)
     .map(([name, flag]) => {
       const isDuration = flag.kind === 'duration' && flag.default !== undefined;
       const shown = isDuration ? formatDuration(Number(flag.default)) : String(flag.default ?? '');
       const fallback = shown === '' ? '' : ` (default ${shown})`;
-      return `  --${name} ${flag.kind === 'boolean' ? '' : `<${flag.kind}>`}\n        ${flag.help}${fallback}`;
+      return `  --${name} ${flag.kind === 'boolean' ? '' : `<${flag.kind}>`}${separator}${flag.help}${fallback}`;
     })
     .join('\n');
 }

@@ -98,7 +98,9 @@ export async function readSettings<S extends FlagSpec>(
   const given = givenFlags(known, args, omit(process.env, 'WHERRY_VERSION', 'WHERRY_HELP'));
   const listed = standIn === undefined ? ownSpec : withUpstreamDefaults(ownSpec, standIn, given);
   if (given.texts.has('help') || argv.includes('-h')) {
-    return `${standIn?.program ?? name}\n\n${describeFlags(listed)}\n${describeFixed(fixedFlags)}`;
+    // Kubernetes' programs describe a flag on its own line, so that `--help | grep FLAG` shows the description.
+    const separator = standIn !== undefined && standIn.program !== 'etcd' ? '   ' : undefined;
+    return `${standIn?.program ?? name}\n\n${describeFlags(listed, separator)}\n${describeFixed(fixedFlags)}`;
   }
   const version = daemon.standIn && given.texts.get('version')?.at(-1);
   if (version === 'true' || version === 'raw') {

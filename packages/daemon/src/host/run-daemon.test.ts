@@ -77,3 +77,11 @@ it('the metrics of a component have the stage and the value of each feature gate
   );
   expect(stdout).not.toContain('PodIndexLabel');
 });
+
+it.each([
+  ['kubelet', /^ {2}--v <integer> +log verbosity/m],
+  ['etcd', /^ {2}--v <integer>\n +log verbosity/m],
+])("--help in the place of %s has a flag's description on the line where that program has it", async (name, line) => {
+  const args = ['--input-type=module', '--eval', failing.replaceAll('kubelet', name), '--', name, '--stand-in', '-h'];
+  expect((await promisify(execFile)(process.execPath, args)).stdout).toMatch(line);
+});
