@@ -1,6 +1,5 @@
 // Upstream: k8s.io/component-base/featuregate/feature_gate.go.
 
-import type { Metrics } from '../ops/metrics.ts';
 import { NOT_IMPLEMENTED } from './fixed-flags.ts';
 import { knownGates } from './known-gates.ts';
 import { parseBoolean } from './upstream-syntax.ts';
@@ -12,6 +11,12 @@ export interface FeatureGates {
   readonly disabled: ReadonlySet<string>;
   readonly warnings: readonly string[];
   readonly problems: readonly string[];
+}
+
+interface GateState {
+  readonly name: string;
+  readonly stage: string;
+  readonly isOn: boolean;
 }
 
 const groups: Readonly<Record<string, string>> = { ALPHA: 'AllAlpha', BETA: 'AllBeta' };
@@ -85,11 +90,13 @@ export function readFeatureGates(
   };
 }
 
-/** @param items those of `--feature-gates` */
-export function registerFeatureGates(metrics: Metrics, items: readonly string[]): void {
+/**
+ * Every gate with its stage and value, as the metric `kubernetes_feature_enabled` has them.
+ * @param items those of `--feature-gates`
+ */
+export function gateStates(items: readonly string[]): readonly GateState[] {
   const given = new Map(Object.entries(readFeatureGates(items, [], false).given));
-  const gauge = metrics.gauge('kubernetes_feature_enabled', 'Whether a feature gate is set to true', ['name', 'stage']);
-  for (const [name, { stage }] of knownGates) {
-    if (stage !== 'REMOVED') gauge.set({ name, stage: stage === 'GA' ? '' : stage }, isEnabled(name, given) ? 1 : 0);
-  }
+  return [...knownGates]
+    .filter(([, { stage }]) => stage !== 'REMOVED')
+    .map(([name, { stage }]) => ({ name, stage: stage === 'GA' ? '' : stage, isOn: isEnabled(name, given) === true }));
 }

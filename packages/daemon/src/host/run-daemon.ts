@@ -7,7 +7,7 @@ import { FaultRegistry } from '../faults/fault-registry.ts';
 import { startFaultServer } from '../faults/fault-server.ts';
 import { faultyClock } from '../faults/faulty-clock.ts';
 import type { Mitigated } from '../faults/mitigations.ts';
-import { registerFeatureGates } from '../flags/feature-gates.ts';
+import { gateStates } from '../flags/feature-gates.ts';
 import type { FlagSpec, FlagValues } from '../flags/flags.ts';
 import { FATAL_EXIT_CODE, type Logger, type LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
@@ -143,6 +143,11 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     logger.fatal?.({ err: withoutStack(error) }, 'discovery failed');
     process.exit(1);
   });
+}
+
+function registerFeatureGates(metrics: Metrics, items: readonly string[]): void {
+  const gauge = metrics.gauge('kubernetes_feature_enabled', 'Whether a feature gate is set to true', ['name', 'stage']);
+  for (const { isOn, ...labels } of gateStates(items)) gauge.set(labels, isOn ? 1 : 0);
 }
 
 function enableFaultInjection(
