@@ -169,7 +169,9 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   status.start();
   cache.start();
   if (statics !== undefined) {
-    keepMirrorPods({ client, pods: informers.pods, statics, node: () => nodeStatus.node, clock, logger, scope });
+    const isTerminating = (key: string) => workers.isRemovedAndTerminating(key);
+    const node = () => nodeStatus.node;
+    keepMirrorPods({ client, pods: informers.pods, statics, isTerminating, node, clock, logger, scope });
     scope.run('static pods', (signal) => statics.run(signal));
   }
   scope.run('pods', (signal) => workers.start(signal));

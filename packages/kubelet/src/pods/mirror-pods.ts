@@ -14,6 +14,8 @@ export interface MirrorPodsOptions {
   /** The API's pods, mirrors included. */
   readonly pods: PodSource;
   readonly statics: StaticPods;
+  /** Whether the static pod with this key has lost its manifest, and is still being stopped. */
+  readonly isTerminating: (key: string) => boolean;
   /** undefined until it is registered. */
   readonly node: () => Node | undefined;
   readonly clock: Clock;
@@ -23,6 +25,7 @@ export interface MirrorPodsOptions {
 
 const backoff = { baseMs: 200, maxMs: 10_000 };
 const NODE_RETRY_MS = 1_000;
+const TERMINATION_CHECK_MS = 500;
 /**
  * `kubectl delete` polls every 100 ms for the name to be free and ignores the UID. It would wait forever for a mirror
  * that is recreated sooner.
@@ -64,6 +67,11 @@ async function reconcileMirror(
   };
   if (mirror !== undefined) {
     if (staticPod !== undefined && isMirrorOf(mirror, staticPod)) return;
+    // Upstream: HandlePodCleanups. So the mirrors of etcd and of the API server outlast a stop of the control plane.
+    if (staticPod === undefined && options.isTerminating(key)) {
+      queue.addAfter(key, TERMINATION_CHECK_MS);
+      return;
+    }
     await remove(client, mirror).catch(logAs('Failed deleting a mirror pod'));
     // The next reconcile of this key creates the new mirror, and waits for this one to finish.
     if (staticPod !== undefined) await pause(clock, RECREATE_DELAY_MS, signal);

@@ -134,6 +134,14 @@ export class PodWorkers {
     return phase === undefined || phase === 'terminated';
   }
 
+  /** @param key `namespace/name` */
+  isRemovedAndTerminating(key: string): boolean {
+    return [...this.#states.values()].some(
+      ({ identity, removed, phase }) =>
+        removed && phase !== 'terminated' && `${identity.namespace}/${identity.name}` === key,
+    );
+  }
+
   /**
    * Removes the containers of terminated pods, with their logs.
    * @returns whether there were any
