@@ -13,7 +13,18 @@ export interface FeatureGates {
   readonly problems: readonly string[];
 }
 
+interface GateState {
+  readonly name: string;
+  readonly stage: string;
+  readonly isOn: boolean;
+}
+
 const groups: Readonly<Record<string, string>> = { ALPHA: 'AllAlpha', BETA: 'AllBeta' };
+
+function isEnabled(name: string, given: ReadonlyMap<string, boolean>): boolean | undefined {
+  const gate = knownGates.get(name);
+  return given.get(name) ?? given.get(groups[gate?.stage ?? ''] ?? '') ?? gate?.default;
+}
 
 /**
  * @param items each `Name=true` or `Name=false`; a later one wins
@@ -71,14 +82,21 @@ export function readFeatureGates(
     const source = setter === name ? '' : `, which ${setter}=${value} sets,`;
     problems.push(`feature gate ${name}=${value}${source} ${NOT_IMPLEMENTED}`);
   }
-  const isEnabled = (name: string): boolean | undefined => {
-    const gate = knownGates.get(name);
-    return given.get(name) ?? given.get(groups[gate?.stage ?? ''] ?? '') ?? gate?.default;
-  };
   return {
     given: Object.fromEntries(given),
-    disabled: new Set(own.filter((name) => !isEnabled(name))),
+    disabled: new Set(own.filter((name) => !isEnabled(name, given))),
     warnings,
     problems,
   };
+}
+
+/**
+ * Every gate with its stage and value, as the metric `kubernetes_feature_enabled` has them.
+ * @param items those of `--feature-gates`
+ */
+export function gateStates(items: readonly string[]): readonly GateState[] {
+  const given = new Map(Object.entries(readFeatureGates(items, [], false).given));
+  return [...knownGates]
+    .filter(([, { stage }]) => stage !== 'REMOVED')
+    .map(([name, { stage }]) => ({ name, stage: stage === 'GA' ? '' : stage, isOn: isEnabled(name, given) === true }));
 }
