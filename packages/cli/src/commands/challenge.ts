@@ -27,6 +27,7 @@ export const challengeCommands: CommandDefinition = (parent, context) => {
     .description("create a broken cluster in place of the last challenge's, and print the complaint")
     .option('--reuse', "keep the last challenge's cluster and all that is in it, if that challenge is solved")
     .option('--seed <number>', "chooses a drill's machine and variant, to repeat an earlier one")
+    .addOption(new Option('--difficulty <level>', 'that of the drill "random"').choices(['easy', 'medium', 'hard']))
     .action(async (name: string, flags: StartFlags) => (await dispatch()).start(context, name, flags));
   group
     .command('show [challenge]')
@@ -40,7 +41,10 @@ export const challengeCommands: CommandDefinition = (parent, context) => {
     .command('check [challenge]')
     .description('check the repair; exit code 0 if it is complete, 2 if a symptom remains')
     .option('--verbose', 'also print the step that failed, which may give the cause away')
-    .option('--wait <duration>', 'in a drill, how long each symptom may take to end (default: 30s)')
+    .option(
+      '--wait <duration>',
+      'in a drill, how long to repeat a test that fails, while the cluster recovers (default: 30s)',
+    )
     .action(async (name: string | undefined, flags: { readonly verbose?: true; readonly wait?: string }) =>
       (await actions(name)).check(context, name, flags.verbose === true, flags.wait),
     );

@@ -3,7 +3,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../context/context.ts';
 import { findChallenge } from '../lab/challenges/catalog.ts';
 import { start as startChallenge } from '../lab/challenges/lifecycle.ts';
-import { isDrillName } from './catalog.ts';
+import { isDrillName, RANDOM } from './catalog.ts';
 import { removeCluster, type StartFlags, start as startDrill } from './lifecycle.ts';
 import { drillCluster } from './progress.ts';
 
@@ -11,6 +11,8 @@ export const meansDrill = (context: Context, name: string | undefined): boolean 
   drillCluster(context) !== undefined || (name !== undefined && isDrillName(context, name));
 
 export async function start(context: Context, name: string, flags: StartFlags): Promise<void> {
+  if (flags.difficulty !== undefined && name !== RANDOM)
+    throw new Failure(`--difficulty is for "${RANDOM}", and cannot be used with "${name}"`);
   if (isDrillName(context, name)) return startDrill(context, name, flags);
   // First, so that a mistyped name removes nothing.
   findChallenge(context, name);

@@ -17,7 +17,7 @@ import type { ClusterLayout } from '../state/layout.ts';
 import { withLock } from '../state/lock.ts';
 import type { OfficialFlags } from '../state/official.ts';
 import { explanationOf, show } from './actions.ts';
-import { loadDrill, sourceOf } from './catalog.ts';
+import { allDrills, loadDrill, RANDOM, sourceOf } from './catalog.ts';
 import { verifyPrograms, withApi } from './check.ts';
 import { makeHealthyCluster } from './healthy-cluster.ts';
 import {
@@ -28,10 +28,12 @@ import {
   requireDrill,
   writeDrillProgress,
 } from './progress.ts';
+import { countStart, readStartedCount, seedForRandom } from './random.ts';
 import { machineTimeMs, observeSigns, runStep } from './scripts.ts';
 import { readFingerprints } from './shop.ts';
 
 export interface StartFlags extends OfficialFlags {
+  readonly difficulty?: Drill['difficulty'];
   readonly reuse?: true;
   readonly seed?: string;
   readonly yes?: true;
@@ -39,8 +41,8 @@ export interface StartFlags extends OfficialFlags {
 
 /** `wherry lab challenge start` for a drill. It takes the place of the last challenge or drill. */
 export async function start(context: Context, name: string, flags: StartFlags): Promise<void> {
-  const { reuse, seed: givenSeed, ...programs } = flags;
-  const seed = chooseSeed(context, givenSeed);
+  const { difficulty, reuse, seed: givenSeed, ...programs } = flags;
+  const seed = name === RANDOM ? chooseRandomSeed(context, givenSeed, difficulty) : chooseSeed(context, givenSeed);
   const source = sourceOf(context, name, seed);
   const drill = loadDrill(context, source, seed);
   const layout = await layoutFor(context, flags.official);
@@ -57,11 +59,18 @@ export async function start(context: Context, name: string, flags: StartFlags): 
       () => 'the cluster is broken',
     );
     await writeDrillProgress(layout, { ...progress, ...found, state: 'started' });
+    await countStart(context);
     if (found.observations.some(({ isSeen }) => !isSeen))
       context.terminal.err(`Warning: a sign did not appear. "${challengeCommand(context, 'solution')}" tells which`);
   });
   context.terminal.err('');
   show(context, name);
+}
+
+function chooseRandomSeed(context: Context, given: string | undefined, difficulty: StartFlags['difficulty']): number {
+  const seed = given === undefined ? undefined : chooseSeed(context, given);
+  const choice = { difficulty, seed, startedCount: readStartedCount(context) };
+  return seedForRandom(allDrills(context), choice, context.random);
 }
 
 const unstarted: Omit<DrillProgress, 'name' | 'source' | 'seed'> = {

@@ -46,4 +46,6 @@ export interface DrillSize {
   readonly controlPlanes: number;
   /** The workers. Without one, the control planes run the pods. */
   readonly nodes: number;
+  /** The cluster is one of `up --kubeadm --upgradable`. */
+  readonly upgradable?: true;
 }

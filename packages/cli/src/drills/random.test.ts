@@ -1,0 +1,43 @@
+import { join } from 'node:path';
+import { seededRandom } from '@wherry/daemon';
+import { expect, test } from 'vitest';
+import { allDrills, sourceOf } from './catalog.ts';
+import { type RandomChoice, seedForRandom } from './random.ts';
+
+const context = { root: join(import.meta.dirname, '../../../..') };
+const drills = allDrills(context);
+const names = drills.map(({ name }) => name);
+const beginner: RandomChoice = { difficulty: undefined, seed: undefined, startedCount: 0 };
+
+function chosenNames(choice: Partial<RandomChoice>): ReadonlySet<string> {
+  const random = seededRandom(1);
+  const seeds = Array.from({ length: 400 }, () => seedForRandom(drills, { ...beginner, ...choice }, random));
+  return new Set(seeds.map((seed) => sourceOf(context, 'random', seed)));
+}
+
+test('a seed of release 0.4.0 means the drill that it meant there', () => {
+  expect([0, 1, 2, 999_999].map((seed) => sourceOf(context, 'random', seed))).toEqual([
+    'lost-after-audit',
+    'api-comes-and-goes',
+    'one-of-three',
+    'node-not-ready',
+  ]);
+});
+
+test('the first five drills have one control plane and need no second image, and later ones are any', () => {
+  const small = drills.filter(({ size }) => size.controlPlanes === 1 && !size.upgradable);
+  expect(chosenNames({ startedCount: 4 })).toEqual(new Set(small.map(({ name }) => name)));
+  expect(chosenNames({ startedCount: 5 })).toEqual(new Set(names));
+});
+
+test.each(['easy', 'medium', 'hard'] as const)('--difficulty %s chooses among those drills', (difficulty) => {
+  const wanted = drills.filter((drill) => drill.difficulty === difficulty).map(({ name }) => name);
+  expect(chosenNames({ difficulty, startedCount: 5 })).toEqual(new Set(wanted));
+  expect(wanted).toEqual(expect.arrayContaining([...chosenNames({ difficulty })]));
+  expect([...chosenNames({ difficulty, seed: 7 })]).toEqual([expect.toBeOneOf(wanted)]);
+});
+
+test('a given seed is kept, also for a beginner and a large cluster', () => {
+  const seeds = Array.from({ length: 100 }, (_, seed) => seed);
+  expect(seeds.map((seed) => seedForRandom(drills, { ...beginner, seed }, seededRandom(1)))).toEqual(seeds);
+});

@@ -1,0 +1,57 @@
+// Which drill `start random` plays. The seed alone decides that, so the line of `show` repeats a drill on any host.
+// A difficulty and the student's experience only choose the seed.
+import { join } from 'node:path';
+import { type Random, seededRandom, writeAtomically } from '@wherry/daemon';
+import { Failure } from '@wherry/kubectl/failure';
+import { type Drill, drillOfSeed } from '@wherry/lab';
+import type { Context } from '../context/context.ts';
+import { readJsonFile } from '../state/json-file.ts';
+
+/** Release 0.4.0 chose its seeds below this number, and they still mean one of the drills that it had. */
+const FIRST_NEW_SEED = 1_000_000;
+const RELEASED_DRILLS = 24;
+const SEEDS = 1_000_000;
+/** Until the student has started this many drills, `random` chooses the cluster that starts fastest. */
+const SMALL_DRILLS_FIRST = 5;
+
+export interface RandomChoice {
+  readonly difficulty: Drill['difficulty'] | undefined;
+  /** That of `--seed`. */
+  readonly seed: number | undefined;
+  readonly startedCount: number;
+}
+
+/** @param names those of all built-in drills, in the order of their files */
+export const randomDrill = (names: readonly string[], seed: number): string | undefined =>
+  drillOfSeed(seed < FIRST_NEW_SEED ? names.slice(0, RELEASED_DRILLS) : names, seed);
+
+/**
+ * A seed whose drill fits the choice. A given seed is kept if its drill has the difficulty.
+ * @throws Failure if no drill fits
+ */
+export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, random: Random): number {
+  const needsSmall = choice.seed === undefined && choice.startedCount < SMALL_DRILLS_FIRST;
+  const fitting = drills
+    .filter(({ difficulty }) => choice.difficulty === undefined || difficulty === choice.difficulty)
+    .filter(({ size }) => !needsSmall || (size.controlPlanes === 1 && !size.upgradable));
+  if (fitting.length === 0) throw new Failure(`No drill has the difficulty "${choice.difficulty}"`);
+
+  const names = drills.map(({ name }) => name);
+  const source = choice.seed === undefined ? random : seededRandom(choice.seed);
+  const draw = (): number => FIRST_NEW_SEED + source.integer(SEEDS);
+  let seed = choice.seed ?? draw();
+  while (!fitting.some(({ name }) => name === randomDrill(names, seed))) seed = draw();
+  return seed;
+}
+
+/** It is outside the cluster's folder, since `stop` removes that. */
+const countFile = ({ home }: Context): string => join(home, '.drills.json');
+
+export function readStartedCount(context: Context): number {
+  const found = readJsonFile<{ readonly started: number }>(countFile(context), { started: 'number' });
+  return typeof found === 'string' ? 0 : found.started;
+}
+
+export function countStart(context: Context): Promise<void> {
+  return writeAtomically(countFile(context), `${JSON.stringify({ started: readStartedCount(context) + 1 })}\n`);
+}
