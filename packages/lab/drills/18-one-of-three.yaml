@@ -35,6 +35,6 @@ chapter: 1-store.md
 solution:
   - run: nft delete table inet firewall
 check:
-  - symptom: Not all three API servers are ready.
+  - symptom: An API server is not ready.
     at: control-planes
     run: curl -fsSk -m 10 https://127.0.0.1:6443/readyz

@@ -33,7 +33,7 @@ check:
   - symptom: Some requests with a token still fail.
     at: control-planes
     run: |
-      token=$(kubectl --server https://127.0.0.1:6443 --tls-server-name kubernetes -n shop create token default)
-      for server in {{machineAddress}} {{secondAddress}} {{thirdAddress}}; do
-        curl -fsSk -o /dev/null --oauth2-bearer "$token" "https://$server:6443/api"
+      for signer in {{machineAddress}} {{secondAddress}} {{thirdAddress}}; do
+        token=$(kubectl --server "https://$signer:6443" -n shop create token default)
+        curl -fsSk -o /dev/null --oauth2-bearer "$token" https://127.0.0.1:6443/api
       done

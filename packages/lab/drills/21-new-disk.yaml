@@ -43,6 +43,6 @@ solution:
       sed -i '/--initial-cluster=/a\    - --initial-cluster-state=existing' /root/etcd.yaml
       mv /root/etcd.yaml /etc/kubernetes/manifests/
 check:
-  - symptom: Not all three API servers are ready.
+  - symptom: An API server is not ready.
     at: control-planes
     run: curl -fsSk -m 10 https://127.0.0.1:6443/readyz

@@ -59,7 +59,7 @@ solution:
       # This only ends the back-offs of the containers that have crashed.
       systemctl restart kubelet
 check:
-  - symptom: Not all three API servers are ready.
+  - symptom: An API server is not ready.
     at: control-planes
     run: curl -fsSk -m 10 https://127.0.0.1:6443/readyz
   - symptom: The cluster would fall apart at the next restart of a control plane.

@@ -36,6 +36,7 @@ test('a mistake in a command leaves the drill as it is', async () => {
   await isRefused('start random --seed x', 'must be a whole number');
   await isRefused('start random --official nonsense', 'nonsense');
   await isRefused('start pending-forever --seed 1', 'are for drills');
+  await isRefused('start new-disk --difficulty easy', '--difficulty is for "random"');
   await isRefused('check --wait soon', 'must be a duration');
   await isRefused('stop new-disk', 'is not started');
   expect(await exits(machines, 0, 'show')).toContain('There is a note');
@@ -43,7 +44,7 @@ test('a mistake in a command leaves the drill as it is', async () => {
 
 test('the check fails a repair that gave up a node, or made the data anew', async () => {
   await machines.wherry('cordon node-1');
-  expect(await exits(machines, 2, 'check --wait 10s')).toContain('cordoned');
+  expect(await exits(machines, 2, 'check --wait 10s')).toContain('cordoned. The check failed on node-1.');
   await machines.on(FIRST, 'kubectl -n shop get configmap prices -o yaml | kubectl replace --force -f -');
   expect(await exits(machines, 2, 'check --wait 10s --verbose')).toMatch(/are lost.*: configmap\/prices$/ms);
 });

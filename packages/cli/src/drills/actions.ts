@@ -75,14 +75,15 @@ export async function check(context: Context, name: string | undefined, verbose:
   const { drill, cluster } = started;
   const { out, err } = context.terminal;
   rejectGivenUp(context, started.progress);
-  err(`Checking. Each symptom gets ${wait} to end.`);
+  err(`Checking. A test that fails is repeated for up to ${wait}, since the cluster may still be recovering.`);
   const remaining = await checkRepair(cluster, drill, started.progress.objects, waitMs);
   // Read again, because another terminal may have asked for a hint or ended the drill meanwhile.
   const { progress } = requireDrill(context, started.progress.name);
   rejectGivenUp(context, progress);
   await writeDrillProgress(cluster.layout, { ...progress, state: remaining === undefined ? 'solved' : 'started' });
   if (remaining === undefined) return out(`✓ Repaired.\n\n${explanationOf(started)}`);
-  out(`✗ Not repaired. ${remaining.symptom}`);
+  const place = remaining.machines.length === 0 ? '' : ` The check failed on ${remaining.machines.join(', ')}.`;
+  out(`✗ Not repaired. ${remaining.symptom}${place}`);
   if (verbose) out(indent(remaining.detail));
   throw new Exit(SYMPTOM_REMAINS);
 }

@@ -7,17 +7,21 @@ import type { Drill } from '@wherry/lab';
 import { notReadyReason, withAdminClient } from '../lifecycle/wait.ts';
 import type { MachineCluster } from '../machines/machine-cluster.ts';
 import { observeMachine, problemsOf } from '../machines/observe.ts';
-import { ATTEMPT_MS_MAX, lastingProblem, runScript } from './scripts.ts';
+import { ATTEMPT_MS_MAX, lastingProblem, MachinesFailure, runScript, verifyEach } from './scripts.ts';
 import { type Fingerprints, readFingerprints, requestJob, SHOP, SHOP_REPLICAS } from './shop.ts';
 
 export interface Remaining {
   readonly symptom: string;
+  /** Those on which it was found, if several were asked. */
+  readonly machines: readonly string[];
   /** It may give the cause away. */
   readonly detail: string;
 }
 
 interface Condition {
   readonly symptom: string;
+  /** A script that runs on one machine may only ask the API there, so that machine is not named. */
+  readonly hidesMachine?: boolean;
   /** Throws unless the condition holds. */
   readonly verify: () => Promise<unknown>;
 }
@@ -43,7 +47,11 @@ export async function checkRepair(
   waitMs: number,
 ): Promise<Remaining | undefined> {
   const conditions: readonly Condition[] = [
-    ...drill.check.map((check) => ({ symptom: check.symptom, verify: () => runScript(cluster, check) })),
+    ...drill.check.map((check) => ({
+      symptom: check.symptom,
+      hidesMachine: check.at.length === 1,
+      verify: () => runScript(cluster, check),
+    })),
     {
       symptom: 'The API does not answer the kubeconfig that you got at the start.',
       verify: () => withApi(cluster, readFingerprints),
@@ -82,9 +90,15 @@ async function firstRemaining(
   conditions: readonly Condition[],
   waitMs: number,
 ): Promise<Remaining | undefined> {
-  for (const { symptom, verify } of conditions) {
-    const detail = await lastingProblem(context, waitMs, verify);
-    if (detail !== undefined) return { symptom, detail };
+  for (const { symptom, hidesMachine, verify } of conditions) {
+    let machines: readonly string[] = [];
+    const detail = await lastingProblem(context, waitMs, () =>
+      verify().catch((error: unknown) => {
+        machines = error instanceof MachinesFailure && !hidesMachine ? error.machines : [];
+        throw error;
+      }),
+    );
+    if (detail !== undefined) return { symptom, machines, detail };
   }
   return undefined;
 }
@@ -95,11 +109,13 @@ async function verifyObjects(cluster: MachineCluster, before: Fingerprints): Pro
   if (lost.length > 0) throw new Failure(`Not as before the fault: ${lost.join(', ')}`);
 }
 
-export async function verifyPrograms(cluster: MachineCluster): Promise<void> {
-  for (const machine of cluster.machines) {
-    const problems = problemsOf(await observeMachine(cluster, machine));
-    if (problems.length > 0) throw new Failure(problems.join('; '));
-  }
+const machineNames = ({ machines }: MachineCluster): readonly string[] => machines.map(({ name }) => name);
+
+export function verifyPrograms(cluster: MachineCluster): Promise<void> {
+  return verifyEach(machineNames(cluster), async (name) => {
+    const problems = problemsOf(await observeMachine(cluster, cluster.machine(name)));
+    return problems.length === 0 ? undefined : problems.join('; ');
+  });
 }
 
 /** Each member is asked, since three clusters of one member each look healthy too. */
@@ -110,13 +126,13 @@ function verifyMembers(cluster: MachineCluster): Promise<void> {
 }
 
 function verifyNodes(cluster: MachineCluster): Promise<void> {
-  return withApi(cluster, async (client, signal) => {
-    for (const { name } of cluster.machines) {
+  return withApi(cluster, (client, signal) =>
+    verifyEach(machineNames(cluster), async (name) => {
       const node = await client.get(resources.nodes, name, { signal });
       const reason = node.spec?.unschedulable ? 'it is cordoned' : notReadyReason(node);
-      if (reason !== undefined) throw new Failure(`${name}: ${reason}`);
-    }
-  });
+      return reason === undefined ? undefined : `${name}: ${reason}`;
+    }),
+  );
 }
 
 /** @param jobs the name of each node's Job, to which this adds those that it creates */
@@ -128,12 +144,12 @@ function verifyRequests(cluster: MachineCluster, jobs: Map<string, string>): Pro
       await client.create(resources.jobs, requestJob(name, node), scope);
       jobs.set(node, name);
     }
-    for (const [node, name] of jobs) {
-      const { items } = await client.list(resources.pods, { ...scope, labelSelector: `job-name=${name}` });
+    await verifyEach([...jobs.keys()], async (node) => {
+      const { items } = await client.list(resources.pods, { ...scope, labelSelector: `job-name=${jobs.get(node)}` });
       const phases = items.map(({ status }) => status?.phase);
-      if (!phases.includes('Succeeded'))
-        throw new Failure(`The pod that asks the Service web from ${node} is still ${phases[0] ?? 'not created'}`);
-    }
+      if (phases.includes('Succeeded')) return undefined;
+      return `The pod that asks the Service web from ${node} is still ${phases[0] ?? 'not created'}`;
+    });
   });
 }
 

@@ -13,8 +13,10 @@ const STEP_MS_MAX = 360_000;
 export const ATTEMPT_MS_MAX = 30_000;
 /** How much longer than a script's own limit its machine may take to answer. */
 const ANSWER_MS_MAX = 10_000;
-const FIRST_PAUSE_MS = 500;
+const PAUSE_MS_MIN = 250;
 const PAUSE_MS_MAX = 4_000;
+/** The pause between two attempts is this share of the time so far, and the wait is at most that much too long. */
+const PAUSE_SHARE = 0.1;
 const QUOTED_LINES_MAX = 6;
 const QUOTED_LINE_CHARACTERS_MAX = 600;
 const TIMED_OUT = 124;
@@ -35,12 +37,13 @@ export async function lastingProblem(
   limitMs: number,
   attempt: () => Promise<unknown>,
 ): Promise<string | undefined> {
-  const deadlineMs = clock.monotonicMs() + limitMs;
-  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
+  const startedMs = clock.monotonicMs();
+  for (;;) {
     const problem = await attempt().then(() => undefined, describeError);
     signal.throwIfAborted();
-    if (problem === undefined || clock.monotonicMs() >= deadlineMs) return problem;
-    await clock.sleep(pauseMs, signal);
+    const elapsedMs = clock.monotonicMs() - startedMs;
+    if (problem === undefined || elapsedMs >= limitMs) return problem;
+    await clock.sleep(Math.min(Math.max(PAUSE_SHARE * elapsedMs, PAUSE_MS_MIN), PAUSE_MS_MAX), signal);
   }
 }
 
@@ -63,18 +66,44 @@ const quote = (lines: readonly string[]): string =>
     .map((line) => stripVTControlCharacters(line).slice(0, QUOTED_LINE_CHARACTERS_MAX))
     .join('\n');
 
-/** @throws Failure with the end of its output, unless it succeeds on all its machines */
-export async function runScript(
-  cluster: MachineCluster,
-  { run, at }: DrillScript,
-  limitMs = ATTEMPT_MS_MAX,
-): Promise<void> {
-  const outcomes = await Promise.all(at.map((machine) => execute(cluster, machine, run, limitMs)));
-  for (const [index, { code, lines }] of outcomes.entries()) {
-    if (code === 0) continue;
-    const end = code === TIMED_OUT ? 'timed out' : `failed with ${code}`;
-    throw new Failure(`This ${end} on ${at[index]}:\n${run}\n${quote(lines)}`.trimEnd());
+/** A failure on some of the machines that were asked. */
+export class MachinesFailure extends Failure {
+  readonly machines: readonly string[];
+
+  /** @param problems what is wrong, by the machine's name */
+  constructor(problems: ReadonlyMap<string, string>) {
+    super([...problems.values()].join('\n'));
+    this.machines = [...problems.keys()];
   }
+}
+
+/**
+ * Asks all machines at the same time.
+ * @throws MachinesFailure if one has a problem
+ */
+export async function verifyEach(
+  machines: readonly string[],
+  findProblem: (machine: string) => Promise<string | undefined>,
+): Promise<void> {
+  const found = await Promise.all(
+    machines.map((machine) => findProblem(machine).catch((error: unknown) => `${machine}: ${describeError(error)}`)),
+  );
+  const problems = new Map<string, string>();
+  for (const [index, machine] of machines.entries()) {
+    const problem = found[index];
+    if (problem !== undefined) problems.set(machine, problem);
+  }
+  if (problems.size > 0) throw new MachinesFailure(problems);
+}
+
+/** @throws MachinesFailure with the end of its output, unless it succeeds on all its machines */
+export function runScript(cluster: MachineCluster, { run, at }: DrillScript, limitMs = ATTEMPT_MS_MAX): Promise<void> {
+  return verifyEach(at, async (machine) => {
+    const { code, lines } = await execute(cluster, machine, run, limitMs);
+    if (code === 0) return undefined;
+    const end = code === TIMED_OUT ? 'timed out' : `failed with ${code}`;
+    return `This ${end} on ${machine}:\n${run}\n${quote(lines)}`.trimEnd();
+  });
 }
 
 /** @throws Failure if it fails, or is repeated and has not succeeded in time */
