@@ -38,6 +38,13 @@ export function installShop(cluster: MachineCluster): Promise<void> {
   return runStep(cluster, { run, at: ['control-plane-1'], repeats: true });
 }
 
+/** After a boot: waits until every machine reaches the shop by its name. */
+export function waitForShop(cluster: MachineCluster): Promise<void> {
+  const run = `address=$(nslookup -type=a web.${SHOP}.svc.cluster.local 10.96.0.10 | awk '/^Address: / { print $2 }')
+    curl -fsS --noproxy '*' -m 1 "http://$address"`;
+  return runStep(cluster, { run, at: cluster.machines.map(({ name }) => name), repeats: true });
+}
+
 /** A hash of the UID and the data of each ConfigMap and Secret, by kind and name. */
 export type Fingerprints = Readonly<Record<string, string>>;
 
