@@ -163,6 +163,11 @@ const full: Queue = [
     needsKubectl: true,
   },
   { name: 'oracles/apiserver/families', what: 'Services of two IP families on both API servers', needsKubectl: true },
+  {
+    name: 'oracles/apiserver/stored-bytes',
+    what: 'both API servers on one store write the same bytes',
+    needsKubectl: true,
+  },
   { name: 'oracles/files/all', what: 'every mistaken configuration file' },
   { name: 'oracles/identity/go', formerName: 'x509-oracle', what: '10,000 odd certificates, read by Wherry and by Go' },
   {
@@ -383,6 +388,12 @@ const full: Queue = [
     name: 'containers/machines',
     what: "machines of kubeadm: commands without root, bare ones, three control planes, upstream's programs, compose",
     packages: [...machines, 'chromium'],
+    minutesMax: 60,
+  },
+  {
+    name: 'containers/machines/upgrade',
+    what: 'kubeadm upgrades three control planes and a worker from the official programs to Wherry, under load',
+    packages: machines,
     minutesMax: 60,
   },
   {

@@ -25,7 +25,8 @@ import { Replica } from '../replica/replica.ts';
 import { handleLeaseRequest } from '../service/forwarded-leases.ts';
 import { type CallPeer, LeaseForwarding } from '../service/lease-forwarding.ts';
 import { MemberOperations } from '../service/member-operations.ts';
-import { clientPages } from '../service/pages.ts';
+import type { Pages } from '../service/page.ts';
+import { clientPages, withEtcdReadiness } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
 import type { Listener } from '../transport/listen.ts';
@@ -33,8 +34,9 @@ import { faultyDisk } from '../wal/faulty-disk.ts';
 import { isSegmentName, type WalIdentity } from '../wal/recovery.ts';
 import type { BugParts } from './bugs.ts';
 import { ClientGate } from './client-gate.ts';
-import { answerHashRequest, compareWithPeers } from './corruption-check.ts';
+import { CorruptionChecker } from './corruption-check.ts';
 import { FramedSession } from './framed-session.ts';
+import { MemberHashes } from './member-hashes.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { RunningMember, StorePlatform } from './platform.ts';
 import { publishAttributes } from './publish.ts';
@@ -65,6 +67,8 @@ export interface StoreServerOptions
   readonly hasExtensiveMetrics?: boolean;
   readonly requestLimits?: RequestLimits;
   readonly initialCorruptCheck?: boolean;
+  /** Whether each compaction is hashed, for a leader's compaction hash check. */
+  readonly hashesCompactions?: boolean;
   /** Whether /livez and /readyz have etcd's checks. */
   readonly hasEtcdProbes?: boolean | undefined;
   /** If empty, the replicated peer URLs are kept. */
@@ -88,6 +92,9 @@ export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
   readonly clients: readonly Listener[];
   readonly links: PeerHub['links'];
+  /** What --listen-metrics-urls serve. */
+  readonly metricsPages: Pages;
+  readonly corruption: CorruptionChecker;
   close(): Promise<void>;
 }
 
@@ -157,6 +164,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       keptEntries,
       progressMs: options.progressMs,
     };
+    const hashes = new MemberHashes(parts);
     const replica = Replica.resume(
       { clusterId: identity.clusterId, memberId, ...limits },
       {
@@ -171,6 +179,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
           { memberId, heartbeatMs, electionMs, requestTimeoutMs: requestTimeoutMs(electionMs) },
           parts,
         ),
+        beforeCompaction: (mvcc, revision) => {
+          if (options.hashesCompactions) hashes.recordCompaction(mvcc, revision).catch(platform.onFatal);
+        },
         onFatal: platform.onFatal,
         Raft: bugs.Raft,
         LeaderLoss: failures.LeaderLoss,
@@ -200,19 +211,21 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       random,
       logger,
       alarmsNeedQuorum: options.startsAsEtcd,
+      allowsPlainPeers: options.startsAsEtcd,
     });
-    const checkParts = { replica, callPeer, clock, logger };
+    const corruption = new CorruptionChecker({ replica, hashes, callPeer, clock, logger });
     hub.onRequest(
-      (payload) =>
-        cluster.answer(payload) ?? answerHashRequest(payload, checkParts) ?? handleLeaseRequest(requests, payload),
+      (payload) => cluster.answer(payload) ?? hashes.answer(payload, replica) ?? handleLeaseRequest(requests, payload),
     );
     const onRequest = countRequests(metrics);
-    const pages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, healthReports(parts));
+    const reports = healthReports(parts);
+    const metricsPages = clientPages(replica, options.hasEtcdProbes ? undefined : health, metrics, reports);
+    const pages = withEtcdReadiness(metricsPages, replica, reports);
     const calls = new CallMetrics(parts, options.hasExtensiveMetrics === true);
     const grpc = createEtcdApi({ replica, requests, cluster, clock, logger, onRequest, calls, pages });
     const gate = new ClientGate(logger);
     const mayServe = failures.mayServe(replica);
-    const checked = options.initialCorruptCheck ? mayServe.then(() => compareWithPeers(checkParts)) : mayServe;
+    const checked = options.initialCorruptCheck ? mayServe.then(() => corruption.initialCheck()) : mayServe;
     checked.then(() => gate.open(), platform.onFatal);
     const openSession = (stream: ByteStream): void => {
       const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest, calls });
@@ -231,7 +244,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const clients: Listener[] = [];
     opened.push(endWatchesWithoutLeader(replica, sessions, grpc, clock));
     for (const url of options.listenClientUrls) {
-      const listener = await platform.listenForClients(addressOf(url, platform.clientScheme), member);
+      const listener = await platform.listenForClients(addressOf(url), member);
       opened.push(() => listener.close());
       clients.push(listener);
     }
@@ -240,7 +253,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { ...member, clients, links: hub.links, close };
+    return { ...member, clients, links: hub.links, corruption, metricsPages, close };
   } catch (error) {
     await close();
     throw error;
@@ -260,10 +273,7 @@ function openPeers(
     hidesEmptyLog: options.startsAsEtcd,
     probesListedUrls: options.startsAsEtcd,
     flagUrls: new Map(options.startsAsEtcd ? [] : options.initialCluster.map(({ name, peerUrl }) => [name, peerUrl])),
-    listen: addressOf(
-      options.listenPeerUrl,
-      options.listenPeerUrl.startsWith('http:') ? platform.clientScheme : 'https',
-    ),
+    listen: addressOf(options.listenPeerUrl),
     network: platform.peers,
     clock,
     logger,
