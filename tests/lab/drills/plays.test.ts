@@ -9,14 +9,19 @@ import { testFolder } from '../../harness/test-folder.ts';
 import { play } from './play.ts';
 
 const playsAllVariants = process.env.WHERRY_TEST_DRILL_VARIANTS === 'all';
-const plays = allDrills({ root: repository }).flatMap(({ name, variantCount }) =>
-  Array.from({ length: playsAllVariants ? variantCount : 1 }, (_, index) => [name, testSeed() + index] as const),
-);
+const drills = allDrills({ root: repository });
 
+// An upgrade goes from the official programs to Wherry, so it is played once.
 describe.each([
-  ['wherry', 'none'],
-  ['official', 'all'],
-])('%s', (side, official) => {
+  ['wherry', 'none', false],
+  ['official', 'all', false],
+  ['upgrade', 'none', true],
+])('%s', (side, official, isUpgrade) => {
+  const plays = drills
+    .filter(({ size }) => (size.upgradable ?? false) === isUpgrade)
+    .flatMap(({ name, variantCount }) =>
+      Array.from({ length: playsAllVariants ? variantCount : 1 }, (_, index) => [name, testSeed() + index] as const),
+    );
   const machines = new TestMachines('challenge', testFolder(`drills-${side}`));
   beforeAll(() => machines.remove());
   afterAll(() => machines.remove());

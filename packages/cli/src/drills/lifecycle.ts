@@ -41,18 +41,20 @@ export interface StartFlags extends OfficialFlags {
 
 /** `wherry lab challenge start` for a drill. It takes the place of the last challenge or drill. */
 export async function start(context: Context, name: string, flags: StartFlags): Promise<void> {
-  const { difficulty, reuse, seed: givenSeed, ...programs } = flags;
+  const { difficulty, reuse, seed: givenSeed, official: givenOfficial, ...upFlags } = flags;
   const seed = name === RANDOM ? chooseRandomSeed(context, givenSeed, difficulty) : chooseSeed(context, givenSeed);
   const source = sourceOf(context, name, seed);
   const drill = loadDrill(context, source, seed);
-  const layout = await layoutFor(context, flags.official);
+  const official = chooseOfficial(context, givenOfficial);
+  const layout = await layoutFor(context, drill, official);
+  const machineFlags = { ...upFlags, ...drill.size, ...(!drill.size.upgradable && { official }) };
   const steps = new Progress(context.terminal, context.clock);
   await withDrillLock(context, layout, async () => {
     const reused = reuse ? await reusableCluster(context, layout, drill) : undefined;
-    const progress: DrillProgress = { ...unstarted, name, source, seed };
+    const progress: DrillProgress = { ...unstarted, name, source, seed, official };
     // Written first, so that the cluster of an interrupted start is not taken for one of the user's.
     await writeDrillProgress(layout, progress);
-    const cluster = reused ?? (await makeHealthyCluster(context, layout, { ...programs, ...drill.size }, steps));
+    const cluster = reused ?? (await makeHealthyCluster(context, layout, machineFlags, steps));
     const found = await steps.step(
       'breaking the cluster, and waiting for the symptoms',
       () => breakCluster(cluster, loadDrill(context, source, seed, cluster)),
@@ -87,14 +89,23 @@ const unstarted: Omit<DrillProgress, 'name' | 'source' | 'seed'> = {
 const withDrillLock = <T>(context: Context, layout: ClusterLayout, work: () => Promise<T>): Promise<T> =>
   withLock({ ...layout, lock: join(layout.folder, 'drill.lock') }, context.pid, work);
 
+/** Without the flag, a drill has the programs of the last one. */
+function chooseOfficial(context: Context, given: string | undefined): string {
+  if (given !== undefined) return formatOfficial(parseOfficial(given));
+  const last = challengeCluster(context);
+  if (last === undefined) return formatOfficial([]);
+  const record = unlessDamaged(() => readMachinesRecord(last));
+  if (record !== undefined && !record.upgradable) return formatOfficial(record.official);
+  return readDrillProgress(last)?.official ?? formatOfficial([]);
+}
+
 /** Removes the last challenge's cluster, unless it has machines with the programs that are asked for. */
-async function layoutFor(context: Context, official: string | undefined): Promise<ClusterLayout> {
-  const wanted = official === undefined ? undefined : formatOfficial(parseOfficial(official));
+async function layoutFor(context: Context, { size }: Drill, official: string): Promise<ClusterLayout> {
   const last = challengeCluster(context);
   if (last === undefined) return unusedCluster(context);
   const record = unlessDamaged(() => readMachinesRecord(last));
-  if (record !== undefined && (wanted === undefined || wanted === formatOfficial(record.official)))
-    rejectCopiedFolder(last);
+  const isSameKind = record !== undefined && record.upgradable === size.upgradable;
+  if (isSameKind && (size.upgradable || official === formatOfficial(record.official))) rejectCopiedFolder(last);
   else await removeCluster(context, last);
   return last;
 }
@@ -109,6 +120,7 @@ async function reusableCluster(
   if (last === undefined) return undefined;
   const cluster = new MachineCluster(context, layout);
   const findObstacle = async (): Promise<string | undefined> => {
+    if (size.upgradable) return 'this drill needs one that has not been upgraded';
     if (last.state !== 'solved') return 'its drill is not solved';
     if (cluster.record.controlPlanes !== size.controlPlanes || cluster.record.nodes !== size.nodes)
       return 'this drill needs another size';

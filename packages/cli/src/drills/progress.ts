@@ -19,6 +19,8 @@ export interface DrillProgress extends Progress {
   readonly source: string;
   readonly seed: number;
   readonly hasGivenUp: boolean;
+  /** The student's last `--official`, which an upgrade's cluster does not have and the drill after it gets again. */
+  readonly official?: string;
   /** The shop's data before the fault. */
   readonly objects: Fingerprints;
   /** One for each sign. */

@@ -42,6 +42,11 @@ test('scripts get their machines and addresses, and keep the fields of a Go temp
   expect(solution).toEqual([{ run: 'reboot', at: ['control-plane-2'], repeats: false }]);
 });
 
+test('a drill can ask for a cluster that is ready for an upgrade', () => {
+  expect(read(`${FILE}upgradable: true`).size).toEqual({ controlPlanes: 1, nodes: 1, upgradable: true });
+  expect(read(`${FILE}upgradable: false`).size).toEqual({ controlPlanes: 1, nodes: 1 });
+});
+
 test.each([
   ["state: 'cut", "stat: 'cut", 'line 4: {{state}} needs a value in every variant'],
   ['state: slow', 'state: 1', 'line 6: "state" must be text'],

@@ -18,7 +18,8 @@ type Places = Readonly<Record<Place, readonly string[]>>;
 export function readDrill(name: string, yaml: string, seed = 0, addressOf = (machine: string) => machine): Drill {
   const { content: file, errorAt } = readFile<DrillFile>(name, yaml, drillSchema);
   const { title, difficulty, variants = [{}] } = file;
-  const size: DrillSize = file.controlPlanes === 3 ? { controlPlanes: 3, nodes: 0 } : { controlPlanes: 1, nodes: 1 };
+  const counts = file.controlPlanes === 3 ? { controlPlanes: 3, nodes: 0 } : { controlPlanes: 1, nodes: 1 };
+  const size: DrillSize = file.upgradable ? { ...counts, upgradable: true } : counts;
   const controlPlanes = numbered('control-plane', size.controlPlanes);
   const workers = numbered('node', size.nodes);
   const all = [...controlPlanes, ...workers];

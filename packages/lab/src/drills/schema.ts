@@ -1,4 +1,4 @@
-import { listOf, type Schema, shape, text } from '../experiments/file-schema.ts';
+import { flag, listOf, type Schema, shape, text } from '../experiments/file-schema.ts';
 import type { Drill } from './drill.ts';
 
 const places = ['machine', 'second', 'third', 'others', 'control-planes', 'all'] as const;
@@ -15,6 +15,7 @@ export type FileStep = FileScript | { readonly until: string; readonly at?: Plac
 /** A drill as its author writes it. docs/learn/lab/drills.md explains the keys. */
 export interface DrillFile extends Pick<Drill, 'title' | 'difficulty' | 'complaint' | 'hints' | 'cause' | 'chapter'> {
   readonly controlPlanes?: 1 | 3;
+  readonly upgradable?: boolean;
   readonly machine: 'control-plane' | 'worker' | 'any';
   readonly variants?: readonly Readonly<Record<string, unknown>>[];
   readonly fault: readonly FileStep[];
@@ -47,6 +48,7 @@ const required = {
 };
 const optional = {
   controlPlanes: { enum: [1, 3] },
+  upgradable: flag,
   variants: listOf({ type: 'object', description: 'a mapping of names to text' }, 1, ITEMS_MAX),
 };
 
