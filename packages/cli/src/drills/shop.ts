@@ -40,7 +40,7 @@ export function installShop(cluster: MachineCluster): Promise<void> {
 
 /** After a boot: waits until every machine reaches the shop by its name. */
 export function waitForShop(cluster: MachineCluster): Promise<void> {
-  const run = `address=$(nslookup -type=a web.${SHOP}.svc.cluster.local 10.96.0.10 | awk '/^Address: / { print $2 }')
+  const run = `address=$(timeout 1 nslookup -type=a web.${SHOP}.svc.cluster.local 10.96.0.10 | awk '/^Address: / { print $2 }')
     curl -fsS --noproxy '*' -m 1 "http://$address"`;
   return runStep(cluster, { run, at: cluster.machines.map(({ name }) => name), repeats: true });
 }
