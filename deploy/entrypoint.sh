@@ -22,9 +22,10 @@ program() {
   exec "$home/bin/node" "$home/lib/programs/$name/main.mjs" "$@"
 }
 
-# This container's address in the compose network.
+# This container's address in the compose network. "hostname" is avoided: in a privileged container, the AppArmor profile
+# that Ubuntu 25.10 has for it keeps it from starting.
 address() {
-  hostname -i | cut -d' ' -f1
+  getent ahostsv4 "$(uname -n)" | sed -n '1s/ .*//p'
 }
 
 # joined PREFIX SUFFIX NAME…: "PREFIXaSUFFIX,PREFIXbSUFFIX"
@@ -36,7 +37,7 @@ joined() {
 }
 
 store() {
-  name=$(hostname)
+  name=$(uname -n)
   cluster=
   for member in $stores; do cluster=$cluster${cluster:+,}$member=https://$member:2380; done
   program store \

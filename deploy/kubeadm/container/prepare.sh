@@ -26,6 +26,8 @@ echo 'd /tmp 1777 root root -' >/etc/tmpfiles.d/tmp.conf
 ln -sf /etc/kubernetes/admin.conf /root/.kube/config
 # "wherry up" polls with it, and BIND's takes longer to start.
 ln -sf "$(command -v busybox)" /usr/local/bin/nslookup
+# Ubuntu 25.10 has an AppArmor profile for its own /usr/bin/hostname, which keeps a privileged container's from starting.
+cp /usr/bin/hostname /usr/local/bin/
 completions=/usr/share/bash-completion/completions
 for program in kubectl kubeadm crictl helm; do
   if command -v $program >/dev/null; then $program completion bash >$completions/$program; fi
