@@ -15,11 +15,15 @@ export async function linkedLibraries(
   const areDynamic = await Promise.all(files.map(isDynamic));
   const dynamic = files.filter((_, index) => areDynamic[index]);
   if (dynamic.length === 0) return [];
-  const listing = await runProgram('ldd', dynamic, context);
-  const linked = [...listing.matchAll(/(\/\S+) \(0x/g)].map(([, path = '']) => path);
+  const linked = librariesIn(await runProgram('ldd', dynamic, context));
   const libc = linked.find((path) => path.includes('/libc.'));
   const loaded = libc === undefined ? [] : loadedLibraries.map((name) => join(dirname(libc), name));
   return [...new Set([...linked, ...loaded.filter(existsSync)])];
+}
+
+/** On Arch Linux the loader has a path on both sides of `=>`, and programs name the left one. */
+export function librariesIn(listing: string): readonly string[] {
+  return listing.match(/(?<=\s)\/\S+(?= => \/| \(0x)/g) ?? [];
 }
 
 const HEAD_BYTES = 4096;
