@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { Writable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
 import { requireProgram } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 
@@ -19,6 +21,8 @@ export async function runProgram(
     readonly signal?: AbortSignal;
     /** Runs it in a process group of its own, which Ctrl-C does not reach. */
     readonly detached?: true;
+    /** Gets its standard output through a pipe, and is ended. The result is then empty. */
+    readonly output?: Writable;
   },
 ): Promise<string> {
   const child = spawn(requireProgram(command, options.environment), args, {
@@ -33,12 +37,15 @@ export async function runProgram(
   const append = (text: string): void => {
     combined = (combined + text).slice(-OUTPUT_CHARACTERS_MAX);
   };
-  child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    out += text;
-    append(text);
-  });
+  const piped = options.output && pipeline(child.stdout, options.output);
+  if (piped === undefined) {
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      out += text;
+      append(text);
+    });
+  }
   child.stderr.setEncoding('utf8').on('data', append);
-  const [code] = await once(child, 'close');
+  const [[code]] = await Promise.all([once(child, 'close'), piped]);
   if (code !== 0)
     throw new Failure(`"${[command, ...args].join(' ')}" failed with ${code ?? 'a signal'}: ${combined.trim()}`);
   return out;

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { createReadStream, createWriteStream } from 'node:fs';
 import { chmod, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { renameDurably } from '@wherry/daemon';
@@ -31,12 +31,12 @@ export async function downloadProgram(
   const scratch = await mkdtemp(`${file}.`);
   const download = async (path: string, name: string): Promise<string> => {
     const output = join(scratch, name);
-    await runProgram('curl', [...curlOptions, '--output', output, '--url', urlOf(path)], context).catch(
-      (error: Error) => {
-        context.signal.throwIfAborted();
-        throw new Failure(`Cannot download ${path}: ${error.message.replace(/^.*curl: \(\d+\) /s, '')}`);
-      },
-    );
+    // Ubuntu's snap of curl may not write to a hidden folder, such as the cache.
+    const options = { ...context, output: createWriteStream(output) };
+    await runProgram('curl', [...curlOptions, '--url', urlOf(path)], options).catch((error: Error) => {
+      context.signal.throwIfAborted();
+      throw new Failure(`Cannot download ${path}: ${error.message.replace(/^.*curl: \(\d+\) /s, '')}`);
+    });
     return output;
   };
   try {

@@ -39,8 +39,8 @@ function archive(member: string, content: Buffer) {
   return execFileSync('tar', ['-czC', join(folder, 'archive'), member]);
 }
 
-/** As on a Mac, where micromamba would give programs that no machine can run. */
-async function find(needed: string[], wanted: string[] = [], laterMs = 0) {
+/** By default as on a Mac, where micromamba would give programs that no machine can run. */
+async function find(needed: string[], wanted: string[] = [], laterMs = 0, place = ['darwin', 'arm64']) {
   const terminal = { err: (line) => messages.push(line), status() {} };
   const environment = {
     PATH: `${folder}/bin:/usr/bin:/bin`,
@@ -48,8 +48,9 @@ async function find(needed: string[], wanted: string[] = [], laterMs = 0) {
     WHERRY_RELEASE_MIRROR: `http://127.0.0.1:${server.address().port}/`,
   };
   const clock = { now: () => systemClock.now() + laterMs };
-  const context = { platform: 'darwin', clock, terminal, environment, signal: new AbortController().signal };
-  const search = { architecture: 'arm64', needed, wanted, accepted: [] };
+  const [platform, architecture] = place;
+  const context = { platform, clock, terminal, environment, signal: new AbortController().signal };
+  const search = { architecture, needed, wanted, accepted: [] };
   const found = await findOutsidePrograms(context, search, new Progress(terminal, systemClock));
   return [...found.values()].map((path) => readFileSync(path, 'latin1').slice(20));
 }
@@ -109,6 +110,19 @@ test.each([
 ])('%s on PATH', async (_, content, expected) => {
   put('bin/kubeadm', content);
   expect(await find(['kubeadm'])).toEqual([expected]);
+});
+
+test.runIf(process.arch === 'x64')("the maker's release is taken when micromamba fails", async () => {
+  put('bin/micromamba', '#!/bin/sh\necho no channel >&2; exit 1\n');
+  const path = KUBEADM.replace('arm64', 'amd64');
+  files = { [path]: elf('released', 62), [`${path}.sha256`]: sha256(elf('released', 62)) };
+  expect(await find(['kubeadm'], [], 0, ['linux', 'amd64'])).toEqual(['released']);
+  expect(messages.join()).toContain('no channel');
+});
+
+test('a curl that may not write to the cache, as that of a snap, downloads too', async () => {
+  put('bin/curl', '#!/bin/sh\ncase $* in *--output*) exit 23 ;; esac\nexec /usr/bin/curl "$@"\n');
+  expect(await find(['kubeadm'])).toEqual(['released']);
 });
 
 test('a link to a launcher is not taken for the program', async () => {

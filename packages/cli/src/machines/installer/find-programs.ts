@@ -33,7 +33,7 @@ const RETRY_AFTER_MS = 24 * 3_600_000;
 
 /**
  * Finds programs for Linux where `--official` finds its own: in the named folder, on PATH, or in the user's cache. What
- * is missing comes from conda-forge, or without micromamba from its maker's release.
+ * is missing comes from conda-forge, or failing that from its maker's release.
  * @returns their paths
  * @throws Failure that says how to get a missing program
  */
@@ -48,7 +48,9 @@ export async function findOutsidePrograms(
     return failure === undefined || context.clock.now() - failure.mtimeMs > RETRY_AFTER_MS;
   };
   const missing = [...search.needed, ...search.wanted.filter(isDue)].filter(isMissing);
-  const canUseConda = context.platform === 'linux' && architectureOf(process.arch) === search.architecture;
+  // conda-forge builds these programs only for x86.
+  const isX86 = architectureOf(process.arch) === 'amd64' && search.architecture === 'amd64';
+  const canUseConda = context.platform === 'linux' && isX86;
   const micromamba = canUseConda ? findSystemProgram('micromamba', context.environment) : undefined;
   if (search.needed.some(isMissing)) {
     const what = `${missing.join(', ')} into ${join(userCache(context.environment), 'official')}`;
@@ -62,7 +64,7 @@ export async function findOutsidePrograms(
     try {
       await progress.step(
         `fetching ${program}`,
-        () => fetchProgram(context, search, program, micromamba),
+        () => fetchProgram(context, search, program, micromamba, progress),
         (origin) => `${program} fetched from ${origin}`,
       );
     } catch (cause) {
@@ -93,15 +95,27 @@ async function fetchProgram(
   search: Search,
   program: OutsideProgram,
   micromamba: string | undefined,
+  progress: Progress,
 ): Promise<string> {
   const conda = micromamba === undefined ? undefined : condaPackages[program];
-  const folder = conda === undefined ? releaseFolder(context, search, program) : cacheOf(context, conda);
-  if (conda === undefined)
-    await downloadProgram(context, releaseOf(program, search.architecture), join(folder, program));
-  else await installFromConda(folder, [conda], context, micromamba);
-  if (locate(context, search, program) === undefined)
+  const requireFound = (folder: string): void => {
+    if (locate(context, search, program) !== undefined) return;
     throw new Failure(`${folder} has no ${program} for Linux on ${search.architecture}: remove it and try again`);
-  return conda === undefined ? "its maker's release" : 'conda-forge';
+  };
+  if (conda !== undefined) {
+    try {
+      await installFromConda(cacheOf(context, conda), [conda], context, micromamba);
+      requireFound(cacheOf(context, conda));
+      return 'conda-forge';
+    } catch (error) {
+      context.signal.throwIfAborted();
+      progress.note(`cannot get ${program} from conda-forge, so its maker is asked: ${describeError(error)}`);
+    }
+  }
+  const folder = releaseFolder(context, search, program);
+  await downloadProgram(context, releaseOf(program, search.architecture), join(folder, program));
+  requireFound(folder);
+  return "its maker's release";
 }
 
 function releaseFolder({ environment }: Context, { architecture }: Search, program: OutsideProgram): string {
