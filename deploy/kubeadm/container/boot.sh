@@ -25,6 +25,8 @@ protect_kernel_settings() {
   /usr/lib/systemd/systemd-sysctl --prefix=vm/overcommit_memory --prefix=vm/panic_on_oom --prefix=kernel/panic \
     --prefix=kernel/panic_on_oops --prefix=kernel/keys || echo 'boot.sh: cannot apply /etc/sysctl.d' >&2
   if [ -e /proc/sysrq-trigger ]; then cover /proc/sysrq-trigger </dev/null; fi
+  # The host's swap is not the machine's to turn off, and a kubelet with upstream's defaults does not start beside it.
+  if [ -e /proc/swaps ]; then head -n 1 /proc/swaps | cover /proc/swaps; fi
   # The journal and the kubelet tell one boot from the next by this.
   cover /proc/sys/kernel/random/boot_id </proc/sys/kernel/random/uuid
   echo 1 >/proc/sys/net/ipv4/ip_forward
@@ -93,6 +95,12 @@ first_boot() {
   tr -d - </proc/sys/kernel/random/uuid >/etc/machine-id
 }
 
+# Otherwise all nodes would report the host's as their systemUUID.
+own_product_uuid() {
+  file=/sys/class/dmi/id/product_uuid
+  if [ -e $file ]; then sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/' /etc/machine-id | cover $file; fi
+}
+
 # containerd pulls images through the proxies that the container was given.
 pass_proxies() {
   mkdir -p /run/systemd/system/containerd.service.d
@@ -114,6 +122,7 @@ remove_devices
 redirect_resolver
 own_files
 [ -s /etc/machine-id ] || first_boot
+own_product_uuid
 pass_proxies
 restore_manifests
 mount --make-rshared /

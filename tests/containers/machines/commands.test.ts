@@ -86,6 +86,13 @@ test('the commands of a real cluster work', async () => {
   expect(await cluster.wherry('exec deploy/echo -- nslookup -type=a balancer.')).toMatch(/Address: 172[\d.]+\.10$/m);
 });
 
+test("a machine sees none of its host's swap, and doctor asks it about inotify", async () => {
+  expect(await cluster.on('node-1', 'findmnt --noheadings --output TARGET /proc/swaps; wc -l </proc/swaps')).toBe(
+    '/proc/swaps\n1\n',
+  );
+  expect(await cluster.wherry('doctor')).toMatch(/inotify +(files can be watched|all machines share)/);
+});
+
 test('the tools of exercises are there', async () => {
   await cluster.on(
     'node-1',

@@ -79,13 +79,27 @@ export function checkCgroups({ version, controllers }: Cgroups): Check {
 }
 
 /** @param problem the error code with which a watch failed */
-export function checkInotify(problem: 'EMFILE' | 'ENOSPC' | undefined): Check {
+export function checkInotify(problem: 'EMFILE' | 'ENOSPC' | undefined, whose = "this user's"): Check {
   if (problem === undefined) return ok('inotify', 'files can be watched');
   const limit = problem === 'EMFILE' ? 'instances' : 'watches';
   return warn(
     'inotify',
-    `this user's ${limit} are used up: kubelets poll, but containerd and pods that watch files may fail`,
+    `${whose} ${limit} are used up: kubelets poll, but containerd and pods that watch files may fail`,
     `raise the limit with "sysctl fs.inotify.max_user_${limit}=${problem === 'EMFILE' ? 512 : 524_288}"`,
+  );
+}
+
+/** kind's manual recommends as many. Under cgroup v2, containerd takes one for each container and sandbox. */
+const INOTIFY_INSTANCES_MIN = 512;
+
+/** All machines run as root, and share that user's limit. */
+export function checkMachinesInotify(problem: 'EMFILE' | 'ENOSPC' | undefined, instancesMax: number): Check {
+  if (problem !== undefined) return checkInotify(problem, "root's");
+  if (instancesMax >= INOTIFY_INSTANCES_MIN) return checkInotify(undefined);
+  return warn(
+    'inotify',
+    `all machines share ${instancesMax} instances, so pods may fail with "too many open files"`,
+    `on the engine's host, run "sysctl fs.inotify.max_user_instances=${INOTIFY_INSTANCES_MIN}"`,
   );
 }
 

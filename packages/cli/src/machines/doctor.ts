@@ -2,8 +2,7 @@ import { existsSync } from 'node:fs';
 import type { ApiClient } from '@wherry/client';
 import { describeError } from '@wherry/kubectl/failure';
 import { type Check, fail, ok, skip, warn } from '../checks/check.ts';
-import { checkInotify, checkKernel } from '../checks/machine-checks.ts';
-import { probeInotify } from '../checks/machine-facts.ts';
+import { checkKernel, checkMachinesInotify } from '../checks/machine-checks.ts';
 import { hostPorts } from '../container/record.ts';
 import { waitLimitMs } from '../context/wait-limit.ts';
 import { probeEngine } from '../engine/docker.ts';
@@ -13,6 +12,7 @@ import { withAdminClient } from '../lifecycle/wait.ts';
 import { type Cures, checkNodes, checkService, summarize } from '../operations/cluster-checks.ts';
 import { checkFaults, checkPorts } from '../operations/doctor.ts';
 import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
+import { PROGRAMS } from './installer/paths.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
 
@@ -33,13 +33,30 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
     ok('engine', `${productOf(info)} ${info.ServerVersion} at ${place}`),
     checkKernel(info.KernelVersion),
     ok('cgroups', `v${info.CgroupVersion}`),
-    ...(context.platform === 'linux' ? [checkInotify(probeInotify())] : []),
+    ...(await checkRootsInotify(cluster, machines)),
     await checkPorts(hostPorts(record), isUp),
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
   const faults = await checkFaults(context, layout);
   const own = [checkStates(cluster, machines), checkPrograms(cluster, machines)];
   return [...host, ...own, ...(await checkThroughApi(cluster)), ...faults];
+}
+
+const INOTIFY_PROBE = `
+console.log(fs.readFileSync('/proc/sys/fs/inotify/max_user_instances', 'utf8'));
+fs.watch('/').close();`;
+
+/** The limit is that of the engine's kernel, and counts for each user, so it is tried on a machine. */
+async function checkRootsInotify(
+  cluster: MachineCluster,
+  machines: readonly MachineStatus[],
+): Promise<readonly Check[]> {
+  const running = machines.find(({ state, problem }) => state === 'running' && problem === undefined);
+  if (running === undefined) return [];
+  const { stdout, stderr } = await cluster.machine(running.name).exec([`${PROGRAMS}/node`, '--eval', INOTIFY_PROBE]);
+  if (stdout === '') return [skip('inotify', `${running.name} cannot be asked`)];
+  const problem = (['EMFILE', 'ENOSPC'] as const).find((code) => stderr.includes(code));
+  return [checkMachinesInotify(problem, Number(stdout))];
 }
 
 function checkStates(cluster: MachineCluster, machines: readonly MachineStatus[]): Check {
