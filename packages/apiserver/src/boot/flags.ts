@@ -1,7 +1,10 @@
 import { bugFlag, type FlagSpec, type FlagValues, tlsPolicyFlags } from '@wherry/daemon';
+import { defaultPlugins, optionalPlugins } from '../admission/plugin-names.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
 import { REQUEST_MS_MAX, WATCH_SECONDS_MIN } from '../request/timeouts.ts';
 import { loginFlags } from './login-flags.ts';
+
+const upstreamsDefaults = defaultPlugins.filter((name) => name !== 'NodeRestriction');
 
 /** The flags, with upstream's names and defaults. */
 export const flags = {
@@ -240,7 +243,7 @@ export const flags = {
     kind: 'list',
     keepsEmptyItems: true,
     default: [],
-    help: 'admission plugins to enable in addition to the default ones',
+    help: `admission plugins to enable in addition to the default ones (${upstreamsDefaults.join(', ')}; without --stand-in also NodeRestriction). The others are ${optionalPlugins.join(', ')}`,
   },
   'disable-admission-plugins': { kind: 'list', default: [], help: 'admission plugins to disable' },
   'admission-control-config-file': {

@@ -1,7 +1,7 @@
 // Upstream: pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins.
 
 import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
-import { messageOf } from '@wherry/formats';
+import { assert, messageOf } from '@wherry/formats';
 import type { Authorizer } from '../../auth/authorizer.ts';
 import type { RbacAuthorizer } from '../../auth/rbac.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
@@ -22,6 +22,7 @@ import {
   limitAntiAffinityTopology,
   namespaceExists,
 } from '../optional/refusals.ts';
+import { defaultPlugins, optionalPlugins } from '../plugin-names.ts';
 import { type CountEvaluation, podSecurity } from '../pod-security/plugin.ts';
 import { policyText } from '../pod-security/policy.ts';
 import { PolicyMetrics } from '../policies/metrics.ts';
@@ -105,7 +106,14 @@ const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificat
 export function admissionPlugins(dependencies: AdmissionDependencies): readonly AdmissionPlugin[] {
   const { enable, disable } = dependencies.admission;
   const all = allPlugins(dependencies);
-  const known = all.map(({ name }) => name).filter((name) => !alwaysOn.has(name));
+  const known = [...defaultPlugins, ...optionalPlugins];
+  const switchable = all.filter(({ name }) => !alwaysOn.has(name));
+  const isListed = (entry: AdmissionPlugin | Optional): boolean =>
+    ('create' in entry ? optionalPlugins : defaultPlugins).includes(entry.name);
+  assert(
+    switchable.length === known.length && switchable.every(isListed),
+    () => 'plugin-names.ts does not match the plugins',
+  );
   for (const [flag, names] of Object.entries({ enable, disable })) {
     const unknown = names.find((name) => !known.includes(name));
     if (unknown !== undefined)

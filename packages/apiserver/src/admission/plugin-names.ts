@@ -1,0 +1,18 @@
+// The names for --help, where upstream's manual tells the reader to look. `admissionPlugins` asserts that they are right.
+
+/** In the order in which they run. With --stand-in, NodeRestriction is off. */
+export const defaultPlugins: readonly string[] = `
+  NamespaceLifecycle LimitRanger ServiceAccount NodeRestriction TaintNodesByCondition PodSecurity Priority
+  DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PersistentVolumeClaimResize RuntimeClass
+  CertificateApproval CertificateSigning ClusterTrustBundleAttest CertificateSubjectRestriction DefaultIngressClass
+  PodTopologyLabels MutatingAdmissionPolicy MutatingAdmissionWebhook ValidatingAdmissionPolicy
+  ValidatingAdmissionWebhook ResourceQuota`
+  .trim()
+  .split(/\s+/);
+
+export const optionalPlugins: readonly string[] = `
+  AlwaysAdmit AlwaysDeny AlwaysPullImages DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
+  ImagePolicyWebhook LimitPodHardAntiAffinityTopology NamespaceAutoProvision NamespaceExists
+  NodeDeclaredFeatureValidator OwnerReferencesPermissionEnforcement PodNodeSelector PodTolerationRestriction`
+  .trim()
+  .split(/\s+/);
