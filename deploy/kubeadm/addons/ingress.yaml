@@ -43,6 +43,8 @@ spec:
           image: localhost/wherry/ingress:1
           args:
             - --publish-status-address=$(NODE_IP)
+            # Most exercises name this class. It is left to ingress-nginx once that is installed.
+            - --undefined-classes=nginx
             - --healthz-bind-address=0.0.0.0:10254
           env:
             - name: NODE_IP

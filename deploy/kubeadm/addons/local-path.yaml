@@ -30,6 +30,8 @@ spec:
           image: localhost/wherry/local-path:1
           args:
             - --path=/var/local-path-provisioner
+            # The name that kind, k3s and most exercises have.
+            - --provisioner=rancher.io/local-path
             - --nodes=$(NODE_NAME)
             - --healthz-bind-address=0.0.0.0
           env:
@@ -55,3 +57,11 @@ spec:
           hostPath:
             path: /var/local-path-provisioner
             type: DirectoryOrCreate
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: local-path
+provisioner: rancher.io/local-path
+reclaimPolicy: Delete
+volumeBindingMode: WaitForFirstConsumer

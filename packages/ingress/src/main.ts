@@ -40,6 +40,11 @@ const flags = {
     help: 'addresses for the status of Ingresses and Gateways; by default the bind addresses',
   },
   'watch-ingress-without-class': { kind: 'boolean', default: true, help: 'also serve Ingresses without a class' },
+  'undefined-classes': {
+    kind: 'list',
+    default: [],
+    help: 'also serve these classes, unless they have an IngressClass',
+  },
   'default-ssl-certificate': {
     kind: 'string',
     optional: true,
@@ -75,7 +80,8 @@ async function start(options: Flags, host: Host): Promise<void> {
   });
   const secrets = factory.informer(resources.secrets, { fieldSelector: 'type=kubernetes.io/tls' });
   const withoutClass = options['watch-ingress-without-class'];
-  const view = new ClusterView({ ingresses, classes, services, slices, withoutClass });
+  const undefinedClasses = options['undefined-classes'];
+  const view = new ClusterView({ ingresses, classes, services, slices, withoutClass, undefinedClasses });
   const certificates = new Certificates(
     (key) => secrets.get(key),
     options['default-ssl-certificate'],

@@ -56,7 +56,7 @@ export async function expectAddonsWork(cluster: TestMachines, port: number): Pro
   expect(await cluster.wherry('get storageclasses,ingressclasses -o name')).toBe('');
   expect(await cluster.wherry(`up --addons --publish ${port}:80`)).not.toContain('--addons');
 
-  await cluster.on(FIRST, 'kubectl create ingress echo --class wherry --rule "/*=echo:80"');
+  await cluster.on(FIRST, 'kubectl create ingress echo --class nginx --rule "/*=echo:80"');
   await cluster.on(FIRST, 'kubectl autoscale deployment echo --min 3 --max 3');
   await apply(cluster, {
     apiVersion: 'v1',

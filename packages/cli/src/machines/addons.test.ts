@@ -23,6 +23,13 @@ test.each([...optionalAddons, 'network-policy'])('the manifest of %s gives roles
   );
 });
 
+test('both StorageClasses name the provisioner that runs', () => {
+  const objects = readDocuments(Buffer.from(addonManifest(root, 'local-path')));
+  const { args } = objects.find(({ kind }) => kind === 'DaemonSet').spec.template.spec.containers[0];
+  const classes = objects.filter(({ kind }) => kind === 'StorageClass');
+  expect(classes.map(({ provisioner }) => args.includes(`--provisioner=${provisioner}`))).toEqual([true, true]);
+});
+
 test.each([
   [
     {},

@@ -13,6 +13,7 @@ export interface ClusterViewOptions {
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
   readonly withoutClass: boolean;
+  readonly undefinedClasses?: readonly string[];
 }
 
 /** The hosts and routes of Gateways, by scheme. */
@@ -40,8 +41,8 @@ export class ClusterView {
   }
 
   isOurs(ingress: Ingress): boolean {
-    const { classes, withoutClass } = this.#options;
-    return isOurs(ingress, { classOf: (name) => classes.get(name), withoutClass });
+    const { classes, withoutClass, undefinedClasses } = this.#options;
+    return isOurs(ingress, { classOf: (name) => classes.get(name), withoutClass, undefinedClasses });
   }
 
   get ingresses(): readonly Ingress[] {

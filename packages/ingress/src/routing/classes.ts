@@ -10,11 +10,14 @@ export interface ClassChoice {
   readonly classOf: (name: string) => IngressClass | undefined;
   /** Whether Ingresses without a class are served here. */
   readonly withoutClass: boolean;
+  /** Classes that are served here while they have no IngressClass. */
+  readonly undefinedClasses?: readonly string[] | undefined;
 }
 
 /** Whether the Ingress is for this controller. */
-export function isOurs(ingress: Ingress, { classOf, withoutClass }: ClassChoice): boolean {
+export function isOurs(ingress: Ingress, { classOf, withoutClass, undefinedClasses = [] }: ClassChoice): boolean {
   const name = ingress.spec?.ingressClassName ?? ingress.metadata?.annotations?.[CLASS_ANNOTATION];
   if (name === undefined) return withoutClass;
-  return classOf(name)?.spec?.controller === CONTROLLER;
+  const found = classOf(name);
+  return found === undefined ? undefinedClasses.includes(name) : found.spec?.controller === CONTROLLER;
 }

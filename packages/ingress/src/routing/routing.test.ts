@@ -110,6 +110,12 @@ describe('isOurs', () => {
     ['none', { spec: {} }, true, true],
     ['none, and those are not wanted', { spec: {} }, false, false],
   ])('%s', (_, subject, withoutClass, expected) => expect(isOurs(subject, { classOf, withoutClass })).toBe(expected));
+
+  it('a listed class is ours only until another controller defines it', () => {
+    const choice = { classOf, withoutClass: false, undefinedClasses: ['gone', 'nginx'] };
+    const served = ['gone', 'nginx'].map((ingressClassName) => isOurs({ spec: { ingressClassName } }, choice));
+    expect(served).toEqual([true, false]);
+  });
 });
 
 describe('destinationOf', () => {

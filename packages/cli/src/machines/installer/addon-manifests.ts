@@ -18,6 +18,9 @@ export const optionalAddons = ['ingress', 'local-path', 'metrics-server'] as con
 
 type Addon = (typeof optionalAddons)[number] | 'network-policy';
 
+/** As in the arguments of deploy/kubeadm/addons/local-path.yaml. */
+const PROVISIONER = 'rancher.io/local-path';
+
 /** Objects of deploy/addons that only a daemon outside a pod needs. */
 const forHostsOnly: readonly string[] = [
   'Service kube-system/metrics-server',
@@ -39,7 +42,8 @@ export function addonManifest(root: string, addon: Addon): string {
   const subjects = [{ kind: 'ServiceAccount', name: addon, namespace: 'kube-system' }];
   const shared = readAddon(root, addon === 'network-policy' ? 'network' : addon)
     .filter((object) => !forHostsOnly.includes(`${object.kind} ${objectKey(object)}`))
-    .map((object): ApiObject => ({ ...object, ...('subjects' in object && { subjects }) }));
+    .map((object): ApiObject => ({ ...object, ...('subjects' in object && { subjects }) }))
+    .map((object): ApiObject => ({ ...object, ...('provisioner' in object && { provisioner: PROVISIONER }) }));
   const own = readFileSync(join(root, 'deploy/kubeadm/addons', `${addon}.yaml`), 'utf8');
   return [own, ...shared.map((object) => toYaml(object))].join('---\n');
 }
