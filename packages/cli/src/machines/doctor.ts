@@ -43,8 +43,8 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
 }
 
 const INOTIFY_PROBE = `
-console.log(fs.readFileSync('/proc/sys/fs/inotify/max_user_instances', 'utf8'));
-fs.watch('/').close();`;
+cat /proc/sys/fs/inotify/max_user_instances
+${PROGRAMS}/node --eval "fs.watch('/').close()"`;
 
 /** The limit is that of the engine's kernel, and counts for each user, so it is tried on a machine. */
 async function checkRootsInotify(
@@ -53,7 +53,7 @@ async function checkRootsInotify(
 ): Promise<readonly Check[]> {
   const running = machines.find(({ state, problem }) => state === 'running' && problem === undefined);
   if (running === undefined) return [];
-  const { stdout, stderr } = await cluster.machine(running.name).exec([`${PROGRAMS}/node`, '--eval', INOTIFY_PROBE]);
+  const { stdout, stderr } = await cluster.machine(running.name).exec(['sh', '-c', INOTIFY_PROBE]);
   if (stdout === '') return [skip('inotify', `${running.name} cannot be asked`)];
   const problem = (['EMFILE', 'ENOSPC'] as const).find((code) => stderr.includes(code));
   return [checkMachinesInotify(problem, Number(stdout))];
