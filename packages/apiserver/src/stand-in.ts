@@ -27,6 +27,8 @@ export const standIn: StandIn = {
       ...(!texts.has('advertise-address') && { 'advertise-address': ownAddress(texts.get('bind-address')?.at(-1)) }),
       'allow-privileged': false,
       'client-ca-file': '',
+      // `wherry envtest` has mitigations, and no kube-proxy.
+      'enable-aggregator-routing': texts.get('failures')?.at(-1) === 'mitigated',
       'etcd-servers': [],
       'kubelet-preferred-address-types': ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP'],
       'livez-grace-period': 0,
@@ -126,7 +128,6 @@ export const fixedFlags: FixedFlags = {
     'delete-collection-workers': 1,
     'default-watch-cache-size': 100,
     'emulation-forward-compatible': false,
-    'enable-aggregator-routing': true,
     'enable-garbage-collector': true,
     'enable-logs-handler': false,
     'etcd-count-metric-poll-period': '1m',

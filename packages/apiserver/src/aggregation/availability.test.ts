@@ -33,6 +33,14 @@ it('resolves to ready endpoints, at the target port of the Service’s port', ()
   expect(serverAddresses(443, facts)).toEqual([{ host: '10.0.0.1', port: 8443 }]);
 });
 
+it.each([
+  ['10.96.0.7', [{ host: '10.96.0.7', port: 443 }]],
+  ['None', []],
+])('without aggregator routing, resolves to the cluster IP %s whatever the endpoints', (clusterIP, addresses) => {
+  const facts = { service: { spec: { ...service.spec, clusterIP } }, slices: [slice('https')] };
+  expect(serverAddresses(443, facts, true)).toEqual(addresses);
+});
+
 it('resolves to the name of an ExternalName Service', () => {
   const facts = { service: { spec: { type: 'ExternalName', externalName: 'api.example.com' } }, slices: [] };
   expect(checkService(apiService, facts)).toBeUndefined();

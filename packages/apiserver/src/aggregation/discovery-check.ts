@@ -3,7 +3,6 @@
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
 import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
-import { serverAddresses } from '../proxying/service-endpoints.ts';
 import { type Availability, checkService, failedCheck, passed } from './availability.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
 import type { ExtensionServer, ExtensionServers } from './extension-servers.ts';
@@ -31,10 +30,9 @@ export async function checkExtension(
   client: ExtensionClient,
   signal: AbortSignal,
 ): Promise<CheckResult> {
-  const endpoints = servers.endpoints(server);
-  const missing = checkService(server.object, endpoints);
+  const missing = checkService(server.object, servers.endpoints(server));
   if (missing !== undefined) return { availability: missing, remote: undefined };
-  const addresses = serverAddresses(server.port, endpoints).slice(0, ATTEMPTS_MAX);
+  const addresses = servers.addresses(server).slice(0, ATTEMPTS_MAX);
   const path = `/apis/${server.group}/${server.version}`;
   let problem = 'no endpoints';
   for (const address of addresses) {

@@ -7,7 +7,6 @@ import { messageOf } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
 import { forwardedHeaders, proxiedResponse } from '../proxying/forwarding.ts';
-import { serverAddresses } from '../proxying/service-endpoints.ts';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { REQUEST_MS_MAX } from '../request/timeouts.ts';
 import { callerHeaders, type ExtensionClient } from './extension-client.ts';
@@ -37,9 +36,7 @@ export class ExtensionProxy {
 
   async serve(server: ExtensionServer, request: ApiRequest, user: UserInfo, signal: AbortSignal): Promise<ApiResponse> {
     const { servers, client, frontProxy, logger } = this.#options;
-    const address = server.isAvailable
-      ? client.pick(serverAddresses(server.port, servers.endpoints(server)))
-      : undefined;
+    const address = server.isAvailable ? client.pick(servers.addresses(server)) : undefined;
     if (address === undefined) return textResponse(503, 'service unavailable\n');
     const path = `${request.path}${request.query === '' ? '' : `?${request.query}`}`;
     // The server trusts these headers from us, so the client's own are sent with no values, which omits them.

@@ -2,7 +2,13 @@
 
 import { type APIService, isConditionTrue, resources, type Stored } from '@wherry/api';
 import type { ObjectReader } from '../cache/object-reader.ts';
-import { DEFAULT_SERVICE_PORT, type ServiceEndpoints, serviceEndpoints } from '../proxying/service-endpoints.ts';
+import type { Destination } from '../proxying/outbound.ts';
+import {
+  DEFAULT_SERVICE_PORT,
+  type ServiceEndpoints,
+  serverAddresses,
+  serviceEndpoints,
+} from '../proxying/service-endpoints.ts';
 
 /** The OpenAPI v3 document of a group version is at this prefix plus the group version's path. */
 const OPEN_API = '/openapi/v3';
@@ -47,11 +53,13 @@ function extensionServer(object: Stored<APIService>): ExtensionServer | undefine
 
 export class ExtensionServers {
   readonly #reader: ObjectReader;
+  readonly #usesClusterIp: boolean;
   /** By `group/version`; undefined after a change, until the next request. */
   #byGroupVersion: ReadonlyMap<string, ExtensionServer> | undefined;
 
-  constructor(reader: ObjectReader) {
+  constructor(reader: ObjectReader, usesClusterIp = false) {
     this.#reader = reader;
+    this.#usesClusterIp = usesClusterIp;
     reader.onChange(resources.apiservices, () => {
       this.#byGroupVersion = undefined;
     });
@@ -81,6 +89,10 @@ export class ExtensionServers {
 
   endpoints({ namespace, service }: ExtensionServer): ServiceEndpoints {
     return serviceEndpoints(this.#reader, namespace, service);
+  }
+
+  addresses(server: ExtensionServer): readonly Destination[] {
+    return serverAddresses(server.port, this.endpoints(server), this.#usesClusterIp);
   }
 
   /** The listener is called when an APIService, or the Service or EndpointSlices behind one, changes. */

@@ -87,6 +87,8 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   /** Undefined: this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
   readonly bootstrapTokenAuth: boolean;
+  /** --enable-aggregator-routing=false */
+  readonly usesClusterIp?: boolean;
   /** --service-account-lookup=false */
   readonly trustsLegacyTokens?: boolean;
   /** Absent without --profiling. */
@@ -151,11 +153,11 @@ export function assemble(options: ApiserverOptions): Apiserver {
     if (platform.meter?.isLimited) await platform.meter.serve(signal);
   });
   const authorizer = authorizers(options, reader, rbac, roleDelay);
-  const { kubelets } = options;
+  const { kubelets, usesClusterIp } = options;
   const tunnels = options.podsByKubelet && kubelets !== undefined ? { kubelets, reader } : undefined;
   const outbound = platform.outbound(clock, tunnels);
   const clientMetrics = new ClientMetrics(metrics);
-  const webhooks = new WebhookClient({ clientMetrics, outbound, reader, clock, random });
+  const webhooks = new WebhookClient({ clientMetrics, outbound, reader, clock, random, usesClusterIp });
   const conversion = { client: webhooks, random, observe: conversionMetrics(metrics, clock) };
   const customKinds = new CustomKinds({
     kinds,
@@ -224,7 +226,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     disabledGates: options.disabledGates,
   });
   const aggregation: Aggregation = {
-    servers: new ExtensionServers(reader),
+    servers: new ExtensionServers(reader, usesClusterIp),
     client: new ExtensionClient(options.proxyCredentials, outbound, clock, random),
     discovery: new MergedDiscovery(),
   };

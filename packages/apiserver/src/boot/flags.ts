@@ -146,6 +146,11 @@ export const flags = {
     max: 65_535,
     help: 'node port with which the Service default/kubernetes is created; 0 for none',
   },
+  'enable-aggregator-routing': {
+    kind: 'boolean',
+    default: true,
+    help: 'call webhooks and extension API servers at an endpoint of their Service, and not at its cluster IP',
+  },
   profiling: { kind: 'boolean', default: false, help: 'serve profiles below /debug/pprof/' },
   'allow-privileged': { kind: 'boolean', default: true, help: 'allow privileged containers' },
   'runtime-config': {

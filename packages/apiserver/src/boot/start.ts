@@ -289,6 +289,7 @@ function assembleFromFlags(
     },
     jwksUri: flags['service-account-jwks-uri'],
     tokenFile: files.tokenFile,
+    usesClusterIp: !flags['enable-aggregator-routing'],
     trustsLegacyTokens: !flags['service-account-lookup'],
     profiles: flags.profiling ? platform.profiles?.(host.clock) : undefined,
     bootstrapTokenAuth: flags['enable-bootstrap-token-auth'],

@@ -31,14 +31,20 @@ export function readyAddresses(slices: readonly EndpointSlice[], portName: strin
 }
 
 /**
- * The ready endpoints of a Service's port. Requests go to an endpoint instead of the cluster IP, as with upstream's
- * --enable-aggregator-routing, so an API server needs no kube-proxy beside it.
+ * Where the requests for a Service's port go.
+ * @param usesClusterIp --enable-aggregator-routing=false, with which the API server needs a kube-proxy beside it
  */
-export function serverAddresses(port: number, { service, slices }: ServiceEndpoints): readonly Destination[] {
-  const { type, externalName, ports = [] } = service?.spec ?? {};
+export function serverAddresses(
+  port: number,
+  { service, slices }: ServiceEndpoints,
+  usesClusterIp = false,
+): readonly Destination[] {
+  const { type, externalName, clusterIP = 'None', ports = [] } = service?.spec ?? {};
   if (type === 'ExternalName') return externalName === undefined ? [] : [{ host: externalName, port }];
   const served = ports.find((servicePort) => servicePort.port === port);
-  return served === undefined ? [] : readyAddresses(slices, served.name ?? '');
+  if (served === undefined) return [];
+  if (usesClusterIp) return clusterIP === 'None' ? [] : [{ host: clusterIP, port }];
+  return readyAddresses(slices, served.name ?? '');
 }
 
 /** Undefined for an endpoint that is not a pod. */

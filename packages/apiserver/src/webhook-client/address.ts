@@ -37,19 +37,24 @@ export function addressOf({ url, service }: WebhookClientConfig): WebhookAddress
 export const cleanPath = (path: string): string => `/${path.split('/').filter(Boolean).join('/')}`;
 
 /**
- * The endpoints that may be called. As for extension API servers, the cluster IP is not used.
+ * The addresses that may be called.
  * @throws Error, with upstream's message, when there are none
  */
-export function serversOf({ host, port, service }: WebhookAddress, reader: ObjectReader): readonly Destination[] {
+export function serversOf(
+  { host, port, service }: WebhookAddress,
+  reader: ObjectReader,
+  usesClusterIp = false,
+): readonly Destination[] {
   if (service === undefined) return [{ host, port }];
   const quotedName = JSON.stringify(service.name);
   const endpoints = serviceEndpoints(reader, service.namespace, service.name);
   if (endpoints.service === undefined) throw new Error(`service ${quotedName} not found`);
-  const { type, ports = [] } = endpoints.service.spec ?? {};
+  const { type, clusterIP, ports = [] } = endpoints.service.spec ?? {};
+  if (usesClusterIp && clusterIP === 'None') throw new Error('cannot route to service with ClusterIP "None"');
   if (type !== 'ExternalName' && !ports.some((servicePort) => servicePort.port === port)) {
     throw new Error(`no service port ${port} found for service ${quotedName}`);
   }
-  const servers = serverAddresses(port, endpoints);
+  const servers = serverAddresses(port, endpoints, usesClusterIp);
   if (servers.length === 0) throw new Error(`no endpoints available for service ${quotedName}`);
   return servers;
 }

@@ -56,6 +56,8 @@ export interface WebhookClientOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly clientMetrics?: ClientMetrics;
+  /** See `serverAddresses`. */
+  readonly usesClusterIp?: boolean | undefined;
 }
 
 export class WebhookClient {
@@ -72,14 +74,14 @@ export class WebhookClient {
    * @throws WebhookCallError
    */
   async post(config: WebhookClientConfig, call: WebhookCall): Promise<unknown> {
-    const { reader, random, clientMetrics } = this.#options;
+    const { reader, random, clientMetrics, usesClusterIp } = this.#options;
     const { address, pool, authorization } = this.#route(config, call);
     const path = `${address.path}?timeout=${formatDuration(Math.ceil(call.timeoutMs / 1000) * 1000)}`;
     const { signal, done } = this.#deadline(call);
     const host = address.origin.slice('https://'.length);
     let status: number | undefined;
     try {
-      const servers = serversOf(address, reader);
+      const servers = serversOf(address, reader, usesClusterIp);
       const server = servers[random.integer(servers.length)] as Destination;
       const headers = {
         host,
