@@ -22,10 +22,10 @@ program() {
   exec "$home/bin/node" "$home/lib/programs/$name/main.mjs" "$@"
 }
 
-# This container's address in the compose network. "hostname" is avoided: in a privileged container, the AppArmor profile
-# that Ubuntu 25.10 has for it keeps it from starting.
+# This container's address in the compose network. In a privileged container, the AppArmor profile that Ubuntu 25.10
+# has for /usr/bin/hostname keeps that program from starting.
 address() {
-  getent ahostsv4 "$(uname -n)" | sed -n '1s/ .*//p'
+  busybox hostname -i | cut -d' ' -f1
 }
 
 # joined PREFIX SUFFIX NAME…: "PREFIXaSUFFIX,PREFIXbSUFFIX"
@@ -37,7 +37,7 @@ joined() {
 }
 
 store() {
-  name=$(uname -n)
+  name=$(busybox hostname)
   cluster=
   for member in $stores; do cluster=$cluster${cluster:+,}$member=https://$member:2380; done
   program store \

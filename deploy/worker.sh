@@ -29,7 +29,7 @@ stop() {
   exit 0
 }
 
-node=$(uname -n)
+node=$(busybox hostname)
 engine= kubelet= proxy= volumes=
 trap stop TERM INT
 prepare_for_engine
