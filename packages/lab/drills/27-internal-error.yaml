@@ -94,7 +94,7 @@ solution:
       # A ReplicaSet that has failed often waits for minutes before it tries again, and a new one does not.
       kubectl -n policy rollout restart deployment policy
   - until: kubectl run test --image wherry/echo:1 --dry-run=server
-  - run: kubectl -n shop rollout restart deployment web
+  - until: kubectl -n shop rollout restart deployment web
 check:
   - symptom: No pod can be created.
     run: kubectl -n shop run check --image wherry/echo:1 --dry-run=server
