@@ -43,7 +43,7 @@ hints:
   - Compare its manifest with the former one, which kubeadm has kept in /etc/kubernetes/tmp. Where did kubeadm get the difference?
   - Remove --{{flag}} from the manifest, and from scheduler.extraArgs in the ConfigMap kubeadm-config.
 cause: |
-  The ConfigMap kubeadm-config had the flag --{{flag}} for the scheduler, which lost it many versions ago. Somebody had then
+  The ConfigMap kubeadm-config had the flag --{{flag}} for the scheduler, which lost it many versions ago. An administrator had then
   removed it only from the manifest, and the upgrade wrote it there again. kubeadm did not roll back, because it waits only
   for the pod's phase Running, which a pod in a crash loop has too.
 chapter: ../operate/kubeadm-upgrade.md

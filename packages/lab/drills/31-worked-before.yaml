@@ -50,7 +50,7 @@ hints:
   - An upgrade writes new manifests, and keeps the former ones in /etc/kubernetes/tmp. Compare them.
   - The API server needs --{{flag}} again. kubeadm takes such flags from apiServer.extraArgs in the ConfigMap kubeadm-config.
 cause: |
-  Somebody had added --{{flag}} to /etc/kubernetes/manifests/kube-apiserver.yaml by hand.
+  An administrator had added --{{flag}} to /etc/kubernetes/manifests/kube-apiserver.yaml by hand.
   An upgrade writes the manifests anew from the ConfigMap kubeadm-config, and so drops every such edit without a warning.
   "kubeadm upgrade diff" shows that beforehand.
 chapter: ../operate/kubeadm-upgrade.md

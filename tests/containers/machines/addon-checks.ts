@@ -1,4 +1,4 @@
-// What a cluster of a control plane and a worker must do, whoever has made its programs. It has examples/echo.yaml.
+// What a cluster of a control plane and a worker must do, with Wherry's programs or the official ones. It has examples/echo.yaml.
 import { expect } from 'vitest';
 import { eventually } from '../../harness/eventually.ts';
 import { FIRST, SLOW, type TestMachines } from './test-machines.ts';
