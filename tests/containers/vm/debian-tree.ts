@@ -10,18 +10,18 @@ export const vmCache = join(repository, '.cache', 'vm');
 
 const release = 'trixie';
 
-const basePackages = [
+const packages = [
   ...['linux-image-cloud-amd64', 'systemd', 'systemd-sysv', 'systemd-resolved', 'udev', 'dbus', 'kmod', 'apparmor'],
   ...['docker.io', 'docker-cli', 'nftables', 'iptables', 'ipvsadm', 'conntrack', 'iproute2', 'busybox-static'],
   ...['nodejs', 'sudo', 'openssh-server', 'libpam-systemd', 'dnsmasq-base', 'curl', 'procps'],
+  ...['ufw', 'firewalld', 'rootlesskit', 'slirp4netns', 'uidmap', 'dbus-user-session', 'docker-compose'],
 ];
 
 /**
  * The files of a Debian 13 with Docker and Node.js, and nothing of Wherry. Made once for each list of packages.
  * @returns the folder, which callers must not change
  */
-export async function debianTree(morePackages: readonly string[] = []): Promise<string> {
-  const packages = [...basePackages, ...morePackages];
+export async function debianTree(): Promise<string> {
   const recipe = createHash('sha256').update([release, ...packages].join(' '));
   const tree = join(vmCache, `debian-${recipe.digest('hex').slice(0, 12)}`);
   if (existsSync(tree)) return tree;

@@ -25,12 +25,8 @@ const slow = { timeoutMs: 1_800_000 };
  * @param given a tarball; without one, this checkout is packed
  * @param hasKubeadm whether it gets what the installer and `up --kubeadm` would download or build
  */
-export async function makeDisk(
-  given: string | undefined,
-  morePackages: readonly string[],
-  hasKubeadm: boolean,
-): Promise<Disk> {
-  const debian = await debianTree(morePackages);
+export async function makeDisk(given: string | undefined, hasKubeadm: boolean): Promise<Disk> {
+  const debian = await debianTree();
   const tarball = given ?? (await pack());
   const recipe = createHash('sha256').update(`${debian} ${hasKubeadm}`).update(readFileSync(tarball));
   for (const file of readdirSync(guestFiles)) recipe.update(readFileSync(join(guestFiles, file)));

@@ -16,13 +16,7 @@ import { checkoutImage, runInGuest } from './kernel-tests.ts';
 import { kubeadmInContainer } from './kubeadm-container.ts';
 import { kubeadmOnHosts } from './kubeadm-hosts.ts';
 import { freePort, Machine, type User } from './machine.ts';
-import {
-  behindFirewalld,
-  behindUfw,
-  onRootlessDocker,
-  packagesOfParts,
-  startRootlessDocker,
-} from './other-machines.ts';
+import { behindFirewalld, behindUfw, onRootlessDocker, startRootlessDocker } from './other-machines.ts';
 import { suiteOfPart } from './parts.ts';
 import { Report } from './report.ts';
 import { down, reboot, tour, up } from './tour.ts';
@@ -89,7 +83,7 @@ const options = {
 } as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
-const wanted = positionals.length === 0 ? known.filter((part) => !(part in packagesOfParts)) : positionals;
+const wanted = positionals.length === 0 ? known : positionals;
 const hasKubeadm = wanted.includes('machine') || wanted.includes('kubeadm');
 const problem = await findProblem();
 if (problem !== undefined) {
@@ -100,12 +94,7 @@ if (problem !== undefined) {
 const recording = values['no-record'] ? undefined : await startRecording(repository, process.env);
 const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
-const morePackages = wanted.flatMap((part) => packagesOfParts[part] ?? []);
-const disk = await makeDisk(
-  values.tarball === undefined ? undefined : resolve(values.tarball),
-  morePackages,
-  hasKubeadm,
-);
+const disk = await makeDisk(values.tarball === undefined ? undefined : resolve(values.tarball), hasKubeadm);
 for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario, disk);
 console.log(`\n${report.passed} steps passed, ${report.failed.length} failed`);
 for (const name of report.failed) console.log(`  ✗ ${name}`);

@@ -4,13 +4,6 @@ import type { GuestCluster } from './guest-cluster.ts';
 import type { Report } from './report.ts';
 import { up } from './tour.ts';
 
-/** The parts that run only when they are named, and the packages that each adds to the disk. */
-export const packagesOfParts: Readonly<Record<string, readonly string[]>> = {
-  ufw: ['ufw'],
-  firewalld: ['firewalld'],
-  rootless: ['rootlesskit', 'slirp4netns', 'uidmap', 'dbus-user-session'],
-};
-
 async function serves(cluster: GuestCluster, report: Report): Promise<void> {
   await report.step('two pods answer at the NodePort', () => cluster.applyEcho());
   await report.step('doctor finds nothing wrong', () => cluster.sh('wherry doctor'));

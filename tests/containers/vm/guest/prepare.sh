@@ -41,8 +41,7 @@ WantedBy=multi-user.target
 END
 systemctl enable systemd-networkd resolver
 # Each scenario sets Docker up and starts it (Machine.startDocker).
-systemctl disable docker.service containerd
-if [ -e /usr/sbin/firewalld ]; then systemctl disable firewalld; fi
+systemctl disable docker.service containerd firewalld
 # What costs minutes under emulation and has no bearing on containers.
 systemctl mask systemd-firstboot ldconfig getty@tty1 serial-getty@ttyS0 getty-static apt-daily.timer apt-daily-upgrade.timer dpkg-db-backup.timer fstrim.timer
 mkdir -p /etc/systemd/system-generators
