@@ -27,7 +27,7 @@ const exceptions = {
   'kubelet/src/volumes/empty-dir.ts': 'a mount point',
   'kubelet/src/volumes/host-path.ts': 'a mount point',
   'kubelet/src/volumes/mount': 'mount points',
-  'cli/src/machines/installer/download.ts': 'a temporary file',
+  'cli/src/official/download.ts': 'a temporary file',
   'cli/src/nodes/containerd.ts': 'a temporary file',
   'kubectl/src/commands/cp': "the user's files, as tar writes them",
   'kubectl/src/machine/external-diff.ts': 'temporary files',

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { writeRelease } from '../../../packages/cli/src/bundles/release.ts';
-import { condaPackages } from '../../../packages/cli/src/machines/installer/outside-programs.ts';
+import { condaPackages } from '../../../packages/cli/src/official/outside-programs.ts';
 import { fetchFromConda } from '../../harness/conda-programs.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';

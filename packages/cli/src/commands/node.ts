@@ -23,6 +23,11 @@ export const nodeCommands: CommandDefinition = (parent, context) => {
   ).action((node: string, words: string[], _, command) => openCluster(context, command).shell(node, words));
   withPrograms(group.command('install'))
     .description('prepare this Debian or Ubuntu host for "kubeadm init" and "kubeadm join"')
+    .option(
+      '--node-ip <address>',
+      'IPv4 address at which the other nodes reach this one (default: by the default route)',
+    )
+    .option('--interface <name>', 'take that address from this network interface')
     .addOption(
       new Option('--cni <plugin>', 'ptp connects the pods of hosts on one link; none leaves that to a network add-on')
         .choices(['ptp', 'none'])

@@ -13,6 +13,7 @@ import { type Cures, checkNodes, checkService, summarize } from '../operations/c
 import { checkFaults, checkPorts } from '../operations/doctor.ts';
 import { checkAddons, checkPolicies, readWorkloads } from './addons.ts';
 import { PROGRAMS } from './installer/paths.ts';
+import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 import { type MachineStatus, observeMachine, problemsOf } from './observe.ts';
 
@@ -29,11 +30,12 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
   const { info } = engine;
   const machines = await Promise.all(cluster.machines.map((machine) => observeMachine(cluster, machine)));
   const isUp = machines.some(({ state }) => state === 'running' || state === 'paused');
+  const running = machines.find(({ state, problem }) => state === 'running' && problem === undefined);
   const host = [
     ok('engine', `${productOf(info)} ${info.ServerVersion} at ${place}`),
     checkKernel(info.KernelVersion),
     ok('cgroups', `v${info.CgroupVersion}`),
-    ...(await checkRootsInotify(cluster, machines)),
+    ...(running === undefined ? [] : [await checkInotifyOn(cluster.machine(running.name))]),
     await checkPorts(hostPorts(record), isUp),
   ];
   if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
@@ -47,16 +49,11 @@ cat /proc/sys/fs/inotify/max_user_instances
 ${PROGRAMS}/node --eval "fs.watch('/').close()"`;
 
 /** The limit is that of the engine's kernel, and counts for each user, so it is tried on a machine. */
-async function checkRootsInotify(
-  cluster: MachineCluster,
-  machines: readonly MachineStatus[],
-): Promise<readonly Check[]> {
-  const running = machines.find(({ state, problem }) => state === 'running' && problem === undefined);
-  if (running === undefined) return [];
-  const { stdout, stderr } = await cluster.machine(running.name).exec(['sh', '-c', INOTIFY_PROBE]);
-  if (stdout === '') return [skip('inotify', `${running.name} cannot be asked`)];
+export async function checkInotifyOn(machine: Machine): Promise<Check> {
+  const { stdout, stderr } = await machine.exec(['sh', '-c', INOTIFY_PROBE]);
+  if (stdout === '') return skip('inotify', `${machine.name} cannot be asked`);
   const problem = (['EMFILE', 'ENOSPC'] as const).find((code) => stderr.includes(code));
-  return [checkMachinesInotify(problem, Number(stdout))];
+  return checkMachinesInotify(problem, Number(stdout));
 }
 
 function checkStates(cluster: MachineCluster, machines: readonly MachineStatus[]): Check {

@@ -17,15 +17,15 @@ import { containerProxies, type Endpoint } from '../engine/endpoint.ts';
 import { nodeForImages } from '../host/pinned-node.ts';
 import { runProgram } from '../host/run-program.ts';
 import { readEntries } from '../images/program-files.ts';
-import { buildMachineImage, removeUnlessUsed } from './build-image.ts';
-import { findOutsidePrograms } from './installer/find-programs.ts';
 import {
   formatOfficial,
   isOfEtcd,
   neededPrograms,
   nextPrograms,
   optionalPrograms,
-} from './installer/outside-programs.ts';
+} from '../official/outside-programs.ts';
+import { buildMachineImage, removeUnlessUsed } from './build-image.ts';
+import { findOutsidePrograms } from './installer/find-programs.ts';
 
 export interface ImageOptions {
   readonly official: readonly UpstreamProgram[];

@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
+import { formatOfficial, isOfficialKubernetes, parseOfficial, upstreamPrograms } from '../official/outside-programs.ts';
 import { changePublished } from '../specs/published-ports.ts';
 import type { UpFlags } from '../state/config.ts';
-import { formatOfficial, isOfficialKubernetes, parseOfficial, upstreamPrograms } from './installer/outside-programs.ts';
 import type { MachineSettings } from './record.ts';
 
 export interface MachineFlags extends UpFlags {

@@ -3,6 +3,7 @@ import { withoutUndefined } from '@wherry/formats';
 import { Progress, table } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { shippedPath, typedCommand } from '../bundles/invocation.ts';
+import { describeCheck } from '../checks/check.ts';
 import { hostPorts } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { connectEngine } from '../engine/docker.ts';
@@ -21,6 +22,7 @@ import { withLockInTurn } from '../state/lock.ts';
 import { reserveSubnet } from '../state/subnet.ts';
 import { applyAddons, describeAbsentAddons, readWorkloads } from './addons.ts';
 import { createMachine, ensureBalancer, ensureMachineNetwork, hasMachineData, machinesPrefix } from './containers.ts';
+import { checkInotifyOn } from './doctor.ts';
 import { deleteCluster, rejectCopiedFolder } from './down.ts';
 import { machineEngine } from './engine.ts';
 import { KUBEADM_CONFIG } from './installer/paths.ts';
@@ -76,6 +78,7 @@ export function upMachines(
     try {
       const hasStarted = await bootMachines(cluster, progress);
       hasBooted = true;
+      if (hasStarted) await warnOfInotify(cluster, progress);
       const [hasKubeconfig] = await Promise.all([
         finishCluster(cluster, hasStarted, progress),
         enableSsh(cluster, progress),
@@ -167,6 +170,11 @@ async function bootMachines(cluster: MachineCluster, progress: Progress): Promis
   const booted = `${count} ${count === 1 ? 'machine' : 'machines'} booted on ${cluster.record.subnet.cidr}`;
   await progress.step('booting the machines', bootAll, () => (count === 0 ? 'the machines run already' : booted));
   return count > 0;
+}
+
+async function warnOfInotify(cluster: MachineCluster, progress: Progress): Promise<void> {
+  const check = await checkInotifyOn(cluster.machine('control-plane-1'));
+  if (check.verdict === 'warn') progress.note(`${check.name}: ${describeCheck(check)}`);
 }
 
 /** @returns whether there is a kubeconfig */

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { findSystemProgram, isExecutable } from '@wherry/daemon';
+import { architectureOf } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../bundles/cache-folders.ts';
 import type { Context } from '../context/context.ts';
@@ -14,14 +15,14 @@ import {
   type OfficialPrograms,
   officialComponents,
 } from '../state/official.ts';
-import { installFromConda } from './conda.ts';
+import { cacheOf, fetchProgram, releaseFolder } from './fetch-program.ts';
 
 /** The first etcd with pre-vote and a log in JSON. */
 const ETCD_VERSION_MIN = '3.4';
 
 /**
  * Finds the programs of `--official`: in the named folder, where the cluster last had them, on PATH, or in the user's
- * cache, into which micromamba installs what is still missing.
+ * cache, into which it fetches what is still missing.
  * @returns undefined if the cluster has none
  * @throws Failure that says how to get a missing program
  */
@@ -39,13 +40,10 @@ export async function findOfficialPrograms(
     const { program, conda } = officialComponents[component];
     const within = (folders: readonly string[]) => folders.map((folder) => resolve(folder, program));
     const others = [...path.filter((folder) => folder !== ''), join(cacheOf(context, conda), 'bin')];
+    if (context.platform === 'linux') others.push(releaseFolder(context, program, architectureOf(process.arch)));
     return [...within(named), recorded?.[component]?.path ?? '', ...within(others)].find(isExecutable);
   };
-  await install(
-    context,
-    components.filter((component) => pathOf(component) === undefined),
-    options,
-  );
+  await install(context, components, (component) => pathOf(component) !== undefined, options);
   const found = components.map(async (component) => {
     const file = pathOf(component);
     const { program, conda } = officialComponents[component];
@@ -67,29 +65,37 @@ export function namedFolders(officialDir: string | undefined): readonly string[]
   return [folder, join(folder, 'bin')];
 }
 
-export const cacheOf = ({ environment }: Context, conda: string): string =>
-  join(userCache(environment), 'official', conda.replace('=', '-'));
-
 async function install(
   context: Context,
-  missing: readonly OfficialComponent[],
+  components: readonly OfficialComponent[],
+  isFound: (component: OfficialComponent) => boolean,
   options: InstallOptions,
 ): Promise<void> {
+  const missing = components.filter((component) => !isFound(component));
   if (missing.length === 0) return;
   const micromamba = findSystemProgram('micromamba', context.environment);
+  const canDownload = context.platform === 'linux' && findSystemProgram('curl', context.environment) !== undefined;
   const programs = missing.map((component) => officialComponents[component].program).join(', ');
   const advice = 'on PATH or in the folder of --official-dir (downloads: kubernetes.io/releases/download, etcd.io)';
-  if (micromamba === undefined)
+  if (micromamba === undefined && !canDownload) {
     throw new Failure(
       `Cannot find ${programs}: install micromamba, with which wherry fetches what is missing from conda-forge, or put it ${advice}`,
     );
+  }
   const packages = [...new Set(missing.map((component) => officialComponents[component].conda))];
-  const what = `${packages.join(', ')} from conda-forge into ${join(userCache(context.environment), 'official')}`;
-  await confirmInstall(context, what, 'micromamba', options);
-  for (const conda of packages) {
-    await installFromConda(cacheOf(context, conda), [conda], context, micromamba).catch((cause: unknown) => {
+  const what = micromamba === undefined ? programs : `${packages.join(', ')} from conda-forge`;
+  const cache = join(userCache(context.environment), 'official');
+  await confirmInstall(context, `${what} into ${cache}`, micromamba === undefined ? 'curl' : 'micromamba', options);
+
+  const architecture = canDownload ? architectureOf(process.arch) : undefined;
+  for (const component of missing) {
+    // One package of conda-forge has several programs.
+    if (isFound(component)) continue;
+    const { program, conda } = officialComponents[component];
+    const wanted = { program, conda, micromamba, architecture, isFound: () => isFound(component) };
+    await fetchProgram(context, wanted, options.say).catch((cause: unknown) => {
       context.signal.throwIfAborted();
-      throw new Failure(`Cannot install ${conda} from conda-forge: put ${programs} ${advice}`, { cause });
+      throw new Failure(`Cannot install ${what}: put ${programs} ${advice}`, { cause });
     });
   }
 }

@@ -26,11 +26,32 @@ export function readHostInfo(context: Context): HostInfo {
   };
 }
 
-/** This host's external IPv4 addresses, without those of Docker bridges and veth devices, which come and go. */
-export function hostAddresses(): readonly string[] {
-  return Object.entries(networkInterfaces())
-    .filter(([name]) => !/^(br-|docker|veth)/.test(name))
-    .flatMap(([, addresses]) => addresses ?? [])
-    .filter(({ family, internal }) => family === 'IPv4' && !internal)
-    .map(({ address }) => address);
+export interface InterfaceAddress {
+  readonly address: string;
+  readonly device: string;
+  /** Whether the device is a bridge or link of containers. Those come and go. */
+  readonly isOfContainers: boolean;
+}
+
+/** This host's IPv4 addresses, without those of loopback. */
+export function interfaceAddresses(): readonly InterfaceAddress[] {
+  return Object.entries(networkInterfaces()).flatMap(([label, addresses = []]) => {
+    // A further address of eth0 may have a label such as "eth0:1".
+    const device = label.replace(/:.*/, '');
+    const isOfContainers = /^(br-|docker|veth)/.test(device);
+    const external = addresses.filter(({ family, internal }) => family === 'IPv4' && !internal);
+    return external.map(({ address }) => ({ address, device, isOfContainers }));
+  });
+}
+
+/** The hypervisors that give each of their guests this address. No other host can reach it. */
+export const natAddresses: ReadonlyMap<string, string> = new Map([
+  ['10.0.2.15', 'VirtualBox or QEMU'],
+  ['192.168.5.15', 'Lima'],
+]);
+
+/** This host's external IPv4 addresses, without those of containers' devices. A NAT address comes last. */
+export function hostAddresses(all: readonly InterfaceAddress[] = interfaceAddresses()): readonly string[] {
+  const addresses = all.filter(({ isOfContainers }) => !isOfContainers).map(({ address }) => address);
+  return addresses.toSorted((a, b) => Number(natAddresses.has(a)) - Number(natAddresses.has(b)));
 }

@@ -10,6 +10,7 @@ import { systemClock } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import { describeError } from '@wherry/kubectl/failure';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { findOfficialPrograms } from '../../official/find-programs.ts';
 import { findOutsidePrograms } from './find-programs.ts';
 
 const KUBEADM = '/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm';
@@ -129,4 +130,23 @@ test('a link to a launcher is not taken for the program', async () => {
   put('bin/snap', elf('launcher'));
   symlinkSync('snap', join(folder, 'bin/kubeadm'));
   expect(await find(['kubeadm'])).toEqual(['released']);
+});
+
+test.each(['fails', 'is absent'])('"up --official" asks the maker when micromamba %s', async (state) => {
+  const program = '#!/bin/sh\necho Kubernetes v1.34.3\n';
+  for (const architecture of ['amd64', 'arm64']) {
+    const path = `/dl.k8s.io/release/v1.34.3/bin/linux/${architecture}/kube-scheduler`;
+    files[path] = program;
+    files[`${path}.sha256`] = sha256(program);
+  }
+  put('bin/curl', '#!/bin/sh\nexec /usr/bin/curl "$@"\n');
+  if (state === 'fails') put('bin/micromamba', '#!/bin/sh\nexit 1\n');
+  const environment = {
+    PATH: join(folder, 'bin'),
+    XDG_CACHE_HOME: join(folder, 'cache'),
+    WHERRY_RELEASE_MIRROR: `http://127.0.0.1:${server.address().port}`,
+  };
+  const context = { platform: 'linux', terminal: {}, environment, signal: new AbortController().signal };
+  const found = await findOfficialPrograms(context, { official: 'scheduler' }, undefined, { say() {}, yes: true });
+  expect(found.scheduler.version).toBe('1.34.3');
 });

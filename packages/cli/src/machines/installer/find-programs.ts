@@ -8,10 +8,9 @@ import { describeError, Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../../bundles/cache-folders.ts';
 import type { Context } from '../../context/context.ts';
 import { confirmInstall } from '../../engine/install.ts';
-import { installFromConda } from '../../official/conda.ts';
-import { cacheOf, namedFolders } from '../../official/find-programs.ts';
-import { downloadProgram } from './download.ts';
-import { condaPackages, isOfEtcd, type OutsideProgram, releaseOf } from './outside-programs.ts';
+import { cacheOf, fetchProgram, releaseFolder } from '../../official/fetch-program.ts';
+import { namedFolders } from '../../official/find-programs.ts';
+import { condaPackages, isOfEtcd, type OutsideProgram } from '../../official/outside-programs.ts';
 
 export interface Search {
   /** That of the machine, which may differ from this host's. */
@@ -61,10 +60,12 @@ export async function findOutsidePrograms(
   for (const program of missing) {
     // One package of conda-forge has several programs.
     if (!isMissing(program)) continue;
+    const isFound = (): boolean => !isMissing(program);
+    const wanted = { program, conda: condaPackages[program], micromamba, architecture: search.architecture, isFound };
     try {
       await progress.step(
         `fetching ${program}`,
-        () => fetchProgram(context, search, program, micromamba, progress),
+        () => fetchProgram(context, wanted, (text) => progress.note(text)),
         (origin) => `${program} fetched from ${origin}`,
       );
     } catch (cause) {
@@ -89,43 +90,9 @@ export async function findOutsidePrograms(
   return found;
 }
 
-/** @returns where it came from */
-async function fetchProgram(
-  context: Context,
-  search: Search,
-  program: OutsideProgram,
-  micromamba: string | undefined,
-  progress: Progress,
-): Promise<string> {
-  const conda = micromamba === undefined ? undefined : condaPackages[program];
-  const requireFound = (folder: string): void => {
-    if (locate(context, search, program) !== undefined) return;
-    throw new Failure(`${folder} has no ${program} for Linux on ${search.architecture}: remove it and try again`);
-  };
-  if (conda !== undefined) {
-    try {
-      await installFromConda(cacheOf(context, conda), [conda], context, micromamba);
-      requireFound(cacheOf(context, conda));
-      return 'conda-forge';
-    } catch (error) {
-      context.signal.throwIfAborted();
-      progress.note(`cannot get ${program} from conda-forge, so its maker is asked: ${describeError(error)}`);
-    }
-  }
-  const folder = releaseFolder(context, search, program);
-  await downloadProgram(context, releaseOf(program, search.architecture), join(folder, program));
-  requireFound(folder);
-  return "its maker's release";
-}
-
-function releaseFolder({ environment }: Context, { architecture }: Search, program: OutsideProgram): string {
-  const version = /[/-](v[\d.]+)[/-]/.exec(releaseOf(program, architecture).location)?.[1];
-  return join(userCache(environment), 'official', `${program}-${version}-linux-${architecture}`);
-}
-
 /** Holds the error of the latest attempt to fetch a wanted program. */
 const failureFile = (context: Context, search: Search, program: OutsideProgram): string =>
-  `${releaseFolder(context, search, program)}.failed`;
+  `${releaseFolder(context, program, search.architecture)}.failed`;
 
 function locate(context: Context, search: Search, program: OutsideProgram): string | undefined {
   const conda = condaPackages[program];
@@ -135,7 +102,7 @@ function locate(context: Context, search: Search, program: OutsideProgram): stri
     ...namedFolders(search.officialDir),
     search.installed ?? '',
     ...path,
-    releaseFolder(context, search, program),
+    releaseFolder(context, program, search.architecture),
     conda === undefined ? '' : join(cacheOf(context, conda), 'bin'),
   ];
   return folders

@@ -14,10 +14,6 @@ import { confirmInstall } from '../../engine/install.ts';
 import { runtimeWrapper } from '../../engine/runtime-wrapper.ts';
 import { nodeForImages } from '../../host/pinned-node.ts';
 import { runProgram } from '../../host/run-program.ts';
-import { writeAddonManifests } from './addon-manifests.ts';
-import { findOutsidePrograms } from './find-programs.ts';
-import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
-import { checkFirstVersion, installPackages, nextReferences } from './next-version.ts';
 import {
   isOfficialKubernetes,
   isOldCoreDns,
@@ -26,12 +22,18 @@ import {
   type OutsideProgram,
   optionalPrograms,
   parseOfficial,
-} from './outside-programs.ts';
+} from '../../official/outside-programs.ts';
+import { writeAddonManifests } from './addon-manifests.ts';
+import { findOutsidePrograms } from './find-programs.ts';
+import { readHostNetwork, writeNodeAddress } from './host-network.ts';
+import { type ImageTags, kubeadmConfig } from './kubeadm-config.ts';
+import { checkFirstVersion, installPackages, nextReferences } from './next-version.ts';
+import { type AddressFlags, chooseAddress } from './node-address.ts';
 import { KUBEADM_CONFIG, PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
 import { imageName, podImages } from './pod-images.ts';
 import { versionOf } from './program-version.ts';
 
-export interface InstallFlags {
+export interface InstallFlags extends AddressFlags {
   readonly official?: string;
   readonly officialDir?: string;
   readonly cni: 'ptp' | 'none';
@@ -57,6 +59,8 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   const place = isImage ? 'container' : 'vm';
   checkHost(context, isImage);
   const progress = new Progress(context.terminal, context.clock);
+  const { node, note, warning } = isImage ? {} : chooseAddress(flags, readHostNetwork());
+  if (note !== undefined) progress.note(note);
   const what = 'a kubelet, kubeadm and containerd on this host, and replace the configuration of containerd,';
   await confirmInstall(context, what, 'apt-get and systemctl', { say: () => undefined, yes: flags.yes });
   // sudo keeps a stricter umask, and every user must be able to run kubectl.
@@ -89,6 +93,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   );
 
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
+  if (node !== undefined) await writeNodeAddress(node);
   await writeAddonManifests(context.root);
   const next = flags.upgradable ? await nextReferences(context, programs) : [];
   if (flags.upgradable) await installPackages(context, programs);
@@ -104,9 +109,13 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
     () => runProgram(join(SCRIPTS, 'system.sh'), [place, sandbox, flags.cni], context),
     () => 'the units of containerd and the kubelet are enabled',
   );
+  if (warning !== undefined) context.terminal.err(`Warning: ${warning}`);
   if (!isImage) warnOfObstacles(context, flags);
   context.terminal.out(`Next, on the first machine:\n  kubeadm init --config ${KUBEADM_CONFIG}`);
   context.terminal.out('It prints the "kubeadm join" for the others.');
+  if (node !== undefined) {
+    context.terminal.out(`To join this one as a control plane, add --apiserver-advertise-address ${node.address}`);
+  }
 }
 
 function checkHost({ userId, platform, environment }: Context, isImage: boolean): void {

@@ -30,8 +30,16 @@ export function kubeadmConfig(tags: ImageTags, isContainer: boolean): string {
     etcd: { local: { imageTag: tags.etcd } },
     ...(isContainer && { apiServer: { certSANs: ['127.0.0.1', 'localhost'] } }),
   };
-  return [cluster, ...(isContainer ? containerSettings : [])].map((document) => toYaml(document)).join('---\n');
+  const others = isContainer ? containerSettings : [initConfiguration('')];
+  return [cluster, ...others].map((document) => toYaml(document)).join('---\n');
 }
+
+/** @param advertiseAddress if empty, kubeadm takes the address of the default route */
+export const initConfiguration = (advertiseAddress: string): object => ({
+  apiVersion: KUBEADM_API,
+  kind: 'InitConfiguration',
+  localAPIEndpoint: { advertiseAddress },
+});
 
 const containerSettings: readonly object[] = [
   {

@@ -11,8 +11,8 @@ import type { Context } from '../../context/context.ts';
 import { standInScript, standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
 import { filesOfPrograms, readEntries } from '../../images/program-files.ts';
 import { sampleSources } from '../../images/sample-sources.ts';
+import { isOldCoreDns, upstreamPrograms } from '../../official/outside-programs.ts';
 import { addonImages } from './addon-images.ts';
-import { isOldCoreDns, upstreamPrograms } from './outside-programs.ts';
 import { PROGRAMS, RELEASE_FOLDER, SCRIPTS } from './paths.ts';
 import { versionOf } from './program-version.ts';
 

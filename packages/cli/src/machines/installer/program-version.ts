@@ -1,7 +1,7 @@
 import { Failure } from '@wherry/kubectl/failure';
 import type { Context } from '../../context/context.ts';
 import { runProgram } from '../../host/run-program.ts';
-import type { OutsideProgram } from './outside-programs.ts';
+import type { OutsideProgram } from '../../official/outside-programs.ts';
 
 /** The others take `--version`. */
 const versionArguments: Readonly<Partial<Record<OutsideProgram, readonly string[]>>> = {

@@ -2,7 +2,7 @@
 import { KUBERNETES_VERSION } from '@wherry/daemon';
 import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
-import { standIns, type UpstreamProgram } from '../../daemons/stand-ins.ts';
+import { standIns, type UpstreamProgram } from '../daemons/stand-ins.ts';
 
 export type OutsideProgram =
   UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm' | NextProgram;

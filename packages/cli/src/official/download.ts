@@ -4,8 +4,8 @@ import { chmod, mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { renameDurably } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
-import type { Context } from '../../context/context.ts';
-import { runProgram } from '../../host/run-program.ts';
+import type { Context } from '../context/context.ts';
+import { runProgram } from '../host/run-program.ts';
 import type { Release } from './outside-programs.ts';
 
 const FILE_BYTES_MAX = 512 << 20;
