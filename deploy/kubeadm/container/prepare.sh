@@ -26,8 +26,11 @@ echo 'd /tmp 1777 root root -' >/etc/tmpfiles.d/tmp.conf
 ln -sf /etc/kubernetes/admin.conf /root/.kube/config
 # "wherry up" polls with it, and BIND's takes longer to start.
 ln -sf "$(command -v busybox)" /usr/local/bin/nslookup
-# Ubuntu 25.10 has an AppArmor profile for its own /usr/bin/hostname, which keeps a privileged container's from starting.
-cp /usr/bin/hostname /usr/local/bin/
+# A host's AppArmor profiles attach by path, also in a privileged container, where the programs then fail. AppArmor 5 or
+# Ubuntu has profiles for these, and none for a copy.
+for program in curl dig free hostname locale lsblk lsof nc ping ssh-keyscan systemd-detect-virt tar tcpdump who; do
+  cp --preserve=all /usr/bin/$program /usr/local/bin/
+done
 completions=/usr/share/bash-completion/completions
 for program in kubectl kubeadm crictl helm; do
   if command -v $program >/dev/null; then $program completion bash >$completions/$program; fi
