@@ -1,5 +1,5 @@
 // The table of suites; suite.ts explains its columns. `npm run reference` writes tests/SUITES.md from it.
-import { suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
+import { extrasOfParts, suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
 import { containerd2, podmanFolders, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
 
@@ -392,6 +392,11 @@ const full: Queue = [
     minutesMax: 60,
   },
   {
+    name: 'containers/machines/vagrant',
+    what: 'Vagrant makes three control planes and a bare machine from deploy/vms, with containers as its guests',
+    packages: [...machines, 'vagrant', 'openssh-client'],
+  },
+  {
     name: 'containers/machines/upgrade',
     what: 'kubeadm upgrades three control planes and a worker from the official programs to Wherry, under load',
     packages: machines,
@@ -533,7 +538,7 @@ const vm: Queue = Object.entries(vmParts).map(([part, what]) => ({
   program: [process.execPath, 'tests/containers/vm/main.ts', part, '--no-record'],
   packages: [
     ...['qemu-system-x86', 'qemu-utils', 'debootstrap', 'e2fsprogs', 'openssh-client'],
-    ...(part === 'machine' || part === 'kubeadm' ? ['docker.io'] : []),
+    ...(part in extrasOfParts ? machines : []),
   ],
   minutesMax: 120,
 }));

@@ -8,20 +8,17 @@ import { succeed } from '../../harness/run.ts';
 /** Everything that the suite writes is below this folder. */
 export const vmCache = join(repository, '.cache', 'vm');
 
-const release = 'trixie';
-
-const packages = [
+/** What every guest needs to boot, to take logins and to resolve names. */
+export const guestPackages: readonly string[] = [
   ...['linux-image-cloud-amd64', 'systemd', 'systemd-sysv', 'systemd-resolved', 'udev', 'dbus', 'kmod', 'apparmor'],
-  ...['docker.io', 'docker-cli', 'nftables', 'iptables', 'ipvsadm', 'conntrack', 'iproute2', 'busybox-static'],
-  ...['nodejs', 'sudo', 'openssh-server', 'libpam-systemd', 'dnsmasq-base', 'curl', 'procps'],
-  ...['ufw', 'firewalld', 'rootlesskit', 'slirp4netns', 'uidmap', 'dbus-user-session', 'docker-compose'],
+  ...['iproute2', 'nodejs', 'sudo', 'openssh-server', 'libpam-systemd', 'dnsmasq-base', 'curl', 'procps'],
 ];
 
 /**
- * The files of a Debian 13 with Docker and Node.js, and nothing of Wherry. Made once for each list of packages.
+ * The files of a Debian, with nothing of Wherry. Made once for each list of packages.
  * @returns the folder, which callers must not change
  */
-export async function debianTree(): Promise<string> {
+export async function debianTree(release: 'bookworm' | 'trixie', packages: readonly string[]): Promise<string> {
   const recipe = createHash('sha256').update([release, ...packages].join(' '));
   const tree = join(vmCache, `debian-${recipe.digest('hex').slice(0, 12)}`);
   if (existsSync(tree)) return tree;

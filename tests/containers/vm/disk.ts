@@ -1,10 +1,22 @@
 import { createHash } from 'node:crypto';
-import { existsSync, globSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
-import { debianTree, vmCache } from './debian-tree.ts';
-import { addKubeadmFiles } from './kubeadm-files.ts';
+import { debianTree, guestPackages, vmCache } from './debian-tree.ts';
+import { addComposeFiles, addKubeadmFiles } from './disk-files.ts';
+import type { Extra } from './parts.ts';
+import { addStockFiles } from './stock-files.ts';
 
 export interface Disk {
   /** An ext4 file system. Machines write to overlays of it. */
@@ -20,23 +32,57 @@ export const installed = '/usr/local/lib/node_modules/wherry';
 const guestFiles = join(import.meta.dirname, 'guest');
 const slow = { timeoutMs: 1_800_000 };
 
+const packages = [
+  ...guestPackages,
+  ...['docker.io', 'docker-cli', 'docker-compose', 'nftables', 'iptables', 'ipvsadm', 'conntrack', 'busybox-static'],
+  ...['ufw', 'firewalld', 'rootlesskit', 'slirp4netns', 'uidmap', 'dbus-user-session'],
+];
+
+/** Debian 13 with Docker, and Wherry installed from its tarball. All that is slow under emulation is done on the host. */
+export async function makeDisk(tarball: string, extras: ReadonlySet<Extra>): Promise<Disk> {
+  const debian = await debianTree('trixie', packages);
+  return cachedDisk(debian, tarball, [...extras].sort().join(), async (tree) => {
+    await succeed('npm', ['install', '--global', '--prefix', join(tree, 'usr/local'), tarball], { ...slow, cwd: tree });
+    // Images are made anew when their files' times change, and mkfs.ext4 keeps whole seconds only.
+    const touch = ['touch', '-d', `@${Math.floor(Date.now() / 1000)}`];
+    await succeed('find', [join(tree, 'usr/local'), '-type', 'f', '-exec', ...touch, '{}', '+'], slow);
+    if (extras.has('kubeadm')) {
+      await runInTree(tree, 'node-packages.sh', 'host');
+      await addKubeadmFiles(tree);
+    }
+    if (extras.has('compose')) await addComposeFiles(tree);
+    await runInTree(tree, 'prepare.sh', 'none');
+  });
+}
+
 /**
- * Debian with Wherry installed from its tarball. All that is slow under emulation is done here, on the host.
- * @param given a tarball; without one, this checkout is packed
- * @param hasKubeadm whether it gets what the installer and `up --kubeadm` would download or build
+ * Debian 12 with cloud-init, Node.js 18 and swap. Nothing of Wherry or Kubernetes is installed.
+ * @param settings values for deploy/vms/cloud-init.yaml
  */
-export async function makeDisk(given: string | undefined, hasKubeadm: boolean): Promise<Disk> {
-  const debian = await debianTree();
-  const tarball = given ?? (await pack());
-  const recipe = createHash('sha256').update(`${debian} ${hasKubeadm}`).update(readFileSync(tarball));
+export async function makeStockDisk(tarball: string, settings: Readonly<Record<string, string>>): Promise<Disk> {
+  const debian = await debianTree('bookworm', [...guestPackages, 'cloud-init', 'ca-certificates', 'apt-utils']);
+  return cachedDisk(debian, tarball, JSON.stringify(settings), async (tree) => {
+    await addStockFiles(tree, tarball, settings);
+    await runInTree(tree, 'stock.sh', 'host');
+  });
+}
+
+async function cachedDisk(
+  debian: string,
+  tarball: string,
+  variant: string,
+  fill: (tree: string) => Promise<void>,
+): Promise<Disk> {
+  const recipe = createHash('sha256').update(`${debian} ${variant}`).update(readFileSync(tarball));
   for (const file of readdirSync(guestFiles)) recipe.update(readFileSync(join(guestFiles, file)));
-  const name = `disk-${recipe.digest('hex').slice(0, 12)}`;
-  const folder = join(vmCache, name);
+  const folder = join(vmCache, `disk-${recipe.digest('hex').slice(0, 12)}`);
   if (!existsSync(folder)) {
     removeOldDisks();
-    await build(debian, tarball, `${folder}.partial`, hasKubeadm);
+    await build(debian, `${folder}.partial`, fill);
     renameSync(`${folder}.partial`, folder);
   }
+  // So that it counts as new when the next disk of this run is made.
+  utimesSync(folder, new Date(), new Date());
   return { image: join(folder, 'root.img'), kernel: join(debian, 'vmlinuz'), sshKey: join(folder, 'key') };
 }
 
@@ -48,33 +94,29 @@ function removeOldDisks(): void {
     if (index >= 2 || disk.endsWith('.partial')) rmSync(disk, { recursive: true });
 }
 
-async function pack(): Promise<string> {
+/** @returns the tarball of this checkout */
+export async function pack(): Promise<string> {
   const folder = join(vmCache, 'package');
   rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder);
+  mkdirSync(folder, { recursive: true });
   await succeed('npm', ['pack', '--pack-destination', folder], { ...slow, cwd: repository });
   return join(folder, readdirSync(folder)[0] ?? '');
 }
 
-async function build(debian: string, tarball: string, folder: string, hasKubeadm: boolean): Promise<void> {
+async function build(debian: string, folder: string, fill: (tree: string) => Promise<void>): Promise<void> {
   const tree = join(folder, 'tree');
   mkdirSync(folder, { mode: 0o700 });
   await succeed('cp', ['-a', '--reflink=auto', debian, tree], slow);
-  await succeed('npm', ['install', '--global', '--prefix', join(tree, 'usr/local'), tarball], { ...slow, cwd: folder });
   await succeed('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'test', '-f', join(folder, 'key')]);
   await succeed('cp', ['-r', `${guestFiles}/.`, join(folder, 'key.pub'), join(tree, 'tmp')]);
-  // Images are made anew when their files' times change, and mkfs.ext4 keeps whole seconds only.
-  const touch = ['touch', '-d', `@${Math.floor(Date.now() / 1000)}`];
-  await succeed('find', [join(tree, 'usr/local'), '-type', 'f', '-exec', ...touch, '{}', '+'], slow);
-  // The guest's own programs run on the host's kernel, in namespaces that end with them.
-  const namespaces = ['--mount', '--uts', '--pid', '--fork', '--kill-child'];
-  const shellInTree = [...namespaces, 'sh', join(guestFiles, 'enter.sh'), tree, 'sh'];
-  if (hasKubeadm) {
-    const input = readFileSync('/etc/resolv.conf', 'utf8');
-    await succeed('unshare', [...shellInTree, '/tmp/node-packages.sh'], { ...slow, input });
-    await addKubeadmFiles(tree);
-  }
-  await succeed('unshare', ['--net', ...shellInTree, '/tmp/prepare.sh'], slow);
+  await fill(tree);
   await succeed('mkfs.ext4', ['-q', '-E', 'lazy_itable_init=0', '-d', tree, join(folder, 'root.img'), '16G'], slow);
   rmSync(tree, { recursive: true });
+}
+
+/** The guest's own programs run on the host's kernel, in namespaces that end with them. */
+async function runInTree(tree: string, script: string, network: 'host' | 'none'): Promise<void> {
+  const namespaces = ['--mount', '--uts', '--pid', '--fork', '--kill-child', ...(network === 'none' ? ['--net'] : [])];
+  const shell = ['sh', join(guestFiles, 'enter.sh'), tree, 'sh', `/tmp/${script}`];
+  await succeed('unshare', [...namespaces, ...shell], { ...slow, input: readFileSync('/etc/resolv.conf', 'utf8') });
 }

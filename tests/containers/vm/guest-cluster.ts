@@ -64,12 +64,13 @@ export class GuestCluster implements AsyncDisposable {
     });
   }
 
-  nodeIs(name: string, ready: 'True' | 'Unknown'): Promise<void> {
-    return this.machine.eventually(`node ${name} has Ready=${ready}`, async () => {
+  nodeIs(name: string, ready: 'True' | 'Unknown', seconds?: number): Promise<void> {
+    const hasCondition = async () => {
       const { status } = await this.api.get(resources.nodes, name);
       const condition = status.conditions.find(({ type }) => type === 'Ready');
       assert.equal(condition?.status, ready, JSON.stringify(condition));
-    });
+    };
+    return this.machine.eventually(`node ${name} has Ready=${ready}`, hasCondition, seconds);
   }
 
   /**

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { type Pod, resources } from '@wherry/api';
 import { type GuestCluster, namespace } from './guest-cluster.ts';
+import type { Machine } from './machine.ts';
 import type { Report } from './report.ts';
 
 /** A pod and a Service of that name, which answer with it. busybox starts much faster than Node.js under emulation. */
@@ -28,7 +29,25 @@ export async function fetchFromPod(
   return log.trim().split('\n');
 }
 
-export async function checkNode(cluster: GuestCluster, report: Report, nodeName: string): Promise<void> {
+/** Needs a server `web-NODE` on both nodes. */
+export async function podsReachEachOther(cluster: GuestCluster, one: string, other: string): Promise<void> {
+  const reach = async (from: string, server: string): Promise<void> => {
+    const [pod] = await cluster.readyPods(server, 1);
+    assert.deepEqual(await fetchFromPod(cluster, from, [pod.status.podIP, server]), [server, server]);
+  };
+  await reach(one, `web-${other}`);
+  await reach(other, `web-${one}`);
+}
+
+/** Waits until the VM is a Ready node at its address on the link, and starts the server `web-NODE` there. */
+export async function servesOnLink(cluster: GuestCluster, { name, address }: Machine): Promise<void> {
+  await cluster.nodeIs(name, 'True');
+  const { status } = await cluster.api.get(resources.nodes, name);
+  assert.equal(status.addresses.find(({ type }) => type === 'InternalIP').address, address);
+  await startServer(cluster, `web-${name}`, name);
+}
+
+export async function checkLimits(cluster: GuestCluster, report: Report, nodeName: string): Promise<void> {
   // A control plane requests 850m of the guest's one processor.
   const spec = { nodeName, limits: { memory: '32Mi', cpu: '100m' } };
   await report.step("a container's cgroup has its limits", async () => {
@@ -40,6 +59,10 @@ export async function checkNode(cluster: GuestCluster, report: Report, nodeName:
     const outcome = await runPod(cluster, 'oom', 'sleep 5; exec busybox tail /dev/zero', spec);
     assert.deepEqual(outcome, { phase: 'Failed', exitCode: 137, reason: 'OOMKilled', log: '' });
   });
+}
+
+export async function checkNode(cluster: GuestCluster, report: Report, nodeName: string): Promise<void> {
+  await checkLimits(cluster, report, nodeName);
   await report.step('a pod resolves outside names beside systemd-resolved', async () => {
     const { log } = await runPod(cluster, 'outside', 'nslookup -type=a outside.test.', { nodeName });
     assert.match(log, /203\.0\.113\.7/);

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { PROGRAM_VARIABLES } from './disk-files.ts';
 import type { GuestCluster } from './guest-cluster.ts';
 import { checkNode, fetchFromPod, startServer } from './kubeadm-checks.ts';
-import { PROGRAM_VARIABLES } from './kubeadm-files.ts';
 import type { Machine } from './machine.ts';
 import type { Report } from './report.ts';
 import { down } from './tour.ts';
@@ -18,7 +18,8 @@ export async function kubeadmInContainer(cluster: GuestCluster, report: Report):
   const isUp = await report.step('"up --kubeadm" works for a member of group docker', async () => {
     await machine.startDocker();
     before = await hostState(machine);
-    await cluster.sh(`${PROGRAM_VARIABLES} wherry up --kubeadm --nodes 0 --timeout 20m`);
+    const said = await cluster.sh(`${PROGRAM_VARIABLES} wherry up --kubeadm --nodes 0 --timeout 20m 2>&1`);
+    assert.match(said, /inotify: all machines share 128 instances/);
     await cluster.connect();
   });
   if (!isUp) return;

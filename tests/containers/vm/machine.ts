@@ -10,6 +10,7 @@ import { type Finished, run, succeed } from '../../harness/run.ts';
 import type { Disk } from './disk.ts';
 
 export type User = 'root' | 'member';
+export type MachineNumber = 1 | 2 | 3;
 
 /** Timeouts in the guest use its own clock. This one uses the host's, and only ends a machine that hangs. */
 const HOST_MS_MAX = 3_600_000;
@@ -27,23 +28,23 @@ export class Machine implements AsyncDisposable {
   readonly address: string;
   /** Its disk, its console's log, and the ssh configuration. */
   readonly folder: string;
-  readonly #number: 1 | 2;
+  readonly #number: MachineNumber;
   /** For ssh's sockets, whose paths must be short. */
   readonly #sockets = mkdtempSync(join(tmpdir(), 'wherry-vm-'));
   #qemu: ChildProcess | undefined;
 
-  constructor(parent: string, number: 1 | 2) {
+  constructor(parent: string, number: MachineNumber, name = `host-${number}`) {
     this.#number = number;
-    this.name = `host-${number}`;
+    this.name = name;
     this.address = `192.0.2.1${number}`;
     this.folder = join(parent, this.name);
   }
 
   /**
-   * @param linkPort machine 1 listens there, machine 2 connects
+   * @param linkPorts machine 1 listens on them, for machines 2 and 3
    * @param extraImage a second disk, which stays unchanged
    */
-  async start(disk: Disk, linkPort: number, extraImage?: string): Promise<void> {
+  async start(disk: Disk, linkPorts: readonly number[], extraImage?: string): Promise<void> {
     mkdirSync(this.folder, { recursive: true });
     const overlay = join(this.folder, 'root.qcow2');
     const sshPort = await freePort();
@@ -70,10 +71,10 @@ export class Machine implements AsyncDisposable {
       ['-drive', `id=root,if=none,file=${overlay},cache=unsafe`, '-device', 'nvme,drive=root,serial=root'],
       // Not NVMe: the two disks could swap their names.
       extraImage === undefined ? [] : ['-drive', `if=virtio,format=raw,snapshot=on,file=${extraImage}`],
-      ['-device', 'virtio-rng-pci'],
+      ['-device', 'virtio-rng-pci', '-uuid', `00000000-0000-4000-8000-00000000000${this.#number}`],
       ['-netdev', `user,id=user,restrict=on,ipv6=off,hostfwd=tcp:127.0.0.1:${sshPort}-:22`],
       ['-device', 'virtio-net-pci,netdev=user,romfile='],
-      ['-netdev', `socket,id=link,${this.#number === 1 ? 'listen' : 'connect'}=127.0.0.1:${linkPort}`],
+      this.#link(linkPorts).flatMap((backend) => ['-netdev', backend]),
       ['-device', `virtio-net-pci,netdev=link,romfile=,mac=52:54:00:00:01:0${this.#number}`],
     ];
     // It ends with this process, also when that is killed.
@@ -141,6 +142,16 @@ export class Machine implements AsyncDisposable {
     return this.#qemu?.pid !== undefined && this.#qemu.exitCode === null && this.#qemu.signalCode === null;
   }
 
+  /** A socket joins two machines, so the first has a hub. */
+  #link(ports: readonly number[]): readonly string[] {
+    if (this.#number !== 1) return [`socket,id=link,connect=127.0.0.1:${ports[this.#number - 2]}`];
+    const others = ports.flatMap((port) => [
+      `socket,id=socket-${port},listen=127.0.0.1:${port}`,
+      `hubport,id=hub-${port},hubid=0,netdev=socket-${port}`,
+    ]);
+    return ['hubport,id=link,hubid=0', ...others];
+  }
+
   #ssh(user: User): readonly string[] {
     return ['-F', join(this.folder, 'ssh.conf'), `${user}@${this.name}`];
   }
@@ -164,8 +175,8 @@ export class Machine implements AsyncDisposable {
     await sleep(5_000);
     await eventually(`${this.name} boots`, hasBooted, { timeoutMs: HOST_MS_MAX, everyMs: 5_000 });
     if (!this.#isRunning) throw new Error(`qemu ended: see ${join(this.folder, 'console.log')}`);
-    // The exit code says whether a unit failed; the scenarios check theirs.
-    await this.run('systemctl is-system-running --wait');
+    // The exit code says whether a unit failed; the scenarios check theirs, and wait for cloud-init themselves.
+    await this.run('test -e /etc/cloud || systemctl is-system-running --wait');
   }
 }
 

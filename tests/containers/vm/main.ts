@@ -1,4 +1,4 @@
-// `npm run test:vm [-- part...]`: Wherry, installed from its tarball, in Debian 13 under qemu. See README.md.
+// `npm run test:vm [-- part...]`: Wherry, installed from its tarball, in Debian under qemu. See README.md.
 import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -7,19 +7,26 @@ import { type Result, startRecording } from '../../../scripts/runner/recording.t
 import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 import { cgroups } from './cgroups.ts';
+import { cloudInit, cloudInitSettings, waitForCluster } from './cloud-init.ts';
+import { composeCluster, composeDown, composeMachines } from './compose.ts';
 import { vmCache } from './debian-tree.ts';
-import { type Disk, makeDisk } from './disk.ts';
+import { makeDisk, makeStockDisk, pack } from './disk.ts';
 import { GuestCluster } from './guest-cluster.ts';
 import * as hosts from './hosts.ts';
 import { ipvsCluster } from './ipvs-cluster.ts';
 import { checkoutImage, runInGuest } from './kernel-tests.ts';
 import { kubeadmInContainer } from './kubeadm-container.ts';
-import { kubeadmOnHosts } from './kubeadm-hosts.ts';
-import { freePort, Machine, type User } from './machine.ts';
+import { joinByHand } from './kubeadm-hosts.ts';
+import { freePort, Machine, type MachineNumber, type User } from './machine.ts';
 import { behindFirewalld, behindUfw, onRootlessDocker, startRootlessDocker } from './other-machines.ts';
-import { suiteOfPart } from './parts.ts';
+import { extrasOfParts, suiteOfPart } from './parts.ts';
 import { Report } from './report.ts';
 import { down, reboot, tour, up } from './tour.ts';
+
+/** Starts a further machine on the link, unless it runs. */
+type OtherMachine = (number: 2 | 3) => Promise<Machine>;
+
+const stockNames = ['control-plane-1', 'node-1', 'node-2'];
 
 /** Parts that share one machine and its cluster. Each of them also runs alone. */
 interface Scenario {
@@ -28,17 +35,22 @@ interface Scenario {
   readonly kubeconfig?: string;
   /** Whether the machine gets the checkout as a second disk. */
   readonly hasCheckout?: true;
-  readonly setUp?: (cluster: GuestCluster) => Promise<void>;
-  readonly parts: Record<
-    string,
-    (cluster: GuestCluster, report: Report, second: () => Promise<Machine>) => Promise<void>
-  >;
+  /** Whether the first two machines are stock images, on which cloud-init runs. */
+  readonly isStock?: true;
+  readonly setUp?: (cluster: GuestCluster, other: OtherMachine) => Promise<void>;
+  readonly parts: Record<string, (cluster: GuestCluster, report: Report, other: OtherMachine) => Promise<void>>;
   readonly tearDown?: (cluster: GuestCluster) => Promise<void>;
 }
 
 const scenarios: readonly Scenario[] = [
-  { name: 'root', user: 'root', setUp: up, parts: { cgroups, root: tour, reboot }, tearDown: down },
-  { name: 'member', user: 'member', setUp: up, parts: { member: tour }, tearDown: down },
+  {
+    name: 'root',
+    user: 'root',
+    setUp: (cluster) => up(cluster),
+    parts: { cgroups, root: tour, reboot },
+    tearDown: down,
+  },
+  { name: 'member', user: 'member', setUp: (cluster) => up(cluster), parts: { member: tour }, tearDown: down },
   {
     name: 'units',
     user: 'root',
@@ -46,7 +58,7 @@ const scenarios: readonly Scenario[] = [
     setUp: hosts.installUnits,
     parts: {
       systemd: hosts.systemd,
-      join: async (cluster, report, second) => hosts.join(cluster, await second(), report),
+      join: async (cluster, report, other) => hosts.join(cluster, await other(2), report),
     },
   },
   {
@@ -63,7 +75,31 @@ const scenarios: readonly Scenario[] = [
     },
   },
   { name: 'machine', user: 'member', parts: { machine: kubeadmInContainer } },
-  { name: 'kubeadm', user: 'root', kubeconfig: '/etc/kubernetes/admin.conf', parts: { kubeadm: kubeadmOnHosts } },
+  {
+    name: 'vms',
+    user: 'root',
+    kubeconfig: '/etc/kubernetes/admin.conf',
+    isStock: true,
+    setUp: async (cluster, other) => waitForCluster(cluster, await other(2)),
+    parts: {
+      kubeadm: async (cluster, report, other) => joinByHand(cluster, await other(3), report),
+      'cloud-init': async (cluster, report, other) => cloudInit(cluster, await other(2), report),
+    },
+  },
+  {
+    name: 'compose',
+    user: 'member',
+    kubeconfig: '/home/member/kubeconfig',
+    parts: { compose: composeCluster },
+    tearDown: composeDown,
+  },
+  {
+    name: 'compose-machines',
+    user: 'member',
+    kubeconfig: '/home/member/kubeconfig',
+    parts: { 'compose-machines': composeMachines },
+    tearDown: composeDown,
+  },
   { name: 'ufw', user: 'root', parts: { ufw: behindUfw }, tearDown: down },
   { name: 'firewalld', user: 'root', parts: { firewalld: behindFirewalld }, tearDown: down },
   {
@@ -84,7 +120,7 @@ const options = {
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
 const wanted = positionals.length === 0 ? known : positionals;
-const hasKubeadm = wanted.includes('machine') || wanted.includes('kubeadm');
+const extras = new Set(wanted.flatMap((part) => extrasOfParts[part] ?? []));
 const problem = await findProblem();
 if (problem !== undefined) {
   console.error(problem);
@@ -94,8 +130,9 @@ if (problem !== undefined) {
 const recording = values['no-record'] ? undefined : await startRecording(repository, process.env);
 const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
-const disk = await makeDisk(values.tarball === undefined ? undefined : resolve(values.tarball), hasKubeadm);
-for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario, disk);
+const tarball = values.tarball === undefined ? await pack() : resolve(values.tarball);
+const disk = await makeDisk(tarball, extras);
+for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario);
 console.log(`\n${report.passed} steps passed, ${report.failed.length} failed`);
 for (const name of report.failed) console.log(`  ✗ ${name}`);
 process.exitCode = report.failed.length === 0 ? 0 : 1;
@@ -109,31 +146,35 @@ async function findProblem(): Promise<string | undefined> {
     if ((await run('sh', ['-c', `command -v ${program}`])).code !== 0)
       return `${program} is missing: apt-get install qemu-system-x86 qemu-utils debootstrap e2fsprogs openssh-client`;
   }
-  if (hasKubeadm && (await run('sh', ['-c', 'command -v micromamba && docker version'])).code !== 0)
-    return 'The parts "machine" and "kubeadm" need micromamba and a running Docker, to build the disk';
+  if (extras.size > 0 && (await run('sh', ['-c', 'command -v micromamba && docker version'])).code !== 0)
+    return `The parts ${Object.keys(extrasOfParts).join(', ')} need micromamba and a running Docker, to build the disk`;
   return undefined;
 }
 
-async function play(scenario: Scenario, disk: Disk): Promise<void> {
-  const { name, user, kubeconfig, hasCheckout, setUp, parts, tearDown } = scenario;
+async function play(scenario: Scenario): Promise<void> {
+  const { name, user, kubeconfig, hasCheckout, isStock, setUp, parts, tearDown } = scenario;
   const folder = join(vmCache, 'runs', name);
-  const linkPort = await freePort();
+  const stockDisk = isStock ? await makeStockDisk(tarball, cloudInitSettings) : undefined;
+  const linkPorts = [await freePort(), await freePort()];
   const failedBefore = report.failed.length;
   const hasFailed = () => report.failed.length > failedBefore;
   rmSync(folder, { recursive: true, force: true });
   await using stack = new AsyncDisposableStack();
   const started: Machine[] = [];
-  const start = async (machine: Machine) => {
-    await machine.start(disk, linkPort, hasCheckout && (await checkoutImage()));
+  const create = (number: MachineNumber) => stack.use(new Machine(folder, number, isStock && stockNames[number - 1]));
+  const start = async (machine: Machine, from = stockDisk ?? disk) => {
+    await machine.start(from, linkPorts, hasCheckout && (await checkoutImage()));
     started.push(machine);
     return machine;
   };
-  const cluster = stack.use(new GuestCluster(stack.use(new Machine(folder, 1)), user, kubeconfig));
+  const other: OtherMachine = async (number) =>
+    started[number - 1] ?? start(create(number), number === 3 ? disk : undefined);
+  const cluster = stack.use(new GuestCluster(create(1), user, kubeconfig));
   console.log(`\nA machine for "${name}"`);
   const startMs = performance.now();
   const isUp =
     (await report.step('it boots', () => start(cluster.machine))) &&
-    (setUp === undefined || (await report.step('the cluster starts', () => setUp(cluster))));
+    (setUp === undefined || (await report.step('the cluster starts', () => setUp(cluster, other))));
   const setUpMs = performance.now() - startMs;
   const results: Omit<Result, 'caveats'>[] = [];
   for (const [part, work] of Object.entries(parts)) {
@@ -142,7 +183,7 @@ async function play(scenario: Scenario, disk: Disk): Promise<void> {
     const partStartMs = performance.now();
     if (isUp) {
       console.log(part);
-      await work(cluster, report, () => start(stack.use(new Machine(folder, 2))));
+      await work(cluster, report, other);
     }
     const seconds = (setUpMs + performance.now() - partStartMs) / 1000;
     const hasPartFailed = !isUp || report.failed.length > failedBeforePart;
@@ -153,7 +194,8 @@ async function play(scenario: Scenario, disk: Disk): Promise<void> {
   if (tearDown !== undefined) {
     // After a failure the cluster stays, for its logs.
     if (hasFailed()) caveats.push('the cluster was not deleted');
-    else hasTearDownFailed = !(await report.step('"down --delete" leaves nothing behind', () => tearDown(cluster)));
+    else
+      hasTearDownFailed = !(await report.step('removing the cluster leaves nothing behind', () => tearDown(cluster)));
   }
   for (const result of results) {
     await recording?.finish({ ...result, hasFailed: result.hasFailed || hasTearDownFailed, caveats });
@@ -168,9 +210,10 @@ async function play(scenario: Scenario, disk: Disk): Promise<void> {
 
 async function saveLogs(machine: Machine): Promise<void> {
   const logs = '/root/.wherry/*/logs/* /home/member/.wherry/*/logs/* /var/lib/docker/volumes/*/_data/*/logs/*';
-  const podLogs = '/var/log/pods/*/*/* /var/lib/docker/volumes/*/_data/log/pods/*/*/*';
+  const podLogs = '/var/log/cloud-init-output.log /var/log/pods/*/*/* /var/lib/docker/volumes/*/_data/log/pods/*/*/*';
   const journals = "journalctl -n 3000; journalctl -n 3000 --file '/var/lib/docker/volumes/*/_data/log/journal/*/*'";
-  const { stdout } = await machine.run(`${journals}; tail -n 300 ${logs} ${podLogs}`);
+  const containers = 'for id in $(docker ps -aq); do docker logs --tail 100 $id 2>&1; done';
+  const { stdout } = await machine.run(`${journals}; ${containers}; tail -n 300 ${logs} ${podLogs}`);
   writeFileSync(join(machine.folder, 'guest.log'), stdout);
   console.log(`Logs of ${machine.name}: ${machine.folder}`);
 }

@@ -9,10 +9,24 @@ export const vmParts: Readonly<Record<string, string>> = {
   ipvs: 'the cases of the data planes in a kernel with IPVS',
   'ipvs-cluster': 'a cluster in IPVS mode over VXLAN',
   machine: '`wherry up --kubeadm` as a member of the group `docker`',
-  kubeadm: '`wherry node install` and kubeadm on two machines',
+  kubeadm: '`wherry node install` and `kubeadm join` by hand, beside Docker',
+  'cloud-init': 'the cloud-init file makes a cluster of stock images that have the same NAT address',
+  compose: 'docker-compose.yml under cgroup v2, with swap and AppArmor',
+  'compose-machines': "the machines' compose file under cgroup v2, with swap and AppArmor",
   ufw: 'a cluster behind ufw',
   firewalld: 'a cluster behind firewalld',
   rootless: 'a cluster on rootless Docker',
+};
+
+/** What the host must fetch or build for a part: the programs and image of machines, or the image of docker-compose.yml. */
+export type Extra = 'kubeadm' | 'compose';
+
+export const extrasOfParts: Readonly<Record<string, Extra>> = {
+  machine: 'kubeadm',
+  kubeadm: 'kubeadm',
+  'cloud-init': 'kubeadm',
+  compose: 'compose',
+  'compose-machines': 'kubeadm',
 };
 
 /** A part's name for the runner and in the record. */
