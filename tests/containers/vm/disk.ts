@@ -60,7 +60,9 @@ export async function makeDisk(tarball: string, extras: ReadonlySet<Extra>): Pro
  * @param settings values for deploy/vms/cloud-init.yaml
  */
 export async function makeStockDisk(tarball: string, settings: Readonly<Record<string, string>>): Promise<Disk> {
-  const debian = await debianTree('bookworm', [...guestPackages, 'cloud-init', 'ca-certificates', 'apt-utils']);
+  // debootstrap does not resolve the virtual package by which cloud-init depends on cffi.
+  const cloudInit = ['cloud-init', 'python3-cffi-backend'];
+  const debian = await debianTree('bookworm', [...guestPackages, ...cloudInit, 'ca-certificates', 'apt-utils']);
   return cachedDisk(debian, tarball, JSON.stringify(settings), async (tree) => {
     await addStockFiles(tree, tarball, settings);
     await runInTree(tree, 'stock.sh', 'host');

@@ -25,9 +25,9 @@ const type = (line) => run('sh', ['-c', line], { environment, cwd: repository, t
 const readme = readFileSync(join(repository, 'README.md'), 'utf8');
 const [, upFlags] = /^npm run up --(.*)$/m.exec(readme);
 const tour = readme.split(/^## /m).find((section) => section.startsWith('A tour'));
-// Machines need Docker.
+// Machines and Compose need Docker, and Vagrant a hypervisor.
 const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) =>
-  block.includes('--kubeadm') ? [] : block.split('\n'),
+  /--kubeadm|docker compose|vagrant/.test(block) ? [] : block.split('\n'),
 );
 // Hollow nodes run nothing that could answer.
 const commands = [`wherry up${upFlags}`, ...lines.filter((line) => !line.startsWith('curl '))];
