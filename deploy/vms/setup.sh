@@ -31,13 +31,16 @@ if [ "$ROLE" = worker ] || [ -n "$ENDPOINT$CERTIFICATE_KEY" ] || [ "$VIRTUAL_END
 fi
 [ "$(id -u)" = 0 ] || fail 'this needs root'
 
-# 1. Prepare the host. The kubelet does not start beside swap.
-systemctl mask swap.target
-swapoff --all
-sh "$here/get-wherry.sh"
-wherry node install --yes "$@"
-if [ -n "$ENDPOINT" ]; then sed -i "s/^controlPlaneEndpoint:.*/controlPlaneEndpoint: $ENDPOINT:6443/" $config; fi
-if [ "$VIRTUAL_ENDPOINT" = true ] && [ "$ROLE" != worker ]; then sh "$here/keepalived.sh" "$ENDPOINT"; fi
+# 1. Prepare the host, unless it is a node already.
+if [ ! -e /etc/kubernetes/kubelet.conf ]; then
+  # The kubelet does not start beside swap.
+  systemctl mask swap.target
+  swapoff --all
+  sh "$here/get-wherry.sh"
+  wherry node install --yes "$@"
+  if [ -n "$ENDPOINT" ]; then sed -i "s/^controlPlaneEndpoint:.*/controlPlaneEndpoint: $ENDPOINT:6443/" $config; fi
+  if [ "$VIRTUAL_ENDPOINT" = true ] && [ "$ROLE" != worker ]; then sh "$here/keepalived.sh" "$ENDPOINT"; fi
+fi
 [ "$ROLE" != bare ] || exit 0
 
 # 2. Run kubeadm, unless it has run.
@@ -64,7 +67,7 @@ fi
 
 # 3. On each control plane, let "sudo kubectl" work.
 install -D -m 600 $KUBECONFIG /root/.kube/config
-taint=node-role.kubernetes.io/control-plane
+taint='node-role.kubernetes.io/control-plane'
 if [ "$ALLOW_PODS" = true ]; then
   node=$(uname -n | tr A-Z a-z)
   taints=$(kubectl get node "$node" --output 'jsonpath={.spec.taints}')
