@@ -19,6 +19,7 @@ test('links lead to pages of the site, and those that do not are found', async (
     'docs/d.png': 'picture',
     'src/a.ts': '// one\nconst two = "<script>";\n',
     'src/b.ts': '',
+    'src/kubeconfig': 'secret',
   };
   for (const [path, text] of Object.entries(sources)) {
     mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -31,6 +32,7 @@ test('links lead to pages of the site, and those that do not are found', async (
   expect(files.get('docs/try.html')).toContain('href="../index.html#chapter=store"');
   expect(files.get('docs/source/src.html')).toContain('<a href="src/b.ts.html">');
   expect(files.get('docs/source/src/a.ts.html')).not.toContain('<script>');
+  expect([...files.keys()].join()).not.toContain('kubeconfig');
   expect(brokenLinks(files)).toEqual([
     'docs/bad.html links to gone.html',
     'docs/bad.html links to lab/index.html#gone',

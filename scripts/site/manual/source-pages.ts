@@ -15,8 +15,11 @@ export function shownPaths(root: string, linked: Iterable<string>): ReadonlySet<
   return new Set(shown);
 }
 
+/** Vagrant and docker-compose leave an administrator's kubeconfig in the checkout. */
+const unpublished = /^(\.|node_modules$|kubeconfig$)/;
+
 const entriesOf = (root: string, folder: string) =>
-  readdirSync(join(root, folder), { withFileTypes: true }).filter(({ name }) => !/^(\.|node_modules$)/.test(name));
+  readdirSync(join(root, folder), { withFileTypes: true }).filter(({ name }) => !unpublished.test(name));
 
 export function sourceHtml(root: string, path: string, shown: ReadonlySet<string>): string {
   const link = (target: string, text: string): string =>
