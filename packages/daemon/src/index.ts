@@ -69,7 +69,7 @@ export { systemRandom } from './host/system-random.ts';
 export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
-export { inGoWording } from './logging/go-wording.ts';
+export { HEADERS_TIMEOUT, inGoWording } from './logging/go-wording.ts';
 export { handshakeProblem } from './logging/handshake-problem.ts';
 export {
   FATAL_EXIT_CODE,
@@ -96,7 +96,7 @@ export { commandRunner, type Refusal, type RunCommand, refusalOf } from './netfi
 export { openExtraListeners } from './ops/extra-listeners.ts';
 export { Health, type HealthCheck } from './ops/health.ts';
 export { closerOf, listenHost, listenOn, parseBindAddress } from './ops/listen.ts';
-export { metricAtScrape } from './ops/metric-at-scrape.ts';
+export { metricAtScrape, seriesOfCounts } from './ops/metric-at-scrape.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startHealthSocket, startOpsServer } from './ops/ops-server.ts';
 export { type Count, QuickCounter } from './ops/quick-counter.ts';

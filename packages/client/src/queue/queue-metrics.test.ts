@@ -17,6 +17,7 @@ it('shows the backlog of a busy worker, and how long each key waited', async () 
   for (const key of ['a', 'a', 'b', 'b']) queue.add(key);
   const busy = await metrics.registry.metrics();
   expect(busy).toContain('workqueue_adds_total{name="q"} 3\n');
+  expect(busy).toContain('workqueue_unfinished_work_seconds{name="q"} 0.5\n');
   expect(busy).toContain('workqueue_depth{name="q"} 1\n');
   await clock.advance(10_000);
   const idle = await metrics.registry.metrics();

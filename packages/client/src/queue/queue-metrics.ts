@@ -11,8 +11,19 @@ interface WorkerHooks {
   done(tookMs: number, isRetried: boolean): void;
 }
 
+interface Measured {
+  readonly name: string;
+  readonly queue: WorkQueue;
+  /** For how long each busy worker has had its key. */
+  readonly runningMs: () => readonly number[];
+}
+
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
+const longest = (values: readonly number[]): number => Math.max(0, ...values);
+const runningSeconds = ({ runningMs }: Measured): readonly number[] => runningMs().map((ms) => ms / 1000);
+
 export class QueueMetrics {
-  readonly #queues: { readonly name: string; readonly queue: WorkQueue }[] = [];
+  readonly #queues: Measured[] = [];
   readonly #retries: QuickCounter;
   readonly #waits: QuickHistogram;
   readonly #work: QuickHistogram;
@@ -20,9 +31,21 @@ export class QueueMetrics {
   constructor(metrics: Metrics) {
     const { registry } = metrics;
     metricAtScrape(metrics, 'counter', 'workqueue_adds_total', 'Total number of adds handled by workqueue', () =>
-      this.#sumByName('adds'),
+      this.#byName(({ queue }) => [queue.adds], sum),
     );
-    metricAtScrape(metrics, 'gauge', 'workqueue_depth', 'Current depth of workqueue', () => this.#sumByName('depth'));
+    metricAtScrape(metrics, 'gauge', 'workqueue_depth', 'Current depth of workqueue', () =>
+      this.#byName(({ queue }) => [queue.depth], sum),
+    );
+    metricAtScrape(metrics, 'gauge', 'workqueue_unfinished_work_seconds', 'Time spent on keys that are not done', () =>
+      this.#byName(runningSeconds, sum),
+    );
+    metricAtScrape(
+      metrics,
+      'gauge',
+      'workqueue_longest_running_processor_seconds',
+      'Longest time that a busy worker has had its key',
+      () => this.#byName(runningSeconds, longest),
+    );
     this.#retries = new QuickCounter(
       registry,
       'workqueue_retries_total',
@@ -43,14 +66,13 @@ export class QueueMetrics {
   }
 
   /** Queues that share a name share a series. */
-  #sumByName(field: 'adds' | 'depth') {
-    const sums = new Map<string, number>();
-    for (const { name, queue } of this.#queues) sums.set(name, (sums.get(name) ?? 0) + queue[field]);
-    return [...sums].map(([name, value]) => ({ labels: { name }, value }));
+  #byName(read: (queue: Measured) => readonly number[], combine: (values: readonly number[]) => number) {
+    const groups = Map.groupBy(this.#queues, ({ name }) => name);
+    return [...groups].map(([name, queues]) => ({ labels: { name }, value: combine(queues.flatMap(read)) }));
   }
 
-  of(name: string, queue: WorkQueue): WorkerHooks {
-    this.#queues.push({ name, queue });
+  of(name: string, queue: WorkQueue, runningMs: Measured['runningMs'] = () => []): WorkerHooks {
+    this.#queues.push({ name, queue, runningMs });
     const retries = this.#retries.labels({ name });
     const waits = this.#waits.labels({ name });
     const work = this.#work.labels({ name });

@@ -16,8 +16,10 @@ export interface WorkersOptions {
   readonly workers: number;
   readonly scope: Scope;
   readonly logger: Logger;
-  /** Work queue metrics, and the clock that measures durations for them. */
-  readonly metrics?: { readonly queues: QueueMetrics; readonly clock: Clock };
+  /** Work queue metrics, and the clock that measures durations for them. Their label is `name` by default. */
+  readonly metrics?: { readonly queues: QueueMetrics; readonly clock: Clock; readonly queueName?: string };
+  /** Logs a failure that will be retried, in the place of the general message. */
+  readonly logFailure?: (key: string, error: unknown) => void;
   /**
    * Reads the current state for a key and acts on it; it is not told which event queued the key. It is never called
    * concurrently for one key. If it throws, the key is retried with backoff, except for a TerminalError, which is
@@ -34,29 +36,35 @@ export class TerminalError extends Error {
 /** Starts workers that reconcile the queue's keys until the scope closes. */
 export function runWorkers(options: WorkersOptions): void {
   const { scope, queue, name, metrics } = options;
-  const hooks = metrics?.queues.of(name, queue);
+  const nowMs = (): number => metrics?.clock.monotonicMs() ?? 0;
+  /** When each busy worker took its key. */
+  const busySinceMs = new Map<number, number>();
+  const runningMs = (): readonly number[] => [...busySinceMs.values()].map((sinceMs) => nowMs() - sinceMs);
+  const hooks = metrics?.queues.of(metrics.queueName ?? name, queue, runningMs);
   scope.onClose(() => queue.close());
   scope.signal.addEventListener('abort', () => queue.close(), { once: true });
   for (let worker = 0; worker < options.workers; worker++) {
     scope.run(`${name} worker ${worker}`, async (signal) => {
       for (let key = await queue.take(); key !== undefined; key = await queue.take()) {
-        const startedMs = metrics?.clock.monotonicMs() ?? 0;
+        const startedMs = nowMs();
+        busySinceMs.set(worker, startedMs);
         hooks?.taken(startedMs - (queue.addedMs(key) ?? startedMs));
         const isRetried = await processKey(options, key, signal);
-        hooks?.done((metrics?.clock.monotonicMs() ?? 0) - startedMs, isRetried);
+        busySinceMs.delete(worker);
+        hooks?.done(nowMs() - startedMs, isRetried);
       }
     });
   }
 }
 
-/** @returns whether the key failed and was requeued */
+/** @returns whether the key was requeued with a delay, which upstream counts as a retry whatever the reason */
 async function processKey(options: WorkersOptions, key: string, signal: AbortSignal): Promise<boolean> {
   const { queue, reconcile, logger, name } = options;
   try {
     const outcome = await reconcile(key, signal);
     queue.forget(key);
     if (outcome?.requeueAfterMs !== undefined) queue.addAfter(key, outcome.requeueAfterMs);
-    return false;
+    return outcome?.requeueAfterMs !== undefined;
   } catch (error) {
     if (signal.aborted) return false;
     if (error instanceof TerminalError) {
@@ -67,7 +75,9 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
     const waitMs = queue.addRateLimited(key);
     // Conflict and NotFound are routine with optimistic concurrency and lagging caches.
     const isRoutine = error instanceof StatusError && (error.code === 409 || error.code === 404);
-    logger[isRoutine ? 'debug' : 'warn']({ controller: name, key, err: error, waitMs }, 'reconcile failed, will retry');
+    const fields = { controller: name, key, err: error, waitMs };
+    if (!isRoutine && options.logFailure !== undefined) options.logFailure(key, error);
+    else logger[isRoutine ? 'debug' : 'warn'](fields, 'reconcile failed, will retry');
     return true;
   } finally {
     queue.done(key);

@@ -10,7 +10,7 @@ describe('slowStart', () => {
       await Promise.resolve();
       now--;
     });
-    expect(result).toEqual({ succeeded: 10, failure: undefined, failed: false });
+    expect(result).toEqual({ attempted: 10, succeeded: 10, failure: undefined, failed: false });
     expect(Math.max(...under)).toBe(4);
     expect(under.slice(0, 3)).toEqual([1, 1, 2]);
   });
@@ -21,7 +21,7 @@ describe('slowStart', () => {
       tried.push(index);
       if (index === 2) throw failure;
     });
-    expect([tried, result]).toEqual([[0, 1, 2], { succeeded: 2, failure, failed: true }]);
+    expect([tried, result]).toEqual([[0, 1, 2], { attempted: 3, succeeded: 2, failure, failed: true }]);
   });
 });
 

@@ -4,6 +4,7 @@ import { isNamespaceTerminating } from '@wherry/api';
 const PARALLEL_MAX = 32;
 
 export interface BatchResult {
+  readonly attempted: number;
   readonly succeeded: number;
   /** The first failure. Later batches were not attempted. */
   readonly failure: unknown;
@@ -37,9 +38,9 @@ export async function slowStart(count: number, act: (index: number) => Promise<v
     done += indexes.length;
     succeeded += results.filter((result) => result.status === 'fulfilled').length;
     const failure = results.find((result) => result.status === 'rejected');
-    if (failure !== undefined) return { succeeded, failure: failure.reason, failed: true };
+    if (failure !== undefined) return { attempted: done, succeeded, failure: failure.reason, failed: true };
   }
-  return { succeeded, failure: undefined, failed: false };
+  return { attempted: done, succeeded, failure: undefined, failed: false };
 }
 
 /** Throws the failure of a slow start, unless the namespace is terminating and so rejects all creations. */

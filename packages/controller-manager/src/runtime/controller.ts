@@ -31,6 +31,7 @@ import {
 import type { Logger } from '@wherry/daemon';
 import { type Action, Sync } from './sync.ts';
 import type { SyncContext } from './sync-context.ts';
+import { logFailedSync, queueNameOf } from './upstream-words.ts';
 
 /**
  * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
@@ -53,7 +54,7 @@ import type { SyncContext } from './sync-context.ts';
  * Its result decides the next call:
  * - `undefined`: none until a watch queues the key. There is no periodic resync.
  * - `{ requeueAfterMs }`: after that delay at the latest.
- * - A thrown error: a retry with exponential back-off for the key, which any successful call resets.
+ * - A thrown error: a line in the log, and a retry with exponential back-off for the key, until a call succeeds.
  * - A thrown `TerminalError`: it is logged and not retried.
  */
 export type Reconciler = (key: string, sync: Sync) => Promise<Outcome | undefined>;
@@ -131,6 +132,7 @@ export class Controller {
     const { scope, queues, clock } = this.#context;
     scope.run(`start ${this.#name}`, async (signal) => {
       await Promise.all(informers.map((informer) => informer.synced(signal)));
+      if (informers.length > 0) this.logger.info({}, 'Caches are synced');
 
       runWorkers({
         name: this.#name,
@@ -138,7 +140,8 @@ export class Controller {
         workers,
         scope,
         logger: this.#context.logger,
-        metrics: { queues, clock },
+        metrics: { queues, clock, queueName: queueNameOf(this.#name) },
+        logFailure: (key, error) => this.logFailure(key, error),
         reconcile: async (key, workerSignal) => {
           // OwnWrites queues the key again when the caches have caught up.
           if (!this.ownWrites.settled(key)) return undefined;
@@ -156,6 +159,11 @@ export class Controller {
         },
       });
     });
+  }
+
+  /** Logs a failed sync. A reconciler calls this only for an error that it does not throw. */
+  logFailure(key: string, error: unknown): void {
+    logFailedSync(this.#context.logger, this.#name, key, error);
   }
 
   /**

@@ -11,7 +11,7 @@ import { gateStates } from '../flags/feature-gates.ts';
 import type { FlagSpec, FlagValues } from '../flags/flags.ts';
 import { FATAL_EXIT_CODE, type Logger, type LogLevel } from '../logging/logger.ts';
 import { createMetrics, type Metrics } from '../ops/metrics.ts';
-import { registerBuildInfo, versionInfo } from '../ops/version.ts';
+import { KUBERNETES_VERSION, registerBuildInfo, versionInfo } from '../ops/version.ts';
 import type { Random } from '../random/random.ts';
 import { Scope } from '../scope/scope.ts';
 import { type CommandLine, readCommandLine, type Settings } from './command-line.ts';
@@ -136,6 +136,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   if (daemon.cachesPods !== undefined) limitHeapGrowth();
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
+  if (daemon.hasBuildInfo) logger.info({ version: KUBERNETES_VERSION }, 'Starting');
   daemon.start(flags, host).catch((error: unknown) => {
     if (ending) return;
     if (!host.standsIn) crash(withoutStack(error), 'start failed');

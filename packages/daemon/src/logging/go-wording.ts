@@ -1,3 +1,6 @@
+/** Why a request failed whose time was up before its response began. */
+export const HEADERS_TIMEOUT = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+
 const connectFailures: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connection refused',
   EHOSTUNREACH: 'no route to host',

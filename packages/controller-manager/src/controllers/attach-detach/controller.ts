@@ -12,8 +12,9 @@ import {
   type Pod,
   resources,
   type Stored,
+  type VolumeAttachment,
 } from '@wherry/api';
-import { jsonEqual } from '@wherry/formats';
+import { jsonEqual, messageOf } from '@wherry/formats';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, type Caches, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
@@ -90,7 +91,12 @@ export function startAttachDetach(context: ControllerContext): void {
     for (const { pod, type, reason, message } of plan.events) {
       recorder.event(referenceTo(resources.pods, pod), type, reason, message);
     }
-    await execute(plan, sync);
+    await execute(plan, sync, (volume, message) => {
+      const uses = (pod: Pod): boolean => boundVolumes(caches, pod).some(({ metadata }) => metadata.name === volume);
+      for (const pod of pods.byIndex(BY_NODE, key).filter(uses)) {
+        recorder.event(referenceTo(resources.pods, pod), 'Warning', 'FailedAttachVolume', message);
+      }
+    });
     sync.logPlan([actual.node], 'attachments must match the volumes of the pods on the node');
     return { requeueAfterMs: plan.requeueAfterMs };
   });
@@ -109,7 +115,11 @@ function remember(known: Map<string, NodeVolumes>, node: string, next: NodeVolum
  * The kubelet reports a volume in use, and then reads whether it is attached. This does the reverse, so at least one of
  * the two sees the other's write, and no volume is mounted while it is detached.
  */
-async function execute({ attached, create, remove }: AttachPlan, sync: Sync): Promise<void> {
+async function execute(
+  { attached, create, remove }: AttachPlan,
+  sync: Sync,
+  onRefused: (volume: string, message: string) => void,
+): Promise<void> {
   const { context, key, signal } = sync;
   if (attached !== undefined) {
     const status = { volumesAttached: attached };
@@ -120,14 +130,23 @@ async function execute({ attached, create, remove }: AttachPlan, sync: Sync): Pr
   const safe = remove.filter(
     ({ uniqueName, isForced }) => isForced || live === undefined || !isInUse(live, uniqueName),
   );
+  const attach = async (attachment: VolumeAttachment): Promise<void> => {
+    try {
+      await sync.create(resources.volumeattachments, attachment);
+    } catch (cause) {
+      if (isAlreadyExists(cause) || signal.aborted) return;
+      const volume = attachment.spec.source.persistentVolumeName ?? '';
+      const message = `AttachVolume.Attach failed for volume "${volume}" : kubernetes.io/csi: attacher.Attach failed: ${messageOf(cause)}`;
+      onRefused(volume, message);
+      throw new Error(message, { cause });
+    }
+  };
   // A write that is refused does not hold back the node's other volumes.
   const outcomes = await Promise.allSettled([
     ...safe.map(({ attachment }) =>
       sync.delete(resources.volumeattachments, attachment).catch(ignoreErrors(isNotFound)),
     ),
-    ...create.map((attachment) =>
-      sync.create(resources.volumeattachments, attachment).catch(ignoreErrors(isAlreadyExists)),
-    ),
+    ...create.map(attach),
   ]);
   const failed = outcomes.find((outcome) => outcome.status === 'rejected');
   if (failed !== undefined) throw failed.reason;

@@ -14,6 +14,7 @@ import {
   statusErrorOf,
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
+import { exponentialBuckets } from '@wherry/daemon';
 import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { BY_ACTIVE_JOB, BY_CONTROLLER } from '../../runtime/caches.ts';
@@ -22,12 +23,21 @@ import { Controller } from '../../runtime/controller.ts';
 import { controllerKey } from '../../runtime/owner-keys.ts';
 import { type CronJobPlan, delayAfterChangeMs, planCronJob, withActive } from './plan.ts';
 
+type OnCreated = (scheduledMs: number) => void;
+
 export function startCronJobs(context: ControllerContext): void {
   const { caches, options } = context;
   const cronJobs = caches.of(resources.cronjobs);
   const jobs = caches.of(resources.jobs);
   const controller = new Controller(context, 'cronjob-controller');
-  const reconciler = workloadReconciler(resources.cronjobs, context.recorder('cronjob-controller'), reconcile);
+  const skew = context.metrics.histogram(
+    'cronjob_controller_job_creation_skew_duration_seconds',
+    'Time from when a run was due to the creation of its Job',
+    exponentialBuckets(1, 2, 10),
+  );
+  const onCreated: OnCreated = (scheduledMs) => skew.observe((context.clock.now() - scheduledMs) / 1000);
+  const recorder = context.recorder('cronjob-controller');
+  const reconciler = workloadReconciler(resources.cronjobs, recorder, (workload) => reconcile(workload, onCreated));
   controller.watch(
     cronJobs,
     ({ key }) => [key],
@@ -40,7 +50,7 @@ export function startCronJobs(context: ControllerContext): void {
   controller.run(options.concurrent.cronJob, [cronJobs, jobs], reconciler);
 }
 
-async function reconcile(workload: Workload<CronJob>): Promise<Outcome> {
+async function reconcile(workload: Workload<CronJob>, onCreated: OnCreated): Promise<Outcome> {
   const { sync, object: cronJob, owner } = workload;
   const { caches, clock } = sync.context;
   const cache = caches.of(resources.jobs);
@@ -48,29 +58,31 @@ async function reconcile(workload: Workload<CronJob>): Promise<Outcome> {
   const listed = (cronJob.status?.active ?? []).flatMap(({ name }) => cache.get(`${owner.namespace}/${name}`) ?? []);
   const plan = planCronJob({ cronJob, owner, jobs, listed, nowMs: clock.now(), rfc3339 });
   workload.events(plan.events);
-  await act(workload, plan).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
+  await act(workload, plan, onCreated).finally(() => sync.logPlan([cronJob, ...jobs], plan.why));
   return { requeueAfterMs: plan.requeueAfterMs };
 }
 
 const isRefusal = (error: unknown): boolean => statusErrorOf(error) !== undefined;
 
-async function act(workload: Workload<CronJob>, plan: CronJobPlan): Promise<void> {
+async function act(workload: Workload<CronJob>, plan: CronJobPlan, onCreated: OnCreated): Promise<void> {
   // A finished Job that cannot be deleted has its event, and must not hold up the next run.
   for (const job of plan.deleteFinished) await deleteJob(workload, job).catch(ignoreErrors(isRefusal));
   for (const job of plan.replace) await deleteJob(workload, job);
   let { status } = plan;
-  if (plan.create !== undefined && plan.scheduledMs !== undefined) {
-    const created = await createJob(workload, plan.create);
+  const { scheduledMs } = plan;
+  if (plan.create !== undefined && scheduledMs !== undefined) {
+    const created = await createJob(workload, plan.create, () => onCreated(scheduledMs));
     if (created === undefined) return;
-    status = withActive(status ?? {}, created, plan.replace, rfc3339(plan.scheduledMs));
+    status = withActive(status ?? {}, created, plan.replace, rfc3339(scheduledMs));
   }
   if (status !== undefined) await workload.writeStatus(status);
 }
 
 /** A Job's name contains its scheduled time, so one run cannot be created twice. */
-async function createJob(workload: Workload, job: Job): Promise<Stored<Job> | undefined> {
+async function createJob(workload: Workload, job: Job, onCreated: () => void): Promise<Stored<Job> | undefined> {
   try {
     const created = await workload.sync.create(resources.jobs, job);
+    onCreated();
     workload.event('Normal', 'SuccessfulCreate', `Created job ${created.metadata.name}`);
     return created;
   } catch (error) {

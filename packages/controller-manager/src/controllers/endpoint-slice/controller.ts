@@ -41,6 +41,9 @@ export function startEndpointSlices(context: ControllerContext): void {
     if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) return keys;
     return [...keys, ...services.list().filter(isTopologyAware).map(objectKey)];
   });
+  const syncs = context.metrics.counter('endpoint_slice_controller_syncs', 'Syncs of Services with a selector', [
+    'result',
+  ]);
   controller.run(options.concurrent.serviceEndpoint, [services, caches.pods, slices, nodes], async (key, sync) => {
     const service = services.get(key);
     // The garbage collector deletes the slices of a deleted Service.
@@ -58,8 +61,10 @@ export function startEndpointSlices(context: ControllerContext): void {
     recordEvents(recorder, regarding, plan.events);
     try {
       await writeSlices(sync, plan);
+      syncs.inc({ result: 'success' });
     } catch (error) {
       if (isNamespaceTerminating(error)) return undefined;
+      syncs.inc({ result: 'error' });
       const message = `Error updating Endpoint Slices for Service ${key}: ${messageOf(error)}`;
       recorder.event(regarding, 'Warning', 'FailedToUpdateEndpointSlices', message);
       throw error;

@@ -8,11 +8,16 @@ import { hasEphemeralVolumes, planEphemeralVolumes } from './plan.ts';
 
 /** Creates the claims of generic ephemeral volumes. Keys are pod keys. */
 export function startEphemeralVolumes(context: ControllerContext): void {
-  const { caches } = context;
+  const { caches, metrics } = context;
   const { pods } = caches;
   const claims = caches.of(resources.persistentvolumeclaims);
   const controller = new Controller(context, 'ephemeral-volume-controller');
   const recorder = context.recorder('ephemeral_volume');
+  const creations = metrics.counter('ephemeral_volume_controller_create_total', 'Attempts to create a claim');
+  const failures = metrics.counter(
+    'ephemeral_volume_controller_create_failures_total',
+    'Failed attempts to create a claim',
+  );
   controller.watch(pods, ({ kind, key, object, previous }) =>
     kind !== 'deleted' && previous === undefined && hasEphemeralVolumes(object) ? [key] : [],
   );
@@ -30,12 +35,14 @@ export function startEphemeralVolumes(context: ControllerContext): void {
         recorder.event(regarding, 'Warning', 'FailedBinding', `ephemeral volume ${plan.volume}: ${problem}`);
       if (plan.kind === 'taken') {
         warn(plan.problem);
-        return { requeueAfterMs: 15_000 };
+        throw new Error(`pod ${key}, ephemeral volume ${plan.volume}: ${plan.problem}`);
       }
+      creations.inc();
       try {
         await sync.create(resources.persistentvolumeclaims, plan.claim);
         sync.logPlan([pod], `ephemeral volume ${plan.volume} needs a claim`);
       } catch (error) {
+        failures.inc();
         if (isAlreadyExists(error)) return { requeueAfterMs: 1_000 };
         if (isNamespaceTerminating(error)) return undefined;
         warn(`create PVC ${plan.claim.metadata?.name}: ${messageOf(error)}`);

@@ -16,6 +16,7 @@ import {
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { messageOf, ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
+import { type AutoscalerMonitor, actionOf, autoscalerMonitor } from '../../metrics/autoscalers.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -50,6 +51,7 @@ class HorizontalPodAutoscalerReconciler {
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
   readonly #metrics: MetricsApi;
+  readonly #monitor: AutoscalerMonitor;
   readonly #histories = new Map<string, History>();
   /** The pod selector of each autoscaler, to detect overlapping autoscalers. */
   readonly #selectors = new Map<string, LabelFilter>();
@@ -60,6 +62,7 @@ class HorizontalPodAutoscalerReconciler {
     this.#controller = new Controller(context, 'horizontal-pod-autoscaler-controller');
     this.#recorder = context.recorder('horizontal-pod-autoscaler');
     this.#metrics = new MetricsApi(context.client);
+    this.#monitor = autoscalerMonitor(context);
   }
 
   start(): void {
@@ -82,17 +85,20 @@ class HorizontalPodAutoscalerReconciler {
       this.#selectors.delete(key);
       return undefined;
     }
+    const end = this.#monitor.startReconciliation();
     try {
-      await this.#autoscale(key, autoscaler, signal);
+      end({ action: await this.#autoscale(key, autoscaler, signal), error: 'none' });
     } catch (error) {
       if (signal.aborted) throw error;
+      end({ action: 'none', error: 'internal' });
       // No back-off: the next sync period retries.
-      this.#controller.logger.warn({ key, err: error }, 'cannot reconcile a HorizontalPodAutoscaler');
+      this.#controller.logFailure(key, error);
     }
     return { requeueAfterMs: this.#context.options.autoscaling.syncPeriodMs };
   }
 
-  async #autoscale(key: string, autoscaler: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<void> {
+  /** @returns what it did, for the metrics */
+  async #autoscale(key: string, autoscaler: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<string> {
     const { clock, options } = this.#context;
     const now = rfc3339(clock.now());
     let target: Target;
@@ -100,23 +106,37 @@ class HorizontalPodAutoscalerReconciler {
       target = await this.#getTarget(autoscaler, signal);
     } catch (error) {
       await this.#reportScaleError(autoscaler, error, now, signal);
-      throw error;
+      throw new Error(`failed to query scale subresource for ${targetName(autoscaler)}`, { cause: error });
     }
     const { scale } = target;
     const selector = scale.status?.selector ?? '';
     const isMeasured = needsReadings(autoscaler, scale);
     const pods = isMeasured ? this.#selectPods(key, autoscaler, selector) : [];
     const specs = isMeasured && !('reason' in pods) ? (autoscaler.spec?.metrics ?? []) : [];
+    const endComputation = this.#monitor.startComputation();
     const readings = await Promise.all(specs.map((spec) => this.#read(autoscaler, spec, selector, signal)));
     const settings = options.autoscaling;
     const history = this.#histories.get(key);
     const input: PlanInput = { autoscaler, scale, readings, pods, history, settings, nowMs: clock.now(), now };
     const plan = planAutoscaler(input);
     this.#histories.set(key, plan.history);
-    const { rescale } = plan;
+    const current = scale.spec?.replicas ?? 0;
+    for (const [index, { type }] of specs.entries()) {
+      const proposed = plan.proposed?.[index];
+      const error = proposed === undefined ? 'internal' : 'none';
+      endComputation({ action: actionOf(current, proposed), error, metric_type: type });
+    }
+    const { rescale, problem } = plan;
+    if (problem !== undefined) {
+      this.#recordEvents(autoscaler, plan.events);
+      await this.#writeFailedStatus(autoscaler, plan.status, signal);
+      const failed = 'failed to compute desired number of replicas based on listed metrics';
+      throw new Error(`${failed} for ${targetName(autoscaler)}: ${problem}`);
+    }
     const done = rescale === undefined ? plan : await this.#rescale(key, target, input, plan, rescale, signal);
     this.#recordEvents(autoscaler, done.events);
     await this.#writeStatus(autoscaler, done.status, signal);
+    return actionOf(current, rescale?.replicas);
   }
 
   async #getTarget({ metadata, spec }: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<Target> {
@@ -266,8 +286,8 @@ class HorizontalPodAutoscalerReconciler {
       };
       const conditions = withCondition(plan.status.conditions ?? [], 'AbleToScale', 'False', unable, now);
       const desiredReplicas = autoscaler.status?.desiredReplicas ?? 0;
-      await this.#writeStatus(autoscaler, { ...plan.status, conditions, desiredReplicas }, signal);
-      throw error;
+      await this.#writeFailedStatus(autoscaler, { ...plan.status, conditions, desiredReplicas }, signal);
+      throw new Error(`failed to rescale ${targetName(autoscaler)}`, { cause: error });
     }
     const after = afterRescale(input, plan, replicas);
     this.#histories.set(key, after.history);
@@ -294,24 +314,41 @@ class HorizontalPodAutoscalerReconciler {
     };
     const { status } = autoscaler;
     const conditions = withCondition(status?.conditions ?? [], 'AbleToScale', 'False', unable, now);
-    await this.#writeStatus(autoscaler, { desiredReplicas: 0, ...status, conditions }, signal);
+    await this.#writeFailedStatus(autoscaler, { desiredReplicas: 0, ...status, conditions }, signal);
+  }
+
+  /** An error of this write is only logged, so that it does not hide why the sync has failed. */
+  async #writeFailedStatus(
+    autoscaler: Stored<HorizontalPodAutoscaler>,
+    status: AutoscalerPlan['status'],
+    signal: AbortSignal,
+  ): Promise<void> {
+    await this.#writeStatus(autoscaler, status, signal).catch((error: unknown) => {
+      if (!signal.aborted) this.#controller.logFailure(objectKey(autoscaler), error);
+    });
   }
 
   async #writeStatus(
     autoscaler: Stored<HorizontalPodAutoscaler>,
-    status: NonNullable<HorizontalPodAutoscaler['status']>,
+    status: AutoscalerPlan['status'],
     signal: AbortSignal,
   ): Promise<void> {
     if (JSON.stringify(status) === JSON.stringify(autoscaler.status)) return;
     const { client } = this.#context;
-    const written = await client.update(
-      resources.horizontalpodautoscalers,
-      { ...autoscaler, status },
-      { subresource: 'status', signal },
-    );
-    this.#controller.ownWrites.wrote(objectKey(autoscaler), this.#autoscalers, written.metadata.resourceVersion);
+    const options = { subresource: 'status', signal };
+    try {
+      const written = await client.update(resources.horizontalpodautoscalers, { ...autoscaler, status }, options);
+      this.#controller.ownWrites.wrote(objectKey(autoscaler), this.#autoscalers, written.metadata.resourceVersion);
+    } catch (cause) {
+      signal.throwIfAborted();
+      this.#recordEvents(autoscaler, [{ type: 'Warning', reason: 'FailedUpdateStatus', message: messageOf(cause) }]);
+      throw new Error(`failed to update status for ${autoscaler.metadata.name}`, { cause });
+    }
   }
 }
+
+const targetName = ({ metadata, spec }: Stored<HorizontalPodAutoscaler>): string =>
+  `${spec?.scaleTargetRef.kind}/${metadata.namespace}/${spec?.scaleTargetRef.name}`;
 
 /** Wraps an error in a MetricFailure with upstream's message prefix. */
 async function wrapError<T>(prefix: string, work: () => Promise<T>, separator = ': '): Promise<T> {

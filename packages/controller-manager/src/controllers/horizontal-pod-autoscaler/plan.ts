@@ -29,6 +29,10 @@ export interface AutoscalerPlan {
   readonly status: HorizontalPodAutoscalerStatus;
   readonly events: readonly PlannedEvent[];
   readonly history: History;
+  /** The replicas that each of spec.metrics asks for; undefined for one that failed. */
+  readonly proposed?: readonly (number | undefined)[];
+  /** Why no replica count could be computed. */
+  readonly problem?: string;
 }
 
 export interface PlanInput {
@@ -113,6 +117,7 @@ export function planAutoscaler(input: PlanInput): AutoscalerPlan {
   );
   return {
     ...unchanged,
+    problem: message,
     events: [reason, 'FailedComputeMetricsReplicas'].map((reason) => ({ type: 'Warning', reason, message })),
     status: buildStatus(input, inactive, current, autoscaler.status?.desiredReplicas ?? 0, []),
   };
@@ -170,6 +175,7 @@ function planByMetrics(
     (best, entry) => (entry.replicas > (best?.replicas ?? -1) ? entry : best),
     proposals[0],
   );
+  const proposed = results.map((result) => result?.replicas);
   const [failure] = failures;
   // kubectl pairs currentMetrics with spec.metrics by index, so a failed metric keeps an empty entry.
   const statuses = results.map((result) => result?.status ?? { type: '' });
@@ -182,6 +188,8 @@ function planByMetrics(
     const summary = `invalid metrics (${count}), first error is: ${detail}`;
     return {
       rescale: undefined,
+      proposed,
+      problem: summary,
       history,
       events: [...events, { type: 'Warning', reason: 'FailedComputeMetricsReplicas', message: summary }],
       status: buildStatus(input, conditions, current, autoscaler.status?.desiredReplicas ?? 0, statuses),
@@ -204,6 +212,7 @@ function planByMetrics(
   const reason = highest.replicas > current ? `${highest.name} above target` : 'All metrics below target';
   return {
     rescale: limited.replicas === current ? undefined : { replicas: limited.replicas, reason },
+    proposed,
     history: limited.history,
     events,
     status: buildStatus(input, conditions, current, limited.replicas, statuses),

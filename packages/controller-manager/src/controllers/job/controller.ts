@@ -5,6 +5,7 @@ import type { Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
 import { hasSpec, Workload } from '../../clients/workload.ts';
+import { completionModeOf, type JobMetrics, jobMetrics } from '../../metrics/jobs.ts';
 import { claim } from '../../pods/ownership.ts';
 import { forEachConcurrently, throwIfFailed } from '../../runtime/batches.ts';
 import { BY_CONTROLLER, BY_TRACKING_JOB } from '../../runtime/caches.ts';
@@ -29,6 +30,7 @@ export function startJobs(context: ControllerContext): void {
   const jobs = caches.of(resources.jobs);
   const controller = new Controller(context, 'job-controller', BACKOFF);
   const recorder = context.recorder('job-controller');
+  const metrics = jobMetrics(context);
   controller.watchPrimary(jobs);
   controller.watch(caches.pods, (change) => {
     const keys = ownerKeys(change, 'Job', jobs, (job) => job.spec?.selector);
@@ -43,11 +45,11 @@ export function startJobs(context: ControllerContext): void {
     const isManaged = (job?.spec?.managedBy ?? MANAGED_BY) === MANAGED_BY;
     await releaseOrphans(sync, live || !isManaged ? job : undefined);
     if (!hasSpec<Job>(job) || !live || !isManaged) return undefined;
-    return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job));
+    return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job), metrics);
   });
 }
 
-async function reconcile(workload: Workload<Job>): Promise<Outcome | undefined> {
+async function reconcile(workload: Workload<Job>, metrics: JobMetrics): Promise<Outcome | undefined> {
   const { sync, object: job, owner } = workload;
   const { caches, clock } = sync.context;
   const { completionMode, selector } = job.spec;
@@ -62,13 +64,21 @@ async function reconcile(workload: Workload<Job>): Promise<Outcome | undefined> 
     await podControl.adoptAndRelease(workload, claimed, [TRACKING_FINALIZER]);
     return workload.requeueAfterAdoption(claimed);
   }
+  const endSync = metrics.startSync();
   const nowMs = clock.now();
   const plan = planJob({ job, owner, pods: claimed.owned, nowMs, now: rfc3339(nowMs) });
-  await act(workload, plan).finally(() => sync.logPlan([job, ...claimed.owned], plan.why));
+  let result = 'error';
+  try {
+    await act(workload, plan, metrics);
+    result = 'success';
+  } finally {
+    sync.logPlan([job, ...claimed.owned], plan.why);
+    endSync({ action: plan.action, completion_mode: completionModeOf(job), result });
+  }
   return { requeueAfterMs: plan.requeueAfterMs };
 }
 
-async function act(workload: Workload<Job>, plan: JobPlan): Promise<void> {
+async function act(workload: Workload<Job>, plan: JobPlan, metrics: JobMetrics): Promise<void> {
   await forEachConcurrently(plan.deleteCounted, (pod) => podControl.delete(workload, pod));
   await forEachConcurrently(plan.deleteUncounted, async (pod) => {
     await removeFinalizer(workload.sync, pod);
@@ -76,9 +86,14 @@ async function act(workload: Workload<Job>, plan: JobPlan): Promise<void> {
   });
   const created = await podControl.createAll(workload, plan.create);
   const { status } = plan;
+  const job = workload.object;
+  const planned = status === undefined ? job : { ...job, status };
+  metrics.podsCreated(planned, 'succeeded', created.succeeded);
+  metrics.podsCreated(planned, 'failed', created.attempted - created.succeeded);
   if (status !== undefined) {
     const missing = plan.create.length - created.succeeded;
     await workload.writeStatus(missing === 0 ? status : { ...status, active: (status.active ?? 0) - missing });
+    metrics.statusWritten(job, status);
   }
   workload.events(plan.events);
   await forEachConcurrently(plan.release, (pod) => removeFinalizer(workload.sync, pod));

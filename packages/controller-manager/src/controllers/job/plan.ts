@@ -34,6 +34,8 @@ export interface JobPlan {
   readonly events: readonly PlannedEvent[];
   readonly requeueAfterMs: number | undefined;
   readonly why: string;
+  /** What the metrics call this sync. */
+  readonly action: 'reconciling' | 'tracking' | 'pods_created' | 'pods_deleted';
 }
 
 export const isSuspended = (job: Job): boolean => job.spec?.suspend === true;
@@ -71,6 +73,7 @@ export function planJob(input: JobInput): JobPlan {
     deleteUncounted: managed?.remove ?? [],
     create: managed?.create ?? [],
     status: sameStatus(status, input.job.status) ? undefined : omitZeros(status, OPTIONAL_COUNTS),
+    action: managed === undefined ? 'reconciling' : actionOf(managed),
     release: tracking.release,
     events: [...(suspension?.events ?? []), ...events],
     requeueAfterMs: earliest(managed?.requeueAfterMs, deadlineLeftMs(input, counts.startTime)),
@@ -248,4 +251,9 @@ function deadlineLeftMs({ job, nowMs }: JobInput, startTime: string | undefined)
 function earliest(left: number | undefined, right: number | undefined): number | undefined {
   if (left === undefined) return right;
   return right === undefined ? left : Math.min(left, right);
+}
+
+function actionOf({ create, remove }: ReturnType<typeof manage>): JobPlan['action'] {
+  if (remove.length > 0) return 'pods_deleted';
+  return create.length > 0 ? 'pods_created' : 'tracking';
 }

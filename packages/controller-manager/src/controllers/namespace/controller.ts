@@ -71,7 +71,7 @@ export function startNamespaces(context: ControllerContext): void {
     if (earlyMs > 0) return { requeueAfterMs: earlyMs };
     const result = await deleteContent(sync, failsAsUpstream(context));
     const failures = [...result.discoveryFailures.map(staleDiscovery), ...result.deletionFailures];
-    if (failures.length > 0) controller.logger.warn({ failures }, `deletion of namespace ${name} failed`);
+    if (failures.length > 0) controller.logFailure(name, new Error(failures.join(', ')));
     const step = planNamespace(namespace, result, rfc3339(clock.now()));
     await act(sync, namespace, step).catch(ignoreErrors(isNotFound));
     sync.logPlan([namespace], step.why);

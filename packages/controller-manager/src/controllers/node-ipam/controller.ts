@@ -1,6 +1,7 @@
 // Upstream: pkg/controller/nodeipam/ipam/range_allocator.go.
 
 import { isConflict, isNotFound, type Node, resources, type Stored } from '@wherry/api';
+import { messageOf } from '@wherry/formats';
 import { batchMs, forEachConcurrently } from '../../runtime/batches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -8,8 +9,7 @@ import { parseClusterRanges, planAllocations } from './plan.ts';
 
 /** The only key: all nodes are planned together, so that no two get the same CIDR. */
 const ALL_NODES = 'nodes';
-/** Retry delay when no CIDR is free. */
-const RETRY_MS = 30_000;
+const EXHAUSTED = 'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range';
 
 export function startNodeIpam(context: ControllerContext): void {
   const { caches, options } = context;
@@ -19,25 +19,23 @@ export function startNodeIpam(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   const controller = new Controller(context, 'node-ipam-controller');
   const recorder = context.recorder('cidrAllocator');
+  /** Records an event, and returns the error that fails the sync. */
+  const failure = (node: Stored<Node>, reason: string, problem: string): Error => {
+    const { name } = node.metadata;
+    recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, `Node ${name} status is now: ${reason}`);
+    return new Error(`error syncing '${name}': ${problem}, requeuing`);
+  };
   controller.watch(
     nodes,
     ({ object, kind }) => (kind !== 'deleted' && !hasRange(object) ? [ALL_NODES] : []),
     () => batchMs(nodes.size),
   );
   controller.run(1, [nodes], async (key, sync) => {
-    let isExhausted = false;
     const read = nodes.list();
     await forEachConcurrently(planAllocations(read, ranges, reserved), async ({ node, podCIDRs }) => {
       const { name, uid } = node.metadata;
       if (podCIDRs === undefined) {
-        isExhausted = true;
-        controller.logger.warn(
-          { node: name },
-          'CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range',
-        );
-        const reason = 'CIDRNotAvailable';
-        recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, `Node ${name} status is now: ${reason}`);
-        return;
+        throw failure(node, 'CIDRNotAvailable', `failed to allocate cidr from cluster cidr: ${EXHAUSTED}`);
       }
       try {
         // Other controllers write to a new node too, so its version may have changed while earlier nodes were patched.
@@ -49,13 +47,13 @@ export function startNodeIpam(context: ControllerContext): void {
         await sync.patch(resources.nodes, node, 'allocate', patch);
       } catch (error) {
         if (isNotFound(error)) return;
-        if (!isConflict(error)) throw error;
+        if (sync.signal.aborted) throw error;
+        if (!isConflict(error)) throw failure(node, 'CIDRAssignmentFailed', messageOf(error));
         // The node changed; retry once the cache has the new version.
         controller.queue.addRateLimited(key);
       }
-    });
-    sync.logPlan(read, 'nodes lack a pod CIDR');
-    return isExhausted ? { requeueAfterMs: RETRY_MS } : undefined;
+    }).finally(() => sync.logPlan(read, 'nodes lack a pod CIDR'));
+    return undefined;
   });
 }
 

@@ -18,6 +18,7 @@ import { pause, routineClock } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
 import { outageMs } from '../../clients/outage-discount.ts';
 import { PodControl } from '../../clients/pod-control.ts';
+import { zoneMetrics } from '../../metrics/zones.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import { BY_NODE } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
@@ -45,12 +46,13 @@ class NodeLifecycle {
   readonly #leases: Informer<Stored<Lease>>;
   readonly #controller: Controller;
   readonly #recorder: EventRecorder;
+  readonly #addEvictions: ReturnType<typeof zoneMetrics>;
   readonly #pods = new PodControl();
   readonly #health = new Map<string, Health>();
   readonly #buckets = new Map<string, TokenBucket>();
   /** Versions of nodes that are Ready and need no write. Only missed heartbeats can change their plan. */
   readonly #settled = new WeakSet<Stored<Node>>();
-  #zones: Zones = { states: new Map(), rates: new Map(), allDown: false };
+  #zones: Zones = { counts: new Map(), states: new Map(), rates: new Map(), allDown: false };
   /**
    * The nodes that `#zones` counts as not ready. Only they may get a NoExecute taint: otherwise the first node of a
    * full outage would be tainted before the outage is recognised as one.
@@ -66,6 +68,7 @@ class NodeLifecycle {
     this.#leases = context.caches.of(resources.leases);
     this.#controller = new Controller(context, 'node-lifecycle-controller');
     this.#recorder = context.recorder('node-controller');
+    this.#addEvictions = zoneMetrics(context.metrics, () => this.#zones.counts);
   }
 
   start(): void {
@@ -131,6 +134,7 @@ class NodeLifecycle {
     const wasDown = this.#zones.allDown;
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
+    for (const zone of this.#zones.counts.keys()) this.#addEvictions(zone, 0);
     const { logger } = this.#controller;
     if (!wasDown && this.#zones.allDown)
       logger.info({}, 'Controller detected that all Nodes are not-Ready. Entering master disruption mode');
@@ -221,6 +225,7 @@ class NodeLifecycle {
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       await sync.patch(resources.nodes, node, 'taint', patch);
+      if (isBeingEvicted(taints) && !isBeingEvicted(node.spec?.taints ?? [])) this.#addEvictions(zoneKeyOf(node), 1);
     } catch (error) {
       if (isNotFound(error)) return;
       if (!isConflict(error)) throw error;

@@ -13,7 +13,13 @@ export interface ZoneLimits {
   readonly largeClusterSizeThreshold: number;
 }
 
+interface ZoneCount {
+  readonly all: number;
+  readonly ready: number;
+}
+
 export interface Zones {
+  readonly counts: ReadonlyMap<string, ZoneCount>;
   readonly states: ReadonlyMap<string, ZoneState>;
   /** Nodes per second that may be tainted NoExecute, by zone. */
   readonly rates: ReadonlyMap<string, number>;
@@ -23,16 +29,19 @@ export interface Zones {
 
 /** Nodes with the label `node.kubernetes.io/exclude-disruption` count for no zone. */
 export function assessZones(nodes: readonly Node[], isReady: (node: Node) => boolean, limits: ZoneLimits): Zones {
+  const counts = new Map<string, ZoneCount>();
   const states = new Map<string, ZoneState>();
   const rates = new Map<string, number>();
   const counted = nodes.filter(({ metadata }) => metadata?.labels?.[EXCLUDE_DISRUPTION] === undefined);
   for (const [zone, members] of Map.groupBy(counted, zoneKeyOf)) {
-    const state = stateOf(members.filter(isReady).length, members.length, limits.unhealthyZoneThreshold);
+    const ready = members.filter(isReady).length;
+    counts.set(zone, { all: members.length, ready });
+    const state = stateOf(ready, members.length, limits.unhealthyZoneThreshold);
     states.set(zone, state);
     rates.set(zone, rateOf(state, members.length, limits));
   }
   const allDown = states.size > 0 && [...states.values()].every((state) => state === 'full');
-  return { states, rates, allDown };
+  return { counts, states, rates, allDown };
 }
 
 function stateOf(ready: number, size: number, threshold: number): ZoneState {

@@ -1,4 +1,5 @@
 // Upstream: pkg/controller/podgc/gc_controller.go.
+
 import {
   ignoreErrors,
   isConflict,
@@ -14,8 +15,12 @@ import { pause } from '@wherry/daemon';
 import { rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
+import { logFailedSync } from '../../runtime/upstream-words.ts';
 import { type PodGcAction, planPodGc } from './plan.ts';
 
+const NAME = 'pod-garbage-collector';
+/** Pods of further namespaces are counted without that label. */
+const COUNTED_NAMESPACES_MAX = 1_000;
 const PERIOD_MS = 20_000;
 /** A node must be missing for this long before its pods are deleted: it may only be re-registering. */
 const QUARANTINE_MS = 40_000;
@@ -25,6 +30,7 @@ export function startPodGc(context: ControllerContext): void {
   const nodes = caches.of(resources.nodes);
   /** For each missing node that a pod is bound to, when it was first missed (monotonic clock). */
   const missing = new Map<string, number>();
+  const collect = podCollector(context);
   scope.run('pod garbage collector', async (signal) => {
     await Promise.all([caches.pods.synced(signal), nodes.synced(signal)]);
     while (await pause(clock, PERIOD_MS, signal)) {
@@ -33,18 +39,40 @@ export function startPodGc(context: ControllerContext): void {
         const known = new Map<string, Stored<Node>>(nodes.list().map((node) => [node.metadata.name, node]));
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
-        await forEachConcurrently(actions, (action) =>
-          remove(context, action, signal).catch(ignoreErrors(isNotFound, isConflict)),
-        );
+        await forEachConcurrently(actions, (action) => collect(action, signal));
       } catch (error) {
         if (signal.aborted) return;
-        context.logger.warn(
-          { controller: 'pod-garbage-collector', err: error },
-          'pod garbage collection failed, will retry',
-        );
+        logFailedSync(context.logger, NAME, 'nodes', error);
       }
     }
   });
+}
+
+/** @returns a function that removes a pod and counts that. After a failure, the next period tries again. */
+function podCollector(context: ControllerContext): (action: PodGcAction, signal: AbortSignal) => Promise<void> {
+  const { metrics, logger } = context;
+  const names = ['namespace', 'reason'];
+  const attempts = metrics.counter('pod_gc_collector_force_delete_pods_total', 'Attempts to delete a pod', names);
+  const errors = metrics.counter(
+    'pod_gc_collector_force_delete_pod_errors_total',
+    'Failed attempts to delete a pod',
+    names,
+  );
+  const namespaces = new Set<string>();
+  return async (action, signal) => {
+    const { pod, reason } = action;
+    const { namespace = '' } = pod.metadata;
+    if (namespaces.size < COUNTED_NAMESPACES_MAX) namespaces.add(namespace);
+    const labels = { namespace: namespaces.has(namespace) ? namespace : '', reason };
+    attempts.inc(labels);
+    try {
+      await remove(context, action, signal);
+    } catch (error) {
+      if (signal.aborted || isNotFound(error) || isConflict(error)) return;
+      errors.inc(labels);
+      logFailedSync(logger, NAME, `${reason} ${objectKey(pod)}`, error);
+    }
+  };
 }
 
 async function findGoneNodes(
@@ -91,7 +119,7 @@ async function remove(context: ControllerContext, action: PodGcAction, signal: A
   }
   await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid }, signal });
   logPlan(logger, {
-    controller: 'pod-garbage-collector',
+    controller: NAME,
     key: objectKey(action.pod),
     inputs: [{ key: objectKey(action.pod), resourceVersion: action.pod.metadata.resourceVersion }],
     why: action.why,

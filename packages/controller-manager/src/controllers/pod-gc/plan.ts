@@ -7,6 +7,7 @@ export interface PodGcAction {
   readonly pod: Stored<Pod>;
   /** The DisruptionTarget condition to add, if any. */
   readonly disruption: { readonly reason: string; readonly message: string } | undefined;
+  readonly reason: 'out-of-service' | 'orphaned' | 'unscheduled' | 'terminated';
   readonly why: string;
 }
 
@@ -30,16 +31,16 @@ export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
     const node = pod.spec?.nodeName ?? '';
     const terminating = pod.metadata.deletionTimestamp !== undefined;
     if (terminating && isOutOfService(input.nodes.get(node))) {
-      add({ pod, disruption: undefined, why: `node ${node} is out of service` });
+      add({ pod, disruption: undefined, reason: 'out-of-service', why: `node ${node} is out of service` });
     } else if (node !== '' && input.goneNodes.has(node)) {
       const disruption = { reason: 'DeletionByPodGC', message: 'PodGC: node no longer exists' };
-      add({ pod, disruption, why: `node ${node} no longer exists` });
+      add({ pod, disruption, reason: 'orphaned', why: `node ${node} no longer exists` });
     } else if (node === '' && terminating) {
-      add({ pod, disruption: undefined, why: 'deleted before it was scheduled' });
+      add({ pod, disruption: undefined, reason: 'unscheduled', why: 'deleted before it was scheduled' });
     }
   }
   for (const pod of surplus(input))
-    add({ pod, disruption: undefined, why: `more than ${input.terminatedMax} terminated pods` });
+    add({ pod, disruption: undefined, reason: 'terminated', why: `more than ${input.terminatedMax} terminated pods` });
   return [...actions.values()];
 }
 

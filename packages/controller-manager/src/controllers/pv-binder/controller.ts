@@ -15,6 +15,7 @@ import {
   type Stored,
 } from '@wherry/api';
 import type { EventRecorder, Informer } from '@wherry/client';
+import { countVolumesAtScrape } from '../../metrics/volumes.ts';
 import { BY_CLAIM, BY_VOLUME, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
@@ -63,6 +64,7 @@ class PvBinder {
 
   start(): void {
     const { caches } = this.#context;
+    countVolumesAtScrape(this.#context);
     const classes = caches.of(resources.storageclasses);
     // A claim and a volume each name the other, and either name can be wrong. So a change queues all that name the object.
     this.#controller.watch(this.#claims, ({ key }) => [

@@ -9,6 +9,7 @@ import {
   type Pod,
   type PodResourceClaimStatus,
   RESOURCE_CLAIM_FINALIZER,
+  type ResourceClaim,
   resources,
   type Stored,
   statusReservedFor,
@@ -28,6 +29,8 @@ const CLAIM = 'claim:';
 const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
 const CONFLICT_RETRY_MS = 100;
 
+type CountCreation = (claim: ResourceClaim, status: 'success' | 'failure') => void;
+
 /**
  * Generates the ResourceClaims of pods from templates, and releases claims whose pods have ended. A key is that of a
  * pod or a claim, after a prefix.
@@ -39,6 +42,14 @@ export function startResourceClaims(context: ControllerContext): void {
   const templates = caches.of(resources.resourceclaimtemplates);
   const controller = new Controller(context, 'resourceclaim-controller', BACKOFF);
   const recorder = context.recorder('resource_claim');
+  const creations = context.metrics.counter('resourceclaim_controller_creates_total', 'Attempts to create a claim', [
+    'admin_access',
+    'status',
+  ]);
+  const countCreation: CountCreation = ({ spec }, status) => {
+    const hasAdminAccess = spec.devices?.requests?.some(({ exactly }) => exactly?.adminAccess) ?? false;
+    creations.inc({ admin_access: String(hasAdminAccess), status });
+  };
   const podKeys = (index: string, key: string) => pods.byIndex(index, key).map((pod) => POD + objectKey(pod));
   controller.watch(pods, ({ kind, key, object }) => {
     if (object.spec?.resourceClaims === undefined) return [];
@@ -49,7 +60,7 @@ export function startResourceClaims(context: ControllerContext): void {
   controller.watch(templates, ({ kind, key }) => (kind === 'added' ? podKeys(BY_TEMPLATE, key) : []));
   controller.run(WORKERS, [pods, claims, templates], async (key, sync) => {
     try {
-      if (key.startsWith(POD)) await syncPod(key.slice(POD.length), sync, recorder);
+      if (key.startsWith(POD)) await syncPod(key.slice(POD.length), sync, recorder, countCreation);
       else await syncClaim(key.slice(CLAIM.length), sync);
     } catch (error) {
       if (isConflict(error)) return { requeueAfterMs: CONFLICT_RETRY_MS };
@@ -59,7 +70,12 @@ export function startResourceClaims(context: ControllerContext): void {
   });
 }
 
-async function syncPod(key: string, sync: Sync, recorder: Pick<EventRecorder, 'event'>): Promise<void> {
+async function syncPod(
+  key: string,
+  sync: Sync,
+  recorder: Pick<EventRecorder, 'event'>,
+  countCreation: CountCreation,
+): Promise<void> {
   const { caches } = sync.context;
   const pod = caches.pods.get(key);
   if (pod === undefined) return;
@@ -79,7 +95,7 @@ async function syncPod(key: string, sync: Sync, recorder: Pick<EventRecorder, 'e
     const { entry: name } = step;
     if (step.kind === 'fail') {
       warn(name, step.problem);
-      return;
+      throw new Error(`pod ${key}, PodResourceClaim ${name}: ${step.problem}`);
     }
     if (step.kind === 'record') statuses.push({ name, resourceClaimName: step.name });
     else if (step.kind === 'reserve') {
@@ -88,9 +104,11 @@ async function syncPod(key: string, sync: Sync, recorder: Pick<EventRecorder, 'e
     } else {
       try {
         const { metadata } = await sync.create(resources.resourceclaims, step.claim);
+        countCreation(step.claim, 'success');
         statuses.push({ name, resourceClaimName: metadata.name });
         sync.logPlan([pod], `resource claim ${name} of the pod names a template`);
       } catch (error) {
+        countCreation(step.claim, 'failure');
         if (isNamespaceTerminating(error) || sync.signal.aborted) return;
         warn(name, `create ResourceClaim : ${messageOf(error)}`);
         throw error;

@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/certificates/rootcacertpublisher/publisher.go.
-import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
+
+import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources, statusErrorOf } from '@wherry/api';
+import { syncMetric } from '../../metrics/sync-metric.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import { planRootCa, ROOT_CA_NAME } from './plan.ts';
@@ -19,14 +21,28 @@ export function startRootCaPublisher(context: ControllerContext): void {
   controller.watch(configMaps, ({ kind, object }) =>
     kind !== 'added' && object.metadata.name === ROOT_CA_NAME ? [object.metadata.namespace] : [],
   );
+  const startSync = syncMetric(context, {
+    counter: 'root_ca_cert_publisher_sync_total',
+    histogram: 'root_ca_cert_publisher_sync_duration_seconds',
+    what: 'syncs of namespaces',
+    labels: ['code'],
+  });
   controller.run(1, [namespaces, configMaps], async (name, sync) => {
     const namespace = namespaces.get(name);
     if (namespace === undefined) return undefined;
+    const endSync = startSync();
     const existing = configMaps.get(`${name}/${ROOT_CA_NAME}`);
     const next = planRootCa(namespace, existing, rootCa);
-    if (next === undefined) return undefined;
     const verb = existing === undefined ? 'create' : 'update';
-    await sync[verb](resources.configmaps, next).catch(ignoreErrors(isAlreadyExists, isNamespaceTerminating));
+    try {
+      if (next !== undefined) {
+        await sync[verb](resources.configmaps, next).catch(ignoreErrors(isAlreadyExists, isNamespaceTerminating));
+      }
+    } catch (error) {
+      endSync({ code: String(statusErrorOf(error)?.code ?? 500) });
+      throw error;
+    }
+    endSync({ code: '200' });
     sync.logPlan([namespace], 'the published CA is missing or differs');
     return undefined;
   });

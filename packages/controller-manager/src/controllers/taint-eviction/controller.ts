@@ -16,6 +16,7 @@ export function startTaintEviction(context: ControllerContext): void {
   const { pods } = caches;
   const controller = new Controller(context, 'taint-eviction-controller');
   const recorder = context.recorder('taint-eviction-controller');
+  const deletions = context.metrics.counter('taint_eviction_controller_pod_deletions_total', 'Pods evicted by taints');
   const podControl = new PodControl();
   /** When each pod's toleration ends, on the monotonic clock. Kept until the pod is deleted, so a retry does not wait. */
   const scheduled = new Map<string, number>();
@@ -44,12 +45,14 @@ export function startTaintEviction(context: ControllerContext): void {
         scheduled.set(key, plan.atMs);
         return { requeueAfterMs: plan.atMs - nowMs };
       case 'evict':
+        controller.logger.info({ pod: key }, 'Deleting pod');
         recorder.event(regarding, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
         await podControl.patch(sync, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
         await sync.delete(resources.pods, pod).catch((error: unknown) => {
           if (!isNotFound(error)) throw error;
           sync.deleted(resources.pods, pod);
         });
+        deletions.inc();
         sync.logPlan([pod, node], plan.why);
         return undefined;
     }

@@ -1,0 +1,30 @@
+// Upstream: pkg/controller/podautoscaler/monitor/metrics.go.
+
+import type { ControllerContext } from '../runtime/context.ts';
+import { type SyncMetric, syncMetric } from './sync-metric.ts';
+
+export interface AutoscalerMonitor {
+  readonly startReconciliation: SyncMetric<'action' | 'error'>;
+  readonly startComputation: SyncMetric<'action' | 'error' | 'metric_type'>;
+}
+
+export const autoscalerMonitor = (context: ControllerContext): AutoscalerMonitor => ({
+  startReconciliation: syncMetric(context, {
+    counter: 'horizontal_pod_autoscaler_controller_reconciliations_total',
+    histogram: 'horizontal_pod_autoscaler_controller_reconciliation_duration_seconds',
+    what: 'syncs of autoscalers',
+    labels: ['action', 'error'],
+  }),
+  startComputation: syncMetric(context, {
+    counter: 'horizontal_pod_autoscaler_controller_metric_computation_total',
+    histogram: 'horizontal_pod_autoscaler_controller_metric_computation_duration_seconds',
+    what: 'computations of replicas from one metric',
+    labels: ['action', 'error', 'metric_type'],
+  }),
+});
+
+/** The value of the label `action`. */
+export function actionOf(current: number, wanted = current): string {
+  if (wanted === current) return 'none';
+  return wanted > current ? 'scale_up' : 'scale_down';
+}
