@@ -86,7 +86,7 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   health.addReadyzOnly('shutdown', () => (scope.signal.aborted ? 'process is shutting down' : undefined));
   platform.serveAttempts?.((pod) => attemptsJson(attempts, pod));
   await serveSecurePort({ ...flags, profiling: settings.profiling }, host, platform, health, (clientCa) =>
-    platform.attemptsEndpoint?.(attempts, new DelegatedAccess(connection, clock), clientCa),
+    platform.attemptsEndpoint?.(attempts, new DelegatedAccess(connection, clock), clientCa, scheduling.pods),
   );
   const { election } = settings;
   if (!election.enabled) {

@@ -1,4 +1,4 @@
-import { resources, type Stored, withEffectiveResources } from '@wherry/api';
+import { type Pod, resources, type Stored, withEffectiveResources } from '@wherry/api';
 import type { ApiClient, InformerFactory, SeriesRecorder } from '@wherry/client';
 import type { Clock, Loaded, Logger, Metrics, Random, Scope } from '@wherry/daemon';
 import { Cluster } from './cluster/cluster.ts';
@@ -49,6 +49,8 @@ export interface Scheduling {
   synced(signal: AbortSignal): Promise<void>;
   hasSynced(): boolean;
   isBinding(): boolean;
+  /** The pods that have not ended. */
+  pods(): readonly Pod[];
   /** Starts scheduling once the caches have synced. */
   lead(): void;
 }
@@ -59,7 +61,7 @@ export interface Scheduling {
 export function startScheduling(options: SchedulingOptions): Scheduling {
   const { client, informers, events, clock, random, logger, scope, attempts } = options;
   const { profiles, extenders, limits } = options.settings;
-  const metrics = createSchedulerMetrics(options.metrics, () => cluster.pendingPods());
+  const metrics = createSchedulerMetrics(options.metrics, clock, () => cluster);
   // Extenders receive whole pods and nodes, so those are not projected.
   const hasExtenders = extenders.length > 0;
   const namespaced = { [BY_NAMESPACE]: ({ metadata }: Stored) => [metadata.namespace ?? ''] };
@@ -84,7 +86,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const cache = new PodClaimsCache(devices);
   const all = [pods, nodes, namespaces, budgets, ...Object.values(workloads), storage];
 
-  const queue = new SchedulingQueue(profiles, limits);
+  const queue = new SchedulingQueue(profiles, limits, metrics.incoming);
   const failures = new FailureReporter({ client, events, clock, logger, scope });
   const cluster: Cluster = new Cluster({
     queue,
@@ -101,7 +103,7 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     onResolved: (key) => failures.forget(key),
   });
   const binder = new Binder({ client, cluster, queue, events, extenders, failures, metrics, clock, logger });
-  const preemptor = new Preemptor({ client, cluster, queue, budgets, events, clock, random, logger, scope });
+  const preemptor = new Preemptor({ client, cluster, queue, budgets, events, metrics, clock, random, logger, scope });
   const cycles = new Map(
     profiles.map((profile) => [profile.schedulerName, new SchedulingCycle(profile, (count) => random.integer(count))]),
   );
@@ -143,10 +145,15 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const synced = async (signal: AbortSignal): Promise<void> => {
     await Promise.all(all.map((informer) => informer.synced(signal)));
   };
+  scope.run('report synced caches', async (signal) => {
+    await synced(signal);
+    logger.info({}, 'Caches are synced');
+  });
   return {
     synced,
     hasSynced: () => all.every((informer) => informer.hasSynced),
     isBinding: () => scheduler.isBinding,
+    pods: () => pods.list(),
     lead() {
       metrics.leading(true);
       scope.run('schedule', async (signal) => {

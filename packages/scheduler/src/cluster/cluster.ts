@@ -10,7 +10,7 @@ import { Nominations } from '../framework/nominations.ts';
 import type { ClusterEvent, ClusterView } from '../framework/plugin.ts';
 import { newPodInfo, type PodInfo } from '../framework/pod-info.ts';
 import type { StorageView } from '../framework/storage-view.ts';
-import type { SchedulingQueue } from '../queue/scheduling-queue.ts';
+import type { PodRefusal, SchedulingQueue } from '../queue/scheduling-queue.ts';
 
 export interface Listers {
   namespaceLabels(namespace: string): Labels | undefined;
@@ -48,10 +48,14 @@ export class Cluster implements ClusterView {
   readonly #options: ClusterOptions;
   readonly #placed = new Map<string, Placed>();
   /** The keys of the pods that wait for their scheduling gates. They are not in the queue. */
-  readonly #gated = new Set<string>();
+  readonly #gated = new Map<string, PodRefusal>();
 
   constructor(options: ClusterOptions) {
     this.#options = options;
+  }
+
+  refusals(): readonly PodRefusal[] {
+    return [...this.#options.queue.refusals(), ...this.#gated.values()];
   }
 
   pendingPods(): SchedulingQueue['sizes'] {
@@ -124,7 +128,8 @@ export class Cluster implements ClusterView {
       this.#onPlacedPod(object, nodeName, placed);
     } else if (this.#isResponsibleFor(object)) this.#onPendingPod(object, previous, placed);
     else {
-      if (this.#isOurs(object)) this.#gated.add(key);
+      const refusal = { plugin: 'SchedulingGates', profile: object.spec?.schedulerName ?? '' };
+      if (this.#isOurs(object)) this.#gated.set(key, refusal);
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       // An assumed pod that is being deleted cannot be bound any more.

@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/framework/plugins/dynamicresources/dra_manager.go.
+
 import {
   type AllocationResult,
   type DeviceClass,
@@ -11,6 +12,7 @@ import type { Informer, InformerFactory } from '@wherry/client';
 import type { Loaded, Scope } from '@wherry/daemon';
 import { type Claim, type DeviceView, exclusiveDeviceIds, poolIdOf, type Select } from '../devices/device-view.ts';
 import type { ClusterEvent } from '../framework/plugin.ts';
+import { changeLabel } from '../queue/event-labels.ts';
 
 const BY_DEVICE = 'device';
 const BY_NODE = 'node';
@@ -54,11 +56,15 @@ export class Devices implements DeviceView {
       if (!isLoading) scope.run('load CEL', (signal) => this.#load(signal));
       isLoading = true;
       const isUnallocated = kind === 'deleted' || object.status?.allocation === undefined;
-      this.#changed(isUnallocated && previous?.status?.allocation !== undefined ? undefined : key);
+      this.#changed(
+        'ResourceClaim',
+        kind,
+        isUnallocated && previous?.status?.allocation !== undefined ? undefined : key,
+      );
     });
     this.#claims.onProgress(() => this.#expire());
-    this.#slices.onChange(() => this.#changed());
-    this.#classes.onChange(() => this.#changed());
+    this.#slices.onChange(({ kind }) => this.#changed('ResourceSlice', kind));
+    this.#classes.onChange(({ kind }) => this.#changed('DeviceClass', kind));
   }
 
   async #load(signal: AbortSignal): Promise<void> {
@@ -66,7 +72,7 @@ export class Devices implements DeviceView {
     this.select = cachingSelect();
     await Promise.all([this.#claims, this.#slices, this.#classes].map((informer) => informer.synced(signal)));
     this.isReady = true;
-    this.#changed();
+    this.#changed('ResourceClaim', 'added');
   }
 
   /**
@@ -89,14 +95,14 @@ export class Devices implements DeviceView {
       if (until === undefined || until > this.#claims.resourceVersion) continue;
       this.#assumed.delete(uid);
       for (const id of deviceIds) this.#assumedDevices.delete(id);
-      this.#changed(deviceIds.every((id) => this.isInUse(id)) ? key : undefined);
+      this.#changed('ResourceClaim', 'updated', deviceIds.every((id) => this.isInUse(id)) ? key : undefined);
     }
   }
 
   /** @param claimKey set if the change concerns only the pods of that claim */
-  #changed(claimKey?: string): void {
+  #changed(resource: string, change: Parameters<typeof changeLabel>[1], claimKey?: string): void {
     this.revision++;
-    this.#handler({ kind: 'devices-changed', claimKey });
+    this.#handler({ kind: 'devices-changed', claimKey, label: changeLabel(`resource.k8s.io/${resource}`, change) });
   }
 
   claim(key: string): Claim | undefined {

@@ -16,6 +16,7 @@ import {
 import type { Informer, InformerFactory } from '@wherry/client';
 import type { ClusterEvent } from '../framework/plugin.ts';
 import type { ReservedVolumes, StorageView } from '../framework/storage-view.ts';
+import { changeLabel } from '../queue/event-labels.ts';
 import { candidateIndexKeys, volumeIndexKey } from './volume-index.ts';
 
 const BY_INDEX_KEY = 'place';
@@ -57,18 +58,19 @@ export class Storage implements StorageView {
 
   onEvent(handler: (event: ClusterEvent) => void): void {
     this.claims.onChange(({ kind, object }) => {
-      if (kind !== 'deleted') handler({ kind: 'claim-changed', claim: object });
+      const label = changeLabel('PersistentVolumeClaim', kind);
+      if (kind !== 'deleted') handler({ kind: 'claim-changed', claim: object, label });
     });
-    const changed = ({ kind }: { readonly kind: string }): void => {
-      if (kind !== 'deleted') handler({ kind: 'storage-changed' });
+    const changed = (resource: string, kind: Parameters<typeof changeLabel>[1]): void => {
+      if (kind !== 'deleted') handler({ kind: 'storage-changed', label: changeLabel(resource, kind) });
     };
-    this.volumes.onChange(changed);
-    this.#classes.onChange(changed);
-    this.#csiNodes.onChange((change) => {
-      if (change.previous === undefined || raisesLimit(change.previous, change.object)) changed(change);
+    this.volumes.onChange(({ kind }) => changed('PersistentVolume', kind));
+    this.#classes.onChange(({ kind }) => changed('storage.k8s.io/StorageClass', kind));
+    this.#csiNodes.onChange(({ kind, object, previous }) => {
+      if (previous === undefined || raisesLimit(previous, object)) changed('storage.k8s.io/CSINode', kind);
     });
-    this.#drivers.onChange(changed);
-    this.#capacities.onChange(changed);
+    this.#drivers.onChange(({ kind }) => changed('storage.k8s.io/CSIDriver', kind));
+    this.#capacities.onChange(({ kind }) => changed('storage.k8s.io/CSIStorageCapacity', kind));
     this.#attachments.onChange(({ kind }) => {
       if (kind === 'deleted') handler({ kind: 'volume-detached' });
     });

@@ -78,7 +78,9 @@ it('names the failed extender, and applies httpTimeout', async () => {
     `failed filter with extender at URL ${url}, code 500`,
   );
   answers['/scheduler/filter'] = 'silence';
-  await expect(connect({ httpTimeout: '50ms' }).filter(one, [node('a')], signal)).rejects.toThrow('timeout');
+  await expect(connect({ httpTimeout: '50ms' }).filter(one, [node('a')], signal)).rejects.toThrow(
+    '/filter": context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
+  );
   answers['/scheduler/bind'] = { Error: 'not there' };
   await expect(connect().bind({ target: { name: 'b' } }, signal)).rejects.toThrow('not there');
 });

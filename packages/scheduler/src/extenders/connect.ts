@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { TlsClient, type TlsSettings } from '@wherry/daemon';
+import { HEADERS_TIMEOUT, inGoWording, TlsClient, type TlsSettings } from '@wherry/daemon';
 import { messageOf, parseDuration } from '@wherry/formats';
 import { Agent, buildConnector } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
@@ -18,13 +18,17 @@ export function connectExtender(configuration: ExtenderConfiguration): { extende
   const extender = new Extender(configuration, async (verb, body, signal) => {
     const url = `${urlPrefix.replace(/\/+$/, '')}/${verb}`;
     const { origin, pathname: path } = new URL(url);
-    const response = await agent.request({
+    const timeout = AbortSignal.timeout(timeoutMs);
+    const request = agent.request({
       origin,
       path,
       method: 'POST',
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify(body),
-      signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
+      signal: AbortSignal.any([signal, timeout]),
+    });
+    const response = await request.catch((cause: unknown) => {
+      throw new Error(`Post "${url}": ${timeout.aborted ? HEADERS_TIMEOUT : inGoWording(messageOf(cause))}`);
     });
     if (response.statusCode === 200) return response.body.json();
     await response.body.dump();

@@ -41,8 +41,12 @@ describe('Extender', () => {
   });
 
   it('must respond, unless it is ignorable', async () => {
-    await expect(outcome({})).rejects.toThrow('extender http://x failed: Error: no filter today');
+    await expect(outcome({})).rejects.toThrow(/^no filter today$/);
     expect(await outcome({}, { ignorable: true })).toBe('a');
+  });
+
+  it('keeps no pod waiting when only its scores fail', async () => {
+    expect(await outcome({ filter: { NodeNames: ['b', 'c'] } }, { nodeCacheCapable: true })).toBe('b');
   });
 
   it('is called only for pods that request a managed resource', () => {

@@ -119,6 +119,12 @@ const NOTHING = new Int32Array();
 /** Filters one node, taking the pods nominated to it into account. */
 export type CheckAt = (prepared: PreparedFilters, row: number) => Refusal | undefined;
 
+/** Called when the work that upstream does at one of its extension points has ended. */
+export type OnPoint = (
+  point: 'PreFilter' | 'Filter' | 'PostFilter' | 'Score' | 'Reserve' | 'PreBind' | 'Bind' | 'Unreserve',
+  status: 'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnresolvable',
+) => void;
+
 /** The feasible nodes, before scoring. */
 export interface Search extends Diagnosis {
   readonly prepared: PreparedFilters;
@@ -149,14 +155,18 @@ export class SchedulingCycle {
     return undefined;
   }
 
-  attempt(pod: PodInfo, view: ClusterView, checkAt?: CheckAt): Attempt {
-    const search = this.search(pod, view, checkAt);
-    return search.rows.length === 0 ? refused(search, view) : this.choose(pod, view, search);
+  attempt(pod: PodInfo, view: ClusterView, checkAt?: CheckAt, onPoint?: OnPoint): Attempt {
+    const search = this.search(pod, view, checkAt, onPoint);
+    if (search.rows.length === 0) return refused(search, view);
+    const placed = this.choose(pod, view, search);
+    if (placed.ranking !== undefined) onPoint?.('Score', 'Success');
+    return placed;
   }
 
   /** Finds feasible nodes, up to `feasibleNodesToFind`. */
-  search(pod: PodInfo, view: ClusterView, checkAt?: CheckAt): Search {
+  search(pod: PodInfo, view: ClusterView, checkAt?: CheckAt, onPoint?: OnPoint): Search {
     const prepared = prepareFilters(pod, this.profile.filters, view);
+    onPoint?.('PreFilter', prepared.refusal === undefined ? 'Success' : 'UnschedulableAndUnresolvable');
     if (prepared.refusal !== undefined)
       return { prepared, rows: NOTHING, refusals: new Map(), explain: explainer(prepared) };
     const check = (row: number): Refusal | undefined =>
@@ -165,6 +175,7 @@ export class SchedulingCycle {
     const refusals = new Map<number, Refusal>();
     const rows =
       nominated === undefined ? this.#findFeasible(prepared, view, check, refusals) : Int32Array.of(nominated);
+    onPoint?.('Filter', 'Success');
     return { prepared, rows, refusals, explain: explainer(prepared) };
   }
 

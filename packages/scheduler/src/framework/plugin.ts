@@ -56,13 +56,13 @@ export type ClusterEvent =
   | { readonly kind: 'pod-placed'; readonly pod: PodInfo }
   | { readonly kind: 'pod-changed'; readonly pod: PodInfo; readonly previous: PodInfo }
   | { readonly kind: 'pod-left'; readonly pod: PodInfo }
-  | { readonly kind: 'claim-changed'; readonly claim: PersistentVolumeClaim }
+  | { readonly kind: 'claim-changed'; readonly claim: PersistentVolumeClaim; readonly label: string }
   /** A PersistentVolume, StorageClass, CSINode, CSIDriver or CSIStorageCapacity changed. */
-  | { readonly kind: 'storage-changed' }
+  | { readonly kind: 'storage-changed'; readonly label: string }
   /** A VolumeAttachment was deleted. */
   | { readonly kind: 'volume-detached' }
   /** A DeviceClass, ResourceSlice or ResourceClaim changed. With `claimKey` no device has become free. */
-  | { readonly kind: 'devices-changed'; readonly claimKey: string | undefined };
+  | { readonly kind: 'devices-changed'; readonly claimKey: string | undefined; readonly label: string };
 
 export interface FilterPlugin {
   readonly name: string;

@@ -1,7 +1,9 @@
 // Upstream: pkg/scheduler/backend/queue/scheduling_queue.go, PriorityQueue.
+
 import { exponentialBackoffMs, Heap } from '@wherry/formats';
 import type { ClusterEvent, FilterPlugin, Profile } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
+import { labelOf } from './event-labels.ts';
 
 export interface QueueLimits {
   /**
@@ -36,6 +38,12 @@ export interface QueuedPod {
   refusedBy: ReadonlySet<string>;
 }
 
+/** Called when a pod enters a queue, with upstream's name for the cause. */
+export type OnIncoming = (queue: Exclude<QueueState, 'in-flight'>, event: string) => void;
+
+/** One plugin's refusal of one pod. */
+export type PodRefusal = Readonly<Record<'plugin' | 'profile', string>>;
+
 /** The pods that wait for a node. Its size is bounded by the number of pending pods. The caller supplies all times. */
 export class SchedulingQueue {
   readonly #limits: QueueLimits;
@@ -53,9 +61,15 @@ export class SchedulingQueue {
   readonly #unschedulable = new Set<QueuedPod>();
   /** The unschedulable pods that were held back before any node was tried. */
   readonly #gated = new Set<QueuedPod>();
+  readonly #onIncoming: OnIncoming;
   #eventCount = 0;
 
-  constructor(profiles: readonly Pick<Profile, 'schedulerName' | 'filters'>[], limits: QueueLimits = QUEUE_LIMITS) {
+  constructor(
+    profiles: readonly Pick<Profile, 'schedulerName' | 'filters'>[],
+    limits: QueueLimits = QUEUE_LIMITS,
+    onIncoming: OnIncoming = () => undefined,
+  ) {
+    this.#onIncoming = onIncoming;
     this.#limits = limits;
     this.#filters = new Map(
       profiles.map(({ schedulerName, filters }) => [
@@ -80,6 +94,7 @@ export class SchedulingQueue {
     this.remove(info.key);
     this.#pods.set(info.key, queued);
     this.#active.push(queued);
+    this.#onIncoming('active', 'UnschedulablePodAdd');
   }
 
   /** Updates a pending pod. An unschedulable one is retried if its spec or labels changed. */
@@ -95,7 +110,7 @@ export class SchedulingQueue {
     const isActive = this.#active.delete(queued);
     queued.info = info;
     if (isActive) this.#active.push(queued);
-    else if (hasChanged) this.#requeue(queued, nowMs);
+    else if (hasChanged) this.#requeue(queued, nowMs, 'UnschedulablePodUpdate');
   }
 
   /** Takes a newer version of a pod that differs in nothing that affects scheduling. */
@@ -123,6 +138,7 @@ export class SchedulingQueue {
     this.tick(nowMs);
     const queued = this.#active.pop() ?? this.#backoff.pop();
     if (queued === undefined) return undefined;
+    if (queued.state === 'backoff') this.#onIncoming('active', 'PopFromBackoffQ');
     queued.state = 'in-flight';
     queued.attempts++;
     return queued;
@@ -152,6 +168,7 @@ export class SchedulingQueue {
     queued.refusedBy = plugins;
     queued.state = 'unschedulable';
     this.#unschedulable.add(queued);
+    this.#onIncoming('unschedulable', 'ScheduleAttemptFailure');
   }
 
   /** Like `refused`, for a pod that was held back. That is not a failure, so no back-off follows. */
@@ -159,13 +176,16 @@ export class SchedulingQueue {
     Object.assign(queued, { state: 'unschedulable', refusedBy: plugins, sinceMs: nowMs });
     this.#unschedulable.add(queued);
     this.#gated.add(queued);
+    this.#onIncoming('unschedulable', 'UnschedulablePodAdd');
   }
 
   /** Backs off after an error, for example a failed binding. */
   failed(queued: QueuedPod, nowMs: number): void {
     if (!this.#recordFailure(queued, nowMs)) return;
+    queued.refusedBy = new Set();
     queued.state = 'backoff';
     this.#errorBackoff.push(queued);
+    this.#onIncoming('backoff', 'ScheduleAttemptFailure');
   }
 
   /**
@@ -177,7 +197,7 @@ export class SchedulingQueue {
     let moved = 0;
     for (const queued of this.#unschedulable) {
       if (!this.#mayHelp(event, queued)) continue;
-      this.#requeue(queued, nowMs);
+      this.#requeue(queued, nowMs, labelOf(event));
       moved++;
     }
     return moved;
@@ -186,7 +206,7 @@ export class SchedulingQueue {
   /** Requeues an unschedulable pod without waiting for an event. */
   retry(key: string, nowMs: number): void {
     const queued = this.#pods.get(key);
-    if (queued !== undefined) this.#requeue(queued, nowMs);
+    if (queued !== undefined) this.#requeue(queued, nowMs, 'ForceActivate');
   }
 
   /** Moves the pods whose back-off or unschedulable timeout has ended. */
@@ -194,14 +214,14 @@ export class SchedulingQueue {
     for (const heap of [this.#backoff, this.#errorBackoff]) {
       for (let first = heap.peek(); first !== undefined && first.backoffUntilMs <= nowMs; first = heap.peek()) {
         heap.delete(first);
-        this.#activate(first, nowMs);
+        this.#activate(first, nowMs, 'BackoffComplete');
       }
     }
     // The set is in order of insertion, so stop at the first pod that has not timed out.
     for (const queued of this.#unschedulable) {
       // This is the sum of `nextMoveMs`. A difference could round the other way, and virtual time would then stand still.
       if (nowMs < queued.sinceMs + this.#limits.unschedulableMsMax) break;
-      this.#requeue(queued, nowMs);
+      this.#requeue(queued, nowMs, 'UnschedulableTimeout');
     }
   }
 
@@ -220,6 +240,14 @@ export class SchedulingQueue {
     const backoff = this.#backoff.size + this.#errorBackoff.size;
     const gated = this.#gated.size;
     return { active: this.#active.size, backoff, unschedulable: this.#unschedulable.size - gated, gated };
+  }
+
+  /** The refusals of the pods that have not been tried again since. */
+  refusals(): readonly PodRefusal[] {
+    const waiting = [...this.#pods.values()].filter(({ state }) => state !== 'in-flight');
+    return waiting.flatMap(({ refusedBy, info }) =>
+      [...refusedBy].map((plugin) => ({ plugin, profile: info.schedulerName })),
+    );
   }
 
   /** @returns false if the pod was deleted or replaced meanwhile */
@@ -244,19 +272,21 @@ export class SchedulingQueue {
     return false;
   }
 
-  #requeue(queued: QueuedPod, nowMs: number): void {
+  #requeue(queued: QueuedPod, nowMs: number, event: string): void {
     if (queued.state !== 'unschedulable') return;
     this.#unschedulable.delete(queued);
     this.#gated.delete(queued);
     if (queued.backoffUntilMs <= nowMs) {
-      this.#activate(queued, nowMs);
+      this.#activate(queued, nowMs, event);
       return;
     }
     queued.state = 'backoff';
     this.#backoff.push(queued);
+    this.#onIncoming('backoff', event);
   }
 
-  #activate(queued: QueuedPod, nowMs: number): void {
+  #activate(queued: QueuedPod, nowMs: number, event: string): void {
+    this.#onIncoming('active', event);
     queued.state = 'active';
     queued.sinceMs = nowMs;
     this.#active.push(queued);

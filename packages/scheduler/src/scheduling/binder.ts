@@ -74,15 +74,22 @@ export class Binder {
     const { info } = queued;
     const { nodeName } = attempt;
     const plan = this.#planOf(info, attempt);
+    let point: 'PreBind' | 'Bind' = 'PreBind';
+    const onPoint = metrics.timePoints(info.schedulerName);
     try {
       const reporting = failures.withdraw(info.key);
       if (reporting !== undefined) await reporting;
       if (reservations.length > 0) await this.#nominate(info, nodeName, signal);
-      for (const reservation of reservations) await runPreBind(reservation, signal);
+      for (const reservation of reservations) await runPreBind(reservation, metrics, signal);
+      onPoint(point, 'Success');
+      point = 'Bind';
       const resourceVersion = (await this.#create(queued, nodeName, signal)).metadata?.resourceVersion;
+      onPoint(point, 'Success');
       logPlan(logger, { ...plan, actions: [{ verb: 'bind', key: `pods/${info.key}`, resourceVersion }] });
     } catch (error) {
+      onPoint(point, 'Error');
       cluster.forget(info);
+      onPoint('Unreserve', 'Success');
       if (signal.aborted) return;
       // A pod that was deleted or bound meanwhile is routine.
       const level = isNotFound(error) || isConflict(error) ? 'debug' : 'warn';
@@ -117,7 +124,8 @@ export class Binder {
     try {
       await client.patch(resources.pods, pod.metadata.name, patch, options);
     } catch (error) {
-      if (!signal.aborted) logger.warn({ err: error, pod: key }, 'cannot set the nominated node of a pod');
+      if (signal.aborted) return;
+      logger.warn({ err: error, pod: key }, 'Failed to update the nominated node name in the binding cycle');
     }
   }
 
@@ -146,7 +154,10 @@ export class Binder {
       return true;
     } catch (error) {
       if (!extender.isIgnorable || signal.aborted) throw error;
-      logger.warn({ err: error, extender: extender.name }, 'skipping an ignorable extender that failed to bind');
+      logger.warn(
+        { err: error, extender: extender.name },
+        'Skipping extender in bind as it returned error and has ignorable flag set',
+      );
       return false;
     }
   }
@@ -200,10 +211,11 @@ export function isRejection(error: unknown): boolean {
   return error instanceof StatusError && error.code < 500;
 }
 
-async function runPreBind(reservation: Reservation, signal: AbortSignal): Promise<void> {
+async function runPreBind(reservation: Reservation, metrics: SchedulerMetrics, signal: AbortSignal): Promise<void> {
   try {
     await reservation.preBind(signal);
   } catch (error) {
+    if (reservation.plugin === 'VolumeBinding') metrics.volumeBindingFailed();
     throw new Error(`running PreBind plugin "${reservation.plugin}": ${messageOf(error)}`, { cause: error });
   }
 }

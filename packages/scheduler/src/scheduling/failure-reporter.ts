@@ -130,8 +130,7 @@ export class FailureReporter {
       });
     } catch (error) {
       // The next attempt reports again, and a deleted pod needs no report.
-      if (!isNotFound(error) && !signal.aborted)
-        logger.warn({ err: error, pod: info.key }, 'cannot update the PodScheduled condition');
+      if (!isNotFound(error) && !signal.aborted) logger.warn({ err: error, pod: info.key }, 'Error updating pod');
     }
   }
 }

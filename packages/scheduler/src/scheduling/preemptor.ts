@@ -23,6 +23,7 @@ import {
 } from '../framework/preemption.ts';
 import type { SchedulingQueue } from '../queue/scheduling-queue.ts';
 import { podReference } from './failure-reporter.ts';
+import type { SchedulerMetrics } from './scheduler-metrics.ts';
 
 export interface PreemptorOptions {
   readonly client: ApiClient;
@@ -31,6 +32,7 @@ export interface PreemptorOptions {
   readonly budgets: Informer<Stored<PodDisruptionBudget>>;
   /** By scheduler name. */
   readonly events: ReadonlyMap<string, SeriesRecorder>;
+  readonly metrics: SchedulerMetrics;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -69,7 +71,7 @@ export class Preemptor {
         if (!extender.isIgnorable) throw error;
         this.#options.logger.warn(
           { err: error, extender: extender.name },
-          'skipping an ignorable extender that failed during preemption',
+          'Skipped extender as it returned error and has ignorable flag set',
         );
       }
     }
@@ -77,9 +79,10 @@ export class Preemptor {
   }
 
   #find(pod: PodInfo, refused: Refused, profile: Profile): ReturnType<typeof findCandidates> | undefined {
-    const { cluster, random } = this.#options;
+    const { cluster, random, metrics } = this.#options;
     const { filters, preemption: limits } = profile;
     if (limits === undefined) return undefined;
+    metrics.preemptionTried();
     return findCandidates({
       pod,
       refused,
@@ -94,7 +97,8 @@ export class Preemptor {
 
   #begin(pod: PodInfo, plan: Preemption): Preemption {
     if (plan.kind === 'none') return plan;
-    const { cluster, scope } = this.#options;
+    const { cluster, scope, metrics } = this.#options;
+    metrics.preempted(plan.victims.length);
     cluster.nominations.set(pod, plan.nodeName);
     scope.run('preempt', (signal) => this.#evict(pod, plan, signal));
     return plan;
@@ -114,7 +118,7 @@ export class Preemptor {
         if (await this.#evictOne(pod, victim, plan.nodeName, signal)) evicted.push(victim);
     } catch (error) {
       if (signal.aborted) return;
-      logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, 'preemption failed, will retry');
+      logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, 'Error occurred during async preemption');
       cluster.nominations.delete(pod.key);
       queue.retry(pod.key, clock.monotonicMs());
     }

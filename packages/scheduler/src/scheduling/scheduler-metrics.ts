@@ -1,4 +1,16 @@
-import { exponentialBuckets, type Metrics, metricAtScrape } from '@wherry/daemon';
+import {
+  type Clock,
+  exponentialBuckets,
+  type Metrics,
+  metricAtScrape,
+  QuickCounter,
+  QuickHistogram,
+  seriesOfCounts,
+} from '@wherry/daemon';
+import { getOrInsert } from '@wherry/formats';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { OnPoint } from '../framework/cycle.ts';
+import type { OnIncoming } from '../queue/scheduling-queue.ts';
 
 /** The scheduler's metrics under upstream's names. */
 export interface SchedulerMetrics {
@@ -9,15 +21,22 @@ export interface SchedulerMetrics {
   /** From the pod's arrival in the queue to its binding. */
   bound(waitedMs: number, attempts: number): void;
   leading(isLeader: boolean): void;
+  /** Times extension points. Each begins where the one before it has ended, and the first one now. */
+  timePoints(profile: string): OnPoint;
+  readonly incoming: OnIncoming;
+  preemptionTried(): void;
+  preempted(victims: number): void;
+  volumeBindingFailed(): void;
 }
 
 const ATTEMPT_BUCKETS = exponentialBuckets(0.001, 2, 15);
 const SLI_BUCKETS = exponentialBuckets(0.01, 2, 20);
 
-/** @param pendingPods by queue; read at each scrape */
+/** @param cluster read at each scrape */
 export function createSchedulerMetrics(
   metrics: Metrics,
-  pendingPods: () => Readonly<Record<string, number>>,
+  clock: Clock,
+  cluster: () => Pick<Cluster, 'pendingPods' | 'refusals'>,
 ): SchedulerMetrics {
   const attempts = metrics.counter(
     'scheduler_schedule_attempts_total',
@@ -42,7 +61,35 @@ export function createSchedulerMetrics(
     ['attempts'],
   );
   metricAtScrape(metrics, 'gauge', 'scheduler_pending_pods', 'Number of pending pods, by the queue type', () =>
-    Object.entries(pendingPods()).map(([queue, value]) => ({ labels: { queue }, value })),
+    Object.entries(cluster().pendingPods()).map(([queue, value]) => ({ labels: { queue }, value })),
+  );
+  metricAtScrape(
+    metrics,
+    'gauge',
+    'scheduler_unschedulable_pods',
+    'Pending pods, by the plugin that refuses them',
+    () => seriesOfCounts(cluster().refusals()),
+  );
+  const attemptsOfPod = metrics.histogram(
+    'scheduler_pod_scheduling_attempts',
+    'Attempts until a pod was bound',
+    exponentialBuckets(1, 2, 5),
+  );
+  const preemptions = metrics.counter('scheduler_preemption_attempts_total', 'Attempts to make room for a pod');
+  const victims = metrics.histogram(
+    'scheduler_preemption_victims',
+    'Pods chosen for one preemption',
+    exponentialBuckets(1, 2, 7),
+  );
+  const volumeErrors = metrics.counter(
+    'scheduler_volume_scheduling_stage_error_total',
+    "Failures to get a pod's volumes",
+    ['operation'],
+  );
+  const incoming = new QuickCounter(
+    metrics.registry,
+    'scheduler_queue_incoming_pods_total',
+    'Pods that entered a queue, by the cause',
   );
   const leader = metrics.gauge(
     'leader_election_master_status',
@@ -55,7 +102,34 @@ export function createSchedulerMetrics(
       attempts.inc({ result, profile });
       duration.observe({ result, profile }, durationMs / 1000);
     },
-    bound: (waitedMs, tries) => sli.observe({ attempts: tries > 15 ? '15+' : `${tries}` }, waitedMs / 1000),
+    bound(waitedMs, tries) {
+      sli.observe({ attempts: tries > 15 ? '15+' : `${tries}` }, waitedMs / 1000);
+      attemptsOfPod.observe(tries);
+    },
+    timePoints: pointTimer(metrics, clock),
+    incoming: (queue, event) => incoming.labels({ queue, event }).inc(),
+    preemptionTried: () => preemptions.inc(),
+    preempted: (count) => victims.observe(count),
+    volumeBindingFailed: () => volumeErrors.inc({ operation: 'bind' }),
     leading: (isLeader) => leader.set({ name: 'kube-scheduler' }, isLeader ? 1 : 0),
+  };
+}
+
+function pointTimer({ registry }: Metrics, clock: Clock): SchedulerMetrics['timePoints'] {
+  const durations = new QuickHistogram(
+    registry,
+    'scheduler_framework_extension_point_duration_seconds',
+    'Time that all plugins of an extension point take for a pod',
+    exponentialBuckets(0.0001, 2, 12),
+  );
+  const series = new Map<string, ReturnType<QuickHistogram['labels']>>();
+  return (profile) => {
+    let startMs = clock.monotonicMs();
+    return (point, status) => {
+      const endMs = clock.monotonicMs();
+      const create = () => durations.labels({ extension_point: point, profile, status });
+      getOrInsert(series, `${point} ${status} ${profile}`, create).observe((endMs - startMs) / 1000);
+      startMs = endMs;
+    };
   };
 }

@@ -112,7 +112,7 @@ describe('Scheduler', () => {
     const events = new Map([[component, new SeriesRecorder({ client, clock, logger, scope, component })]]);
     const failures = new FailureReporter({ client, events, clock, logger, scope });
     registered = createMetrics();
-    const metrics = createSchedulerMetrics(registered, () => cluster.pendingPods());
+    const metrics = createSchedulerMetrics(registered, clock, () => cluster);
     const cluster = new Cluster({
       queue,
       listers: { namespaceLabels: () => undefined, workloadSelector: () => undefined, storage: storageOf() },
@@ -127,7 +127,7 @@ describe('Scheduler', () => {
     const cycles = new Map([[component, new SchedulingCycle(defaultProfile, () => 0)]]);
     const budgets = new InformerCache<PodDisruptionBudget>({}, (object) => object);
     const random = seededRandom(1);
-    const preemptor = new Preemptor({ client, cluster, queue, budgets, events, clock, random, logger, scope });
+    const preemptor = new Preemptor({ client, cluster, queue, budgets, events, metrics, clock, random, logger, scope });
     attempts = new AttemptLog();
     reserve = () => undefined;
     const scheduler = new Scheduler({

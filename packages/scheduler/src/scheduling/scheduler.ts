@@ -132,7 +132,8 @@ export class Scheduler {
 
   #schedule(state: CycleState, scope: Scope): void {
     const { info } = state.queued;
-    const attempt = state.cycle.attempt(info, this.#options.cluster, this.#checkAt(state));
+    const { cluster, metrics } = this.#options;
+    const attempt = state.cycle.attempt(info, cluster, this.#checkAt(state), metrics.timePoints(info.schedulerName));
     if (attempt.kind === 'placed') {
       this.#place(state, attempt, scope);
       return;
@@ -142,7 +143,7 @@ export class Scheduler {
 
   /** Schedules with extenders. The loop waits for them, because the next decision depends on this one. */
   async #scheduleWithExtenders(state: CycleState, extenders: readonly Extender[], scope: Scope): Promise<void> {
-    const { cluster, preemptor, queue, clock, logger } = this.#options;
+    const { cluster, preemptor, queue, metrics, clock, logger } = this.#options;
     const { queued, cycle } = state;
     const { info } = queued;
     const { signal } = scope;
@@ -150,7 +151,7 @@ export class Scheduler {
 
     try {
       const attempt = await attemptWithExtenders(
-        { extenders, cycle, view: cluster, logger },
+        { extenders, cycle, view: cluster, logger, onPoint: metrics.timePoints(info.schedulerName) },
         info,
         this.#checkAt(state),
         signal,
@@ -172,7 +173,8 @@ export class Scheduler {
   }
 
   #fail({ queued, startMs }: CycleState, message: string): void {
-    const { queue, failures, metrics, clock } = this.#options;
+    const { queue, failures, metrics, clock, logger } = this.#options;
+    logger.warn({ err: message, pod: queued.info.key }, 'Error scheduling pod; retrying');
     queue.failed(queued, clock.monotonicMs());
     metrics.attempted(queued.info.schedulerName, 'error', clock.monotonicMs() - startMs);
     failures.report(queued.info, 'SchedulerError', message, []);
@@ -190,11 +192,13 @@ export class Scheduler {
     metrics.evaluated(clock.monotonicMs() - startMs);
 
     const { profile } = state.cycle;
+    const onPoint = metrics.timePoints(profile.schedulerName);
     const reservations = [
       this.#options.reserve(queued.info, attempt.nodeName, profile),
       profile.devices && claims?.reserve(queued.info, cluster.table.nodes[attempt.row], profile.devices),
     ].filter((reservation) => reservation !== undefined);
     cluster.assume(queued.info, attempt.nodeName);
+    onPoint('Reserve', 'Success');
 
     // Provisioning can take minutes, so pods that wait for volumes do not use a binding slot.
     const slots = reservations.every(({ isQuick }) => isQuick) ? 1 : 0;
@@ -224,7 +228,9 @@ export class Scheduler {
 
     metrics.attempted(info.schedulerName, 'unschedulable', clock.monotonicMs() - state.startMs);
     queue.refused(queued, attempt.plugins, clock.monotonicMs());
+    const onPoint = metrics.timePoints(info.schedulerName);
     const preemption = preempt();
+    onPoint('PostFilter', preemption?.kind === 'evict' ? 'Success' : 'Unschedulable');
     const { devices } = state.cycle.profile;
     const ofClaims = devices && attempt.preFilterMessage === undefined ? claims?.deallocate(info, devices) : undefined;
     const ofPreemption = preemption?.kind === 'none' ? preemption.message : undefined;

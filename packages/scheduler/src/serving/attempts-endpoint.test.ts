@@ -23,7 +23,7 @@ beforeEach(async () => {
     authenticate: async (token) => (token === 'good' ? { name: 'ann', groups: [] } : undefined),
     refuseCaller: async (caller) => (caller ? undefined : { code: 401, message: 'Unauthorized' }),
   };
-  server = createServer(attemptsEndpoint(log, access));
+  server = createServer(attemptsEndpoint(log, access, undefined, () => [pod('p', { requests: { cpu: '250m' } })]));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
 });
 afterEach(() => new Promise((resolve) => server.close(resolve)));
@@ -45,6 +45,15 @@ it('serves the latest attempts to authorized callers', async () => {
     refusals: [{ node: 'b', plugin: 'NodeUnschedulable' }],
     scores: { nodes: ['a', 'c'], plugins: [{ name: 'NodeResourcesFit', weight: 1 }] },
   });
+});
+
+it("serves the pods' requests to authorized callers", async () => {
+  expect((await get('/metrics/resources', 'bad')).status).toBe(401);
+  const url = `http://127.0.0.1:${server.address().port}/metrics/resources`;
+  const text = await (await fetch(url, { headers: { authorization: 'Bearer good' } })).text();
+  expect(text).toMatch(
+    /^kube_pod_resource_request\{namespace="default",pod="p",.*resource="cpu",unit="cores"\} 0.25$/m,
+  );
 });
 
 it('drops the oldest attempts', async () =>
