@@ -2,7 +2,7 @@
 // Upstream: k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go.
 
 import { type FrontProxy, isIdentityHeader } from '@wherry/client';
-import type { Logger } from '@wherry/daemon';
+import { inGoWording, type Logger } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { UserInfo } from '../auth/user.ts';
 import { textResponse } from '../codecs/respond.ts';
@@ -34,10 +34,20 @@ export class ExtensionProxy {
     return this.#options.servers.at(path);
   }
 
-  async serve(server: ExtensionServer, request: ApiRequest, user: UserInfo, signal: AbortSignal): Promise<ApiResponse> {
+  /** @param onUnavailable called if the request is refused because the APIService is unavailable */
+  async serve(
+    server: ExtensionServer,
+    request: ApiRequest,
+    user: UserInfo,
+    signal: AbortSignal,
+    onUnavailable: () => void,
+  ): Promise<ApiResponse> {
     const { servers, client, frontProxy, logger } = this.#options;
     const address = server.isAvailable ? client.pick(servers.addresses(server)) : undefined;
-    if (address === undefined) return textResponse(503, 'service unavailable\n');
+    if (address === undefined) {
+      onUnavailable();
+      return textResponse(503, 'service unavailable\n');
+    }
     const path = `${request.path}${request.query === '' ? '' : `?${request.query}`}`;
     // The server trusts these headers from us, so the client's own are sent with no values, which omits them.
     const claimed = [...request.headerNames()].filter((name) => frontProxy && isIdentityHeader(name, frontProxy));
@@ -68,7 +78,7 @@ export class ExtensionProxy {
       return proxiedResponse(response, {});
     } catch (error) {
       logger.warn({ err: error, apiService: server.name }, 'request to an extension API server failed');
-      return textResponse(503, `error trying to reach service: ${messageOf(error)}\n`);
+      return textResponse(503, `error trying to reach service: ${inGoWording(messageOf(error))}\n`);
     }
   }
 }

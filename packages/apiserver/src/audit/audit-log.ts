@@ -1,8 +1,10 @@
 import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, renameSync, unlinkSync, writeSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Clock, Logger } from '@wherry/daemon';
+import { describeError } from '@wherry/formats';
 import type { AuditSink } from './auditor.ts';
 import { backupName, expiredBackups, type Retention } from './backups.ts';
+import { logLostEvents } from './lost-events.ts';
 
 const STANDARD_OUTPUT = 1;
 
@@ -25,7 +27,8 @@ export class AuditLog implements AuditSink {
   readonly #options: AuditLogOptions;
   #file: number;
   #sizeBytes: number;
-  #failing = false;
+  /** A write was cut short, so the file ends within a line. */
+  #isWithinLine = false;
   #isClosed = false;
 
   /** @throws when the file cannot be opened */
@@ -39,16 +42,29 @@ export class AuditLog implements AuditSink {
   write(event: object): undefined {
     // A watch may end later than the log.
     if (this.#isClosed) return;
+    const { logger, maxBytes, onLost } = this.#options;
     try {
-      this.#sizeBytes += writeSync(this.#file, `${JSON.stringify(event)}\n`);
-      if (this.#sizeBytes > this.#options.maxBytes && this.#isFile) this.#rotate();
-      this.#failing = false;
+      this.#writeLine(JSON.stringify(event));
     } catch (error) {
-      this.#options.onLost();
-      // As upstream, requests continue. Logged once, because a full disk fails every write.
-      if (!this.#failing)
-        this.#options.logger.error({ err: error }, "Error in audit plugin 'log': audit events cannot be written");
-      this.#failing = true;
+      // As upstream, requests continue.
+      onLost();
+      logLostEvents(logger, 'log', describeError(error), [event]);
+    }
+    try {
+      if (this.#sizeBytes > maxBytes && this.#isFile) this.#rotate();
+    } catch (error) {
+      logger.warn({ err: error }, 'cannot rotate the audit log');
+    }
+  }
+
+  /** A disk that fills up takes a part of the bytes, and only the next write fails. */
+  #writeLine(text: string): void {
+    const line = Buffer.from(this.#isWithinLine ? `\n${text}\n` : `${text}\n`);
+    for (let offset = 0; offset < line.length; ) {
+      const written = writeSync(this.#file, line, offset);
+      offset += written;
+      this.#sizeBytes += written;
+      this.#isWithinLine = offset < line.length;
     }
   }
 
@@ -81,6 +97,7 @@ export class AuditLog implements AuditSink {
     closeSync(this.#file);
     this.#file = next;
     this.#sizeBytes = 0;
+    this.#isWithinLine = false;
     this.#deleteOldBackups();
   }
 

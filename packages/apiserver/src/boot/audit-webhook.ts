@@ -11,7 +11,7 @@ export function startAuditWebhook(
   kubeconfig: string,
   flags: ApiserverFlags,
   { clock, logger, scope }: LoginHost,
-  onLost: (count: number) => void,
+  onLost: (count: number, plugin: string) => void,
 ): AuditSink {
   const rate = flags['audit-webhook-batch-throttle-qps'];
   const throttle = { perSecond: Number(rate), burst: flags['audit-webhook-batch-throttle-burst'] };

@@ -1,6 +1,7 @@
 import { fileWarnings } from '@wherry/client';
 import { explained } from '@wherry/formats';
 import { Auditor, type AuditSink } from '../audit/auditor.ts';
+import { logLostEvents } from '../audit/lost-events.ts';
 import { parseAuditPolicy } from '../audit/policy-file.ts';
 import { truncateEvent } from '../audit/truncate.ts';
 import type { ApiserverFlags } from './flags.ts';
@@ -55,7 +56,7 @@ export async function startAudit(
           },
         });
   scope.onClose(() => log?.close());
-  const onLost = (count: number) => errors.inc({ plugin: 'webhook' }, count);
+  const onLost = (count: number, plugin: string) => errors.inc({ plugin }, count);
   const webhook = kubeconfig
     ? (await platform.load.auditWebhook()).startAuditWebhook(kubeconfig, flags, host, onLost)
     : undefined;
@@ -67,7 +68,7 @@ export async function startAudit(
       return;
     }
     errors.inc({ plugin: 'truncate' });
-    logger.warn({ eventBytesMax }, 'an audit event is dropped: it is too large even after truncating');
+    logLostEvents(logger, 'truncate', 'event is too large even after truncating', [event]);
   };
   const sink: AuditSink = {
     write: (event) => {

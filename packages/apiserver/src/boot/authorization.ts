@@ -26,6 +26,7 @@ export async function startAuthorization(flags: ApiserverFlags, host: LoginHost)
         (mode) => getOrInsert(built, mode, () => builtIn(mode)),
         host.clock,
         host.logger,
+        host.metrics,
       );
       chain.configure(entries);
       file?.follow((next) => {
@@ -48,6 +49,7 @@ function entryOfMode(mode: string, flags: ApiserverFlags): AuthorizerEntry {
     timeoutMs: WEBHOOK_TIMEOUT_MS,
     authorizedTtlMs: flags['authorization-webhook-cache-authorized-ttl'],
     unauthorizedTtlMs: flags['authorization-webhook-cache-unauthorized-ttl'],
+    name: 'default',
     onFailure: 'noOpinion',
     conditions: [],
   };

@@ -82,7 +82,7 @@ async function setAvailability(
   if (hasCondition(service, availability)) return;
   if (availability.status === 'False') {
     const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
-    server.registry.logger.warn({ err }, 'an APIService is unavailable');
+    server.registry.logger.warn({ err }, 'Unhandled Error');
   }
   await changeIfPresent(server, resources.apiservices, service.metadata.name, (existing) => {
     if (hasCondition(existing, availability)) return undefined;

@@ -8,6 +8,10 @@ import { DURATION_BUCKETS } from '../storage/metered-storage.ts';
 import { type CountedResponse, counted } from './counted-response.ts';
 import { labelsOf, type RequestLabels } from './request-labels.ts';
 
+/** Requests for further resources of extension API servers are counted without that label. */
+const AGGREGATED_RESOURCES_MAX = 100;
+const RESOURCE_CHARACTERS_MAX = 127;
+
 const SLI_BUCKETS = DURATION_BUCKETS.slice(2);
 const SIZE_BUCKETS = [1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9] as const;
 /** Response sizes are observed for reads only. */
@@ -50,6 +54,7 @@ export class RequestMetrics {
   readonly #sizes;
   readonly #longRunning;
   readonly #terminations;
+  readonly #aggregatedResources = new Set<string>();
   readonly #deprecated;
   readonly #inflight = { readOnly: 0, mutating: 0 };
   readonly #series = new Map<string, Series>();
@@ -150,6 +155,15 @@ export class RequestMetrics {
   /** Counts a request that the server rejected or timed out to protect itself. */
   terminated(info: RequestInfo, request: ApiRequest, code: number): void {
     this.#terminations.inc({ ...labelsOf(info, request), code });
+  }
+
+  /** Counts a request for an APIService that is unavailable. Its resources are unknown here, so clients can invent some. */
+  unavailable(info: RequestInfo, request: ApiRequest): void {
+    const resource = `${info.resource}/${info.subresource}`;
+    const known = this.#aggregatedResources;
+    if (known.size < AGGREGATED_RESOURCES_MAX && resource.length <= RESOURCE_CHARACTERS_MAX) known.add(resource);
+    const shown = known.has(resource) ? info : { ...info, resource: '', subresource: '' };
+    this.#terminations.inc({ ...labelsOf(shown, request), component: 'aggregator', code: 503 });
   }
 
   #count(series: Series, observed: ObservedRequest, { response, sizeBytes }: CountedResponse): void {

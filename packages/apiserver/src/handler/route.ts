@@ -34,7 +34,9 @@ async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   const { extensions, routes, metrics, kinds, clock } = server;
   const { request, info, timeoutMs } = call;
   const extensionServer = extensions.serverOf(info.path);
-  if (extensionServer !== undefined) return extensions.serve(extensionServer, request, call.user, call.signal);
+  if (extensionServer !== undefined) {
+    return extensions.serve(extensionServer, request, call.user, call.signal, () => metrics.unavailable(info, request));
+  }
   if (!info.isResourceRequest) {
     const answer = await routes.answer(request, call.query);
     return answer ?? plainNotFound();

@@ -3,6 +3,7 @@
 import type { Clock, Logger, Timer } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { AuditSink } from '../audit/auditor.ts';
+import { logLostEvents } from '../audit/lost-events.ts';
 import { truncateEvent } from '../audit/truncate.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
 
@@ -23,7 +24,7 @@ export interface AuditWebhookOptions {
   readonly backoffMs: number;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly onLost: (count: number) => void;
+  readonly onLost: (count: number, plugin: string) => void;
 }
 
 /** The webhook backend. In batch mode one batch is under way at a time, and new events are dropped if the buffer is full. */
@@ -38,7 +39,6 @@ export class AuditWebhook implements AuditSink {
   #sending: Promise<void> | undefined;
   /** When the throttle will have its whole burst again. */
   #restedAtMs = Number.NEGATIVE_INFINITY;
-  #isFailing = false;
 
   constructor(options: AuditWebhookOptions) {
     this.#options = options;
@@ -47,10 +47,10 @@ export class AuditWebhook implements AuditSink {
   write(event: object): Promise<boolean> | undefined {
     const { mode, bufferEventsMax } = this.#options;
     const text = this.#encode(event);
-    if (text === undefined) return this.#lose(1, 'event is too large even after truncating');
+    if (text === undefined) return this.#lose('truncate', [event], 'event is too large even after truncating');
     if (mode !== 'batch') return this.#post([text]).then((isSent) => isSent || mode !== 'blocking-strict');
     if (this.#buffer.length >= bufferEventsMax || this.#characters + text.length > BUFFER_CHARACTERS_MAX)
-      return this.#lose(1, 'audit buffer queue blocked');
+      return this.#lose('buffered', [event], 'audit buffer queue blocked');
     this.#buffer.push(text);
     this.#characters += text.length;
     this.#schedule();
@@ -123,10 +123,10 @@ export class AuditWebhook implements AuditSink {
     const body = `{"kind":"EventList","apiVersion":"audit.k8s.io/v1","metadata":{},"items":[${events.join(',')}]}`;
     try {
       await endpoint.post(body, { backoffMs, isDelivery: true, signal: this.#closing.signal });
-      this.#isFailing = false;
       return true;
     } catch (error) {
-      this.#lose(events.length, messageOf(error));
+      const lost = events.map((text) => JSON.parse(text));
+      this.#lose('webhook', lost, messageOf(error));
       return false;
     }
   }
@@ -138,11 +138,10 @@ export class AuditWebhook implements AuditSink {
     return kept && JSON.stringify(kept);
   }
 
-  /** Logged once until a batch arrives again, because a webhook that is down loses every event. */
-  #lose(count: number, reason: string): undefined {
-    this.#options.onLost(count);
-    if (!this.#isFailing) this.#options.logger.warn({ reason }, 'audit events for the webhook are lost');
-    this.#isFailing = true;
+  /** @param plugin the one of upstream's backends that would lose them */
+  #lose(plugin: string, events: readonly object[], reason: string): undefined {
+    this.#options.onLost(events.length, plugin);
+    logLostEvents(this.#options.logger, plugin, reason, events);
     return undefined;
   }
 }

@@ -31,6 +31,8 @@ const fileShape = {
 } as const;
 
 export interface WebhookSettings {
+  /** Labels its metrics. */
+  readonly name: string;
   readonly kubeconfig: string;
   /** The flag or the field that names the kubeconfig, for messages. */
   readonly namedBy: string;
@@ -77,7 +79,7 @@ export function readAuthorizationConfiguration(source: Source, file: string): re
     const problems = dns1123Subdomain(name).join(', ');
     if (name === '') errors.push(required(`${path}.name`));
     else if (problems) errors.push(invalidValue(`${path}.name`, name, `authorizer name is invalid: ${problems}`));
-    if (type === 'Webhook' && webhook !== undefined) return readWebhook(webhook, file, path, errors);
+    if (type === 'Webhook' && webhook !== undefined) return { name, ...readWebhook(webhook, file, path, errors) };
     if (type === 'Webhook') errors.push(required(`${path}.webhook`, 'required when type=Webhook'));
     else if (webhook)
       errors.push(invalidValue(`${path}.webhook`, 'non-null', 'may only be specified when type=Webhook'));
@@ -100,7 +102,7 @@ function readWebhook(
   file: string,
   path: string,
   errors: FieldError[],
-): WebhookSettings {
+): Omit<WebhookSettings, 'name'> {
   const { subjectAccessReviewVersion: version = '', connectionInfo = {}, matchConditions = [] } = webhook;
   const duration = (field: 'timeout' | 'authorizedTTL' | 'unauthorizedTTL', defaultMs: number): number => {
     const text = webhook[field] ?? '0';

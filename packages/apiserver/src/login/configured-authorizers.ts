@@ -1,8 +1,9 @@
-import type { Clock, Logger } from '@wherry/daemon';
+import type { Clock, Logger, Metrics } from '@wherry/daemon';
 import { type AuthorizationAttributes, type Authorizer, AuthorizerChain, type Decision } from '../auth/authorizer.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { AuthorizerEntry } from './authorization-configuration.ts';
+import { authorizerMetrics, type ObserveEvaluation } from './authorizer-metrics.ts';
 import { type AskWebhook, webhookAuthorizer } from './webhook-authorizer.ts';
 
 /** Thrown through the caller's code, up to `retryUntilWebhooksAnswer`, when a webhook has yet to answer. */
@@ -30,10 +31,12 @@ export class ConfiguredAuthorizers implements Authorizer {
   readonly #builtIn: (mode: string) => Authorizer;
   readonly #clock: Clock;
   readonly #logger: Logger;
+  readonly #observe: ObserveEvaluation;
   #chain = new AuthorizerChain([]);
   #attempt: Attempt | undefined;
 
-  constructor(builtIn: (mode: string) => Authorizer, clock: Clock, logger: Logger) {
+  constructor(builtIn: (mode: string) => Authorizer, clock: Clock, logger: Logger, metrics: Metrics) {
+    this.#observe = authorizerMetrics(metrics);
     this.#builtIn = builtIn;
     this.#clock = clock;
     this.#logger = logger;
@@ -44,7 +47,7 @@ export class ConfiguredAuthorizers implements Authorizer {
     const authorizers = entries.map((entry, index) =>
       typeof entry === 'string'
         ? this.#builtIn(entry)
-        : this.#interrupting(webhookAuthorizer(entry, this.#clock, this.#logger), index),
+        : this.#interrupting(webhookAuthorizer(entry, this.#clock, this.#logger, this.#observe), index),
     );
     this.#chain = new AuthorizerChain([superuserAuthorizer, ...authorizers]);
   }

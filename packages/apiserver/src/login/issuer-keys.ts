@@ -30,6 +30,11 @@ export class IssuerKeys {
     this.#discovery = this.#endpoint(issuer.discoveryUrl);
   }
 
+  /** Whether the issuer's discovery document has been read. */
+  get isInitialized(): boolean {
+    return this.#keySet !== undefined;
+  }
+
   /** @throws Error with the reason, unless one of the keys signed the token */
   async verify(token: string, keyId: string | undefined, algorithm: string): Promise<void> {
     if (await this.#isSigned(token, keyId, algorithm)) return;
@@ -62,7 +67,7 @@ export class IssuerKeys {
     } catch (error) {
       const reason = messageOf(error);
       const step = this.#keySet === undefined ? 'initializing plugin' : "cannot fetch an issuer's keys";
-      if (reason !== this.#problem) logger.warn({ issuer: this.#issuer.url, reason }, `oidc authenticator: ${step}`);
+      logger.warn({ issuer: this.#issuer.url, err: reason }, `oidc authenticator: ${step}`);
       this.#problem = reason;
     }
   }

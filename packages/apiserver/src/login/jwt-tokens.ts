@@ -1,8 +1,9 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/oidc/oidc.go, and github.com/coreos/go-oidc, verify.go.
 
+import { createHash } from 'node:crypto';
 import { quote } from '@wherry/api';
 import { authenticated } from '@wherry/client';
-import type { Host } from '@wherry/daemon';
+import { type Host, pause } from '@wherry/daemon';
 import { isObject, messageOf } from '@wherry/formats';
 import { decodeJwt, decodeProtectedHeader } from 'jose';
 import { claimTypeProblem, idTokenClaimTypes } from '../auth/claim-types.ts';
@@ -13,22 +14,46 @@ import { IssuerKeys } from './issuer-keys.ts';
 
 export const SIGNING_ALGORITHMS = ['ES256', 'ES384', 'ES512', 'PS256', 'PS384', 'PS512', 'RS256', 'RS384', 'RS512'];
 const NOT_BEFORE_LEEWAY_MS = 60_000;
+const INITIALIZE_EVERY_MS = 10_000;
+const LATENCY_BUCKETS = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 /** Its tokens may name their issuer without the scheme. */
 const GOOGLE = 'accounts.google.com';
 
-type JwtHost = Pick<Host, 'clock' | 'logger'>;
+type JwtHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
+
+interface KnownIssuer {
+  readonly issuer: JwtIssuer;
+  readonly keys: IssuerKeys;
+}
 
 /** Authenticates the JWTs of external issuers. Nothing is cached but the keys, so a token ends exactly at `exp`. */
 export class JwtTokens {
   readonly #algorithms: readonly string[];
   readonly #apiAudiences: readonly string[];
   readonly #host: JwtHost;
-  #issuers: ReadonlyMap<unknown, { readonly issuer: JwtIssuer; readonly keys: IssuerKeys }> = new Map();
+  readonly #latency: ReturnType<JwtHost['metrics']['histogram']>;
+  #issuers: ReadonlyMap<unknown, KnownIssuer> = new Map();
 
   constructor(algorithms: readonly string[], apiAudiences: readonly string[], host: JwtHost) {
     this.#algorithms = algorithms;
     this.#apiAudiences = apiAudiences;
     this.#host = host;
+    this.#latency = host.metrics.histogram(
+      'apiserver_authentication_jwt_authenticator_latency_seconds',
+      'Time to check a token of a known issuer',
+      LATENCY_BUCKETS,
+      ['result', 'jwt_issuer_hash'],
+    );
+    host.scope.run('initialize issuers', (signal) => this.#keepInitializing(signal));
+  }
+
+  /** Asks an issuer until it answers, so the end of the log always tells why its tokens are refused. */
+  async #keepInitializing(signal: AbortSignal): Promise<void> {
+    while (await pause(this.#host.clock, INITIALIZE_EVERY_MS, signal)) {
+      for (const { keys } of this.#issuers.values()) {
+        if (!keys.isInitialized) void keys.refresh();
+      }
+    }
   }
 
   /** Replaces the issuers. One whose address and CA are unchanged keeps its keys, since it may be down. */
@@ -51,6 +76,16 @@ export class JwtTokens {
     // The user is valid for this API server only, whatever the token's own audience.
     const audiences = wanted.filter((audience) => this.#apiAudiences.includes(audience));
     if (found === undefined || audiences.length === 0) return { kind: 'foreign' };
+    const { clock } = this.#host;
+    const startMs = clock.monotonicMs();
+    const checked = await this.#check(found, token, claims, audiences);
+    const hash = createHash('sha256').update(found.issuer.url).digest('hex');
+    const labels = { result: checked.kind === 'user' ? 'success' : 'failure', jwt_issuer_hash: `sha256:${hash}` };
+    this.#latency.observe(labels, (clock.monotonicMs() - startMs) / 1000);
+    return checked;
+  }
+
+  async #check(found: KnownIssuer, token: string, claims: Claims, audiences: readonly string[]): Promise<TokenResult> {
     try {
       const { alg = '', kid } = decodeProtectedHeader(token);
       const problem = formProblem(claims) ?? this.#problem(found.issuer, claims, String(alg));

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authorizer/webhook/webhook.go.
+
 import { type LabelOperator, parseLabelSelector, SelectorError } from '@wherry/api';
 import { fromJson, matchAll } from '@wherry/cel';
 import type { Clock, Logger } from '@wherry/daemon';
@@ -8,6 +9,7 @@ import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
 import type { WebhookSettings } from './authorization-configuration.ts';
+import type { ObserveEvaluation } from './authorizer-metrics.ts';
 
 const reviewShape = { status: { allowed: 'boolean', denied: 'boolean', reason: 'string' } } as const;
 /** Other verbs ignore selectors, so a webhook must not take them as narrowing the request. */
@@ -26,7 +28,12 @@ const OPERATORS: Readonly<Partial<Record<LabelOperator, string>>> = {
 export type AskWebhook = (attributes: AuthorizationAttributes) => Decision | Promise<Decision>;
 
 /** @throws Error for an unusable kubeconfig */
-export function webhookAuthorizer(settings: WebhookSettings, clock: Clock, logger: Logger): AskWebhook {
+export function webhookAuthorizer(
+  settings: WebhookSettings,
+  clock: Clock,
+  logger: Logger,
+  observe: ObserveEvaluation,
+): AskWebhook {
   const { version, timeoutMs, conditions, authorizedTtlMs, unauthorizedTtlMs } = settings;
   const endpoint = Endpoint.ofKubeconfig(settings.kubeconfig, clock, logger, settings.namedBy);
   const cache = new AnswerCache<Decision>(clock);
@@ -39,6 +46,19 @@ export function webhookAuthorizer(settings: WebhookSettings, clock: Clock, logge
     if (allowed && denied)
       return { kind: 'deny', reason, error: 'webhook subject access review returned both allow and deny response' };
     return { kind: denied ? 'deny' : allowed ? 'allow' : 'noOpinion', reason };
+  }
+
+  async function evaluate(body: string): Promise<Decision> {
+    const startMs = clock.monotonicMs();
+    try {
+      const decision = await ask(body);
+      observe(settings, false, clock.monotonicMs() - startMs);
+      return decision;
+    } catch (error) {
+      observe(settings, true, clock.monotonicMs() - startMs);
+      logger.warn({ err: error }, 'Failed to make webhook authorizer request');
+      return failed(messageOf(error));
+    }
   }
 
   return (attributes) => {
@@ -58,11 +78,7 @@ export function webhookAuthorizer(settings: WebhookSettings, clock: Clock, logge
     const body = JSON.stringify(review, (key, value) => (value === '' && !/^\d+$/.test(key) ? undefined : value));
     return cache.get(
       body,
-      () =>
-        ask(body).catch((error: unknown) => {
-          logger.warn({ err: error }, 'Failed to make webhook authorizer request');
-          return failed(messageOf(error));
-        }),
+      () => evaluate(body),
       ({ kind, error }) => (error !== undefined ? 0 : kind === 'allow' ? authorizedTtlMs : unauthorizedTtlMs),
     );
   };

@@ -32,12 +32,12 @@ export async function readResponse(response: BackendResponse, bytesMax: number):
     throw Object.assign(statusError(status, text, type), seconds && { retryAfterMs: Number(seconds) * 1000 });
   }
   if (text === '') {
-    throw new ResponseError(`0-length response with status code: ${status} and content type: ${type}`, status);
+    throw new ResponseError(`0-length response with status code: ${status} and content type: ${type}`, 503);
   }
   try {
     return parseJson(text);
   } catch (cause) {
-    throw new ResponseError(syntaxText(text, cause), status);
+    throw new ResponseError(syntaxText(text, cause), 503);
   }
 }
 

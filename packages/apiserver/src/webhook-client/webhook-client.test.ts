@@ -139,8 +139,8 @@ describe('WebhookClient', () => {
   });
 
   it.each([
-    ['/torn', "couldn't get version/kind; json parse error: unexpected end of JSON input", 200],
-    ['/empty', '0-length response with status code: 200 and content type: application/json', 200],
+    ['/torn', "couldn't get version/kind; json parse error: unexpected end of JSON input", 503],
+    ['/empty', '0-length response with status code: 200 and content type: application/json', 503],
     ['/broken', 'an error on the server ("out of paper") has prevented the request from succeeding', 500],
     ['/status', 'no', 403],
     ['/nowhere', 'the server could not find the requested resource', 404],

@@ -98,7 +98,7 @@ export class WebhookClient {
       if (error instanceof ResponseError) throw new WebhookCallError(error.message, error.code, { cause: error });
       const cause = signal.aborted ? signal.reason : error;
       const url = JSON.stringify(`${address.origin}${path}`);
-      throw new WebhookCallError(`Post ${url}: ${goErrorText(cause)}`, 400, { cause });
+      throw new WebhookCallError(`Post ${url}: ${goErrorText(cause)}`, 503, { cause });
     } finally {
       clientMetrics?.count(host, 'POST', status);
       done();

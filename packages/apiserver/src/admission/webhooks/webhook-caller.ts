@@ -81,12 +81,12 @@ export class WebhookCaller {
       }
       if (failurePolicy !== 'Ignore') {
         observe(error.code, 'calling_webhook_error');
-        logger.warn({ err: error, webhook: name }, 'Failed calling webhook, failing closed');
+        logger.warn({ err: error, webhook: name }, `Failed calling webhook, failing closed ${name}`);
         this.#remainingMs(request);
         throw internalError(error.message, { cause: error });
       }
       observe(error.code);
-      logger.warn({ err: error, webhook: name }, 'Failed calling webhook, failing open');
+      logger.warn({ err: error, webhook: name }, `Failed calling webhook, failing open ${name}`);
       metrics.failedOpen(type, name);
       request.context.audit?.annotate(`${failedOpenPrefixes[type]}${call.auditKey}`, name);
       this.#remainingMs(request);

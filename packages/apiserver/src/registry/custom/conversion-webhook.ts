@@ -14,7 +14,7 @@ import { genericError } from '../../request/generic-error.ts';
 import { reviewOf } from '../../webhook-client/review-type.ts';
 import type { WebhookClient } from '../../webhook-client/webhook-client.ts';
 import { annotationErrors, labelErrors } from '../metadata.ts';
-import type { ObserveConversion } from './conversion-metrics.ts';
+import type { FailureType, ObserveConversion } from './conversion-metrics.ts';
 
 const GROUP = 'apiextensions.k8s.io';
 const TIMEOUT_MS = 30_000;
@@ -46,7 +46,8 @@ export function conversionOf(
       from_version: versionOf(objects[0]?.apiVersion),
       to_version: versionOf(apiVersion),
     };
-    return options.observe(labels, convert(webhook, options, objects, apiVersion));
+    const progress: { step: FailureType } = { step: 'call' };
+    return options.observe(labels, convert(webhook, options, objects, apiVersion, progress), () => progress.step);
   };
 }
 
@@ -55,6 +56,7 @@ async function convert(
   { client, random }: ConversionOptions,
   objects: readonly ApiObject[],
   apiVersion: string,
+  progress: { step: FailureType },
 ): Promise<readonly ApiObject[]> {
   const errorPrefix = `conversion webhook for ${typeText(objects[0] ?? {})}`;
   const version = conversionReviewVersions.find((item) => reviewVersions.includes(item)) ?? 'v1';
@@ -65,13 +67,16 @@ async function convert(
   try {
     const { signal } = new AbortController();
     const body = await client.post(clientConfig, { body: JSON.stringify(review), timeoutMs: TIMEOUT_MS, signal });
+    progress.step = 'malformed_response';
     converted = convertedObjectsOf(reviewOf(body, { group: GROUP, version, kind: review.kind }), version, uid);
   } catch (error) {
     throw genericError(`${errorPrefix} failed: ${(error as Error).message}`, error);
   }
+  progress.step = 'partial_response';
   if (converted.length !== objects.length) {
     throw genericError(`${errorPrefix} returned ${converted.length} objects, expected ${objects.length}`);
   }
+  progress.step = 'invalid_converted_object';
   return objects.map((object, index) => restoreMetadata(errorPrefix, object, converted[index] as Json, apiVersion));
 }
 
