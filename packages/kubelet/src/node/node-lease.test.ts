@@ -1,8 +1,28 @@
+import { resources } from '@wherry/api';
 import { ApiClient } from '@wherry/client';
 import { silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { FakeApi } from '../testing/fake-api.ts';
 import { keepNodeLease, upstreamLeaseRetry } from './node-lease.ts';
+
+const registered = { metadata: { uid: 'uid' } };
+
+it('creates no lease while its node is missing', async () => {
+  const client = new ApiClient(new FakeApi());
+  const clock = new VirtualClock();
+  const stop = new AbortController();
+  const nodes = [];
+  const lease = { nodeName: 'a', durationSeconds: 40, node: () => nodes[0] };
+  const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
+  const read = () => client.get(resources.leases, 'a', { namespace: 'kube-node-lease' });
+  await clock.advance(25_000);
+  await expect(read()).rejects.toMatchObject({ code: 404 });
+  nodes.push(registered);
+  await clock.advance(10_000);
+  expect((await read()).metadata.ownerReferences).toMatchObject([{ kind: 'Node', uid: 'uid' }]);
+  stop.abort();
+  await running;
+});
 
 it.each([
   [undefined, [1_130, 11_160, 21_190]],
@@ -20,7 +40,7 @@ it.each([
       return api.request(request);
     },
   });
-  const lease = { nodeName: 'a', durationSeconds: 40, node: () => undefined, firstWaitMs: 1_100, alignMs };
+  const lease = { nodeName: 'a', durationSeconds: 40, node: () => registered, firstWaitMs: 1_100, alignMs };
   const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
   await clock.advance(25_000);
   stop.abort();
@@ -46,7 +66,7 @@ it.each([
         return api.request(request);
       },
     });
-    const lease = { nodeName: 'a', durationSeconds, node: () => undefined };
+    const lease = { nodeName: 'a', durationSeconds, node: () => registered };
     const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease }, stop.signal);
     await clock.advance(80_000);
     stop.abort();
@@ -67,7 +87,7 @@ it('as upstream, tries five times at once, then backs off, and reports each fail
       throw new Error('connection refused');
     },
   });
-  const lease = { nodeName: 'a', durationSeconds: 40, node: () => undefined };
+  const lease = { nodeName: 'a', durationSeconds: 40, node: () => registered };
   const failing = { retry: upstreamLeaseRetry, onRepeatedFailure: () => reports++ };
   const running = keepNodeLease({ client, clock, logger: silentLogger, ...lease, ...failing }, stop.signal);
   await clock.advance(27_000);

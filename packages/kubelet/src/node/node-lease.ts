@@ -65,7 +65,13 @@ function spec(options: NodeLeaseOptions) {
   };
 }
 
-/** Takes over the existing lease, or creates one that the node owns. */
+/** A lease without an owner would outlive its node, and show a heartbeat of a node that was deleted. */
+class MissingOwner extends Error {}
+
+/**
+ * Takes over the existing lease, or creates one that the node owns.
+ * @throws MissingOwner
+ */
 async function acquire(options: NodeLeaseOptions, signal: AbortSignal): Promise<Lease> {
   const { client, nodeName } = options;
   try {
@@ -74,9 +80,9 @@ async function acquire(options: NodeLeaseOptions, signal: AbortSignal): Promise<
     if (!isNotFound(error)) throw error;
   }
   const uid = options.node()?.metadata?.uid;
-  const owner = { apiVersion: 'v1', kind: 'Node', name: nodeName, uid: uid ?? '' };
-  const ownerReferences = uid === undefined ? {} : { ownerReferences: [owner] };
-  const metadata = { name: nodeName, namespace: NAMESPACE, ...ownerReferences };
+  if (uid === undefined) throw new MissingOwner(`nodes "${nodeName}" not found`);
+  const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid }];
+  const metadata = { name: nodeName, namespace: NAMESPACE, ownerReferences };
   return client.create(resources.leases, { metadata, spec: spec(options) }, { signal });
 }
 
@@ -120,6 +126,12 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
         waitMs = Math.max(0, waitMs - ((clock.monotonicMs() + waitMs) % options.alignMs));
       }
     } catch (error) {
+      if (error instanceof MissingOwner) {
+        const fields = { err: error.message, node: options.nodeName };
+        options.logger.warn(fields, 'Failed to get node when trying to set owner ref to the node lease');
+        await pause(clock, periodMs, signal);
+        continue;
+      }
       options.logger.warn(
         { err: error },
         lease === undefined ? 'Failed to ensure lease exists, will retry' : 'Failed to update lease',

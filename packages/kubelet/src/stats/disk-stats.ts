@@ -63,12 +63,14 @@ async function fullSummary(node: MeasuredNode, disks: NodeDisks) {
     inodes: system.inodes - system.inodesFree,
   };
   const imageBytes = images.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+  const imageFs = fsStats({ ...own, bytes: imageBytes }, system, atMs);
   const perPod = await Promise.all(node.pods.map((pod) => diskParts(pod, disks, system)));
   return {
     node: {
       ...short.node,
       fs: fsStats(own, system, atMs),
-      runtime: { imageFs: fsStats({ ...own, bytes: imageBytes }, system, atMs) },
+      // Containers' writable layers are on the images' file system, and upstream then reports that twice.
+      runtime: { imageFs, containerFs: imageFs },
       rlimit: { time: rfc3339(atMs), maxpid: processesMax, curproc: processes },
     },
     pods: short.pods.map((pod, index) => ({

@@ -35,9 +35,19 @@ function networkStats(interfaces: readonly InterfaceCounters[], atMs: number) {
   return first === undefined ? {} : { network: { time: rfc3339(atMs), ...first, interfaces: shown } };
 }
 
+function swapStats({ usage: { atMs, memory } }: Measured) {
+  return { time: rfc3339(atMs), swapUsageBytes: memory.swapBytes ?? 0 };
+}
+
 function containerStats(item: MeasuredContainer) {
   const { name, startedAtMs, createdAtMs } = item.container;
-  return { name, startTime: rfc3339(startedAtMs ?? createdAtMs), cpu: cpuStats(item), memory: memoryStats(item) };
+  return {
+    name,
+    startTime: rfc3339(startedAtMs ?? createdAtMs),
+    cpu: cpuStats(item),
+    memory: memoryStats(item),
+    swap: swapStats(item),
+  };
 }
 
 function podStats({ pod, containers, total, interfaces }: MeasuredPod) {
@@ -49,6 +59,7 @@ function podStats({ pod, containers, total, interfaces }: MeasuredPod) {
     ...(total !== undefined && {
       cpu: cpuStats(total),
       memory: memoryStats(total, total.usage.memory.limitBytes ?? podLimit(containers)),
+      swap: swapStats(total),
       ...networkStats(interfaces, total.usage.atMs),
       process_stats: { process_count: total.usage.processes },
     }),
@@ -72,6 +83,7 @@ export function cpuAndMemorySummary(node: MeasuredNode) {
     startTime,
     cpu: cpuStats(item),
     memory: memoryStats(item, limitBytes),
+    swap: swapStats(item),
   });
   return {
     node: {
@@ -83,6 +95,7 @@ export function cpuAndMemorySummary(node: MeasuredNode) {
       startTime,
       cpu: cpuStats(total),
       memory: memoryStats(total, memoryCapacityBytes),
+      swap: swapStats(total),
       ...networkStats(node.interfaces, total.usage.atMs),
     },
     pods: node.pods.map(podStats),

@@ -1,8 +1,5 @@
 export const HTTP_RESPONSE_TO_HTTPS = 'http: server gave HTTP response to HTTPS client';
 
-/** Why a request failed whose time was up before its response began. */
-export const HEADERS_TIMEOUT = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
-
 const goMessages = new Map([
   ['ECONNREFUSED', 'connect: connection refused'],
   ['EHOSTUNREACH', 'connect: no route to host'],
