@@ -238,6 +238,10 @@ const full: Queue = [
     formerName: 'controller-changes',
     what: 'random changes to settled objects, under both sets of controllers',
   },
+  {
+    name: 'oracles/evidence',
+    what: "the logs, metrics and events of failures, against the official programs' recorded ones",
+  },
   { name: 'lab/faults', formerName: 'lab-faults', what: 'each fault of a daemon takes effect and ends' },
   { name: 'lab/limits', formerName: 'lab-faults', what: 'limits of CPU and memory take effect and end' },
   {

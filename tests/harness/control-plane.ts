@@ -28,12 +28,19 @@ export class ControlPlane extends KubectlUser {
   readonly #running: ChildProcess[] = [];
   readonly #logs: Record<string, string> = {};
 
-  #ownsStore = true;
+  #ownsStore = false;
 
   /** @param flags of the API server */
   static async start(flags: readonly string[]): Promise<ControlPlane> {
     const store = await (onEtcd ? realEtcd(1) : StoreProcesses.make(1));
     if (!onEtcd) store.startAll();
+    const plane = await ControlPlane.startOn(store, flags);
+    plane.#ownsStore = true;
+    return plane;
+  }
+
+  /** Starts Wherry's API server on a store that the caller closes. */
+  static async startOn(store: StoreProcesses, flags: readonly string[]): Promise<ControlPlane> {
     const [port = 0] = await freePorts(1);
     const plane = new ControlPlane(store, `https://[::1]:${port}`);
     const program = [process.execPath, await daemonFile('apiserver')];
@@ -46,7 +53,6 @@ export class ControlPlane extends KubectlUser {
   static async startOfficial(program: string, store: StoreProcesses, flags: readonly string[]): Promise<ControlPlane> {
     const [port = 0] = await freePorts(1);
     const plane = new ControlPlane(store, `https://127.0.0.1:${port}`);
-    plane.#ownsStore = false;
     plane.#spawn('kube-apiserver', [program, ...officialFlags, ...plane.#serverFlags(port), ...flags]);
     await plane.#ready();
     return plane;
@@ -69,6 +75,10 @@ export class ControlPlane extends KubectlUser {
     const kubeconfig = join(this.home, `${daemon}.conf`);
     writeFileSync(kubeconfig, this.#kubeconfigOf(user));
     this.#spawn(daemon, [process.execPath, await daemonFile(daemon), `--kubeconfig=${kubeconfig}`, ...flags]);
+  }
+
+  get serverLog(): string {
+    return this.#logs['apiserver'] ?? this.#logs['kube-apiserver'] ?? '';
   }
 
   /** The administrator's credentials. */

@@ -19,7 +19,7 @@ const gates = [
   'NominatedNodeNameForExpectation',
   'ClearingNominatedNodeNameAfterBinding',
 ];
-const officialFlags = [
+export const officialFlags = [
   `--feature-gates=${gates.map((gate) => `${gate}=true`).join(',')}`,
   '--kube-api-qps=1000',
   '--kube-api-burst=1000',

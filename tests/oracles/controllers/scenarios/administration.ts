@@ -3,7 +3,7 @@ import { SCENARIO } from '../objects.ts';
 import type { Play, Scenario } from '../play.ts';
 import { held, node, object, pod } from './manifests.ts';
 
-function certificateRequest(subject: string, ...names: readonly string[]): string {
+export function certificateRequest(subject: string, ...names: readonly string[]): string {
   const key = 'req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null'.split(' ');
   const extensions = names.length === 0 ? [] : ['-addext', `subjectAltName=${names.join(',')}`];
   return execFileSync('openssl', [...key, '-subj', subject, ...extensions], { stdio: 'pipe' }).toString('base64');

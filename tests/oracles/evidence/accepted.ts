@@ -1,0 +1,110 @@
+// The signs of the official programs that Wherry does not show.
+
+export interface Accepted {
+  readonly signs: RegExp;
+  readonly reason: string;
+  /** Words of a sign that Wherry must show in the same scenario. */
+  readonly instead?: string;
+}
+
+/** The recorded programs are 1.34, and Wherry has the messages of v1.35's source. */
+const reworded = (signs: RegExp, instead: string): Accepted => ({ signs, instead, reason: 'v1.35 has other words' });
+
+const ofStep = (signs: RegExp, instead: string): Accepted => ({
+  signs,
+  instead,
+  reason: 'Upstream also logs the step that failed. Wherry logs a failure once, with its cause',
+});
+
+export const accepted: readonly Accepted[] = [
+  reworded(/Unhandled Error: error syncing '/, 'Error processing node work item'),
+  reworded(/Unhandled Error: deletion of namespace/, 'Deletion of namespace failed … refused'),
+  reworded(/Unhandled Error: error syncing StatefulSet/, 'Error syncing StatefulSet, requeuing … refused'),
+  reworded(/Unhandled Error: kube-[a-z-]+ failed with/, 'Service account work item failed … refused'),
+  reworded(/Unhandled Error: pod:default\/\w+ failed with/, 'Work item failed'),
+  reworded(/Unhandled Error: pods "(ended|over)"/, 'Failed to delete terminated pod … refused'),
+  reworded(/Unhandled Error: resourcequotas/, 'Error processing resource quota work item … refused'),
+
+  ofStep(/logs (CIDR assignment for node|Failed to update node PodCIDR)/, 'Error processing node work item … refused'),
+  ofStep(/logs Error removing protection finalizer from PVC/, 'PVC leaving/default failed with … refused'),
+  ofStep(/logs Failed to sync PDB/, 'Error syncing PodDisruptionBudget, requeuing … refused'),
+  ofStep(/Unhandled Error: couldn't update status condition/, 'Deletion of namespace failed … refused'),
+  ofStep(/Unhandled Error: pods "job-/, 'syncing job … refused'),
+  ofStep(/logs (Failed to taint NoSchedule|Unhandled Error: unable to remove)/, 'Error updating node … refused'),
+  ofStep(/logs (Plugin [Ff]ailed|Error selecting node for pod)/, 'Error scheduling pod; retrying'),
+  ofStep(/logs Could not add DisruptionTarget/, 'Error occurred during async preemption … refused'),
+  ofStep(/Unhandled Error: failed calling webhook "open/, 'Failed calling webhook, failing open'),
+  ofStep(/apiserver logs Unhandled Error: (Post|couldn't get version)/, 'Failed to make webhook authorizer request'),
+  {
+    signs: /logs Operation for "\{volumeName/,
+    instead: 'AttachVolume.Attach failed for volume "disks.data" … refused',
+    reason: "Wherry retries a node's attachments through its work queue, and has no table of pending operations",
+  },
+  {
+    signs: /Unhandled Error: apiserver received an error that is not/,
+    instead: 'logs request failed',
+    reason: 'Wherry has these words in its one message for a failed request',
+  },
+  {
+    signs: /logs (Event\b|Error finding provisioning plugin|Status after running PostFilter)/,
+    reason: 'The line repeats an event, which Wherry records and does not log',
+  },
+  {
+    signs: /extension_point=(PreEnqueue|PreScore|Permit|PreBindPreFlight|PostBind)/,
+    reason: "Wherry's scheduler has no such step",
+  },
+  {
+    signs: /moves scheduler_(event_handling|plugin_evaluation|queueing_hint|preemption_goroutines)/,
+    reason: "These measure the work of upstream's framework and goroutines, and move without a failure too",
+  },
+  {
+    signs: /moves apiserver_(flowcontrol_|admission_step_admission_duration_seconds_summary|audit_level)/,
+    reason: 'Wherry lacks these. They move with any request of that user or level, or repeat a histogram that it has',
+  },
+  {
+    signs:
+      /logs (Adding GroupVersion|OpenAPI AggregationController|no RequestInfo|Unhandled Error: (Error updating APIService|loading OpenAPI))|subresource=\/apis,/,
+    instead: 'v1.extension.example.com failed with',
+    reason:
+      'Wherry fetches discovery and OpenAPI within its check of availability, and only from a server that passes it',
+  },
+  {
+    signs:
+      /logs (Warning|cacher|failed to prepare current)|storage_decode_errors|conversion_webhook_\w+\{result=success/,
+    instead: 'conversion_webhook_call_failure',
+    reason:
+      'Upstream keeps a converted cache for each version, which also counts empty lists as conversions. Wherry converts when a client reads',
+  },
+  {
+    signs: /^scheduler moves rest_client_requests_total\{code=403,method=PUT/,
+    instead: 'rest_client_requests_total{code=403,method=PATCH',
+    reason: "Wherry patches a claim's selected node",
+  },
+  {
+    signs: /plugin=VolumeRestrictions|extension_point=PostFilter.*status=Error/,
+    instead: 'FailedScheduling of Pod claimless',
+    reason: 'A pod whose claim is missing counts for another of the volume plugins, and no PostFilter fails for it',
+  },
+  {
+    signs: /event=ForceActivate,queue=active/,
+    instead: 'event=ForceActivate,queue=backoff',
+    reason: 'After a failed preemption Wherry puts the pod into the back-off queue, and upstream tries again at once',
+  },
+  {
+    signs: /failed with … deadline exceeded/,
+    instead: 'v1.extension.example.com failed with',
+    reason: 'A gap: Wherry says "no answer" of a slow extension API server',
+  },
+  {
+    signs:
+      /^controller-manager moves (attachdetach_controller_total_volumes|storage_operation_duration|node_ipam_controller_)/,
+    reason: "A gap: the controller-manager has no metrics of attachments or of the nodes' ranges",
+  },
+  {
+    signs:
+      /^apiserver moves (authentication_token_cache_|auth\w+_duration_seconds|rest_client_requests_total\{code=<error>)/,
+    instead: 'Failed to make webhook authenticator request',
+    reason:
+      'A gap: the API server does not time authentication and authorization, or count the calls of their webhooks as a client',
+  },
+];

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { readRecording } from './recording.ts';
+import { scenarios } from './scenarios/index.ts';
+import { differingShapes, verdictOf } from './verdict.ts';
+
+const recording = readRecording();
+
+test.each(Object.keys(scenarios))('%s fails for a daemon that shows nothing', (name) => {
+  expect(verdictOf(recording, name, { signs: new Set() }).differences).not.toEqual([]);
+});
+
+test('a stable metric with other buckets is a difference', () => {
+  const name = 'scheduler scheduler_preemption_victims';
+  const families = new Map([[name, { ...recording.families[name], buckets: [1] }]]);
+  expect(differingShapes(recording, { families })).toEqual([expect.stringContaining('has the buckets 1,')]);
+});
