@@ -177,7 +177,7 @@ describe('the audit webhook', async () => {
       for (const name of 'ab') await api.request('GET', `${maps}/${name}`);
       await expect.poll(batches).toEqual(['ab']);
       for (const name of 'cdefg') await api.request('GET', `${maps}/${name}`);
-      expect(await api.metrics.registry.metrics()).toContain('apiserver_audit_error_total{plugin="webhook"} 2');
+      expect(await api.metrics.registry.metrics()).toContain('apiserver_audit_error_total{plugin="buffered"} 2');
       held.resolve(200);
       await expect.poll(batches).toEqual(['ab', 'cd']);
     }
