@@ -34,8 +34,9 @@ export async function search(
   seed: number,
   seconds: number,
   bugs: readonly string[] = [],
+  firstTrial = 1,
 ): Promise<Searched> {
-  const args = [join(import.meta.dirname, 'search.ts'), String(seed), String(seconds), ...bugs];
+  const args = [join(import.meta.dirname, 'search.ts'), String(seed), String(seconds), String(firstTrial), ...bugs];
   const { code, stdout, stderr } = await runWith(mutation, seconds + OVERTIME_SECONDS, args);
   if (code === 0) return JSON.parse(stdout) as Searched;
   const reason = code === null ? 'a daemon hangs' : (/^\w*Error.*/m.exec(stderr)?.[0] ?? stderr);

@@ -1,4 +1,4 @@
-// `search.ts <seed> <seconds of CPU> [bug…]`: `lab explore` on the sources as they load, which `plant.ts` may change. It prints
+// `search.ts <seed> <seconds of CPU> <first trial> [bug…]`: `lab explore` on the sources as they load, which `plant.ts` may change. It prints
 // one `Searched` as JSON.
 import { messageOf } from '@wherry/formats';
 import { explore } from '@wherry/lab';
@@ -12,8 +12,8 @@ export interface Searched {
   readonly cpuSeconds: number;
 }
 
-const [seed = 1, secondsMax = 0] = process.argv.slice(2, 4).map(Number);
-const bugs = process.argv.slice(4);
+const [seed = 1, secondsMax = 0, firstTrial = 1] = process.argv.slice(2, 5).map(Number);
+const bugs = process.argv.slice(5);
 const CHECK_MS = 1_000;
 
 function cpuSeconds(): number {
@@ -34,6 +34,7 @@ setInterval(() => cpuSeconds() > secondsMax && finish(), CHECK_MS);
 try {
   const { found } = await explore({
     seed,
+    firstTrial,
     play: playWith(bugs),
     isOver: () => false,
     onTrial: ({ result }) => traces.push(result.trace ?? ''),

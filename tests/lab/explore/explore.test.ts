@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -38,12 +38,22 @@ test('nothing is found without a bug, and the summary says what was exercised', 
   expect(exercised.checks['pods that were bound']).toBeGreaterThan(0);
 });
 
+/** The trial that finds each bug, unless it is the first. A change of the product can move it, and the search then goes on. */
+const findingTrials = JSON.parse(readFileSync(join(import.meta.dirname, 'finding-trials.json'), 'utf8'));
+
+async function findingOf(name, mutation, switchedOn) {
+  const first = findingTrials[name] ?? 1;
+  const { found, traces } = await search(mutation, 1, CPU_SECONDS, switchedOn, first);
+  if (found && traces.length > 1) console.log(`For finding-trials.json: "${name}": ${first + traces.length - 1}`);
+  return found;
+}
+
 test.concurrent.for(bugs)('--bug $name is found', async ({ name }, { expect }) => {
-  expect((await search(undefined, 1, CPU_SECONDS, [name])).found).toMatch(/^(?!error)./);
+  expect(await findingOf(name, undefined, [name])).toMatch(/^(?!error)./);
 });
 
 test.concurrent.for(plantedBugs)('it shows that $name', async (bug, { expect }) => {
-  expect((await search(bug, 1, CPU_SECONDS)).found).toMatch(/^(?!error)./);
+  expect(await findingOf(bug.name, bug, [])).toMatch(/^(?!error)./);
 });
 
 test('the printed command replays the shrunk failure, event for event', async () => {

@@ -18,6 +18,11 @@ interface ExploreOptions {
    * @default 1
    */
   readonly parallel?: number;
+  /**
+   * Leaves out the trials before this one, which stays the same.
+   * @default 1
+   */
+  readonly firstTrial?: number;
   /** The trials add faults to this file, and have no workloads of their own. */
   readonly given?: GivenFile | undefined;
 }
@@ -27,7 +32,7 @@ interface ExploreOptions {
  * @returns the first that has, if any, and the number of trials up to it
  */
 export async function explore(options: ExploreOptions): Promise<{ readonly trials: number; readonly found?: Trial }> {
-  const { play, isOver, onTrial, given, parallel = 1 } = options;
+  const { play, isOver, onTrial, given, parallel = 1, firstTrial = 1 } = options;
   const seeds = seededRandom(options.seed);
   let begun = 0;
   const findings: { readonly trials: number; readonly found: Trial }[] = [];
@@ -36,6 +41,7 @@ export async function explore(options: ExploreOptions): Promise<{ readonly trial
       begun++;
       const number = begun;
       const random = seededRandom(seeds.integer(2 ** 32));
+      if (number < firstTrial) continue;
       const plan = given === undefined ? generate(random, number) : generateAround(given, random);
       const trial = await playTrial(plan, random.integer(SEEDS), play);
       onTrial?.(trial, number);
