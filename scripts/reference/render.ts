@@ -239,8 +239,7 @@ const flagRow = ({ syntax, meaning }: Flag): readonly string[] => [code(syntax),
 
 const flagTable = (flags: readonly Flag[]): string => table(['Flag', 'Meaning'], flags.map(flagRow));
 
-/** The connection flags are the only ones with a heading of their own in --help. */
-const isConnectionFlag = ({ helpGroupHeading = 'Options:' }: Option): boolean => helpGroupHeading !== 'Options:';
+const isConnectionFlag = ({ helpGroupHeading }: Option): boolean => helpGroupHeading === 'Cluster:';
 
 const subcommands = (command: Command): readonly Command[] =>
   command

@@ -10,7 +10,7 @@ import { clusterLayout } from './state/layout.ts';
 /** Builds the command tree. No command's implementation is loaded until it runs. */
 export function createProgram(context: Context): Command {
   const program = new Command('wherry')
-    .description('Kubernetes small enough to read and real enough to trust.')
+    .description('Wherry is Kubernetes that you can read, run anywhere and break on purpose.')
     .helpOption('-h, --help', 'show help')
     .showHelpAfterError('(add --help for help)')
     .configureOutput({ outputError: (text, write) => write(text.replace(/^error: /, 'wherry: ')) });

@@ -5,7 +5,7 @@ import type { DoctorFlags } from '../operations/doctor.ts';
 import { clusterCommand } from './options.ts';
 
 export const doctorCommand: CommandDefinition = (parent, context) => {
-  clusterCommand(parent, 'doctor', 'check this machine and a running cluster, and suggest fixes')
+  clusterCommand(parent, 'doctor', 'check this computer and a running cluster, and suggest fixes')
     .addOption(new Option('-o, --output <format>', 'output format').choices(['json']))
     .addHelpText('after', outcome)
     .action((flags: DoctorFlags, command) => openCluster(context, command).doctor(flags));

@@ -1,8 +1,8 @@
 import type { CommandDefinition } from '../context/context.ts';
 
-/** `wherry engine`: this machine's Docker engine, which all clusters share. */
+/** `wherry engine`: this computer's Docker engine, which all clusters share. */
 export const engineCommands: CommandDefinition = (parent, context) => {
-  const group = parent.command('engine').description('start and stop the Docker engine of this machine');
+  const group = parent.command('engine').description('start and stop the Docker engine of this computer');
   group
     .command('start')
     .description('find a Docker engine, or install and start one')
@@ -16,6 +16,6 @@ export const engineCommands: CommandDefinition = (parent, context) => {
     .action(async () => (await import('../operations/engine.ts')).stopOwnEngine(context));
   group
     .command('runtime')
-    .description('print the dockerd flags for a runtime that drops the capabilities this machine lacks, if any')
+    .description('print the dockerd flags for a runtime that drops the capabilities this computer lacks, if any')
     .action(async () => (await import('../operations/engine.ts')).printRuntimeFlags(context));
 };

@@ -38,7 +38,7 @@ const ofClusters: readonly CommandDefinition[] = [
   labCommands,
   faultCommands,
   consoleCommand,
-  heading('Clusters on this machine:'),
+  heading('Clusters on this computer:'),
   downCommand,
   envtestCommand,
   withClusterCommand,

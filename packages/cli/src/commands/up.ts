@@ -25,32 +25,32 @@ function parseAddress(text: string): string {
 export const upCommand: CommandDefinition = (parent, context) => {
   const [official, officialDir] = officialOptions();
   const [failures, mitigation] = failureModeOptions('mitigated');
-  const command = clusterCommand(parent, 'up', 'start a cluster on this machine, or resume it')
+  const command = clusterCommand(parent, 'up', 'start a cluster on this computer, or resume it')
     .option(
       '--nodes <count>',
       'number of nodes; 0 starts only a control plane, without Docker (default: 3)',
       parseCount,
     )
-    .option('--kubeadm', 'make each node a machine with systemd, on which kubeadm installs the cluster; see below')
-    .option('--control-planes <count>', 'with --kubeadm: number of control-plane machines (default: 1)', parseCount)
-    .option('--bare', 'with --kubeadm: only boot the machines, so that you run "kubeadm init" and "join"')
-    .option('--addons', 'with --kubeadm: apply the StorageClass, the metrics-server and the ingress controller')
-    .option('--upgradable', 'with --kubeadm: begin on the official 1.34, so that "kubeadm upgrade" leads to Wherry')
     .option(
-      '--hollow-nodes <count>',
-      'number of additional nodes without containers, all in one process (default: 0)',
-      parseCount,
+      '--publish <[port:]target>',
+      'forward 127.0.0.1:port to a NodePort, or to ingress port 80 or 443; "port-" removes it',
+      collect,
     )
+    .addOption(failures)
+    .addOption(
+      new Option('--profile <name>', 'timing profile, see below (default: upstream)').choices(['upstream', 'fast']),
+    )
+    .option('-y, --yes', 'install missing packages without asking, as is done anyway without a terminal')
+    .option(
+      '--timeout <duration>',
+      'time limit for each step (default: wait while there is progress, up to 10m; env: WHERRY_TIMEOUT)',
+    )
+    .optionsGroup('Size:')
     .option(
       '--stores <count>',
       'number of store members: 1, 3, 5 or 7; cannot be changed later (default: 1)',
       parseCount,
     )
-    .option('--etcd-servers <urls>', 'use this etcd instead of the built-in store')
-    .option('--etcd-cafile <file>', 'CA certificate of the etcd (PEM)')
-    .option('--etcd-certfile <file>', 'client certificate for the etcd (PEM)')
-    .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
-    .option('--etcd-prefix <prefix>', "prefix of the cluster's keys in etcd (default: /registry)")
     .option(
       '--apiservers <count>',
       'number of API servers; more than one run behind a balancer (default: 1)',
@@ -63,11 +63,55 @@ export const upCommand: CommandDefinition = (parent, context) => {
       parseCount,
     )
     .option('--dns <count>', 'number of DNS servers (default: 1)', parseCount)
+    .option(
+      '--hollow-nodes <count>',
+      'number of additional nodes without containers, all in one process (default: 0)',
+      parseCount,
+    )
+    .optionsGroup('Machines:')
+    .option('--kubeadm', 'make each node a machine with systemd, on which kubeadm installs the cluster; see below')
+    .option('--control-planes <count>', 'with --kubeadm: number of control-plane machines (default: 1)', parseCount)
+    .option('--addons', 'with --kubeadm: apply the StorageClass, the metrics-server and the ingress controller')
+    .option('--bare', 'with --kubeadm: only boot the machines, so that you run "kubeadm init" and "join"')
+    .option('--upgradable', 'with --kubeadm: begin on the official 1.34, so that "kubeadm upgrade" leads to Wherry')
+    .optionsGroup('Studying failures:')
+    .addOption(mitigation)
+    .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')
+    .option('--bug <names>', 'switch on some of "wherry lab bugs", as in a,b; "name-" switches one off', collect)
+    .addOption(official)
+    .addOption(officialDir)
+    .optionsGroup('Nodes and add-ons:')
     .addOption(
       new Option(
         '--runtime <kind>',
         'container runtime of the nodes; hollow simulates containers (default: docker)',
       ).choices(['docker', 'containerd', 'hollow']),
+    )
+    .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
+    .option(
+      '--disable <add-ons>',
+      'do not run these, to bring your own: some of ingress,metrics-server,local-path,dns; "dns-" enables one again',
+      collectArray,
+    )
+    .option('--vertical-pod-autoscaler', 'run the vertical pod autoscaler')
+    .option('--no-vertical-pod-autoscaler', 'do not run it, or stop it (default)')
+    .optionsGroup('Network:')
+    .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)
+    .option(
+      '--bind-address <address>',
+      "listen on this address, loopback and the nodes' bridge only (default: 0.0.0.0, all addresses)",
+      parseAddress,
+    )
+    .option(
+      '--tls-san <name>',
+      "add a name or address to the API server's certificate, such as a VM's public address; may be repeated",
+      collect,
+    )
+    .addOption(
+      new Option(
+        '--ip-family <family>',
+        'IP families of nodes, pods and Services; cannot be changed later (default: ipv4)',
+      ).choices(['ipv4', 'dual']),
     )
     .addOption(
       new Option(
@@ -96,51 +140,14 @@ export const upCommand: CommandDefinition = (parent, context) => {
         'in ipvs mode: round robin, least connections or source hashing (default: rr)',
       ).choices(['rr', 'lc', 'sh']),
     )
-    .addOption(
-      new Option('--profile <name>', 'timing profile, see below (default: upstream)').choices(['upstream', 'fast']),
-    )
-    .addOption(
-      new Option(
-        '--ip-family <family>',
-        'IP families of nodes, pods and Services; cannot be changed later (default: ipv4)',
-      ).choices(['ipv4', 'dual']),
-    )
-    .addOption(failures)
-    .addOption(mitigation)
-    .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')
-    .option('--bug <names>', 'switch on some of "wherry lab bugs", as in a,b; "name-" switches one off', collect)
-    .addOption(official)
-    .addOption(officialDir)
-    .option(
-      '--disable <add-ons>',
-      'do not run these, to bring your own: some of ingress,metrics-server,local-path,dns; "dns-" enables one again',
-      collectArray,
-    )
-    .option('--vertical-pod-autoscaler', 'run the vertical pod autoscaler')
-    .option('--no-vertical-pod-autoscaler', 'do not run it, or stop it (default)')
+    .optionsGroup('Store:')
     .option('--secrets-encryption', 'encrypt Secrets at rest from now on; see "wherry secrets-encrypt"')
-    .option('--port <port>', 'port of the API server, or of the balancer (default: 6443, or a free one)', parsePort)
-    .option(
-      '--bind-address <address>',
-      "listen on this address, loopback and the nodes' bridge only (default: 0.0.0.0, all addresses)",
-      parseAddress,
-    )
-    .option(
-      '--tls-san <name>',
-      "add a name or address to the API server's certificate, such as a VM's public address; may be repeated",
-      collect,
-    )
-    .option(
-      '--publish <[port:]target>',
-      'forward 127.0.0.1:port to a NodePort, or to ingress port 80 or 443; "port-" removes it',
-      collect,
-    )
-    .option('--in-container', 'run the cluster inside a container (default: only if it cannot run on the host)')
-    .option('-y, --yes', 'install missing packages without asking, as is done anyway without a terminal')
-    .option(
-      '--timeout <duration>',
-      'time limit for each step (default: wait while there is progress, up to 10m; env: WHERRY_TIMEOUT)',
-    )
+    .option('--etcd-servers <urls>', 'use this etcd instead of the built-in store')
+    .option('--etcd-cafile <file>', 'CA certificate of the etcd (PEM)')
+    .option('--etcd-certfile <file>', 'client certificate for the etcd (PEM)')
+    .option('--etcd-keyfile <file>', 'key of that certificate (PEM)')
+    .option('--etcd-prefix <prefix>', "prefix of the cluster's keys in etcd (default: /registry)")
+    .optionsGroup('Daemons:')
     .addHelpText('after', () => `${profiles}\nThe manual is in ${shippedPath(context, 'docs')}.`)
     .action(({ name, timeout, ...flags }: ClusterFlag & MachineFlags & { readonly timeout?: string }, command) => {
       const target = targetOf(withWaitLimit(context, timeout), name);

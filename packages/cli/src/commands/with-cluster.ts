@@ -54,7 +54,7 @@ function copyUpOptions(parent: Command, command: Command, onArgument: (argument:
   for (const option of up?.options ?? []) {
     if (option.name() === 'name') continue;
     const description = described[option.name()];
-    const appearance = description ? { description } : { hidden: true };
+    const appearance = description ? { description, helpGroupHeading: undefined } : { hidden: true };
     command.addOption(Object.assign(new Option(option.flags), option, appearance));
     command.on(`option:${option.name()}`, (value?: string | null) => {
       onArgument(typeof value === 'string' ? `${option.long}=${value}` : `${option.long}`);
