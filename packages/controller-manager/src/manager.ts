@@ -9,7 +9,10 @@ import { ServedResources } from './runtime/served-resources.ts';
 
 export interface ManagerOptions
   extends Mitigated,
-    Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines' | 'retryRate' | 'discountsOutages'> {
+    Pick<
+      ControllerContext,
+      'parts' | 'cryptography' | 'listMachines' | 'retryRate' | 'limitsRetries' | 'discountsOutages'
+    > {
   readonly clients: ControllerClients;
   readonly clock: Clock;
   readonly random: Random;

@@ -7,7 +7,7 @@ import type { ControllerContext } from './runtime/context.ts';
 const RETRY_RATE = { burst: 100, refillMs: 100 };
 
 /** What depends on `--failures` and `--mitigation`. */
-export interface FailureChoices extends Pick<ControllerContext, 'retryRate' | 'discountsOutages'> {
+export interface FailureChoices extends Pick<ControllerContext, 'retryRate' | 'limitsRetries' | 'discountsOutages'> {
   readonly limit: RequestLimit | undefined;
   /** Upstream's manager does not handle SIGTERM, so its Lease has to expire. */
   readonly releasesLease: boolean;
@@ -18,6 +18,7 @@ export function failureChoices(flags: Flags, host: Mitigated): FailureChoices {
   return {
     limit: requestLimit({ qps: flags['kube-api-qps'], burst: flags['kube-api-burst'] }, REQUEST_LIMIT, isUnlimited),
     retryRate: isUnlimited ? undefined : RETRY_RATE,
+    limitsRetries: !isUnlimited,
     releasesLease: isMitigated(host, 'release-lease'),
     discountsOutages: isMitigated(host, 'discount-outage'),
   };

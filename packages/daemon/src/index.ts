@@ -69,7 +69,13 @@ export { systemRandom } from './host/system-random.ts';
 export { TlsAgent } from './host/tls-agent.ts';
 export { type ClientCertificate, clientCertificate } from './host/verify-client.ts';
 export { TlsClient, type TlsSettings, UNTRUSTED_SERVER } from './host/verify-server.ts';
-export { HEADERS_TIMEOUT, inGoWording } from './logging/go-wording.ts';
+export {
+  connectionMessage,
+  goErrorText,
+  HEADERS_TIMEOUT,
+  HTTP_RESPONSE_TO_HTTPS,
+  inGoWording,
+} from './logging/go-wording.ts';
 export { handshakeProblem } from './logging/handshake-problem.ts';
 export {
   FATAL_EXIT_CODE,
@@ -100,7 +106,7 @@ export { metricAtScrape, seriesOfCounts } from './ops/metric-at-scrape.ts';
 export { createMetrics, type Metrics } from './ops/metrics.ts';
 export { type OpsServer, type OpsServerOptions, startHealthSocket, startOpsServer } from './ops/ops-server.ts';
 export { type Count, QuickCounter } from './ops/quick-counter.ts';
-export { exponentialBuckets, type Observer, QuickHistogram } from './ops/quick-histogram.ts';
+export { DEFAULT_BUCKETS, exponentialBuckets, type Observer, QuickHistogram } from './ops/quick-histogram.ts';
 export { shortSocketPath } from './ops/socket-path.ts';
 export { KUBERNETES_VERSION, registerBuildInfo, type VersionInfo, versionInfo } from './ops/version.ts';
 export { jitter, type Random, randomSuffix, seededRandom, shuffled } from './random/random.ts';

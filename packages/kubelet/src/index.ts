@@ -1,6 +1,11 @@
 // What the simulation needs to run kubelets and hollow nodes. None of it imports a module of Node.js.
 
-export { HEADERS_TIMEOUT, KUBERNETES_VERSION as KUBELET_VERSION } from '@wherry/daemon';
+export {
+  connectionMessage,
+  HEADERS_TIMEOUT,
+  HTTP_RESPONSE_TO_HTTPS,
+  KUBERNETES_VERSION as KUBELET_VERSION,
+} from '@wherry/daemon';
 export type { PodEvents } from './apiclient/pod-events.ts';
 export { kubeletClients } from './apiclient/request-limits.ts';
 export type { KubeletAdapters } from './assembly/adapters.ts';
@@ -23,7 +28,6 @@ export type { ContainerInputs } from './pods/container-spec.ts';
 export { envFileValue } from './podspec/env-file.ts';
 export { ContainerConfigError } from './podspec/environment.ts';
 export { containerNamed } from './podspec/pod-containers.ts';
-export { connectionMessage, HTTP_RESPONSE_TO_HTTPS } from './probes/plan/connection-message.ts';
 export { requestUrl } from './probes/plan/http-request.ts';
 export { type ProbeSockets, realProber } from './probes/prober.ts';
 export { checkFlags, configOf, runKubelet } from './run.ts';

@@ -10,6 +10,7 @@ import type { KubeletAdapters } from './assembly/adapters.ts';
 import { assemble } from './assembly/assemble.ts';
 import { failureChoices } from './assembly/mitigations.ts';
 import { describeNode, type KubeletConfig } from './config/kubelet-config.ts';
+import { PodCounters } from './metrics/pod-counters.ts';
 import { podTimings } from './metrics/pod-timings.ts';
 import { primaryFirst } from './network/plan/ip-family.ts';
 import { followRuntimeNetwork } from './network/runtime-network.ts';
@@ -83,6 +84,7 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     status,
     counts: new RunningCounts(metrics),
     timings: podTimings(metrics),
+    counters: new PodCounters(metrics),
     admission: new PodAdmission({
       node: () => informers.nodes.get(config.nodeName) ?? newNode(description, nodeResources(description)),
       freshNode: () => client.get(resources.nodes, config.nodeName),

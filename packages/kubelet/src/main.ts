@@ -81,12 +81,16 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
   for (;;) {
     try {
       const isCri = flags.runtime === undefined ? await speaksCri(options.endpoint) : flags.runtime === 'cri';
-      if (!isCri) return await connectDocker({ ...options, logLimits: ofCri.logLimits });
-      return await (await import('./runtime/cri/connect.ts')).connectCri({
+      if (!isCri) {
+        const docker = await connectDocker({ ...options, logLimits: ofCri.logLimits });
+        return meteredRuntime(docker, host.metrics, host.clock, host.logger);
+      }
+      const cri = await (await import('./runtime/cri/connect.ts')).connectCri({
         ...options,
         ...ofCri,
         adoptsPods: host.standsIn === true,
       });
+      return meteredRuntime(cri, host.metrics, host.clock);
     } catch (error) {
       if (host.standsIn) {
         const step = `validate service connection: validate CRI v1 runtime API for endpoint "${options.endpoint}"`;
@@ -114,7 +118,7 @@ async function createAdapters(
     const runtime = meteredRuntime(new HollowRuntime({ clock, random }), metrics, clock);
     return { ...common, ...hollowAdapters(runtime, common), onNode: simulateDevices(common) };
   }
-  const runtime = meteredRuntime(await connectRuntime(flags, config, machine, host), metrics, clock);
+  const runtime = await connectRuntime(flags, config, machine, host);
   return {
     ...common,
     ...realMachine(config, { ...common, runtime, run: runCommand }),

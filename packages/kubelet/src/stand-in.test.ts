@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { getCondition } from '@wherry/api';
-import { seededRandom, silentLogger } from '@wherry/daemon';
+import { createMetrics, seededRandom, silentLogger } from '@wherry/daemon';
 import { expect, it, onTestFinished } from 'vitest';
 import { HollowRuntime } from './hollow/runtime/hollow-runtime.ts';
 import { StaticPods } from './pods/static-pods.ts';
@@ -69,16 +69,21 @@ it('logs why a static pod has no mirror', async () => {
   expect(lines[0]).toMatch(/^Failed creating a mirror pod: .*denied/);
 });
 
-it('logs why a container does not start', async () => {
+it('logs and counts why a container does not start', async () => {
   const lines = [];
   const logger = { ...silentLogger, warn: ({ err }, message) => lines.push(`${message}: ${err}`) };
   const runtime = newRuntime();
   runtime.image = async () => undefined;
-  await using node = await startTestKubelet({ runtime, logger });
+  const metrics = createMetrics();
+  await using node = await startTestKubelet({ runtime, logger, adapters: { metrics } });
   putPod(node.api, { name: 'a', container: { imagePullPolicy: 'Never' } });
   await until('it is logged', () => lines.length > 0);
-  expect(lines[0]).toContain(
+  expect(lines[0]).toMatch(/^Unhandled Error: container c start failed in pod a_default\(.*\): ErrImageNeverPull: /);
+  expect(lines[1]).toContain(
     'Error syncing pod, skipping: failed to "StartContainer" for "c" with ErrImageNeverPull: "',
+  );
+  expect(await metrics.registry.metrics()).toContain(
+    'kubelet_started_containers_errors_total{code="ErrImageNeverPull",container_type="container"}',
   );
 });
 

@@ -119,7 +119,7 @@ export const mitigations: readonly MitigationRow[] = [
     name: 'no-request-limit',
     daemons: apiClients,
     experiment: 'request-limit',
-    what: 'clients do not limit their own requests',
+    what: 'clients do not limit their own requests or retries',
   },
   {
     name: 'restart-in-place',

@@ -1,6 +1,7 @@
 // Fetches an extension API server's discovery document; a good response makes its APIService available.
 
-import { formatHostPort, messageOf } from '@wherry/formats';
+import { goErrorText } from '@wherry/daemon';
+import { formatHostPort } from '@wherry/formats';
 import { groups, type UserInfo } from '../auth/user.ts';
 import { type BackendResponse, readBodyText } from '../proxying/outbound.ts';
 import { type Availability, checkService, failedCheck, passed } from './availability.ts';
@@ -54,7 +55,7 @@ export async function checkExtension(
       problem = `bad status from ${url}: ${status}`;
     } catch (error) {
       if (signal.aborted) throw error;
-      problem = messageOf(error);
+      problem = `Get "${url}": ${goErrorText((error as Error).cause ?? error)}`;
     }
     problem = `failing or missing response from ${url}: ${problem}`;
   }

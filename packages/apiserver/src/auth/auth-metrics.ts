@@ -1,4 +1,4 @@
-import { type Metrics, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import { exponentialBuckets, type Metrics, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import type { Peer } from '../request/exchange.ts';
 import type { Decision } from './authorizer.ts';
 
@@ -21,12 +21,31 @@ const EXPIRATION_BUCKETS = [
   360 * DAY,
 ] as const;
 
+const DURATION_BUCKETS = exponentialBuckets(0.001, 2, 15);
+
+/** Returns, for a result, the function that counts and times an attempt with it. */
+function attempts({ registry }: Metrics, step: string, counterName: string) {
+  const counter = new QuickCounter(registry, counterName, `Attempts of ${step}, by result.`);
+  const histogram = new QuickHistogram(
+    registry,
+    `${step}_duration_seconds`,
+    `Duration of ${step}, by result.`,
+    DURATION_BUCKETS,
+  );
+  return (result: string): ((elapsedMs: number) => void) => {
+    const count = counter.labels({ result });
+    const durations = histogram.labels({ result });
+    return (elapsedMs) => {
+      count.inc();
+      durations.observe(elapsedMs / 1000);
+    };
+  };
+}
+
 /** Upstream's authentication and authorization metrics. */
 export class AuthMetrics {
   readonly #expiration;
-  readonly #successes;
-  readonly #failures;
-  readonly #errors;
+  readonly #logins;
   readonly #decisions;
 
   constructor(metrics: Metrics) {
@@ -36,38 +55,27 @@ export class AuthMetrics {
       'Distribution of the remaining lifetime on the certificate used to authenticate a request.',
       EXPIRATION_BUCKETS,
     ).labels({});
-    const attempts = new QuickCounter(
-      metrics.registry,
-      'authentication_attempts',
-      'Counter of authenticated attempts.',
-    );
-    this.#successes = attempts.labels({ result: 'success' });
-    this.#failures = attempts.labels({ result: 'failure' });
-    this.#errors = attempts.labels({ result: 'error' });
-    const decisions = new QuickCounter(
-      metrics.registry,
-      'authorization_attempts_total',
-      "Counter of authorization attempts broken down by result. It can be either 'allowed', 'denied', 'no-opinion' or 'error'.",
-    );
+    const login = attempts(metrics, 'authentication', 'authentication_attempts');
+    this.#logins = { success: login('success'), failure: login('failure'), error: login('error') };
+    const decision = attempts(metrics, 'authorization', 'authorization_attempts_total');
     this.#decisions = {
-      allow: decisions.labels({ result: 'allowed' }),
-      deny: decisions.labels({ result: 'denied' }),
-      noOpinion: decisions.labels({ result: 'no-opinion' }),
-      error: decisions.labels({ result: 'error' }),
+      allow: decision('allowed'),
+      deny: decision('denied'),
+      noOpinion: decision('no-opinion'),
+      error: decision('error'),
     };
   }
 
-  authenticated({ certificate }: Peer, nowMs: number): void {
-    this.#successes.inc();
+  authenticated({ certificate }: Peer, nowMs: number, elapsedMs: number): void {
+    this.#logins.success(elapsedMs);
     if (certificate.kind === 'trusted') this.#expiration.observe((certificate.expiresAtMs - nowMs) / 1000);
   }
 
-  authenticationFailed(hadCredentials: boolean): void {
-    if (hadCredentials) this.#errors.inc();
-    else this.#failures.inc();
+  authenticationFailed(hadCredentials: boolean, elapsedMs: number): void {
+    this.#logins[hadCredentials ? 'error' : 'failure'](elapsedMs);
   }
 
-  decided({ kind, error }: Decision): void {
-    this.#decisions[error === undefined ? kind : 'error'].inc();
+  decided({ kind, error }: Decision, elapsedMs: number): void {
+    this.#decisions[error === undefined ? kind : 'error'](elapsedMs);
   }
 }

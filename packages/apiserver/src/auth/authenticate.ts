@@ -33,7 +33,7 @@ export class Authenticator {
   readonly #clock: Clock;
   readonly #tokens: BearerTokens;
   readonly #openPaths: readonly string[];
-  readonly #onFailure: (reason: string | undefined) => void;
+  readonly #onFailure: (reason: string | undefined, elapsedMs: number) => void;
   readonly #configured: AnonymousPaths | undefined;
   readonly #frontProxy: FrontProxy | undefined;
 
@@ -45,7 +45,7 @@ export class Authenticator {
     clock: Clock,
     tokens: BearerTokens,
     openPaths: readonly string[],
-    onFailure: (reason: string | undefined) => void,
+    onFailure: (reason: string | undefined, elapsedMs: number) => void,
     settings: Settings = {},
   ) {
     this.#configured = settings.anonymous;
@@ -96,15 +96,18 @@ export class Authenticator {
   }
 
   async #fromToken(token: string): Promise<UserInfo> {
+    const startedMs = this.#clock.monotonicMs();
     const result = await this.#tokens.authenticate(token, this.#tokens.audiences);
     if (result.kind === 'user') {
       return result.user;
     }
-    throw this.#unauthorized(result.kind === 'invalid' ? `[${INVALID_TOKEN}, ${result.reason}]` : INVALID_TOKEN);
+    const reason = result.kind === 'invalid' ? `[${INVALID_TOKEN}, ${result.reason}]` : INVALID_TOKEN;
+    throw this.#unauthorized(reason, this.#clock.monotonicMs() - startedMs);
   }
 
-  #unauthorized(reason: string | undefined): Error {
-    this.#onFailure(reason?.slice(0, REASON_CHARACTERS_MAX));
+  /** @param elapsedMs only the check of a token can wait for anything */
+  #unauthorized(reason: string | undefined, elapsedMs = 0): Error {
+    this.#onFailure(reason?.slice(0, REASON_CHARACTERS_MAX), elapsedMs);
     return unauthorized();
   }
 }

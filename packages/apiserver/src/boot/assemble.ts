@@ -156,7 +156,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const { kubelets, usesClusterIp } = options;
   const tunnels = options.podsByKubelet && kubelets !== undefined ? { kubelets, reader } : undefined;
   const outbound = platform.outbound(clock, tunnels);
-  const clientMetrics = new ClientMetrics(metrics);
+  const clientMetrics = ClientMetrics.of(metrics);
   const webhooks = new WebhookClient({ clientMetrics, outbound, reader, clock, random, usesClusterIp });
   const conversion = { client: webhooks, random, observe: conversionMetrics(metrics, clock) };
   const customKinds = new CustomKinds({
@@ -182,6 +182,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     nodePorts: new NodePorts(storage, random, parsePortRange(options.nodePortRange), mediaType),
     ranges: serviceRanges,
     addresses,
+    metrics,
     clock,
     random,
     logger,
@@ -225,7 +226,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
     probes: componentProbes(options.healthUrls, storage, outbound, clock),
     disabledGates: options.disabledGates,
   });
+  const requestMetrics = new RequestMetrics(metrics);
   const aggregation: Aggregation = {
+    onDiscoveryRefused: () => requestMetrics.discoveryRefused(),
     servers: new ExtensionServers(reader, usesClusterIp),
     client: new ExtensionClient(options.proxyCredentials, outbound, clock, random),
     discovery: new MergedDiscovery(),
@@ -248,8 +251,8 @@ export function assemble(options: ApiserverOptions): Apiserver {
     jwksUri: options.jwksUri ?? `https://${options.serverAddress}/openid/v1/jwks`,
   });
   const authMetrics = new AuthMetrics(metrics);
-  const onUnauthenticated = (reason: string | undefined): void => {
-    authMetrics.authenticationFailed(reason !== undefined);
+  const onUnauthenticated = (reason: string | undefined, elapsedMs: number): void => {
+    authMetrics.authenticationFailed(reason !== undefined, elapsedMs);
     // The client gets only 401, so this is where an administrator finds the reason.
     if (reason !== undefined) logger.warn({ err: { message: reason } }, 'Unable to authenticate the request');
   };
@@ -270,7 +273,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
     dispatcher,
     routes,
     extensions: new ExtensionProxy({ ...aggregation, frontProxy: options.frontProxy, logger }),
-    metrics: new RequestMetrics(metrics),
+    metrics: requestMetrics,
     authMetrics,
     requestMsMax: options.requestMsMax,
     transportSecurity: options.transportSecurity,

@@ -10,7 +10,7 @@ import type { LoginHost } from './login-flags.ts';
 export function startAuditWebhook(
   kubeconfig: string,
   flags: ApiserverFlags,
-  { clock, logger, scope }: LoginHost,
+  { clock, logger, metrics, scope }: LoginHost,
   onLost: (count: number, plugin: string) => void,
 ): AuditSink {
   const rate = flags['audit-webhook-batch-throttle-qps'];
@@ -22,7 +22,7 @@ export function startAuditWebhook(
     batchBytesMax: flags['audit-webhook-truncate-max-batch-size'],
   };
   const webhook = new AuditWebhook({
-    endpoint: Endpoint.ofKubeconfig(kubeconfig, clock, logger, '--audit-webhook-config-file'),
+    endpoint: Endpoint.ofKubeconfig(kubeconfig, { clock, logger, metrics }, '--audit-webhook-config-file'),
     mode: flags['audit-webhook-mode'],
     bufferEventsMax: flags['audit-webhook-batch-buffer-size'],
     batchEventsMax: flags['audit-webhook-batch-max-size'],

@@ -12,6 +12,7 @@ import {
   readAuthenticationConfiguration,
 } from '../login/authentication-configuration.ts';
 import { JwtTokens, SIGNING_ALGORITHMS } from '../login/jwt-tokens.ts';
+import { tokenCacheMetrics } from '../login/token-cache-metrics.ts';
 import { tokenWebhook } from '../login/token-webhook.ts';
 import { Endpoint } from '../webhook-client/endpoint.ts';
 import { openConfiguration } from './configuration-file.ts';
@@ -43,7 +44,8 @@ export async function startAuthentication(
     const { 'authentication-token-webhook-version': version, 'authentication-token-webhook-cache-ttl': ttlMs } = flags;
     sources.push(
       tokenWebhook({
-        endpoint: Endpoint.ofKubeconfig(kubeconfig, clock, host.logger, '--authentication-token-webhook-config-file'),
+        observe: tokenCacheMetrics(host.metrics),
+        endpoint: Endpoint.ofKubeconfig(kubeconfig, host, '--authentication-token-webhook-config-file'),
         version,
         ttlMs,
         apiAudiences,

@@ -122,7 +122,8 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     standsIn: host.standsIn,
   };
   const { first, others } = bootstrapHooks(server, bootstrap);
-  logger.info({ address: http.address }, 'listening');
+  const addresses = flags['bind-address'].split(',').map((address) => formatHostPort(address, port));
+  logger.info({ address: http.address }, `Serving securely on ${addresses.join(', ')}`);
   const load = async (): Promise<void> => {
     // A new cluster has no roles that a client could wait for.
     const isNew = server.watchCache.hasLoaded && server.registry.reader.cacheOf(resources.clusterroles).count === 0;

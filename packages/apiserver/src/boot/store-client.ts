@@ -33,5 +33,5 @@ export async function connectStorage(flags: ApiserverFlags, host: Host, platform
   const paths = files.cert && files.key ? { cert: files.cert, key: files.key } : undefined;
   const connector = platform.storeConnector({ ...tls, paths });
   const client = createStoreClient({ endpoints, connector, clock, random, logger, balancing, requestTimeoutMs });
-  return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix'], failures), clock, metrics);
+  return new MeteredStorage(new ClientStorage(client, clock, flags['etcd-prefix'], failures), clock, metrics, logger);
 }

@@ -259,7 +259,10 @@ export class WatchCache {
 
         this.#live = false;
         if (step === 'resume') step = rules.recovery.after(error, clock.monotonicMs());
-        if (step === 'reinitialize') this.#reinitializingSinceMs ??= clock.monotonicMs();
+        if (step === 'reinitialize' && this.#reinitializingSinceMs === undefined) {
+          this.#reinitializingSinceMs = clock.monotonicMs();
+          logger.warn({}, 'Terminating all watchers from cacher');
+        }
         logger.warn(
           { err: error, revision: this.#revision, next: step },
           'watch chan error: the watch on the store ended',

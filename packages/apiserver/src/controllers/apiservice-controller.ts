@@ -5,6 +5,7 @@ import type { Clock, Logger } from '@wherry/daemon';
 import { rfc3339, withoutUndefined } from '@wherry/formats';
 import { type Availability, locallyAvailable } from '../aggregation/availability.ts';
 import { checkExtension } from '../aggregation/discovery-check.ts';
+import type { ExtensionServer } from '../aggregation/extension-servers.ts';
 import type { RemoteVersion } from '../aggregation/merged-discovery.ts';
 import { AutoRegistration } from './auto-registration.ts';
 import type { ControllerContext } from './context.ts';
@@ -50,14 +51,21 @@ async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSi
   }
   const extensions = servers.list();
   client.forgetOthers(extensions);
+  const lastKnown = (extension: ExtensionServer, isStale: boolean): RemoteVersion => {
+    const last = discovery.lastOf(extension) ?? { resources: [], openApiUrl: undefined };
+    return { ...last, server: extension, isStale };
+  };
+  // Upstream refreshes discovery through its proxy, which refuses an APIService until a check has made it available.
+  for (const { isAvailable } of extensions) {
+    if (!isAvailable) aggregation.onDiscoveryRefused?.();
+  }
+  discovery.setRemote(extensions.map((extension) => lastKnown(extension, !extension.isAvailable)));
+
   const checked = await Promise.all(
     extensions.map(async (extension) => ({ extension, ...(await checkExtension(extension, servers, client, signal)) })),
   );
   discovery.setRemote(
-    checked.map(({ extension, remote }): RemoteVersion => {
-      const last = discovery.lastOf(extension) ?? { resources: [], openApiUrl: undefined };
-      return { server: extension, ...(remote ?? last), isStale: remote === undefined };
-    }),
+    checked.map(({ extension, remote }) => ({ ...lastKnown(extension, remote === undefined), ...remote })),
   );
   for (const { extension, availability } of checked)
     await setAvailability(server, extension.object, availability, clock);
@@ -79,11 +87,14 @@ async function setAvailability(
   availability: Availability,
   clock: Clock,
 ): Promise<void> {
-  if (hasCondition(service, availability)) return;
-  if (availability.status === 'False') {
+  if (
+    availability.reason === 'FailedDiscoveryCheck' ||
+    (availability.status === 'False' && !hasCondition(service, availability))
+  ) {
     const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
     server.registry.logger.warn({ err }, 'Unhandled Error');
   }
+  if (hasCondition(service, availability)) return;
   await changeIfPresent(server, resources.apiservices, service.metadata.name, (existing) => {
     if (hasCondition(existing, availability)) return undefined;
     const before = getCondition(existing.status?.conditions, 'Available');

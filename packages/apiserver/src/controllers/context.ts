@@ -9,6 +9,7 @@ export interface Aggregation {
   readonly servers: ExtensionServers;
   readonly client: ExtensionClient;
   readonly discovery: MergedDiscovery;
+  readonly onDiscoveryRefused?: () => void;
 }
 
 /** The parts of an API server that its built-in controllers use. */

@@ -1,7 +1,8 @@
 // Upstream: pkg/controlplane/reconcilers/lease.go.
+
 import type { ApiObject, EndpointSlice, Endpoints } from '@wherry/api';
 import { type Clock, pause, routineClock } from '@wherry/daemon';
-import { isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
+import { describeError, isIpv6 as isIpv6Address, jsonEqual } from '@wherry/formats';
 import { writeStored } from '../cache/stored-object.ts';
 import { MASTER_LEASES_PREFIX } from '../storage/storage.ts';
 import type { ControllerContext } from './context.ts';
@@ -33,7 +34,7 @@ export class EndpointReconciler {
       try {
         await this.publish();
       } catch (error) {
-        logger.warn({ err: error }, 'unable to sync kubernetes service');
+        logger.warn({ err: `unable to sync kubernetes service: ${describeError(error)}` }, 'Unhandled Error');
       }
     } while (await pause(this.#clock, RENEW_EVERY_MS, signal));
     // An unreachable store must not delay shutdown; the lease then expires by itself.
@@ -110,7 +111,10 @@ export class EndpointReconciler {
   async #write(addresses: readonly string[]): Promise<void> {
     if (addresses.some((address) => address.startsWith('127.'))) await this.#createEmpty();
     if (await this.#ensure('', 'endpoints', endpoints(addresses, this.#port))) {
-      this.#server.registry.logger.info({ addresses }, 'Resetting endpoints for master service kubernetes');
+      this.#server.registry.logger.info(
+        { addresses },
+        `Resetting endpoints for master service "kubernetes" to [${addresses.join(' ')}]`,
+      );
     }
     await this.#ensure('discovery.k8s.io', 'endpointslices', slice(addresses, this.#port));
   }

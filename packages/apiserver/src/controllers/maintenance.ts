@@ -19,7 +19,7 @@ export async function compactRegularly(
     try {
       state = await storage.compactIfFirst(state);
     } catch (error) {
-      logger.warn({ err: error }, 'compaction failed');
+      logger.warn({ err: error }, 'etcd: compact failed');
     }
   }
 }

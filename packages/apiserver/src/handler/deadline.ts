@@ -36,7 +36,13 @@ function durationProblem(text: string): string {
 }
 
 /** Rejects with 504 after `ms`; the work itself is not cancelled. */
-export function withDeadline<T>(work: Promise<T>, clock: Clock, ms: number, onTimeout: () => void): Promise<T> {
+export function withDeadline<T>(
+  work: Promise<T>,
+  clock: Clock,
+  ms: number,
+  onTimeout: () => void,
+  onEnd?: (hasFailed: boolean) => void,
+): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = clock.setTimer(ms, () => {
       onTimeout();
@@ -45,10 +51,12 @@ export function withDeadline<T>(work: Promise<T>, clock: Clock, ms: number, onTi
     work.then(
       (value) => {
         timer.cancel();
+        onEnd?.(false);
         resolve(value);
       },
       (error: unknown) => {
         timer.cancel();
+        onEnd?.(true);
         reject(error);
       },
     );

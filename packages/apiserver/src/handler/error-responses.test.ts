@@ -2,11 +2,18 @@ import { silentLogger } from '@wherry/daemon';
 import { expect, test, vi } from 'vitest';
 import { startTestServer } from '../testing/test-server.ts';
 
-test('a request that times out is logged with the phrase of kube-apiserver', async () => {
+test('a request that times out is logged with the phrase of kube-apiserver, and its late end is counted', async () => {
   const warn = vi.fn();
+  const write = Promise.withResolvers();
   await using api = await startTestServer({ logger: { ...silentLogger, warn } });
-  vi.spyOn(api.server.registry.storage, 'create').mockReturnValue(new Promise(() => undefined));
+  vi.spyOn(api.server.registry.storage, 'create').mockReturnValue(write.promise);
   const answer = await api.request('POST', '/api/v1/namespaces?timeout=1ms', { body: { metadata: { name: 'a' } } });
   expect(answer.status).toBe(504);
-  expect(warn).toHaveBeenCalledWith(expect.anything(), expect.stringContaining('http: Handler timeout'));
+  expect(warn).toHaveBeenCalledWith(
+    expect.objectContaining({ err: expect.stringContaining('http: Handler timeout') }),
+    'Unhandled Error',
+  );
+  write.resolve({ done: false });
+  const metrics = async () => (await api.request('GET', '/metrics')).text;
+  await expect.poll(metrics).toContain('apiserver_request_post_timeout_total{source="rest-handler",status="error"} 1');
 });

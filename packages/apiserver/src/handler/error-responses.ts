@@ -1,10 +1,13 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go and status.go.
+
 import { internalError, StatusError } from '@wherry/api';
-import { messageOf } from '@wherry/formats';
+import { describeError, messageOf } from '@wherry/formats';
 import { isPretty, negotiate, plainJson, type Representation } from '../codecs/negotiate.ts';
 import { statusResponse, textResponse } from '../codecs/respond.ts';
 import type { ApiRequest } from '../request/exchange.ts';
 import type { Filter } from './call.ts';
+
+const NO_STATUS = 'apiserver received an error that is not an metav1.Status';
 
 /** Audit or authorization failed. Upstream's responsewriters.InternalError answers in plain text, without a Status. */
 export class FilterError extends Error {}
@@ -16,20 +19,21 @@ export const withErrorResponses: Filter = async ({ logger }, { request, info, qu
   } catch (error) {
     const fields = { err: error, method: request.method, path: info.path };
     if (error instanceof FilterError) {
-      logger.warn(fields, 'request failed');
+      logger.warn(fields, 'Unhandled Error');
       const uri = request.query === '' ? request.path : `${request.path}?${request.query}`;
       return textResponse(500, `Internal Server Error: ${JSON.stringify(uri)}: ${error.message}\n`);
     }
-    if (!(error instanceof StatusError)) logger.error(fields, 'unhandled error in request');
-    else if (error.code === 504 && error.message.includes('allotted timeout'))
-      logger.warn(
-        fields,
-        `request failed: ${signal.aborted ? 'Timeout or abort while handling' : 'http: Handler timeout'}`,
-      );
-    // Without a reason it is a `genericError`, such as one of the store.
-    else if (error.code === 500 && !error.status.reason)
-      logger.warn(fields, 'request failed: apiserver received an error that is not an metav1.Status');
-    else if (error.code >= 500) logger.warn(fields, 'request failed');
+    if (!(error instanceof StatusError)) {
+      logger.error(fields, 'unhandled error in request');
+    } else if (error.code === 500 && !error.status.reason) {
+      // Without a reason it is a `genericError`, such as one of the store.
+      logger.warn({ ...fields, err: `${NO_STATUS}: ${describeError(error)}` }, 'Unhandled Error');
+    } else if (error.code === 504 && error.message.includes('allotted timeout')) {
+      const cause = signal.aborted ? 'context canceled' : 'context deadline exceeded';
+      logger.warn({ ...fields, err: `${NO_STATUS}: ${cause}` }, 'Unhandled Error');
+    } else if (error.code >= 500) {
+      logger.warn(fields, 'request failed');
+    }
     const status = error instanceof StatusError ? error : internalError(messageOf(error));
     audit?.setFailure(status.status);
     return statusResponse(status, errorRepresentation(request, query));

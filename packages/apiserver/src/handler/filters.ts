@@ -59,8 +59,9 @@ export const withRequestDeadline: Filter = ({ requestMsMax }, call, next) => {
 };
 
 export const withAuthentication: Filter = async ({ authenticator, authMetrics, clock }, call, next) => {
+  const startedMs = clock.monotonicMs();
   call.user = await authenticator.authenticate(call.request);
-  authMetrics.authenticated(call.request.peer, clock.now());
+  authMetrics.authenticated(call.request.peer, clock.now(), clock.monotonicMs() - startedMs);
   return next();
 };
 
@@ -132,11 +133,16 @@ export const withMeter: Filter = ({ meter, clock }, call, next) => {
   return metered(meter, clock, call, next);
 };
 
-export const withAuthorization: Filter = async ({ authorizer, authMetrics }, { user, info, query, audit }, next) => {
+export const withAuthorization: Filter = async (
+  { authorizer, authMetrics, clock },
+  { user, info, query, audit },
+  next,
+) => {
   const labelSelector = query.get('labelSelector');
   const attributes = labelSelector ? { ...attributesOf(user, info), labelSelector } : attributesOf(user, info);
+  const startedMs = clock.monotonicMs();
   const decision = await retryUntilWebhooksAnswer(authorizer, () => authorizer.authorize(attributes));
-  authMetrics.decided(decision);
+  authMetrics.decided(decision, clock.monotonicMs() - startedMs);
   audit?.setDecision(decision);
   if (decision.error !== undefined) throw new FilterError(decision.error);
   if (decision.kind === 'allow') return next();

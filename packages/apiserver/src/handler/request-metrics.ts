@@ -1,6 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
 
 import { type Count, type Metrics, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import { omit } from '@wherry/formats';
 import type { ApiRequest, ApiResponse } from '../request/exchange.ts';
 import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import { removedRelease } from '../resources/deprecation.ts';
@@ -54,6 +55,8 @@ export class RequestMetrics {
   readonly #sizes;
   readonly #longRunning;
   readonly #terminations;
+  readonly #aborts;
+  readonly #lateEnds;
   readonly #aggregatedResources = new Set<string>();
   readonly #deprecated;
   readonly #inflight = { readOnly: 0, mutating: 0 };
@@ -93,6 +96,16 @@ export class RequestMetrics {
       'apiserver_request_terminations_total',
       'Number of requests which apiserver terminated in self-defense.',
       [...labelNames, 'code'],
+    );
+    this.#aborts = metrics.counter(
+      'apiserver_request_aborts_total',
+      'Requests that ended without a response.',
+      labelNames.slice(0, -1),
+    );
+    this.#lateEnds = metrics.counter(
+      'apiserver_request_post_timeout_total',
+      'Handlers that ended after their request had timed out.',
+      ['source', 'status'],
     );
     this.#deprecated = metrics.gauge(
       'apiserver_requested_deprecated_apis',
@@ -157,6 +170,16 @@ export class RequestMetrics {
     this.#terminations.inc({ ...labelsOf(info, request), code });
   }
 
+  aborted(info: RequestInfo, request: ApiRequest): void {
+    this.#aborts.inc(omit(labelsOf(info, request), 'component'));
+  }
+
+  /** Upstream's filter calls every end `ok` but a panic. Only the handler of a write tells a failure. */
+  endedAfterTimeout(isWrite: boolean, hasFailed: boolean): void {
+    this.#lateEnds.inc({ source: 'timeout-handler', status: 'ok' });
+    if (isWrite) this.#lateEnds.inc({ source: 'rest-handler', status: hasFailed ? 'error' : 'ok' });
+  }
+
   /** Counts a request for an APIService that is unavailable. Its resources are unknown here, so clients can invent some. */
   unavailable(info: RequestInfo, request: ApiRequest): void {
     const resource = `${info.resource}/${info.subresource}`;
@@ -164,6 +187,12 @@ export class RequestMetrics {
     if (known.size < AGGREGATED_RESOURCES_MAX && resource.length <= RESOURCE_CHARACTERS_MAX) known.add(resource);
     const shown = known.has(resource) ? info : { ...info, resource: '', subresource: '' };
     this.#terminations.inc({ ...labelsOf(shown, request), component: 'aggregator', code: 503 });
+  }
+
+  /** Counts the same for the server's own refresh of an APIService's discovery. */
+  discoveryRefused(): void {
+    const path = { verb: 'GET', group: '', version: '', resource: '', subresource: '/apis', scope: '' };
+    this.#terminations.inc({ ...path, component: 'aggregator', code: 503 });
   }
 
   #count(series: Series, observed: ObservedRequest, { response, sizeBytes }: CountedResponse): void {

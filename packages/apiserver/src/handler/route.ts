@@ -1,4 +1,5 @@
 // What serves a request that has passed the filters: an extension server, a path such as /healthz, or a resource's verb.
+
 import {
   isPretty,
   negotiate,
@@ -15,10 +16,9 @@ import { isLongRunning, type RequestInfo } from '../request/request-info.ts';
 import { pageNotFound } from '../request/router-errors.ts';
 import type { ServedKind } from '../resources/served-kind.ts';
 import type { Call, HandlerOptions } from './call.ts';
-import { withDeadline } from './deadline.ts';
 import { errorRepresentation } from './error-responses.ts';
-import { forMetrics } from './request-labels.ts';
 import { isPathOf } from './resource-paths.ts';
+import { inTime } from './timeout-filter.ts';
 import { serveWhileLoading } from './while-loading.ts';
 
 const allForms: readonly ObjectForm[] = ['object', 'table', 'partial'];
@@ -31,7 +31,7 @@ export function route(server: HandlerOptions, call: Call): Promise<ApiResponse> 
 }
 
 async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
-  const { extensions, routes, metrics, kinds, clock } = server;
+  const { extensions, routes, metrics } = server;
   const { request, info, timeoutMs } = call;
   const extensionServer = extensions.serverOf(info.path);
   if (extensionServer !== undefined) {
@@ -43,8 +43,7 @@ async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   }
   const response = serveResource(server, call);
   if (timeoutMs === Number.POSITIVE_INFINITY) return response;
-  const onTimeout = () => metrics.terminated(forMetrics(info, kinds).info, request, 504);
-  return withDeadline(response, clock, timeoutMs, onTimeout);
+  return inTime(server, call, response);
 }
 
 function plainNotFound(): ApiResponse {

@@ -1,11 +1,9 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authorizer/webhook/metrics/metrics.go.
-import type { Metrics } from '@wherry/daemon';
+import { DEFAULT_BUCKETS, type Metrics } from '@wherry/daemon';
 import type { WebhookSettings } from './authorization-configuration.ts';
 
 /** Counts and times one question to an authorization webhook. */
 export type ObserveEvaluation = (webhook: WebhookSettings, hasFailed: boolean, elapsedMs: number) => void;
-
-const BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 export function authorizerMetrics(metrics: Metrics): ObserveEvaluation {
   const names = ['name', 'result'];
@@ -18,7 +16,7 @@ export function authorizerMetrics(metrics: Metrics): ObserveEvaluation {
   const durations = metrics.histogram(
     'apiserver_authorization_webhook_duration_seconds',
     'Durations of questions to webhooks',
-    BUCKETS,
+    DEFAULT_BUCKETS,
     names,
   );
   return ({ name, timeoutMs, onFailure }, hasFailed, elapsedMs) => {

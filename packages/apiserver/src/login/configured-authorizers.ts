@@ -2,6 +2,7 @@ import type { Clock, Logger, Metrics } from '@wherry/daemon';
 import { type AuthorizationAttributes, type Authorizer, AuthorizerChain, type Decision } from '../auth/authorizer.ts';
 import { superuserAuthorizer } from '../auth/superuser.ts';
 import type { UserInfo } from '../auth/user.ts';
+import type { EndpointHost } from '../webhook-client/endpoint.ts';
 import type { AuthorizerEntry } from './authorization-configuration.ts';
 import { authorizerMetrics, type ObserveEvaluation } from './authorizer-metrics.ts';
 import { type AskWebhook, webhookAuthorizer } from './webhook-authorizer.ts';
@@ -29,8 +30,7 @@ interface Attempt {
  */
 export class ConfiguredAuthorizers implements Authorizer {
   readonly #builtIn: (mode: string) => Authorizer;
-  readonly #clock: Clock;
-  readonly #logger: Logger;
+  readonly #host: EndpointHost;
   readonly #observe: ObserveEvaluation;
   #chain = new AuthorizerChain([]);
   #attempt: Attempt | undefined;
@@ -38,8 +38,7 @@ export class ConfiguredAuthorizers implements Authorizer {
   constructor(builtIn: (mode: string) => Authorizer, clock: Clock, logger: Logger, metrics: Metrics) {
     this.#observe = authorizerMetrics(metrics);
     this.#builtIn = builtIn;
-    this.#clock = clock;
-    this.#logger = logger;
+    this.#host = { clock, logger, metrics };
   }
 
   /** @throws Error for an unusable kubeconfig; the previous chain then stays */
@@ -47,7 +46,7 @@ export class ConfiguredAuthorizers implements Authorizer {
     const authorizers = entries.map((entry, index) =>
       typeof entry === 'string'
         ? this.#builtIn(entry)
-        : this.#interrupting(webhookAuthorizer(entry, this.#clock, this.#logger, this.#observe), index),
+        : this.#interrupting(webhookAuthorizer(entry, this.#host, this.#observe), index),
     );
     this.#chain = new AuthorizerChain([superuserAuthorizer, ...authorizers]);
   }

@@ -1,4 +1,5 @@
 // Upstream: k8s.io/apiserver/plugin/pkg/authenticator/token/webhook/webhook.go.
+
 import { authenticated } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
 import { decodeStruct, messageOf } from '@wherry/formats';
@@ -7,6 +8,7 @@ import { invalidToken, type TokenResult } from '../auth/service-account-tokens.t
 import { AnswerCache } from '../webhook-client/answer-cache.ts';
 import type { Endpoint } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
+import type { ObserveLookup } from './token-cache-metrics.ts';
 
 const userShape = { username: 'string', uid: 'string', groups: ['string'], extra: { '*': ['string'] } } as const;
 const reviewShape = {
@@ -21,6 +23,7 @@ export interface TokenWebhookOptions {
   readonly apiAudiences: readonly string[];
   readonly clock: Clock;
   readonly logger?: Logger;
+  readonly observe?: ObserveLookup;
 }
 
 /** Authenticates tokens by posting TokenReviews. */
@@ -31,6 +34,7 @@ export function tokenWebhook({
   apiAudiences,
   clock,
   logger,
+  observe,
 }: TokenWebhookOptions): ExternalTokens {
   const cache = new AnswerCache<TokenResult>(clock);
 
@@ -49,15 +53,18 @@ export function tokenWebhook({
     const apiVersion = `authentication.k8s.io/${version}`;
     const spec = { token, audiences };
     const body = JSON.stringify({ kind: 'TokenReview', apiVersion, metadata: {}, spec, status: { user: {} } });
-    const result = await cache.get(
-      body,
-      () =>
-        ask(body, audiences).catch((error: unknown) => {
-          logger?.warn({ err: error }, 'Failed to make webhook authenticator request');
-          return invalidToken(messageOf(error));
-        }),
-      ({ kind }) => (kind === 'invalid' ? 0 : ttlMs),
-    );
+    const startedMs = clock.monotonicMs();
+    let fetched: 'ok' | 'error' | undefined;
+    const fetchAnswer = async (): Promise<TokenResult> => {
+      const answer = await ask(body, audiences).catch((error: unknown) => {
+        logger?.warn({ err: error }, 'Failed to make webhook authenticator request');
+        return invalidToken(messageOf(error));
+      });
+      fetched = answer.kind === 'invalid' ? 'error' : 'ok';
+      return answer;
+    };
+    const result = await cache.get(body, fetchAnswer, ({ kind }) => (kind === 'invalid' ? 0 : ttlMs));
+    observe?.(fetched, clock.monotonicMs() - startedMs);
     // The reason is logged, and a webhook may quote the token in it.
     return result.kind === 'invalid' ? invalidToken(result.reason.replaceAll(token, '[token]')) : result;
   };

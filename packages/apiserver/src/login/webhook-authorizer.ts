@@ -2,11 +2,10 @@
 
 import { type LabelOperator, parseLabelSelector, SelectorError } from '@wherry/api';
 import { fromJson, matchAll } from '@wherry/cel';
-import type { Clock, Logger } from '@wherry/daemon';
 import { decodeStruct, messageOf } from '@wherry/formats';
 import type { AuthorizationAttributes, Decision } from '../auth/authorizer.ts';
 import { AnswerCache } from '../webhook-client/answer-cache.ts';
-import { Endpoint } from '../webhook-client/endpoint.ts';
+import { Endpoint, type EndpointHost } from '../webhook-client/endpoint.ts';
 import { reviewOf } from '../webhook-client/review-type.ts';
 import type { WebhookSettings } from './authorization-configuration.ts';
 import type { ObserveEvaluation } from './authorizer-metrics.ts';
@@ -30,12 +29,12 @@ export type AskWebhook = (attributes: AuthorizationAttributes) => Decision | Pro
 /** @throws Error for an unusable kubeconfig */
 export function webhookAuthorizer(
   settings: WebhookSettings,
-  clock: Clock,
-  logger: Logger,
+  host: EndpointHost,
   observe: ObserveEvaluation,
 ): AskWebhook {
+  const { clock, logger } = host;
   const { version, timeoutMs, conditions, authorizedTtlMs, unauthorizedTtlMs } = settings;
-  const endpoint = Endpoint.ofKubeconfig(settings.kubeconfig, clock, logger, settings.namedBy);
+  const endpoint = Endpoint.ofKubeconfig(settings.kubeconfig, host, settings.namedBy);
   const cache = new AnswerCache<Decision>(clock);
   const failed = (error: string): Decision => ({ kind: settings.onFailure, reason: '', error });
 

@@ -1,7 +1,8 @@
 // The interface to all connections that this server opens, except those to the store and for login.
+
 import type { IncomingHttpHeaders } from 'node:http';
 import { serviceUnavailable } from '@wherry/api';
-import { type Clock, inGoWording, readAtMost, type TlsSettings } from '@wherry/daemon';
+import { type Clock, HEADERS_TIMEOUT, inGoWording, readAtMost, type TlsSettings } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import type { ApiRequest, ChunksResponse, UpgradeResponse } from '../request/exchange.ts';
 import type { Proxied } from './proxied-url.ts';
@@ -89,9 +90,7 @@ export async function sendInTime(
   clock: Clock,
 ): Promise<BackendResponse> {
   const late = new AbortController();
-  const timer = clock.setTimer(responseTimeoutMs, () =>
-    late.abort(new Error(`no answer from ${formatHostPort(request.host, request.port)} in ${responseTimeoutMs} ms`)),
-  );
+  const timer = clock.setTimer(responseTimeoutMs, () => late.abort(new Error(HEADERS_TIMEOUT)));
   const signal = AbortSignal.any([request.signal, late.signal]);
   try {
     return await connections.send({ ...request, signal, onConnect: isLongRunning ? () => timer.cancel() : undefined });

@@ -1,4 +1,13 @@
-import { type Clock, type Metrics, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import {
+  type Clock,
+  type Logger,
+  type Metrics,
+  QuickCounter,
+  QuickHistogram,
+  RepeatLimit,
+  silentLogger,
+} from '@wherry/daemon';
+import { describeError } from '@wherry/formats';
 import { resourceAt } from './resource-paths.ts';
 import type {
   CompactionState,
@@ -20,22 +29,29 @@ export const DURATION_BUCKETS = [
 /** How long a scrape waits for the store's size. */
 const SIZE_MS_MAX = 1_000;
 
+/** etcd's client logs this for every call that fails, also if it does not try again. */
+const CALL_FAILED = 'retrying of unary invoker failed';
+
 interface Series {
   done(seconds: number): void;
   failed(): void;
 }
 
-/** Wraps a Storage with upstream's etcd_request_* metrics. */
+/** Wraps a Storage with upstream's etcd_request_* metrics, and logs the calls that fail. */
 export class MeteredStorage implements Storage {
   readonly #storage: Storage;
   readonly #clock: Clock;
+  readonly #logger: Logger;
+  /** In an outage every request fails. */
+  readonly #logLimit = new RepeatLimit({ burst: 50, refillMs: 1_000 });
   readonly #duration;
   readonly #total;
   readonly #errors;
   /** Cached by operation and resource, because every request updates them. */
   readonly #series = new Map<string, Series>();
 
-  constructor(storage: Storage, clock: Clock, metrics: Metrics) {
+  constructor(storage: Storage, clock: Clock, metrics: Metrics, logger: Logger = silentLogger) {
+    this.#logger = logger;
     this.#storage = storage;
     this.#clock = clock;
     const labels = ['operation', 'group', 'resource'];
@@ -107,6 +123,13 @@ export class MeteredStorage implements Storage {
       return await call;
     } catch (error) {
       series.failed();
+      const method = `/etcdserverpb.KV/${/^(get|list)/.test(operation) ? 'Range' : 'Txn'}`;
+      const fields = this.#logLimit.admit(
+        { method, err: describeError(error) },
+        CALL_FAILED,
+        this.#clock.monotonicMs(),
+      );
+      if (fields !== undefined) this.#logger.warn(fields, CALL_FAILED);
       throw error;
     } finally {
       series.done((this.#clock.monotonicMs() - startMs) / 1000);

@@ -4,10 +4,10 @@
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import { readConnection, type ServerConnection } from '@wherry/client';
-import { type Clock, type Logger, pause, TlsAgent, TlsClient } from '@wherry/daemon';
+import { type Clock, goErrorText, type Logger, type Metrics, pause, TlsAgent, TlsClient } from '@wherry/daemon';
 import { formatDuration, HEADER_BYTES_MAX, isObject, type JsonObject, messageOf } from '@wherry/formats';
+import { ClientMetrics } from '../request/client-metrics.ts';
 import { cleanPath } from './address.ts';
-import { goErrorText } from './go-error-text.ts';
 import { ResponseError, readResponse } from './response.ts';
 
 const RESPONSE_BYTES_MAX = 1 << 20;
@@ -28,13 +28,21 @@ export interface PostOptions {
   readonly signal?: AbortSignal;
 }
 
+export interface EndpointHost {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  readonly metrics?: Metrics;
+}
+
 export class Endpoint {
   readonly #url: URL;
   readonly #clock: Clock;
+  readonly #metrics: ClientMetrics | undefined;
   readonly #options: RequestOptions;
 
   /** @throws Error for a URL that is not HTTP or HTTPS */
-  constructor(connection: ServerConnection, clock: Clock) {
+  constructor(connection: ServerConnection, clock: Clock, metrics?: Metrics) {
+    this.#metrics = metrics && ClientMetrics.of(metrics);
     const { server, token } = connection;
     const url = URL.parse(server);
     if (url === null || !/^https?:$/.test(url.protocol)) throw new Error(`${server} is not an HTTP or HTTPS URL`);
@@ -57,11 +65,11 @@ export class Endpoint {
    * @param namedBy the flag or the field that has the path
    * @throws Error that names the file
    */
-  static ofKubeconfig(path: string, clock: Clock, logger: Logger, namedBy: string): Endpoint {
+  static ofKubeconfig(path: string, { clock, logger, metrics }: EndpointHost, namedBy: string): Endpoint {
     try {
       const connection = readConnection(path, logger);
       if (connection.proxyUrl !== undefined) throw new Error('the field "proxy-url" is not supported');
-      return new Endpoint(connection, clock);
+      return new Endpoint(connection, clock, metrics);
     } catch (error) {
       throw new Error(`${namedBy}: Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
     }
@@ -98,8 +106,10 @@ export class Endpoint {
   async #call(url: URL, body: string | undefined, timeoutMs: number, ignoresBody: boolean): Promise<JsonObject> {
     const deadline = new AbortController();
     const timer = this.#clock.setTimer(timeoutMs, () => deadline.abort(new Error('context deadline exceeded')));
+    let status: number | undefined;
     try {
       const response = await this.#send(url, body, deadline.signal);
+      status = response.statusCode;
       if (ignoresBody && (response.statusCode ?? 0) < 300) {
         response.resume();
         return {};
@@ -116,6 +126,7 @@ export class Endpoint {
       });
     } finally {
       timer.cancel();
+      this.#metrics?.count(url.host, body === undefined ? 'GET' : 'POST', status);
     }
   }
 

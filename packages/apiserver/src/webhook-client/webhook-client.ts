@@ -3,7 +3,7 @@
 // Upstream: k8s.io/apiserver/pkg/util/webhook/client.go.
 
 import type { WebhookClientConfig } from '@wherry/api';
-import type { Clock, Random } from '@wherry/daemon';
+import { type Clock, goErrorText, type Random } from '@wherry/daemon';
 import { formatDuration, messageOf } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 import type { Connections, Destination, Outbound } from '../proxying/outbound.ts';
@@ -11,7 +11,6 @@ import type { ClientMetrics } from '../request/client-metrics.ts';
 import { addressOf, serversOf, type WebhookAddress } from './address.ts';
 import { WebhookConnections } from './connections.ts';
 import { type CredentialsByHost, credentialsFor } from './credentials.ts';
-import { goErrorText } from './go-error-text.ts';
 import { ResponseError, readResponse } from './response.ts';
 
 const RESPONSE_BYTES_MAX = 8 << 20;

@@ -7,7 +7,7 @@ import { setNewest } from '@wherry/formats';
 const SERIES_MAX = 4096;
 const SIMILAR_MAX = 10;
 const SIMILAR_WINDOW_MS = 600_000;
-/** The spam filter's token bucket, per source and object: a burst of 25, then one event in five minutes. */
+/** The spam filter's token bucket, per source, object and type: a burst of 25, then one event in five minutes. */
 const BURST = 25;
 const REFILL_MS = 300_000;
 
@@ -46,10 +46,15 @@ export class EventCorrelator {
       involvedObject?.namespace,
       involvedObject?.name,
       involvedObject?.uid,
-      involvedObject?.fieldPath,
+      event.type,
     ].join('\0');
-    if (!this.#takeToken(sourceKey)) return { kind: 'drop' };
-    const similarKey = [sourceKey, event.type, event.reason].join('\0');
+    // A dropped event is counted too, so the next one that is written tells how many there were.
+    const counted = this.#count(event, sourceKey);
+    return this.#takeToken(sourceKey) ? counted : { kind: 'drop' };
+  }
+
+  #count(event: Event, sourceKey: string): Correlated {
+    const similarKey = [sourceKey, event.involvedObject?.fieldPath, event.reason].join('\0');
     const combined = this.#shouldAggregate(similarKey, event.message ?? '');
     const message = combined ? `(combined from similar events): ${event.message ?? ''}` : event.message;
     const key = combined ? similarKey : [similarKey, event.message].join('\0');

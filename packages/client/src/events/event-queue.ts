@@ -68,10 +68,12 @@ export class EventQueue {
       try {
         await send?.();
       } catch (error) {
-        // A failed event is not retried. Failure is expected when the namespace is terminating or deleted.
+        // Failure is expected when the namespace is terminating or deleted.
         const level = signal.aborted || isNamespaceTerminating(error) || isNotFound(error) ? 'debug' : 'warn';
         const message =
-          error instanceof StatusError ? 'Server rejected event (will not retry!)' : 'Unable to write event';
+          error instanceof StatusError
+            ? 'Server rejected event (will not retry!)'
+            : 'Unable to write event (retry limit exceeded!)';
         this.#logger[level]({ err: error, dropped: this.#dropped }, message);
       }
     }

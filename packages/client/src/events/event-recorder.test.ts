@@ -32,6 +32,27 @@ describe('EventRecorder', () => {
   });
   afterEach(() => scope.close());
 
+  it.each([
+    ['tries an event twelve times, 10 s apart, while nothing answers', undefined, [1, 2, 12]],
+    ['does not repeat an event that the server has refused', json({ kind: 'Status', code: 403 }, 403), [1, 1, 1]],
+  ])('%s', async (_, answer, expected) => {
+    transport = new ScriptedTransport(() => answer);
+    recorder = new EventRecorder({
+      client: new ApiClient(transport),
+      clock,
+      logger: silentLogger,
+      scope,
+      component: 'a',
+    });
+    recorder.event(pod, 'Normal', 'Started', 'Started container web');
+    const counts = [];
+    for (const ms of [9_000, 2_000, 600_000]) {
+      await clock.advance(ms);
+      counts.push(sent('POST').length);
+    }
+    expect(counts).toEqual(expected);
+  });
+
   it('writes an event about an object, in its namespace', async () => {
     recorder.event(pod, 'Normal', 'Started', 'Started container web');
     await clock.advance(1);
@@ -67,5 +88,16 @@ describe('EventRecorder', () => {
     expect(created).toHaveLength(10);
     expect(created.at(-1)?.message).toMatch(/^\(combined from similar events\): /);
     expect(transport.requests).toHaveLength(25);
+  });
+
+  it('lets a Normal event pass a flood of warnings, and counts the dropped ones', async () => {
+    const fail = () => recorder.event(pod, 'Warning', 'Unhealthy', 'Readiness probe failed');
+    for (let count = 0; count < 40; count++) fail();
+    recorder.event(pod, 'Normal', 'Killing', 'Stopping container web');
+    for (let turn = 0; turn < 10; turn++) await clock.advance(30_000);
+    fail();
+    await clock.advance(1);
+    expect(sent('POST').map(({ reason }) => reason)).toEqual(['Unhealthy', 'Killing']);
+    expect(sent('PATCH').at(-1).count).toBe(41);
   });
 });

@@ -1,5 +1,5 @@
 // Upstream: k8s.io/client-go/tools/record/event.go.
-import { type Event, isNotFound, resources } from '@wherry/api';
+import { type Event, isAlreadyExists, isNotFound, resources, StatusError } from '@wherry/api';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
 import { rfc3339, utf8Start, withoutUndefined } from '@wherry/formats';
 import type { ApiClient } from '../api/api-client.ts';
@@ -17,6 +17,10 @@ export interface EventRecorderOptions {
   readonly component: string;
   readonly host?: string;
 }
+
+/** Upstream's maxTriesPerEvent and defaultSleepDuration. */
+const ATTEMPTS_MAX = 12;
+const RETRY_MS = 10_000;
 
 /** Writes core/v1 Events in the background. A repeated event increments `count`, and floods are rate-limited. */
 export class EventRecorder {
@@ -62,11 +66,27 @@ export class EventRecorder {
     };
     const correlated = this.#correlator.correlate(event);
     if (correlated.kind === 'drop') return;
-    this.#queue.add(() =>
+    const write = (): Promise<void> =>
       correlated.kind === 'create'
         ? this.#create(correlated.event, correlated.key)
-        : this.#bump(correlated.event, correlated.key),
-    );
+        : this.#bump(correlated.event, correlated.key);
+    this.#queue.add(() => this.#writeUntilAnswered(write));
+  }
+
+  /** Later events wait meanwhile. So what happened during a short outage of the API server shows after it. */
+  async #writeUntilAnswered(write: () => Promise<void>): Promise<void> {
+    const { clock, logger, scope } = this.#options;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await write();
+      } catch (error) {
+        // An earlier attempt has arrived after all.
+        if (attempt > 1 && isAlreadyExists(error)) return;
+        if (error instanceof StatusError || scope.signal.aborted || attempt === ATTEMPTS_MAX) throw error;
+        logger.warn({ err: error }, 'Unable to write event (may retry after sleeping)');
+        await clock.sleep(RETRY_MS, scope.signal);
+      }
+    }
   }
 
   async #create(event: Event, key: string): Promise<void> {

@@ -1,10 +1,12 @@
 // Upstream: k8s.io/client-go/tools/leaderelection/leaderelection.go.
+
 import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
 import {
   type Clock,
   isMitigated,
   jitter,
   type Logger,
+  type Metrics,
   type Mitigated,
   pause,
   type Random,
@@ -49,6 +51,7 @@ export interface LeaderElectionOptions extends Mitigated {
   readonly releasesLease?: boolean;
   /** Records each new leader. */
   readonly events?: Pick<EventRecorder, 'event'> | undefined;
+  readonly metrics?: Metrics;
 }
 
 /** How long after the end of its lease a process that still leads counts as unhealthy. */
@@ -61,9 +64,10 @@ const REQUEST_TIMEOUT_MS_MIN = 1_000;
  * on this process's monotonic clock. That tolerates any clock skew between candidates, but not different clock rates.
  */
 export class LeaderElector {
-  readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations' | 'events'>>;
+  readonly #options: Required<Omit<LeaderElectionOptions, 'mitigations' | 'events' | 'metrics'>>;
   readonly #events: LeaderElectionOptions['events'];
   readonly #renewUntilLost: RenewUntilLost;
+  readonly #slowRenewals: ReturnType<Metrics['counter']> | undefined;
   #observed: { readonly record: string; readonly atMs: number } | undefined;
   #lease: Lease | undefined;
   #leading = false;
@@ -78,6 +82,8 @@ export class LeaderElector {
       clock: routineClock(options.clock),
     };
     this.#events = options.events;
+    const help = 'Renewals for which the leader had to read its lease first';
+    this.#slowRenewals = options.metrics?.counter('leader_election_slowpath_total', help, ['name']);
     this.#renewUntilLost = isMitigated(options, 'step-down-at-once') ? renewUntilInDoubt : renewUntilDeadline;
   }
 
@@ -117,7 +123,7 @@ export class LeaderElector {
       const lost = await this.#renewUntilLost(this.#held(signal), signal);
       this.#leading = false;
       if (lost !== undefined) {
-        logger.info({}, `failed to renew lease ${this.#lock}: it ${lost}`);
+        logger.info({ reason: `it ${lost}` }, `failed to renew lease ${this.#lock}: context deadline exceeded`);
         onLost(`lease ${name} ${lost}`);
       } else if (this.#options.releasesLease) await this.#release();
     });
@@ -203,6 +209,7 @@ export class LeaderElector {
     const isHolder = this.#isHolder();
     const isVacant = (lease.spec?.holderIdentity ?? '') === '';
     if (!isHolder && !isVacant && !this.#isExpired()) return false;
+    if (isHolder) this.#slowRenewals?.inc({ name });
     const spec = {
       ...lease.spec,
       ...this.#record(now),
@@ -270,7 +277,7 @@ export class LeaderElector {
       // An unresponsive server must not delay shutdown.
       await withTimeout(clock, retryPeriodMs, (signal) => client.update(resources.leases, released, { signal }));
     } catch (error) {
-      logger.warn({ err: error, lease: name }, 'cannot release the lease');
+      logger.warn({ err: error, lease: name }, 'Failed to release lock');
     }
   }
 }

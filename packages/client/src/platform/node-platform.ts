@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { followFiles, type Host, selfSignedPair, startOpsServer } from '@wherry/daemon';
-import { omit } from '@wherry/formats';
+import { formatHostPort, omit } from '@wherry/formats';
 import { callerOf } from '../access/caller-of.ts';
 import { createClient } from '../api/create-client.ts';
 import { type ConnectionSource, daemonConnection } from '../kubeconfig/daemon-connection.ts';
@@ -30,7 +30,8 @@ export function nodePlatform({ scope, faults, logger, clock, random }: Host, sou
     async serveOps(options) {
       const ops = await startOpsServer(options);
       scope.onClose(() => ops.close());
-      logger.info({ address: ops.address }, 'serving health and metrics');
+      const how = options.tls === undefined ? 'insecurely' : 'securely';
+      logger.info({}, `Serving ${how} on ${formatHostPort(ops.address.address, ops.address.port)}`);
     },
   };
 }

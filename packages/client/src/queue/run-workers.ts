@@ -20,6 +20,10 @@ export interface WorkersOptions {
   readonly metrics?: { readonly queues: QueueMetrics; readonly clock: Clock; readonly queueName?: string };
   /** Logs a failure that will be retried, in the place of the general message. */
   readonly logFailure?: (key: string, error: unknown) => void;
+  /** After this many retries a key waits for the next change. By default it is retried until it succeeds. */
+  readonly retriesMax?: number | undefined;
+  /** Logs the failure after which a key is not retried any more. */
+  readonly logDropped?: (key: string, error: unknown) => void;
   /**
    * Reads the current state for a key and acts on it; it is not told which event queued the key. It is never called
    * concurrently for one key. If it throws, the key is retried with backoff, except for a TerminalError, which is
@@ -70,6 +74,11 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
     if (error instanceof TerminalError) {
       queue.forget(key);
       logger.error({ controller: name, key, err: error }, 'reconcile failed with a terminal error');
+      return false;
+    }
+    if (options.retriesMax !== undefined && queue.failures(key) >= options.retriesMax) {
+      queue.forget(key);
+      options.logDropped?.(key, error);
       return false;
     }
     const waitMs = queue.addRateLimited(key);

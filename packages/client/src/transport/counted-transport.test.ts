@@ -25,3 +25,16 @@ it('measures the latency of requests other than watches', async () => {
     'rest_client_request_duration_seconds_sum{host="api",verb="GET"} 0.25\n',
   );
 });
+
+it("names the request of a failed connection in Go's words, and keeps the code", async () => {
+  const refused = Object.assign(new Error('connect ECONNREFUSED 10.0.0.1:6443'), { code: 'ECONNREFUSED' });
+  const transport = countedTransport(
+    { request: () => Promise.reject(refused) },
+    'https://10.0.0.1:6443',
+    createMetrics(),
+  );
+  await expect(transport.request({ method: 'POST', path: '/api/v1/nodes' })).rejects.toMatchObject({
+    code: 'ECONNREFUSED',
+    message: 'Post "https://10.0.0.1:6443/api/v1/nodes": dial tcp 10.0.0.1:6443: connect: connection refused',
+  });
+});

@@ -28,7 +28,7 @@ it.each([
   await clock.advance(60_000);
   expect((await response).status).toBe(last);
   expect(sentAtMs).toEqual(expected);
-  expect(server.requests.at(-1)).toEqual(create);
+  expect(server.requests.at(-1)).toEqual(expected.length > 1 ? { ...create, isRetry: true } : create);
 });
 
 it('gives the refusal after ten more attempts', async () => {

@@ -13,7 +13,7 @@ export function withRetryAfter(transport: Transport, clock: Clock): Transport {
   return {
     async request(request) {
       for (let retries = 0; ; retries++) {
-        const response = await transport.request(request);
+        const response = await transport.request(retries === 0 ? request : { ...request, isRetry: true });
         const waitMs = retryAfterMs(response);
         if (waitMs === undefined || retries === RETRIES_MAX) return response;
         // A connection can be used again only when the body has been read.

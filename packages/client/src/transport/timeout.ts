@@ -19,7 +19,9 @@ export async function withTimeout<T>(
   const signal = parent === undefined ? deadline.signal : AbortSignal.any([parent, deadline.signal]);
   const deadlineMs = clock.monotonicMs() + ms;
   deadlines.set(signal, () => Math.min(timeLeftMs(parent), deadlineMs - clock.monotonicMs()));
-  const timer = clock.setTimer(ms, () => deadline.abort(new Error(`No answer in ${Math.round(ms)} ms`)));
+  const timer = clock.setTimer(ms, () =>
+    deadline.abort(new Error(`context deadline exceeded: no answer in ${Math.round(ms)} ms`)),
+  );
   try {
     return await request(signal);
   } finally {

@@ -13,6 +13,8 @@ export interface ApiRequest {
   readonly multiplexed?: boolean;
   /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;
+  /** Set by `withRetryAfter` on a request that it sends again. */
+  readonly isRetry?: boolean;
   /** `withRetryAfter` awaits this before it sends the request again. */
   readonly beforeRetry?: () => Promise<void>;
 }

@@ -11,6 +11,11 @@ export interface JobMetrics {
   podsCreated(job: Job, status: 'succeeded' | 'failed', count: number): void;
   /** @param job an unfinished Job, before the write */
   statusWritten(job: Job, status: JobStatus): void;
+  indexesFinished(job: Job, status: 'succeeded' | 'failed', count: number): void;
+  /** @param action that of the rule of the pod failure policy that a failed pod has matched */
+  failureHandled(action: string): void;
+  /** A pod that has ended got or lost the tracking finalizer. The difference is the number that cannot be deleted. */
+  trackingChanged(event: 'add' | 'delete'): void;
 }
 
 export const completionModeOf = (job: Job): string => job.spec?.completionMode ?? 'NonIndexed';
@@ -24,7 +29,27 @@ export function jobMetrics(context: ControllerContext): JobMetrics {
     'reason',
     'status',
   ]);
+  const indexes = metrics.counter('job_controller_job_finished_indexes_total', 'Indexes that have ended', [
+    'status',
+    'backoffLimit',
+  ]);
+  const handled = metrics.counter(
+    'job_controller_pod_failures_handled_by_failure_policy_total',
+    'Failed pods that matched a rule',
+    ['action'],
+  );
+  const tracking = metrics.counter(
+    'job_controller_terminated_pods_tracking_finalizer_total',
+    'Ended pods with the tracking finalizer',
+    ['event'],
+  );
   return {
+    indexesFinished(job, status, count) {
+      const backoffLimit = job.spec?.backoffLimitPerIndex === undefined ? 'global' : 'perIndex';
+      if (count > 0) indexes.inc({ status, backoffLimit }, count);
+    },
+    failureHandled: (action) => handled.inc({ action }),
+    trackingChanged: (event) => tracking.inc({ event }),
     startSync: syncMetric(context, {
       counter: 'job_controller_job_syncs_total',
       histogram: 'job_controller_job_sync_duration_seconds',

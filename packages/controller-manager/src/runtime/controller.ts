@@ -31,7 +31,7 @@ import {
 import type { Logger } from '@wherry/daemon';
 import { type Action, Sync } from './sync.ts';
 import type { SyncContext } from './sync-context.ts';
-import { logFailedSync, queueNameOf } from './upstream-words.ts';
+import { logDroppedKey, logFailedSync, queueNameOf } from './upstream-words.ts';
 
 /**
  * Moves the cluster towards the desired state of one key, usually an object's `namespace/name`. It reads the caches,
@@ -54,7 +54,8 @@ import { logFailedSync, queueNameOf } from './upstream-words.ts';
  * Its result decides the next call:
  * - `undefined`: none until a watch queues the key. There is no periodic resync.
  * - `{ requeueAfterMs }`: after that delay at the latest.
- * - A thrown error: a line in the log, and a retry with exponential back-off for the key, until a call succeeds.
+ * - A thrown error: a line in the log, and a retry with exponential back-off for the key, until a call succeeds or
+ *   `retriesMax` is reached.
  * - A thrown `TerminalError`: it is logged and not retried.
  */
 export type Reconciler = (key: string, sync: Sync) => Promise<Outcome | undefined>;
@@ -63,6 +64,15 @@ export interface RuntimeContext extends SyncContext {
   readonly parts?: ControllerParts | undefined;
   /** For each work queue, unless its controller says otherwise. */
   readonly retryRate: BackoffLimits['retryRate'];
+  /** Whether `retriesMax` holds. */
+  readonly limitsRetries?: boolean;
+}
+
+export interface ControllerSettings extends BackoffLimits {
+  /** After this many retries upstream's controller drops a key, and its object stays as it is until it changes. */
+  readonly retriesMax?: number;
+  /** How the log names a key that means nothing to its reader. */
+  readonly describe?: (key: string) => string;
 }
 
 /** Classes that `--bug` replaces. */
@@ -82,16 +92,18 @@ export class Controller {
   readonly logger: Logger;
   readonly #context: RuntimeContext;
   readonly #name: string;
+  readonly #settings: ControllerSettings;
   /** The resourceVersions of the changes that queued each waiting key. */
   readonly #queuedCauses = new Map<string, string[]>();
   /** Those causes, moved here while the key is being reconciled. */
   readonly #activeCauses = new Map<string, readonly string[]>();
 
-  constructor(context: RuntimeContext, name: string, backoff: BackoffLimits = {}) {
+  constructor(context: RuntimeContext, name: string, settings: ControllerSettings = {}) {
+    this.#settings = settings;
     this.#context = context;
     this.#name = name;
     this.logger = context.logger.child({ controller: name });
-    this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...backoff });
+    this.queue = new WorkQueue(context.clock, { retryRate: context.retryRate, ...settings });
     this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
       this.queue.add(key),
     );
@@ -142,6 +154,8 @@ export class Controller {
         logger: this.#context.logger,
         metrics: { queues, clock, queueName: queueNameOf(this.#name) },
         logFailure: (key, error) => this.logFailure(key, error),
+        retriesMax: this.#context.limitsRetries ? this.#settings.retriesMax : undefined,
+        logDropped: (key, error) => logDroppedKey(this.#context.logger, this.#name, key, error),
         reconcile: async (key, workerSignal) => {
           // OwnWrites queues the key again when the caches have caught up.
           if (!this.ownWrites.settled(key)) return undefined;
@@ -163,7 +177,7 @@ export class Controller {
 
   /** Logs a failed sync. A reconciler calls this only for an error that it does not throw. */
   logFailure(key: string, error: unknown): void {
-    logFailedSync(this.#context.logger, this.#name, key, error);
+    logFailedSync(this.#context.logger, this.#name, this.#settings.describe?.(key) ?? key, error);
   }
 
   /**

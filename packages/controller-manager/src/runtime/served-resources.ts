@@ -3,7 +3,7 @@ import { type Change, type Informer, InformerCache, type InformerFactory } from 
 import { routineClock } from '@wherry/daemon';
 import { metadataOnly } from './caches.ts';
 import { Controller, type RuntimeContext } from './controller.ts';
-import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
+import { type DiscoveredResource, discover, incompleteDiscovery, isCollectable } from './discovery.ts';
 
 /** The discovery period, as upstream. */
 const RESYNC_MS = 30_000;
@@ -59,11 +59,11 @@ export class ServedResources {
     this.#controller.queue.add(KEY);
     this.#controller.run(1, [], async (_, { signal }) => {
       const { resources: found, failed } = await discover(this.#context.client, signal, true);
-      if (failed.length > 0)
-        this.#controller.logger.warn(
-          { groups: failed },
-          'failed to discover some groups: unable to retrieve the complete list of server APIs',
-        );
+      if (failed.length > 0) {
+        // The first line is from upstream's garbage collector, and the second from its quota controller.
+        this.#controller.logger.warn({ groups: failed }, 'failed to discover some groups');
+        this.#controller.logger.warn({ err: incompleteDiscovery(failed) }, 'Unhandled Error');
+      }
       this.#syncWatches(found);
       this.#discovered.resolve();
       return { requeueAfterMs: RESYNC_MS };

@@ -12,6 +12,8 @@ interface Words {
   readonly message?: string;
   /** The words before the error. */
   readonly prefix?: (key: string) => string;
+  /** The message when a key has had its last retry. */
+  readonly dropped?: string;
 }
 
 const failedWith = (key: string): string => `${key} failed with : `;
@@ -26,22 +28,36 @@ const words: Readonly<Record<string, Words>> = {
   'clusterrole-aggregation-controller': { queue: 'ClusterRoleAggregator', prefix: failedWith },
   'cronjob-controller': { queue: 'cronjob', prefix: (key) => `error syncing CronJobController ${key}, requeuing: ` },
   'daemonset-controller': { queue: 'daemonset', prefix: failedWith },
-  'deployment-controller': { queue: 'deployment', message: 'Error syncing deployment' },
+  'deployment-controller': {
+    queue: 'deployment',
+    message: 'Error syncing deployment',
+    dropped: 'Dropping deployment out of the queue',
+  },
+  discovery: { message: 'failed to discover preferred resources' },
   'disruption-controller': { queue: 'disruption', message: 'Error syncing PodDisruptionBudget, requeuing' },
-  'endpoints-controller': { queue: 'endpoint', message: 'Error syncing endpoints, retrying' },
+  'endpoints-controller': {
+    queue: 'endpoint',
+    message: 'Error syncing endpoints, retrying',
+    dropped: 'Dropping service out of the queue',
+  },
   'endpointslice-controller': {
     queue: 'endpoint_slice',
     message: 'Error syncing endpoint slices for service, retrying',
+    dropped: 'Retry budget exceeded, dropping service out of the queue',
   },
   'endpointslice-mirroring-controller': {
     queue: 'endpoint_slice_mirroring',
     message: 'Error mirroring EndpointSlices for Endpoints, retrying',
+    dropped: 'Retry budget exceeded, dropping Endpoints out of the queue',
   },
   'ephemeral-volume-controller': { queue: 'ephemeral_volume', prefix: (key) => `${key} failed with: ` },
-  'garbage-collector': { queue: 'garbage_collector_attempt_to_delete', prefix: (uid) => `error syncing item ${uid}: ` },
+  'garbage-collector': {
+    queue: 'garbage_collector_attempt_to_delete',
+    prefix: (item) => `error syncing item ${item}: `,
+  },
   'garbage-collector-orphaning': {
     queue: 'garbage_collector_attempt_to_orphan',
-    prefix: (uid) => `orphanDependents for ${uid} failed with `,
+    prefix: (item) => `orphanDependents for ${item} failed with `,
   },
   'horizontal-pod-autoscaler-controller': { queue: 'horizontalpodautoscaler' },
   'job-controller': { queue: 'job', prefix: () => 'syncing job: ' },
@@ -61,7 +77,11 @@ const words: Readonly<Record<string, Words>> = {
   'resourceclaim-controller': { queue: 'resource_claim', message: 'Work item failed' },
   'resourcequota-controller': { queue: 'resourcequota_primary', message: 'Error processing resource quota work item' },
   'root-ca-certificate-publisher': { queue: 'root_ca_cert_publisher', prefix: (key) => `syncing "${key}" failed: ` },
-  'service-cidr-controller': { queue: 'ipaddresses', message: 'Error syncing ServiceCIDR, retrying' },
+  'service-cidr-controller': {
+    queue: 'ipaddresses',
+    message: 'Error syncing ServiceCIDR, retrying',
+    dropped: 'Dropping ServiceCIDR out of the queue',
+  },
   'serviceaccount-controller': { queue: 'serviceaccount', message: 'Service account work item failed' },
   'serviceaccount-token-controller': {
     queue: 'serviceaccount_tokens_service',
@@ -99,4 +119,8 @@ export function logFailedSync(logger: Logger, controller: string, key: string, e
   // A bug keeps its stack trace.
   const err = isBug ? error : (found?.prefix?.(key) ?? '') + inGoWording(describeError(error));
   logger.warn({ controller, key, err }, found?.message ?? 'Unhandled Error');
+}
+
+export function logDroppedKey(logger: Logger, controller: string, key: string, error: unknown): void {
+  logger.warn({ controller, key, err: error }, words[controller]?.dropped ?? 'retried several times');
 }

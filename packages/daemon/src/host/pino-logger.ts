@@ -50,6 +50,7 @@ export function withoutStack(error: unknown): unknown {
 
 /** pino appends the message of every cause, also of one that the error quotes already. */
 export function serializeError(error: unknown): unknown {
+  if (typeof error === 'string') return inGoWording(error);
   return error instanceof Error ? { ...stdSerializers.err(error), message: inGoWording(describeError(error)) } : error;
 }
 

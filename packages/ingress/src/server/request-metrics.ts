@@ -1,7 +1,5 @@
-import type { Metrics } from '@wherry/daemon';
+import { DEFAULT_BUCKETS, type Metrics } from '@wherry/daemon';
 import type { Backend } from '../routing/target.ts';
-
-const BUCKETS_SECONDS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
 export interface RequestMetrics {
   answered(backend: Backend | undefined, status: number, durationMs: number): void;
@@ -16,7 +14,7 @@ export function createRequestMetrics(metrics: Metrics, connections: () => number
   const duration = metrics.histogram(
     'ingress_controller_request_duration_seconds',
     'Time from the headers of a request to the end of its response',
-    BUCKETS_SECONDS,
+    DEFAULT_BUCKETS,
     labels,
   );
   const open = metrics.gauge('ingress_controller_connections', 'Client connections that are open');

@@ -6,6 +6,7 @@ import { type EventSink, podEvents } from '../apiclient/pod-events.ts';
 import type { PodSource } from '../apiclient/pod-source.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import type { DeviceManager } from '../devices/device-manager.ts';
+import type { PodCounters } from '../metrics/pod-counters.ts';
 import type { PodTimings } from '../metrics/pod-timings.ts';
 import { PodNetwork } from '../network/pod-network.ts';
 import type { NodeDescription } from '../node/plan/node-object.ts';
@@ -31,6 +32,7 @@ export interface SharedDependencies {
   readonly status: StatusManager;
   readonly counts: RunningCounts;
   readonly timings: PodTimings;
+  readonly counters: PodCounters;
   readonly statics?: StaticPods | undefined;
   readonly apiReady?: (signal: AbortSignal) => Promise<void>;
   /** Absent on nodes that attach no volumes. */
@@ -105,6 +107,7 @@ export async function assemble(
     drainMs: config.drainMs,
     restartBackoffMsMax: config.restartBackoffMsMax,
     admission: shared.admission,
+    counters: shared.counters,
   };
   const { logs } = containerServices;
   if (logs !== undefined) scope.run('pod logs', (signal) => logs.run(() => cache.list(), signal));

@@ -15,7 +15,13 @@ interface ImageSettings extends Pick<ImagePullerOptions, 'suggestsLoad' | 'verif
 }
 
 export function processServices(
-  { client, runtime, clock, random }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'>,
+  {
+    client,
+    runtime,
+    clock,
+    random,
+    logger,
+  }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'> & Partial<Pick<NodeAdapters, 'logger'>>,
   { description, events, services, pulls }: ServiceParts,
   files: ContainerFiles,
   images: ImageSettings = {},
@@ -33,6 +39,7 @@ export function processServices(
       references,
       events,
       clock,
+      logger,
       limits: pulls,
       keys: new PullRecords(images.keys),
     }),

@@ -17,6 +17,7 @@ import { nodeSockets } from '../probes/node-sockets.ts';
 import { realProber } from '../probes/prober.ts';
 import { diskStats } from '../stats/disk-stats.ts';
 import { linuxMachine } from '../stats/machine.ts';
+import { csiCallMetrics } from '../volumes/csi/call-metrics.ts';
 import { realCsiDisk } from '../volumes/csi/csi-disk.ts';
 import { publishDrivers } from '../volumes/csi/csi-node.ts';
 import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
@@ -117,6 +118,7 @@ async function diskVolumes(
     rootDirectory,
     publish,
     registerDra,
+    observeCalls: csiCallMetrics(metrics),
     onCsiDriver: ({ name, updateLimit }, driverScope) =>
       scheduleLimitUpdates(name, updateLimit, { client, clock, random, logger, scope: driverScope }),
     clock,

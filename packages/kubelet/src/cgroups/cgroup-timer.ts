@@ -1,5 +1,5 @@
-import type { Clock, Metrics } from '@wherry/daemon';
-import { DEFAULT_BUCKETS, timed } from '../metrics/timed.ts';
+import { type Clock, DEFAULT_BUCKETS, type Metrics } from '@wherry/daemon';
+import { timed } from '../metrics/timed.ts';
 
 export type CgroupTimer = (operation: 'create' | 'update' | 'destroy', work: () => Promise<void>) => Promise<void>;
 

@@ -1,7 +1,7 @@
 // Monitors the node's resources and sets its pressure conditions. Evicts pods that exceed their local storage limits
 // and, under pressure, one pod at a time by rank.
 // Upstream: pkg/kubelet/eviction/eviction_manager.go.
-import type { BoundPod } from '@wherry/api';
+import { type BoundPod, objectKey } from '@wherry/api';
 import { type Clock, type Logger, type Metrics, pause } from '@wherry/daemon';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import type { TerminationReason } from '../pods/plan/pod-status.ts';
@@ -57,7 +57,7 @@ export class EvictionManager {
   readonly #metSinceMs = new Map<Threshold, number>();
   readonly #lastTrueMs = new Map<string, number>();
   /** Evicted pods that may still hold their resources, by UID, with the time at which to stop waiting for them. */
-  readonly #evicted = new Map<string, number>();
+  readonly #evicted = new Map<string, { readonly pod: string; readonly untilMs: number }>();
   readonly #evictions: ReturnType<Metrics['counter']>;
 
   constructor(options: EvictionOptions) {
@@ -83,7 +83,7 @@ export class EvictionManager {
       try {
         await this.synchronize();
       } catch (error) {
-        logger.warn({ err: error }, 'cannot check the eviction thresholds');
+        logger.warn({ err: error }, 'Eviction manager: failed to get summary stats');
       }
     } while (await pause(clock, MONITORING_INTERVAL_MS, signal));
   }
@@ -98,9 +98,16 @@ export class EvictionManager {
 
   /** Until an evicted pod has terminated, the observations do not show whether another one has to go. */
   #isEvicting(): boolean {
-    const { isTerminated, clock } = this.#options;
-    for (const [uid, untilMs] of this.#evicted) {
-      if (isTerminated(uid) || clock.monotonicMs() >= untilMs) this.#evicted.delete(uid);
+    const { isTerminated, clock, logger } = this.#options;
+    for (const [uid, { pod, untilMs }] of this.#evicted) {
+      if (isTerminated(uid)) {
+        logger.info({ pod }, 'Eviction manager: pod is evicted successfully');
+        logger.info({ pods: [pod] }, 'Eviction manager: pods successfully cleaned up');
+        this.#evicted.delete(uid);
+      } else if (clock.monotonicMs() >= untilMs) {
+        logger.info({ pods: [pod] }, 'Eviction manager: timed out waiting for pods to be cleaned up');
+        this.#evicted.delete(uid);
+      }
     }
     return this.#evicted.size > 0;
   }
@@ -108,8 +115,10 @@ export class EvictionManager {
   #evict({ metadata }: BoundPod, signal: string, termination: TerminationReason, graceMs: number): void {
     this.#evictions.labels(signal).inc();
     const uid = metadata.uid;
-    this.#evicted.set(uid, this.#options.clock.monotonicMs() + graceMs + CLEANUP_MS_MAX);
+    const pod = objectKey({ metadata });
+    this.#evicted.set(uid, { pod, untilMs: this.#options.clock.monotonicMs() + graceMs + CLEANUP_MS_MAX });
     this.#options.evict(uid, termination, graceMs);
+    this.#options.logger.info({ pods: [pod] }, 'Eviction manager: pods evicted, waiting for pod to be cleaned up');
   }
 
   /** Thresholds that have been met for their grace period. */
@@ -155,16 +164,33 @@ export class EvictionManager {
     events.event(nodeReference(nodeName), 'Warning', 'EvictionThresholdMet', attempt);
     if (conditionOf(threshold) === 'DiskPressure') {
       await reclaimDisk().catch((error: unknown) =>
-        logger.warn({ err: error }, 'cannot remove unused containers and images'),
+        logger.warn({ err: error }, 'Eviction manager: unexpected error when attempting to reduce resource pressure'),
       );
-      if (!isMet(threshold, await observe())) return;
+      if (!isMet(threshold, await observe())) {
+        logger.info({ resourceName }, 'Eviction manager: able to reduce resource pressure without evicting pods.');
+        return;
+      }
     }
     logger.info({ resourceName }, 'Eviction manager: must evict pod(s) to reclaim');
     const ranked = rankForEviction(await usage(pods()), threshold);
-    const first = ranked.find(({ pod }) => !isCriticalPod(pod));
+    const first = firstEvictable(ranked, logger);
     if (first === undefined) return;
     const message = pressureMessage(first, threshold, observed);
     const termination = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
     this.#evict(first.pod, signalName(threshold), termination, threshold.graceMs === 0 ? HARD_GRACE_MS : softGraceMs);
   }
+}
+
+function firstEvictable<T extends { readonly pod: BoundPod }>(ranked: readonly T[], logger: Logger): T | undefined {
+  if (ranked.length === 0) {
+    logger.warn({}, 'Eviction manager: eviction thresholds have been met, but no pods are active to evict');
+    return undefined;
+  }
+  logger.info({ pods: ranked.map(({ pod }) => objectKey(pod)) }, 'Eviction manager: pods ranked for eviction');
+  for (const candidate of ranked) {
+    if (!isCriticalPod(candidate.pod)) return candidate;
+    logger.warn({ pod: objectKey(candidate.pod) }, 'Eviction manager: cannot evict a critical pod');
+  }
+  logger.info({}, 'Eviction manager: unable to evict any pods from the node');
+  return undefined;
 }

@@ -16,6 +16,7 @@ import { failureChoices } from '../assembly/mitigations.ts';
 import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import type { PullLimits } from '../images/pull-queue.ts';
+import { PodCounters } from '../metrics/pod-counters.ts';
 import { podTimings } from '../metrics/pod-timings.ts';
 import { EventedPleg } from '../pods/pleg/evented-pleg.ts';
 import { RunningCounts } from '../pods/pleg/running-counts.ts';
@@ -134,6 +135,7 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     status,
     counts: new RunningCounts(metrics),
     timings: podTimings(metrics),
+    counters: new PodCounters(metrics),
     admission: undefined,
   };
   const events = new RateLimitedEvents(config.events, clock, metrics);

@@ -27,6 +27,8 @@ it('ImageGcManager removes unused images when the disk is full, and only where i
   // Both are too young.
   expect(await names()).toEqual(['a:1', 'b:1']);
   expect(events).toEqual(['FreeDiskSpaceFailed']);
+  await on.collect();
+  expect(events.slice(1)).toEqual(['FreeDiskSpaceFailed', 'ImageGCFailed']);
   await clock.advance(60_000);
   expect(await collector(1).removeUnused()).toBe(false);
   await on.collect();

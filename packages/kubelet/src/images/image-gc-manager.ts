@@ -3,6 +3,7 @@
 // Upstream: pkg/kubelet/images/image_gc_manager.go.
 
 import { type Clock, type Logger, pause } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
 import { type EventSink, nodeReference } from '../apiclient/pod-events.ts';
 import { type ImageInfo, type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import { bytesToFree, type ImageGcPolicy, type ImageRecord, imagesToRemove, isExpired } from './plan/image-gc.ts';
@@ -21,9 +22,19 @@ export interface ImageGcManagerOptions {
 /** Upstream's ImageGCPeriod. */
 const COLLECT_MS = 300_000;
 
+const OVER_THRESHOLD =
+  'Disk usage on image filesystem is over the high threshold, trying to free bytes down to the low threshold';
+
+function formatSize(bytes: number): string {
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+  const power = units.findLastIndex((_, index) => bytes >= 1024 ** index);
+  return power < 1 ? `${bytes} B` : `${(bytes / 1024 ** power).toFixed(1)} ${units[power]}`;
+}
+
 export class ImageGcManager {
   readonly #options: ImageGcManagerOptions;
   readonly #records = new Map<string, ImageRecord>();
+  #hasFailed = false;
 
   constructor(options: ImageGcManagerOptions) {
     this.#options = options;
@@ -34,26 +45,39 @@ export class ImageGcManager {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    const { clock, logger, limits } = this.#options;
+    const { clock, limits } = this.#options;
     if (!this.isEnabled && !limits.ageMsMax) return;
     // At once, as upstream: an image's age counts from the first pass that sees it.
     do {
-      try {
-        await this.collect();
-      } catch (error) {
-        logger.warn({ err: error }, 'Image garbage collection failed');
-      }
+      await this.collect().catch((error: unknown) => this.#failed(messageOf(error)));
     } while (await pause(clock, COLLECT_MS, signal));
   }
 
   async collect(): Promise<void> {
-    const { disk, limits, events, nodeName } = this.#options;
+    const { disk, limits, events, nodeName, logger } = this.#options;
     const { usedBytes, capacityBytes } = await disk();
     const wanted = bytesToFree(usedBytes, capacityBytes, limits);
+    const usage = Math.ceil((usedBytes * 100) / capacityBytes);
+    if (wanted > 0) logger.info({ usage, amountToFree: wanted }, OVER_THRESHOLD);
     const freed = await this.#free(wanted);
-    if (freed >= wanted) return;
-    const message = `Failed to garbage collect required amount of images. Attempted to free ${wanted} bytes, but only found ${freed} bytes eligible to free.`;
+    if (freed >= wanted) {
+      this.#hasFailed = false;
+      return;
+    }
+    const message = `Insufficient free disk space on the node's image filesystem (${usage}% of ${formatSize(capacityBytes)} used). Failed to free sufficient space by deleting unused images (freed ${freed} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`;
     events.event(nodeReference(nodeName), 'Warning', 'FreeDiskSpaceFailed', message);
+    this.#failed(message);
+  }
+
+  #failed(err: string): void {
+    const { logger, events, nodeName } = this.#options;
+    if (this.#hasFailed) {
+      logger.warn({ err }, 'Image garbage collection failed multiple times in a row');
+      events.event(nodeReference(nodeName), 'Warning', 'ImageGCFailed', err);
+    } else {
+      logger.warn({ err }, 'Image garbage collection failed once. Stats initialization may not have completed yet');
+    }
+    this.#hasFailed = true;
   }
 
   /**
@@ -79,7 +103,7 @@ export class ImageGcManager {
       try {
         await runtime.removeImage(image.id);
         freed += image.sizeBytes;
-        logger.info({ image: image.names[0] ?? image.id, bytes: image.sizeBytes }, 'removed an unused image');
+        logger.info({ image: image.names[0] ?? image.id, bytes: image.sizeBytes }, 'Removing image to free bytes');
       } catch (error) {
         // A container that this kubelet does not manage uses the image.
         if (!(error instanceof RuntimeError)) throw error;

@@ -1,8 +1,9 @@
 // Ensures that a container's image is on the node, following its pull policy. Failures carry upstream's reasons, and
 // each pair of pod and image has its own back-off.
 // Upstream: pkg/kubelet/images/image_manager.go, EnsureImageExists.
-import type { BoundPod } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
+
+import { type BoundPod, objectKey } from '@wherry/api';
+import type { Clock, Logger } from '@wherry/daemon';
 import { formatDuration, messageOf, setNewest } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { EventType, PodEvents } from '../apiclient/pod-events.ts';
@@ -41,6 +42,7 @@ export interface ImagePullerOptions {
   readonly references: References;
   readonly events: PodEvents;
   readonly clock: Clock;
+  readonly logger?: Logger | undefined;
   /** By default four pulls at a time, at any rate. */
   readonly limits?: PullLimits | undefined;
   /** Whether to mention `wherry image load` when an image is missing. */
@@ -183,6 +185,7 @@ export class ImagePuller {
     const message = `failed to pull image "${request.image}": ${text}`;
     const entry = nextBackoff(previous?.entry, nowMs, nowMs);
     setNewest(this.#failures, key, { entry, failedAtMs: nowMs, message }, ENTRIES_MAX);
+    this.#options.logger?.warn({ err: text, image: request.image }, 'Failed to pull image');
     this.#recordEvent(pod, request, 'Warning', 'Failed', `Failed to pull image "${request.image}": ${text}`);
     return { kind: 'failed', failure: { reason: 'ErrImagePull', message }, retryAfterMs: FAILURE_SHOWN_MS };
   }
@@ -201,6 +204,10 @@ export class ImagePuller {
     const fromMs = this.#options.clock.monotonicMs();
     const secrets = await Promise.all(names.map((name) => this.#options.references.secret(namespace, name, fromMs)));
     const missing = names.filter((_, index) => secrets[index] === undefined);
+    for (const secret of missing) {
+      const fields = { pod: objectKey(pod), secret, err: `secret "${secret}" not found` };
+      this.#options.logger?.info(fields, 'Unable to retrieve pull secret, the image pull may not succeed.');
+    }
     if (missing.length > 0) {
       const text = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
       this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);

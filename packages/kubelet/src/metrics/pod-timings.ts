@@ -1,7 +1,6 @@
 // The histograms of the pod workers and of the PLEG, which all nodes of a process share.
 // Upstream: pkg/kubelet/metrics/metrics.go.
-import { type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
-import { DEFAULT_BUCKETS } from './timed.ts';
+import { DEFAULT_BUCKETS, type Metrics, type Observer, QuickHistogram } from '@wherry/daemon';
 
 /** The first sync of a pod, one after a change of it, or any other. */
 export type SyncOperation = 'create' | 'update' | 'sync';

@@ -1,7 +1,7 @@
 import type { Clock } from '@wherry/daemon';
 
-/** Prometheus' DefBuckets. */
-export const DEFAULT_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
+/** For operations on volumes, in seconds. */
+export const STORAGE_BUCKETS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600];
 
 /** Runs `work` and reports how long it took, also when it fails. */
 export async function timed<T>(

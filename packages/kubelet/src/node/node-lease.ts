@@ -1,10 +1,10 @@
 // The node's heartbeat: a Lease in kube-node-lease that is renewed four times in its duration (KEP-589).
 // Upstream: k8s.io/component-helpers/apimachinery/lease/controller.go.
 
-import { isConflict, isNotFound, type Lease, type Node, resources } from '@wherry/api';
+import { isConflict, isNotFound, type Lease, type Node, resources, StatusError } from '@wherry/api';
 import { type ApiClient, withoutManagedFields, withTimeout } from '@wherry/client';
 import { type Clock, type Logger, pause, routineClock } from '@wherry/daemon';
-import { exponentialBackoffMs, rfc3339Micro } from '@wherry/formats';
+import { exponentialBackoffMs, messageOf, rfc3339Micro } from '@wherry/formats';
 
 const NAMESPACE = 'kube-node-lease';
 const RENEWALS_PER_DURATION = 4;
@@ -100,9 +100,23 @@ async function renew(
     );
   } catch (error) {
     // Another client changed or deleted the lease. The next attempt acquires it again.
-    if (isConflict(error) || isNotFound(error)) return undefined;
-    throw error;
+    if (!isConflict(error) && !isNotFound(error)) throw error;
+    options.logger.warn({ err: messageOf(error) }, 'Failed to update lease');
+    options.logger.info({}, FALLBACK);
+    return undefined;
   }
+}
+
+const FALLBACK = 'failed to update lease using latest lease, fallback to ensure lease';
+
+/** After five failed updates upstream reads the lease. That fails too, unless only its writes are refused. */
+function logFailure(logger: Logger, error: unknown, failures: number, isHeld: boolean): void {
+  const isRefused = error instanceof StatusError && error.code === 403;
+  const isUpdate = isHeld && (failures <= ATTEMPTS_WITHOUT_BACKOFF || isRefused);
+  logger.warn({ err: error }, isUpdate ? 'Failed to update lease' : 'Failed to ensure lease exists, will retry');
+  if (!isUpdate || failures % ATTEMPTS_WITHOUT_BACKOFF !== 0) return;
+  const err = `failed ${ATTEMPTS_WITHOUT_BACKOFF} attempts to update lease`;
+  logger.warn({ err }, failures === ATTEMPTS_WITHOUT_BACKOFF ? FALLBACK : 'Will retry updating lease');
 }
 
 /** Renews until the signal aborts. */
@@ -129,14 +143,12 @@ export async function keepNodeLease(options: NodeLeaseOptions, signal: AbortSign
       if (error instanceof MissingOwner) {
         const fields = { err: error.message, node: options.nodeName };
         options.logger.warn(fields, 'Failed to get node when trying to set owner ref to the node lease');
+        options.logger.warn(fields, 'Failed to prepare lease');
         await pause(clock, periodMs, signal);
         continue;
       }
-      options.logger.warn(
-        { err: error },
-        lease === undefined ? 'Failed to ensure lease exists, will retry' : 'Failed to update lease',
-      );
       failures++;
+      logFailure(options.logger, error, failures, lease !== undefined);
       if (failures > 1) options.onRepeatedFailure?.();
       waitMs = retry(failures, periodMs);
     }

@@ -79,7 +79,7 @@ export interface NodeStatusManagerOptions extends Heartbeat {
 
 const REPORT_MS_DEFAULT = 300_000;
 const REPORT_RETRY_MS = 10_000;
-/** Upstream's nodeStatusUpdateRetry: so many failures in a row are logged as a failed update. */
+/** Upstream's nodeStatusUpdateRetry: so many attempts follow each other without a wait. */
 const REPORT_ATTEMPTS = 5;
 const REGISTER_RETRY_MS_MIN = 100;
 const REGISTER_RETRY_MS_MAX = 7_000;
@@ -157,9 +157,9 @@ export class NodeStatusManager {
         logger.warn({ err: error, node: this.#options.description.name }, 'Error updating node status, will retry');
         failures++;
         if (failures > 1) this.#options.onRepeatedFailure?.();
-        if (failures % REPORT_ATTEMPTS === 0)
-          logger.warn({ err: 'update node status exceeds retry count' }, 'Unable to update node status');
-        waitMs = Math.min(checkMs, REPORT_RETRY_MS);
+        const isLast = failures % REPORT_ATTEMPTS === 0;
+        if (isLast) logger.warn({ err: 'update node status exceeds retry count' }, 'Unable to update node status');
+        waitMs = isLast ? Math.min(checkMs, REPORT_RETRY_MS) : 0;
       }
       report.resolve();
       const tick = routineClock(clock).setTimer(waitMs, this.#wake.resolve);

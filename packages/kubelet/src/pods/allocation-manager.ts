@@ -130,7 +130,7 @@ export class AllocationManager {
    */
   async admit(state: PodState, desired: BoundPod): Promise<'admitted' | 'rejected' | 'stopping' | 'preempting'> {
     if (state.reservation !== undefined) return 'admitted';
-    const { admission, cache, events, status, clock, logger } = this.#environment;
+    const { admission, cache, events, status, clock, logger, counters } = this.#environment;
     const hasContainers = cache.get(state.identity.uid) !== undefined;
     // A resize that is pending takes no room.
     const pod = hasContainers ? allocatedPod(desired, knownAllocation(desired)) : desired;
@@ -141,9 +141,10 @@ export class AllocationManager {
     const found = await admission?.admit(pod, () => this.#reservations(), take, hasContainers);
     if (admission === undefined || found === undefined) return 'admitted';
     const mayPreempt = found.reason.startsWith('OutOf') && isCriticalPod(pod);
-    const rejection = mayPreempt ? this.#preemptFor(pod, admission.node) : found;
+    const rejection = mayPreempt ? this.#preemptFor(pod, admission.node, found.reason) : found;
     if (rejection === undefined) return 'preempting';
-    logger.info({ pod: state.identity, ...rejection }, 'the node rejected a pod');
+    logger.info({ pod: state.identity, ...rejection }, 'Pod admission denied');
+    counters.rejected(rejection.reason);
     events.pod(pod, 'Warning', rejection.reason, rejection.message);
     if (hasContainers) {
       state.termination = { reason: rejection.reason, message: `Pod was rejected: ${rejection.message}` };
@@ -158,7 +159,7 @@ export class AllocationManager {
    * Preempts other pods for a critical pod.
    * @returns undefined if it will fit afterwards
    */
-  #preemptFor(critical: BoundPod, node: Node): Rejection | undefined {
+  #preemptFor(critical: BoundPod, node: Node, reason: string): Rejection | undefined {
     // Pods that are terminating anyway do not count.
     const admitted = [...this.#states.values()].flatMap(({ phase, pod, removed, reservation, termination }) =>
       phase === 'running' &&
@@ -172,7 +173,10 @@ export class AllocationManager {
     );
     const outcome = podsToPreempt({ pod: critical, reservation: reservationOf(critical) }, admitted, node);
     if ('unmet' in outcome) return preemptionFailure(outcome.unmet);
-    for (const victim of outcome.victims) this.#hooks.evict(victim.metadata.uid, preempted);
+    for (const victim of outcome.victims) {
+      this.#hooks.evict(victim.metadata.uid, preempted);
+      this.#environment.counters.preempted(reason);
+    }
     return undefined;
   }
 }

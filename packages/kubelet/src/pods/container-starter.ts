@@ -1,9 +1,11 @@
 // Starts one container: back-off, image pull, creation, start, postStart hook. Each failure has upstream's reason.
 // Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go, startContainer.
+
 import type { BoundPod, Container } from '@wherry/api';
 import { formatDuration, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import type { ImageOutcome } from '../images/image-puller.ts';
+import type { ContainerType } from '../metrics/pod-counters.ts';
 import { isHashOf } from '../podspec/container-hash.ts';
 import { ContainerConfigError } from '../podspec/environment.ts';
 import { everyStatus } from '../podspec/pod-containers.ts';
@@ -56,11 +58,29 @@ function fail(state: PodState, name: string, failure: StartFailure, retryAfterMs
   return { kind: 'failed', retryAfterMs };
 }
 
-export function logStartFailure({ identity, startFailures }: PodState, name: string, { logger }: PodEnvironment): void {
-  const failure = startFailures.get(name);
+/** Counts an attempt to start a container, and logs it if it has failed. */
+export function reportStart(state: PodState, pod: BoundPod, name: string, { logger, counters }: PodEnvironment): void {
+  const failure = state.startFailures.get(name);
+  const type = containerTypeOf(pod, name);
+  // During the back-off after a crash nothing is attempted.
+  if (failure?.reason !== 'CrashLoopBackOff') counters.containerAttempted(type, failure?.reason);
   if (failure === undefined) return;
-  const err = `failed to "StartContainer" for "${name}" with ${failure.reason}: ${JSON.stringify(failure.message)}`;
-  logSyncError(logger, identity, err);
+
+  const { reason, message } = failure;
+  if (!reason.endsWith('BackOff')) {
+    const err = `${type.replace('_', ' ')} ${name} start failed in pod ${podDescription(pod)}: ${reason}: ${message}`;
+    logger.warn({ err }, 'Unhandled Error');
+  }
+  logSyncError(
+    logger,
+    state.identity,
+    `failed to "StartContainer" for "${name}" with ${reason}: ${JSON.stringify(message)}`,
+  );
+}
+
+function containerTypeOf({ spec }: BoundPod, name: string): ContainerType {
+  if (spec?.initContainers?.some((container) => container.name === name)) return 'init_container';
+  return spec?.ephemeralContainers?.some((container) => container.name === name) ? 'ephemeral_container' : 'container';
 }
 
 export async function startContainer(
@@ -180,7 +200,10 @@ async function postStart(
     const message = messageOf(error);
     // As upstream, the event omits the hook's output: it may be secret, and events have more readers than logs.
     environment.events.container(pod, container.name, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
-    environment.logger.warn({ err: error, pod: state.identity, container: container.name }, 'a postStart hook failed');
+    environment.logger.warn(
+      { err: error, pod: state.identity, container: container.name },
+      'Failed to execute PostStartHook',
+    );
     const graceMs = podGraceSeconds(pod) * 1000;
     const kill = { id, name: container.name, message: 'FailedPostStartHook', graceMs, runPreStop: true };
     // The preStop hook needs the address of a sandbox that may be newer than the cache.

@@ -1,8 +1,7 @@
 import type { LifecycleHandler } from '@wherry/api';
-import { VirtualClock } from '@wherry/daemon';
+import { HTTP_RESPONSE_TO_HTTPS, silentLogger, VirtualClock } from '@wherry/daemon';
 import { expect, it } from 'vitest';
 import { podEvents } from '../apiclient/pod-events.ts';
-import { HTTP_RESPONSE_TO_HTTPS } from '../probes/plan/connection-message.ts';
 import type { HttpRequest } from '../probes/plan/http-request.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { runHook } from './lifecycle-hooks.ts';
@@ -53,7 +52,7 @@ it.each<readonly [string, LifecycleHandler, string]>([
   const runtime = { exec: async () => ({ exitCode: 1, output: 'no\n' }) } as unknown as Runtime;
   const limits = { timeoutMs: 5_000, signal: new AbortController().signal };
   const target = { pod, container, containerId: 'id', podIp: '10.0.0.9' };
-  const outcome = runHook(handler, target, limits, { runtime, clock, httpGet, events }).then(
+  const outcome = runHook(handler, target, limits, { runtime, clock, httpGet, events, logger: silentLogger }).then(
     () => [`done after ${clock.monotonicMs()} ms`, ...reasons].join(' '),
     (error: Error) => error.message,
   );

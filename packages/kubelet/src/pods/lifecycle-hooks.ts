@@ -1,11 +1,11 @@
 // Runs postStart and preStop hooks: exec, httpGet or sleep.
 // Upstream: pkg/kubelet/lifecycle/handlers.go.
 
-import { type Container, type HTTPGetAction, type LifecycleHandler, type Pod, quote } from '@wherry/api';
+import { type Container, type HTTPGetAction, type LifecycleHandler, objectKey, type Pod, quote } from '@wherry/api';
+import { HTTP_RESPONSE_TO_HTTPS } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { podDescription } from '../apiclient/pod-events.ts';
 import { withDeadline } from '../concurrency/deadline.ts';
-import { HTTP_RESPONSE_TO_HTTPS } from '../probes/plan/connection-message.ts';
 import { httpRequest, withoutHeader } from '../probes/plan/http-request.ts';
 import type { PodEnvironment } from './pod-environment.ts';
 
@@ -16,7 +16,7 @@ export interface HookTarget {
   readonly podIp: string;
 }
 
-type HookEnvironment = Pick<PodEnvironment, 'runtime' | 'clock' | 'httpGet' | 'events'>;
+type HookEnvironment = Pick<PodEnvironment, 'runtime' | 'clock' | 'logger' | 'httpGet' | 'events'>;
 
 /**
  * Any status counts as success. As upstream, an HTTPS request that gets a plain HTTP response is repeated over HTTP,
@@ -47,12 +47,15 @@ export async function runHook(
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
   environment: HookEnvironment,
 ): Promise<void> {
-  const { runtime, clock } = environment;
+  const { runtime, clock, logger } = environment;
   const { sleep, exec, httpGet } = handler;
   if (sleep !== undefined) return clock.sleep(Math.min(Number(sleep.seconds) * 1000, timeoutMs), signal);
   const where = `for Container ${quote(target.container.name)} in Pod ${quote(podDescription(target.pod))}`;
-  const failure = (hook: string, cause: unknown, more = '') =>
-    new Error(`${hook} ${where} failed - error: ${messageOf(cause)}${more}`, { cause });
+  const failure = (hook: string, cause: unknown, more = ''): Error => {
+    const fields = { err: messageOf(cause), containerName: target.container.name, pod: objectKey(target.pod) };
+    logger.warn(fields, `${exec === undefined ? 'HTTP' : 'Exec'} lifecycle hook for Container in Pod failed`);
+    return new Error(`${hook} ${where} failed - error: ${messageOf(cause)}${more}`, { cause });
+  };
   if (exec !== undefined) {
     const command = exec.command ?? [];
     const hook = `Exec lifecycle hook ([${command.join(' ')}])`;

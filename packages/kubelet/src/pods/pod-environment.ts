@@ -6,6 +6,7 @@ import type { PodEvents } from '../apiclient/pod-events.ts';
 import type { ClaimManager } from '../claims/claim-manager.ts';
 import type { ImagePuller } from '../images/image-puller.ts';
 import type { PodLogs } from '../logs/pod-logs.ts';
+import type { PodCounters } from '../metrics/pod-counters.ts';
 import type { SyncOperation } from '../metrics/pod-timings.ts';
 import type { ClusterDns, ResolverConfig } from '../network/plan/dns.ts';
 import type { PodNetwork } from '../network/pod-network.ts';
@@ -49,6 +50,7 @@ export interface PodEnvironment {
   readonly services: () => readonly Service[];
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly counters: PodCounters;
   readonly dns: ClusterDns;
   /** Interval of the periodic sync, which also refreshes volumes. Infinity disables it. */
   readonly resyncMs: number;

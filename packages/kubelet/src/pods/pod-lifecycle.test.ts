@@ -196,9 +196,7 @@ it('an engine that goes down while a pod terminates causes warnings, not errors'
   for (const method of ['pod', 'stopContainer']) vi.spyOn(runtime, method).mockRejectedValue(new Error('down'));
   api.delete('pods', 'default', 'a', 10);
   const warnings = () => logger.warn.mock.calls.map(([, message]) => message);
-  await advanceUntil(
-    () => logger.error.mock.calls.length > 0 || warnings().includes('syncing a pod failed, will retry'),
-  );
+  await advanceUntil(() => logger.error.mock.calls.length > 0 || warnings().includes('Error syncing pod, skipping'));
   expect(logger.error).not.toHaveBeenCalled();
   expect(warnings()).toContain('cannot report a terminating pod');
 });

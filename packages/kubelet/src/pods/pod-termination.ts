@@ -62,7 +62,7 @@ export async function killContainer(
     } catch (error) {
       if (!interrupted.aborted) {
         events.container(pod, kill.name, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
-        logger.warn({ err: error, pod: state.identity, container: kill.name }, 'a preStop hook failed');
+        logger.warn({ err: error, pod: state.identity, container: kill.name }, 'PreStop hook failed');
       }
     }
   }

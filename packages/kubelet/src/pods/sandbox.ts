@@ -85,12 +85,14 @@ export async function beginSandbox(
   onRunning: (id: string, ips: readonly string[]) => void,
   signal: AbortSignal,
 ): Promise<SandboxInUse | undefined> {
-  const { events, logger, network } = environment;
+  const { events, logger, network, counters } = environment;
   const reportFailure = (error: unknown): void => {
     if (signal.aborted && error === signal.reason) return;
+    counters.sandboxFailed();
     const message = inGoWording(messageOf(error));
     logger.warn({ err: error, pod: identityOf(pod) }, 'Failed to create sandbox for pod');
-    const failure = `failed to "CreatePodSandbox" with CreatePodSandboxError: ${JSON.stringify(message)}`;
+    logger.warn({ err: message, pod: identityOf(pod) }, 'CreatePodSandbox for pod failed');
+    const failure = `failed to "CreatePodSandbox" for "${podDescription(pod)}" with CreatePodSandboxError: ${JSON.stringify(message)}`;
     logSyncError(logger, identityOf(pod), failure);
     events.pod(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${message}`);
   };
@@ -100,6 +102,7 @@ export async function beginSandbox(
     logSyncError(logger, identityOf(pod), `network is not ready: ${problem}`);
     return undefined;
   }
+  counters.sandboxAttempted();
   try {
     const { id, podIps, started } = await createSandbox(pod, attempt, environment, signal);
     const running = started.then(() => onRunning(id, podIps));

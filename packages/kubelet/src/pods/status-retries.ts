@@ -1,5 +1,6 @@
 // When a pod's status is sent again, after its write has failed or another client has changed it.
 // Upstream: pkg/kubelet/status/status_manager.go, syncBatch.
+import { StatusError } from '@wherry/api';
 import type { WorkQueue } from '@wherry/client';
 import type { Clock, Logger } from '@wherry/daemon';
 import { getOrInsert, rethrowBrokenInvariant } from '@wherry/formats';
@@ -40,7 +41,9 @@ export class PeriodicRetries implements StatusRetries {
 
   failed(uid: string, nodeName: string, error: unknown): void {
     rethrowBrokenInvariant(error);
-    this.#logger.warn({ err: error, podUid: uid }, 'Failed to update status for pod');
+    // Upstream reads the pod before each write, so that is what fails there when no server answers.
+    const message = error instanceof StatusError ? 'Failed to update status for pod' : 'Failed to get status for pod';
+    this.#logger.warn({ err: error, podUid: uid }, message);
     getOrInsert(this.#failed, nodeName, () => new Set()).add(uid);
     this.#addAtNextSync(uid);
   }

@@ -26,7 +26,7 @@ import { type RuntimePod, readySandbox } from '../runtime/plan/runtime-state.ts'
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { AttachLimitExceeded, VolumeInProgress, VolumePending } from '../volumes/plan/volume-payload.ts';
-import { logStartFailure, type StartInputs, startContainer } from './container-starter.ts';
+import { reportStart, type StartInputs, startContainer } from './container-starter.ts';
 import { computePodActions, type PodActions } from './plan/pod-actions.ts';
 import { withReported } from './plan/pod-status.ts';
 import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts';
@@ -34,6 +34,7 @@ import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
 import { beginSandbox, type SandboxInUse } from './sandbox.ts';
+import { logUnmountedVolumes, logVolumeFailure } from './sync-error.ts';
 
 export type SyncOutcome =
   /** The pod has reached a terminal phase, exceeded its deadline, or has no room for its volumes. */
@@ -280,8 +281,8 @@ async function startContainers(
     const inSandbox = { sandboxId: sandbox.id, podIps: sandbox.podIps, sandboxRuns: sandbox.runs };
     const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
     if (!(await sandbox.runs)) break;
+    reportStart(state, pod, name, environment);
     if (outcome.kind === 'failed') {
-      logStartFailure(state, name, environment);
       waits.push(outcome.retryAfterMs);
     } else if (actions.startInit.includes(name)) {
       // Sync again at once, to plan what follows the init container.
@@ -395,6 +396,7 @@ async function setUpVolumes(
     const reason = 'VolumeAttachmentLimitExceeded';
     const message = `Node has reached its volume attachment limit, rejecting pod. ${overLimit.message}`;
     events.pod(pod, 'Warning', reason, message);
+    environment.counters.rejected(reason);
     state.termination ??= { reason, message: `Pod was rejected: ${message}` };
     return undefined;
   }
@@ -402,10 +404,13 @@ async function setUpVolumes(
   for (const error of failures) {
     if (error.cause instanceof VolumeInProgress) continue;
     const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
-    const message = 'cannot bring the volumes of a pod up to date';
-    logger[isEventDue ? 'warn' : 'info']({ err: error, pod: state.identity }, message);
+    logVolumeFailure(logger, state.identity, error, isEventDue);
     if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
   }
+
+  const isStuck =
+    failures.length > 0 && state.volumePaths === undefined && state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
+  if (isStuck) logUnmountedVolumes(logger, pod, ready);
 
   state.volumesPending = failures.every((error) => error instanceof VolumePending);
   state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;

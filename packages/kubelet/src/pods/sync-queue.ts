@@ -84,7 +84,7 @@ export class SyncQueue {
       afterMs = exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, entry.failures);
       entry.failures++;
       if (!signal.aborted)
-        this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'syncing a pod failed, will retry');
+        this.#options.logger.warn({ podUid: uid, err: error, waitMs: afterMs }, 'Error syncing pod, skipping');
     } finally {
       this.#running--;
       entry.state = 'idle';

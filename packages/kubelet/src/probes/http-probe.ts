@@ -7,10 +7,9 @@ import { connect, isIP, type Socket } from 'node:net';
 import { addAbortSignal } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { quote } from '@wherry/api';
-import { HEADERS_TIMEOUT, withoutRenegotiation } from '@wherry/daemon';
+import { connectionMessage, HEADERS_TIMEOUT, withoutRenegotiation } from '@wherry/daemon';
 import { formatHostPort } from '@wherry/formats';
 import { MalformedResponse, type ResponseHead, ResponseReader } from './http-response.ts';
-import { connectionMessage } from './plan/connection-message.ts';
 import { type HttpRequest, type HttpResponse, redirected, requestText, requestUrl } from './plan/http-request.ts';
 
 const REQUESTS_MAX = 10;

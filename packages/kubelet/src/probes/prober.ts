@@ -1,14 +1,13 @@
 // Runs one probe once. A connection error counts as a failed probe, with upstream's message.
 // Upstream: pkg/kubelet/prober/prober.go.
 import type { Container, Probe } from '@wherry/api';
-import type { Clock } from '@wherry/daemon';
+import { type Clock, connectionMessage } from '@wherry/daemon';
 import { formatHostPort, messageOf } from '@wherry/formats';
 import { DeadlineExceeded, withDeadline } from '../concurrency/deadline.ts';
 import { rpcErrorMessage } from '../plugins/rpc-error.ts';
 import { expandAll } from '../podspec/expand.ts';
 import { type Runtime, RuntimeError } from '../runtime/runtime.ts';
 import type { HealthAnswer } from './grpc-probe.ts';
-import { connectionMessage } from './plan/connection-message.ts';
 import { type HttpRequest, type HttpResponse, httpRequest, portNumber } from './plan/http-request.ts';
 import { type ProbeResult, probeTiming } from './plan/probe-state.ts';
 import type { ProbeKind } from './plan/probe-status.ts';

@@ -1,7 +1,8 @@
 // Upstream: pkg/kubelet/kuberuntime/instrumented_services.go.
-import { type Clock, exponentialBuckets, type Metrics } from '@wherry/daemon';
+import { type Clock, DEFAULT_BUCKETS, exponentialBuckets, type Logger, type Metrics } from '@wherry/daemon';
 import { timed } from '../metrics/timed.ts';
-import type { Runtime } from './runtime.ts';
+import { failureMessages } from './plan/call-failures.ts';
+import { type Runtime, RuntimeError, type SandboxSpec } from './runtime.ts';
 
 /** The `operation_type` of each method. Upstream has no `start_podsandbox`, since CRI creates and starts in one call. */
 const operations: Partial<Record<string | symbol, string>> = {
@@ -25,8 +26,27 @@ const operations: Partial<Record<string | symbol, string>> = {
   attach: 'attach',
 } satisfies Partial<Record<keyof Runtime, string>>;
 
-/** The same runtime, with its calls in the `kubelet_runtime_operations_*` metrics. */
-export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, clock: Clock): T {
+/** The methods of CRI whose failure is logged, for a runtime that is not reached through CRI. */
+const criMethods: Partial<Record<string | symbol, string>> = {
+  version: 'Version',
+  list: 'ListPodSandbox',
+  createSandbox: 'RunPodSandbox',
+  startSandbox: 'RunPodSandbox',
+  stopSandbox: 'StopPodSandbox',
+  createContainer: 'CreateContainer',
+  startContainer: 'StartContainer',
+  stopContainer: 'StopContainer',
+  remove: 'RemoveContainer',
+  image: 'ImageStatus',
+  pullImage: 'PullImage',
+  exec: 'ExecSync',
+} satisfies Partial<Record<keyof Runtime, string>>;
+
+/**
+ * The same runtime, with its calls in the `kubelet_runtime_operations_*` metrics.
+ * @param logger gets the calls that fail. The client of a CRI runtime logs them itself.
+ */
+export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, clock: Clock, logger?: Logger): T {
   const name = 'kubelet_runtime_operations';
   const labels = ['operation_type'];
   const total = metrics.counter(`${name}_total`, 'Cumulative number of runtime operations by operation type.', labels);
@@ -41,6 +61,26 @@ export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, 
     exponentialBuckets(0.005, 2.5, 14),
     labels,
   );
+  // Only an administrator can create a RuntimeClass, and with it a handler.
+  const sandboxErrors = metrics.counter(
+    'kubelet_run_podsandbox_errors_total',
+    'Sandboxes that the runtime could not run',
+    ['runtime_handler'],
+  );
+  const sandboxDuration = metrics.histogram(
+    'kubelet_run_podsandbox_duration_seconds',
+    'Duration of creating sandboxes',
+    DEFAULT_BUCKETS,
+    ['runtime_handler'],
+  );
+  const observeSandbox = (
+    { runtimeHandler: runtime_handler = '' }: SandboxSpec,
+    seconds: number,
+    hasFailed: boolean,
+  ): void => {
+    sandboxDuration.observe({ runtime_handler }, seconds);
+    if (hasFailed) sandboxErrors.inc({ runtime_handler });
+  };
   return new Proxy(runtime, {
     get(target, key) {
       const member: unknown = Reflect.get(target, key);
@@ -55,6 +95,10 @@ export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, 
             total.inc({ operation_type });
             errors.inc({ operation_type }, failure === undefined ? 0 : 1);
             duration.observe({ operation_type }, seconds);
+            if (key === 'createSandbox') observeSandbox(args[0] as SandboxSpec, seconds, failure !== undefined);
+            const message = failureMessages[criMethods[key] ?? ''];
+            if (failure?.error instanceof RuntimeError && message !== undefined)
+              logger?.warn({ err: failure.error.message }, message);
           },
         );
     },

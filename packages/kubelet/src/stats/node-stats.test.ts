@@ -178,7 +178,8 @@ describe('NodeStats', () => {
         memory: { availableBytes: 690 },
         network: { name: 'node0' },
         fs: {},
-        runtime: { imageFs: {} },
+        runtime: { imageFs: {}, containerFs: {} },
+        swap: { swapUsageBytes: expect.any(Number) },
         rlimit: { maxpid: expect.any(Number) },
       },
       pods: [

@@ -3,14 +3,12 @@
 import type { Volume } from '@wherry/api';
 import { type Clock, type Metrics, metricAtScrape } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
-import { timed } from '../metrics/timed.ts';
+import { STORAGE_BUCKETS, timed } from '../metrics/timed.ts';
 import type { HostVolume } from './mount/host-volume.ts';
 import type { OnClaimed } from './persistent-volumes.ts';
 import { VolumePending } from './plan/volume-payload.ts';
 
-const BUCKETS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600];
-
-/** By the field of a Volume or of a PersistentVolume's spec. CSI drivers share a name, since any pod can invent one. */
+/** By the field of a Volume or of a PersistentVolume's spec. */
 const plugins = Object.entries({
   configMap: 'configmap',
   csi: 'csi',
@@ -23,7 +21,8 @@ const plugins = Object.entries({
   secret: 'secret',
 }).map(([field, name]) => ({ field, name: `kubernetes.io/${name}` }));
 
-const pluginOf = (source: object | undefined) => plugins.find(({ field }) => field in (source ?? {}))?.name;
+/** Any pod can invent a CSI driver, so further ones share the name `kubernetes.io/csi`. */
+const DRIVERS_MAX = 20;
 
 interface Tracked {
   /** Undefined while a claim's volume is not known. */
@@ -37,6 +36,7 @@ export class MountMetrics {
   readonly #duration: ReturnType<Metrics['histogram']>;
   /** By pod and volume, until the pod's volumes are released. */
   readonly #pods = new Map<string, Map<string, Tracked>>();
+  readonly #drivers = new Set<string>();
 
   constructor(metrics: Metrics, clock: Clock) {
     this.#clock = clock;
@@ -44,7 +44,7 @@ export class MountMetrics {
     this.#duration = metrics.histogram(
       'storage_operation_duration_seconds',
       'Storage operation duration',
-      BUCKETS,
+      STORAGE_BUCKETS,
       labels,
     );
     metricAtScrape(metrics, 'gauge', 'volume_manager_total_volumes', 'Number of volumes in Volume Manager', () =>
@@ -72,12 +72,12 @@ export class MountMetrics {
     setUp: (onClaimed: OnClaimed) => Promise<HostVolume>,
   ): Promise<HostVolume> {
     const ofPod = getOrInsert(this.#pods, podUid, () => new Map<string, Tracked>());
-    const tracked = getOrInsert(ofPod, volume.name, () => ({ plugin: pluginOf(volume), mounted: undefined }));
+    const tracked = getOrInsert(ofPod, volume.name, () => ({ plugin: this.#pluginOf(volume), mounted: undefined }));
     // As upstream, only the volumes whose files the kubelet writes are mounted again.
     const isMount = tracked.mounted === undefined || tracked.mounted.hasPayload === true;
     const work = async () => {
       tracked.mounted = await setUp((spec) => {
-        tracked.plugin = pluginOf(spec);
+        tracked.plugin = this.#pluginOf(spec);
       });
       return tracked.mounted;
     };
@@ -96,6 +96,13 @@ export class MountMetrics {
       }
     });
     this.#pods.delete(podUid);
+  }
+
+  #pluginOf(source: { readonly csi?: { readonly driver: string } } | undefined): string | undefined {
+    const driver = source?.csi?.driver;
+    if (driver !== undefined && this.#drivers.size < DRIVERS_MAX) this.#drivers.add(driver);
+    if (driver !== undefined && this.#drivers.has(driver)) return `kubernetes.io/csi:${driver}`;
+    return plugins.find(({ field }) => field in (source ?? {}))?.name;
   }
 
   #observe(operation_name: string, { plugin }: Tracked, seconds: number, failure: object | undefined): void {

@@ -165,7 +165,7 @@ const rules: readonly Rule[] = [
   },
   {
     phase: 'detection',
-    pattern: /^request failed/,
+    pattern: /^(request failed|Unhandled Error)/,
     label: 'NOSPACE',
     when: mentions('database space exceeded'),
     say: () => 'Gets “database space exceeded” from the store, and refuses the write.',

@@ -14,7 +14,7 @@ export interface MessageView {
   readonly summary: string;
   /** Whether it changes nothing, like a heartbeat. */
   readonly isRoutine: boolean;
-  /** How much of its way it has behind it, from 0 to 1. */
+  /** How far it has travelled, from 0 to 1. */
   readonly progress: number;
 }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { HEADERS_TIMEOUT, inGoWording, TlsClient, type TlsSettings } from '@wherry/daemon';
+import { goErrorText, HEADERS_TIMEOUT, TlsClient, type TlsSettings } from '@wherry/daemon';
 import { messageOf, parseDuration } from '@wherry/formats';
 import { Agent, buildConnector } from 'undici';
 import type { ExtenderConfiguration } from '../configuration/configuration.ts';
@@ -28,7 +28,7 @@ export function connectExtender(configuration: ExtenderConfiguration): { extende
       signal: AbortSignal.any([signal, timeout]),
     });
     const response = await request.catch((cause: unknown) => {
-      throw new Error(`Post "${url}": ${timeout.aborted ? HEADERS_TIMEOUT : inGoWording(messageOf(cause))}`);
+      throw new Error(`Post "${url}": ${timeout.aborted ? HEADERS_TIMEOUT : goErrorText(cause)}`);
     });
     if (response.statusCode === 200) return response.body.json();
     await response.body.dump();

@@ -1,11 +1,10 @@
 // Upstream: etcd, server/etcdserver/api/v3rpc/interceptor.go, and go-grpc-prometheus.
-import { type Clock, type Count, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
+import { type Clock, type Count, DEFAULT_BUCKETS, type Observer, QuickCounter, QuickHistogram } from '@wherry/daemon';
 import { formatDuration, getOrInsert, grpcCodeNames } from '@wherry/formats';
 import { type DiagnosticsParts, limitedWarnings, type Warn } from './warnings.ts';
 
 /** etcd's --warning-unary-request-duration. */
 const UNARY_MS_MAX = 300;
-const BUCKETS_SECONDS = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 const CANCELED = 1;
 const UNKNOWN = 2;
 const streamTypes: Readonly<Record<string, string>> = {
@@ -42,7 +41,7 @@ export class CallMetrics {
     this.#started = new QuickCounter(registry, 'grpc_server_started_total', 'Calls that have begun.');
     this.#handled = new QuickCounter(registry, 'grpc_server_handled_total', 'Calls that have ended, by status.');
     this.#seconds = isExtensive
-      ? new QuickHistogram(registry, 'grpc_server_handling_seconds', 'Duration of calls.', BUCKETS_SECONDS)
+      ? new QuickHistogram(registry, 'grpc_server_handling_seconds', 'Duration of calls.', DEFAULT_BUCKETS)
       : undefined;
   }
 

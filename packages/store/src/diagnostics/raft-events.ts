@@ -82,6 +82,8 @@ export class RaftEvents {
     } else if (Math.min(readWaitMs, nowMs - this.#slowReadAtMs) >= READ_INDEX_MS_MAX) {
       this.#slowReadAtMs = nowMs;
       this.#warn({ waited: formatDuration(readWaitMs) }, 'waiting for ReadIndex response took too long, retrying');
+      const { leader, term } = this.#known;
+      if (leader === NO_MEMBER) this.#warn({}, `${this.#id} no leader at term ${term}; dropping index reading msg`);
     }
     if (nowMs < this.#publishDueMs) return;
     this.#publishDueMs = nowMs + requestTimeoutMs;

@@ -16,9 +16,11 @@ export function slowRanges(parts: DiagnosticsParts): TimeRange {
   const { clock, metrics } = parts;
   const warn = limitedWarnings(parts);
   const count = metrics.counter('etcd_server_slow_apply_total', 'Ranges that took longer than 100 ms.');
+  const failedReads = metrics.counter('etcd_server_read_indexes_failed_total', 'Reads whose ReadIndex failed.');
   return ({ key }) => {
     const startedMs = clock.monotonicMs();
     return (outcome) => {
+      if (isRefusal(outcome) && ['leaderChanged', 'timeout'].includes(outcome.refused)) failedReads.inc();
       const tookMs = clock.monotonicMs() - startedMs;
       if (tookMs <= APPLY_MS_MAX) return;
       count.inc();

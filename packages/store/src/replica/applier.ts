@@ -122,6 +122,9 @@ export class Applier {
       const { alarm, memberId, on } = command.request;
       logger.warn({ alarm, from: memberId.toString(16) }, on ? 'alarm raised' : 'alarm disarmed');
     }
+    if (command.kind === 'compact' && this.#index > this.#replayedIndex) {
+      logger.info({ 'compact-revision': command.request.revision }, 'finished scheduled compaction');
+    }
     if (command.kind === 'memberAttributes') peers.setMembers(this.#state.cluster);
     if (command.kind === 'leaseRevoke') leases.forget(command.request.id as LeaseId);
     if (command.kind === 'leaseGrant' && raft.role === 'leader') {

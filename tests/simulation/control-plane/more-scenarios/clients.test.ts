@@ -2,7 +2,7 @@
 import { resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { deployment, template } from '../load/objects.ts';
-import { scenario } from '../scenarios/scenario.ts';
+import { inDefault, scenario } from '../scenarios/scenario.ts';
 
 const holder = (stored, kind) => stored.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
 const logOf = (cluster, name) => cluster.process(name).log.lines().join('\n');
@@ -24,6 +24,21 @@ describe.each([false, true])('mitigated: %s', (isMitigated) => {
     const seconds = await until(() => pods('web').length === 130);
     expect(seconds >= 5).toBe(!isMitigated);
     expect(seconds).toBeLessThan(7);
+  });
+
+  it('no-request-limit: a Deployment is given up after 15 retries, until it changes', async () => {
+    const { cluster, client, advance, until, pods } = await withOr('no-request-limit', { hollowNodes: 0, nodes: 0 });
+    const quota = { metadata: { name: 'none', ...inDefault }, spec: { hard: { 'count/replicasets.apps': '0' } } };
+    await client.create(resources.resourcequotas, quota);
+    await advance(5);
+    await client.create(resources.deployments, deployment('default', 'web', 1, template('web', 1), {}));
+    await advance(170);
+    expect(logOf(cluster, 'controller-manager-1').includes('Dropping deployment out of the queue')).toBe(!isMitigated);
+    await client.delete(resources.resourcequotas, 'none', inDefault);
+    await advance(400);
+    expect(pods('web')).toHaveLength(isMitigated ? 1 : 0);
+    await client.patch(resources.deployments, 'web', { metadata: { labels: { touched: 'yes' } } }, inDefault);
+    await until(() => pods('web').length === 1);
   });
 
   it('restart-in-place: a leader that has lost its Lease exits', async () => {

@@ -6,7 +6,8 @@ import type { Operation } from '../operation.ts';
 export interface ConditionOwner {
   readonly name: string;
   readonly kind: 'policy' | 'webhook';
-  readonly type: 'admit' | 'validate';
+  /** Upstream says `validate` of policies, and `validating` of webhooks. */
+  readonly type: 'admit' | 'validate' | 'validating';
   readonly operation: Operation;
 }
 

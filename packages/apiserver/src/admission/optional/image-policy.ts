@@ -19,7 +19,7 @@ type Verdict = Decoded<typeof reviewShape.status>;
 export function imagePolicyWebhook(policy: ImagePolicy | undefined, clock: Clock, logger: Logger): PluginHooks {
   if (policy === undefined) throw new Error('no config specified');
   const { place, kubeconfig, allowTtlMs, denyTtlMs, backoffMs, defaultAllow } = policy;
-  const endpoint = Endpoint.ofKubeconfig(kubeconfig, clock, logger, `${place}: imagePolicy.kubeConfigFile`);
+  const endpoint = Endpoint.ofKubeconfig(kubeconfig, { clock, logger }, `${place}: imagePolicy.kubeConfigFile`);
   const cache = new AnswerCache<Verdict>(clock);
   const ttlMsOf = ({ allowed }: Verdict): number => (allowed ? allowTtlMs : denyTtlMs);
   const ask = async (review: string): Promise<Verdict> => {

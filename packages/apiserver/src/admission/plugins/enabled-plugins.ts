@@ -164,7 +164,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     credentials,
   });
   const conditions = new MatchConditions(metrics, clock);
-  const selection = new WebhookSelection(reader, authorizer, conditions);
+  const selection = new WebhookSelection(reader, authorizer, conditions, dependencies.logger);
   const policyDependencies = {
     reader,
     authorizer,

@@ -1,4 +1,5 @@
 import { forbidden } from '@wherry/api';
+import type { Logger } from '@wherry/daemon';
 import { type Authorizer, retryUntilWebhooksAnswer } from '../../auth/authorizer.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { MatchConditions } from '../matching/conditions.ts';
@@ -13,8 +14,10 @@ export class WebhookSelection {
   readonly #reader: ObjectReader;
   readonly #authorizer: Authorizer;
   readonly #conditions: MatchConditions;
+  readonly #logger: Logger;
 
-  constructor(reader: ObjectReader, authorizer: Authorizer, conditions: MatchConditions) {
+  constructor(reader: ObjectReader, authorizer: Authorizer, conditions: MatchConditions, logger: Logger) {
+    this.#logger = logger;
     this.#reader = reader;
     this.#authorizer = authorizer;
     this.#conditions = conditions;
@@ -32,7 +35,7 @@ export class WebhookSelection {
     const owner = {
       name,
       kind: 'webhook',
-      type: type === 'admit' ? type : 'validate',
+      type,
       operation: request.attributes.operation,
     } as const;
     const variables = await new RequestVariables(subject, this.#authorizer).in(target);
@@ -41,6 +44,7 @@ export class WebhookSelection {
     );
     if ('matches' in match) return match.matches;
     if (failurePolicy === 'Ignore') return false;
+    this.#logger.warn({ err: match.failure }, `Failed evaluating match conditions, failing closed ${name}`);
     throw forbidden(request.original.served.resource, object?.metadata?.name ?? request.name, match.failure);
   }
 }

@@ -1,4 +1,5 @@
 // Upstream: pkg/registry/core/service/storage/alloc.go.
+
 import {
   type ApiObject,
   type FieldError,
@@ -11,12 +12,13 @@ import {
   resources,
   type Service,
 } from '@wherry/api';
-import type { Clock, Logger, Random } from '@wherry/daemon';
+import type { Clock, Logger, Metrics, Random } from '@wherry/daemon';
 import { canonicalIp, type IpFamily, isIpv6, rfc3339, withoutUndefined } from '@wherry/formats';
 import { type ClusterIpNeed, grantService, type PortNeed, serviceNeeds } from '@wherry/kinds';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import type { ObjectStore } from '../../resources/object-store.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
+import { allocationMetrics, type CountAllocation, type Usage } from './allocation-metrics.ts';
 import { addressAt, freeAddress, type IpRange, isUsable } from './ip-range.ts';
 import type { NodePorts } from './node-ports.ts';
 import type { AllocationProblem } from './problems.ts';
@@ -44,6 +46,7 @@ export interface ServiceAllocationOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
+  readonly metrics: Metrics;
 }
 
 /**
@@ -52,9 +55,31 @@ export interface ServiceAllocationOptions {
  */
 export class ServiceAllocation {
   readonly #options: ServiceAllocationOptions;
+  readonly #countIp: CountAllocation;
+  readonly #countPort: CountAllocation;
 
   constructor(options: ServiceAllocationOptions) {
     this.#options = options;
+    this.#countIp = allocationMetrics(options.metrics, 'ips', () => this.#usageOfIps());
+    this.#countPort = allocationMetrics(options.metrics, 'ports', () => [this.#usageOfPorts()]);
+  }
+
+  #usageOfIps(): readonly Usage[] {
+    const taken = [...this.#options.reader.all(resources.ipaddresses)];
+    // Two ServiceCIDRs may have the same range.
+    const ranges = new Map(this.#ranges().map((range) => [range.cidr, range]));
+    return [...ranges].map(([cidr, range]) => ({
+      labels: { cidr },
+      used: taken.filter(({ metadata }) => isUsable(range, metadata.name)).length,
+      // Without the network's address, and the broadcast address of IPv4.
+      size: Number(range.size) - (range.family === 'IPv4' ? 2 : 1),
+    }));
+  }
+
+  #usageOfPorts(): Usage {
+    const { reader, nodePorts } = this.#options;
+    const held = [...reader.all(resources.services)].flatMap(portsOf).filter((port) => nodePorts.inRange(port));
+    return { labels: {}, used: new Set(held).size, size: nodePorts.range.to - nodePorts.range.from + 1 };
   }
 
   /** IP families that Services may have addresses of, the default first. */
@@ -127,10 +152,12 @@ export class ServiceAllocation {
 
   /** Claims a specific address. Returns the reason if that fails. */
   async #claimSpecific(claims: Claims, address: string): Promise<string | undefined> {
-    if (!this.#ranges().some((range) => isUsable(range, address))) {
+    const range = this.#ranges().find((candidate) => isUsable(candidate, address));
+    if (range === undefined) {
       return 'the provided network does not match the current range';
     }
     const isClaimed = await this.#claim(claims, canonicalIp(address));
+    if (!claims.dryRun) this.#countIp({ cidr: range.cidr, scope: 'static' }, isClaimed);
     return isClaimed ? undefined : 'provided IP is already allocated';
   }
 
@@ -141,6 +168,7 @@ export class ServiceAllocation {
         return addressAt(range, 0);
       }
       const address = await this.#allocateInRange(claims, range);
+      this.#countIp({ cidr: range.cidr, scope: 'dynamic' }, address !== undefined);
       if (address !== undefined) {
         return address;
       }
@@ -213,6 +241,7 @@ export class ServiceAllocation {
         return nodePorts.range.from;
       }
       const port = await nodePorts.takeAny();
+      this.#countPort({ scope: 'dynamic' }, port !== undefined);
       if (port === undefined) {
         throw internalError('failed to allocate a nodePort: range is full');
       }
@@ -221,11 +250,14 @@ export class ServiceAllocation {
     }
     const { from, to } = nodePorts.range;
     if (!nodePorts.inRange(need.port)) {
+      if (!dryRun) this.#countPort({ scope: 'static' }, false);
       const detail = `provided port is not in the valid range. The range of valid ports is ${from}-${to}`;
       throw invalidService(service, invalidValue(path, need.port, detail));
     }
     if (!dryRun) {
-      if (!(await nodePorts.take(need.port))) {
+      const isTaken = await nodePorts.take(need.port);
+      this.#countPort({ scope: 'static' }, isTaken);
+      if (!isTaken) {
         throw invalidService(service, invalidValue(path, need.port, 'provided port is already allocated'));
       }
       claimed.push(need.port);

@@ -15,15 +15,21 @@ import {
   type VolumeAttachment,
 } from '@wherry/api';
 import { jsonEqual, messageOf } from '@wherry/formats';
+import { AttachmentMetrics } from '../../metrics/attachments.ts';
 import { claimsOf } from '../../pods/claims.ts';
 import { BY_CLAIM, BY_NODE, type Caches, claimRefKeys } from '../../runtime/caches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import { type AttachPlan, isInUse, planAttachments } from './plan.ts';
+import { type AttachPlan, isInUse, isOutOfService, planAttachments } from './plan.ts';
 import { type ActualInput, type NodeVolumes, recordedVolumes } from './volumes.ts';
 
 const MANAGED_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
+const forcedDetachMessages = {
+  'out-of-service': 'attacherDetacher.DetachVolume started: node has out-of-service taint, force detaching',
+  timeout:
+    'attacherDetacher.DetachVolume started: this volume is not safe to detach, but maxWaitForUnmountDuration expired, force detaching',
+};
 
 /** Creates and deletes the VolumeAttachments that CSI attachers act on. Keys are node names. */
 export function startAttachDetach(context: ControllerContext): void {
@@ -66,6 +72,7 @@ export function startAttachDetach(context: ControllerContext): void {
   };
   /** By node, for those that have volumes. */
   let recovered: Map<string, NodeVolumes> | undefined;
+  const metrics = new AttachmentMetrics(context, () => [...(recovered?.values() ?? [])]);
   controller.run(2, [pods, nodes, claims, volumes, attachments, drivers], async (key, sync) => {
     recovered ??= recover();
     const known = recovered;
@@ -85,18 +92,27 @@ export function startAttachDetach(context: ControllerContext): void {
       elsewhere: (name) => [...known].filter(([node]) => node !== key).flatMap(([, ofNode]) => ofNode.get(name) ?? []),
       nowMs: clock.now(),
     });
+    metrics.follow(key, known.get(key) ?? new Map(), plan.known);
     // Before any write, so that the plan for another node cannot attach the same exclusive volume.
     for (const node of remember(known, key, plan.known)) controller.enqueue(node, undefined);
     if (plan.known.size === 0) deletedNodes.delete(key);
     for (const { pod, type, reason, message } of plan.events) {
       recorder.event(referenceTo(resources.pods, pod), type, reason, message);
+      if (type === 'Warning') controller.logFailure(key, new Error(message));
     }
+    const startMs = clock.monotonicMs();
     await execute(plan, sync, (volume, message) => {
+      metrics.refused(volumes.get(volume)?.spec?.csi?.driver ?? '', clock.monotonicMs() - startMs);
       const uses = (pod: Pod): boolean => boundVolumes(caches, pod).some(({ metadata }) => metadata.name === volume);
       for (const pod of pods.byIndex(BY_NODE, key).filter(uses)) {
         recorder.event(referenceTo(resources.pods, pod), 'Warning', 'FailedAttachVolume', message);
       }
     });
+    for (const { uniqueName } of plan.remove.filter(({ isForced }) => isForced)) {
+      const reason = isOutOfService(actual.node) ? 'out-of-service' : 'timeout';
+      metrics.forced(reason);
+      controller.logger.info({ node: key, volumeName: uniqueName }, forcedDetachMessages[reason]);
+    }
     sync.logPlan([actual.node], 'attachments must match the volumes of the pods on the node');
     return { requeueAfterMs: plan.requeueAfterMs };
   });

@@ -159,8 +159,12 @@ export function isInUse(node: Node, uniqueName: string): boolean {
   return node.status?.volumesInUse?.includes(uniqueName) === true;
 }
 
+export function isOutOfService(node: Node): boolean {
+  return node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true;
+}
+
 function mayForceDetach(node: Node, waitedMs: number): boolean {
-  if (node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE_TAINT) === true) return true;
+  if (isOutOfService(node)) return true;
   return !isConditionTrue(node.status?.conditions, 'Ready') && waitedMs > UNMOUNT_MS_MAX;
 }
 

@@ -44,7 +44,7 @@ export function startCertificateApproving(context: ControllerContext): void {
   const ranges = [options.serviceCidr, options.clusterCidr].flatMap((text) => text?.split(',') ?? []);
   const requests = caches.of(resources.certificatesigningrequests);
   const nodes = caches.of(resources.nodes);
-  const controller = new Controller(context, 'certificatesigningrequest-approving-controller');
+  const controller = new Controller(context, 'certificatesigningrequest-approving-controller', { baseMs: 200 });
   controller.watchPrimary(requests);
   // A kubelet may send its request before its Node lists its addresses.
   controller.watch(nodes, ({ key }) => pendingServingRequests(requests, key));
@@ -132,7 +132,7 @@ export function startCertificateSigning(context: ControllerContext): void {
     return;
   }
   const requests = context.caches.of(resources.certificatesigningrequests);
-  const controller = new Controller(context, 'certificatesigningrequest-signing-controller');
+  const controller = new Controller(context, 'certificatesigningrequest-signing-controller', { baseMs: 200 });
   controller.watchPrimary(requests);
   controller.run(WORKERS, [requests], async (name, sync) => {
     const request = requests.get(name);

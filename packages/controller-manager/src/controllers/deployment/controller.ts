@@ -33,7 +33,7 @@ export function startDeployments(context: ControllerContext): void {
   const { caches, options } = context;
   const deployments = caches.of(resources.deployments);
   const replicaSets = caches.of(resources.replicasets);
-  const controller = new Controller(context, 'deployment-controller');
+  const controller = new Controller(context, 'deployment-controller', { retriesMax: 15 });
   const reconciler = workloadReconciler(resources.deployments, context.recorder('deployment-controller'), reconcile);
   controller.watchPrimary(deployments);
   controller.watch(replicaSets, (change) => ownerKeys(change, 'Deployment', deployments, ({ spec }) => spec?.selector));

@@ -111,6 +111,7 @@ async function reconcile(
     if (!(error instanceof UnknownScale)) throw error;
     const message = `Failed to calculate the number of expected pods: ${error.message}`;
     recorder.event(regarding, 'Warning', 'CalculateExpectedPodCountFailed', message);
+    sync.context.logger.warn({ key: sync.key, err: error.message }, 'Failed to sync PDB');
     const status = failSafe(budget, error.message, now);
     if (!sameStatus(status, budget.status)) await write(status);
     return { requeueAfterMs: UNKNOWN_SCALE_RETRY_MS };

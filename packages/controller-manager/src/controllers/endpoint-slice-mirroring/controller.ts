@@ -7,7 +7,7 @@ import { Controller } from '../../runtime/controller.ts';
 import { serviceKeyOf } from '../endpoint-slice/controller.ts';
 import { ENDPOINTS_PER_SUBSET_MAX, isMirrored, MIRROR_MANAGED_BY, planMirror, skippedAddresses } from './plan.ts';
 
-const BACKOFF = { baseMs: 1_000, maxMs: 100_000 };
+const BACKOFF = { baseMs: 1_000, maxMs: 100_000, retriesMax: 15 };
 
 /** Mirrors manually managed Endpoints into EndpointSlices. Keys are those of the Endpoints and their Service. */
 export function startEndpointSliceMirroring(context: ControllerContext): void {

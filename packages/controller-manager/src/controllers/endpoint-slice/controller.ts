@@ -20,7 +20,7 @@ import { affectsEndpoints, isSelecting, selects } from './selection.ts';
 import { isTopologyAware, ZONE_LABEL, zoneCapacity, zoneShares } from './zone-hints.ts';
 
 /** Back-off after a failed write. */
-const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000 };
+const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000, retriesMax: 15 };
 
 export function startEndpointSlices(context: ControllerContext): void {
   const { caches, options } = context;

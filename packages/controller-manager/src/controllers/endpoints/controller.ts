@@ -9,14 +9,12 @@ import { selectedPods, watchSelectedPods } from '../endpoint-slice/controller.ts
 import { isSelecting } from '../endpoint-slice/selection.ts';
 import { planEndpoints } from './plan.ts';
 
-const BACKOFF = { baseMs: 1_000, maxMs: 1_000_000 };
-
 /** Maintains the Endpoints object of each Service, the predecessor of EndpointSlices. */
 export function startEndpoints(context: ControllerContext): void {
   const { caches, options } = context;
   const services = caches.of(resources.services);
   const endpoints = caches.of(resources.endpoints);
-  const controller = new Controller(context, 'endpoints-controller', BACKOFF);
+  const controller = new Controller(context, 'endpoints-controller', { retriesMax: 15 });
   const recorder = context.recorder('endpoint-controller');
   controller.watchPrimary(services);
   controller.watch(endpoints, ({ key }) => (services.get(key) === undefined ? [] : [key]));

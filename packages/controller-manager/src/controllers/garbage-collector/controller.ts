@@ -48,8 +48,9 @@ class GarbageCollector {
 
   constructor(context: ControllerContext) {
     this.#context = context;
-    this.#deleteController = new Controller(context, 'garbage-collector');
-    this.#orphanController = new Controller(context, 'garbage-collector-orphaning');
+    const describe = (uid: string): string => this.#describe(uid);
+    this.#deleteController = new Controller(context, 'garbage-collector', { describe });
+    this.#orphanController = new Controller(context, 'garbage-collector-orphaning', { describe });
     this.#recorder = context.recorder('garbage-collector-controller');
   }
 
@@ -65,6 +66,13 @@ class GarbageCollector {
       this.#deleteController.run(workers, [], (uid, sync) => this.#attemptToDelete(uid, sync.signal));
       this.#orphanController.run(workers, [], (uid, sync) => this.#attemptToOrphan(uid, sync.signal));
     });
+  }
+
+  #describe(uid: string): string {
+    const identity = this.#graph.get(uid)?.identity;
+    if (identity === undefined) return uid;
+    const { apiVersion, kind, namespace, name } = identity;
+    return `[${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}]`;
   }
 
   #resourceOf({ resource }: GraphNode): Resource | undefined {

@@ -34,6 +34,8 @@ import {
 } from './plan.ts';
 import { MetricFailure, type PodMetric, type Reading } from './readings.ts';
 
+class UnknownKind extends Error {}
+
 export function startHorizontalPodAutoscalers(context: ControllerContext): void {
   new HorizontalPodAutoscalerReconciler(context).start();
 }
@@ -87,7 +89,7 @@ class HorizontalPodAutoscalerReconciler {
     }
     const end = this.#monitor.startReconciliation();
     try {
-      end({ action: await this.#autoscale(key, autoscaler, signal), error: 'none' });
+      end(await this.#autoscale(key, autoscaler, signal));
     } catch (error) {
       if (signal.aborted) throw error;
       end({ action: 'none', error: 'internal' });
@@ -98,7 +100,11 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   /** @returns what it did, for the metrics */
-  async #autoscale(key: string, autoscaler: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<string> {
+  async #autoscale(
+    key: string,
+    autoscaler: Stored<HorizontalPodAutoscaler>,
+    signal: AbortSignal,
+  ): Promise<{ action: string; error: string }> {
     const { clock, options } = this.#context;
     const now = rfc3339(clock.now());
     let target: Target;
@@ -106,7 +112,11 @@ class HorizontalPodAutoscalerReconciler {
       target = await this.#getTarget(autoscaler, signal);
     } catch (error) {
       await this.#reportScaleError(autoscaler, error, now, signal);
-      throw new Error(`failed to query scale subresource for ${targetName(autoscaler)}`, { cause: error });
+      const step =
+        error instanceof UnknownKind
+          ? 'unable to determine resource for scale target reference'
+          : `failed to query scale subresource for ${targetName(autoscaler)}`;
+      throw new Error(step, { cause: error });
     }
     const { scale } = target;
     const selector = scale.status?.selector ?? '';
@@ -126,7 +136,7 @@ class HorizontalPodAutoscalerReconciler {
       const error = proposed === undefined ? 'internal' : 'none';
       endComputation({ action: actionOf(current, proposed), error, metric_type: type });
     }
-    const { rescale, problem } = plan;
+    const { rescale, problem, partialProblem } = plan;
     if (problem !== undefined) {
       this.#recordEvents(autoscaler, plan.events);
       await this.#writeFailedStatus(autoscaler, plan.status, signal);
@@ -136,13 +146,14 @@ class HorizontalPodAutoscalerReconciler {
     const done = rescale === undefined ? plan : await this.#rescale(key, target, input, plan, rescale, signal);
     this.#recordEvents(autoscaler, done.events);
     await this.#writeStatus(autoscaler, done.status, signal);
-    return actionOf(current, rescale?.replicas);
+    if (partialProblem !== undefined) this.#controller.logFailure(key, new Error(partialProblem));
+    return { action: actionOf(current, rescale?.replicas), error: partialProblem === undefined ? 'none' : 'internal' };
   }
 
   async #getTarget({ metadata, spec }: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<Target> {
     const { apiVersion = '', kind = '', name = '' } = spec?.scaleTargetRef ?? {};
     const resource = await this.#resolveResource(apiVersion, kind, signal);
-    if (resource === undefined) throw new Error(noMatches(apiVersion, kind));
+    if (resource === undefined) throw new UnknownKind(noMatches(apiVersion, kind));
     const scalable = resource as unknown as Resource<Scale>;
     const namespace = metadata.namespace ?? '';
     const scale = await this.#context.client.get(scalable, name, { namespace, subresource: 'scale', signal });

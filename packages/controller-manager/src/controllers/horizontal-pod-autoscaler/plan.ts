@@ -1,6 +1,5 @@
 // One reconcile of an autoscaler: computes the new replicas, status and events from the target's scale and the metrics.
 
-import type { Stored } from '@wherry/api';
 import {
   type HorizontalPodAutoscaler,
   type HorizontalPodAutoscalerCondition,
@@ -9,6 +8,7 @@ import {
   type Pod,
   quantityToNumber,
   type Scale,
+  type Stored,
 } from '@wherry/api';
 import type { PlannedEvent } from '../../status/events.ts';
 import { type History, newHistory, scaled } from './history.ts';
@@ -33,6 +33,8 @@ export interface AutoscalerPlan {
   readonly proposed?: readonly (number | undefined)[];
   /** Why no replica count could be computed. */
   readonly problem?: string;
+  /** Why some metrics failed, although the others were enough to decide. */
+  readonly partialProblem?: string | undefined;
 }
 
 export interface PlanInput {
@@ -179,13 +181,13 @@ function planByMetrics(
   const [failure] = failures;
   // kubectl pairs currentMetrics with spec.metrics by index, so a failed metric keeps an empty entry.
   const statuses = results.map((result) => result?.status ?? { type: '' });
+  const count = `${failures.length} invalid out of ${specs.length}`;
+  const summary = `invalid metrics (${count}), first error is: ${failure?.detail ?? failure?.message ?? 'no metrics'}`;
   // A failed metric might have proposed more replicas, so never scale down without it.
   if (highest === undefined || (failure !== undefined && highest.replicas < current)) {
-    const { reason = 'InvalidMetricSourceType', message = 'no metrics', detail = message } = failure ?? {};
+    const { reason = 'InvalidMetricSourceType', message = 'no metrics' } = failure ?? {};
     const unable = { reason, message: `the HPA was unable to compute the replica count: ${message}` };
     const conditions = withCondition(before, 'ScalingActive', 'False', unable, now);
-    const count = `${failures.length} invalid out of ${specs.length}`;
-    const summary = `invalid metrics (${count}), first error is: ${detail}`;
     return {
       rescale: undefined,
       proposed,
@@ -213,6 +215,7 @@ function planByMetrics(
   return {
     rescale: limited.replicas === current ? undefined : { replicas: limited.replicas, reason },
     proposed,
+    partialProblem: failure && summary,
     history: limited.history,
     events,
     status: buildStatus(input, conditions, current, limited.replicas, statuses),

@@ -1,6 +1,15 @@
 // Upstream: pkg/controller/job/job_controller.go, syncJob.
 
-import { controllerOf, ignoreErrors, isNotFound, type Job, type Pod, resources, type Stored } from '@wherry/api';
+import {
+  controllerOf,
+  ignoreErrors,
+  isNotFound,
+  isPodTerminal,
+  type Job,
+  type Pod,
+  resources,
+  type Stored,
+} from '@wherry/api';
 import type { Outcome } from '@wherry/client';
 import { rfc3339 } from '@wherry/formats';
 import { PodControl } from '../../clients/pod-control.ts';
@@ -14,8 +23,10 @@ import { Controller } from '../../runtime/controller.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import type { Sync } from '../../runtime/sync.ts';
 import { isFinished } from '../../status/job.ts';
+import { parseIndexes } from './indexes.ts';
 import { TRACKING_FINALIZER } from './new-pods.ts';
 import { type JobPlan, planJob } from './plan.ts';
+import { matchedAction } from './policies.ts';
 import { isTracked } from './tracking.ts';
 
 /** Back-off after a failed reconcile, as upstream. */
@@ -39,6 +50,13 @@ export function startJobs(context: ControllerContext): void {
     const isTrackedOrphan = controllerOf(metadata) === undefined && isTracked(change.object);
     return isTrackedOrphan ? [metadata.namespace ?? '', ...keys] : keys;
   });
+  context.scope.onClose(
+    caches.pods.onChange(({ kind, object, previous }) => {
+      const was = awaitsCount(kind === 'deleted' ? (previous ?? object) : previous);
+      const is = kind !== 'deleted' && awaitsCount(object);
+      if (was !== is) metrics.trackingChanged(is ? 'add' : 'delete');
+    }),
+  );
   controller.run(options.concurrent.job, [jobs, caches.pods], async (key, sync) => {
     const job = jobs.get(key);
     const live = job !== undefined && !isFinished(job);
@@ -48,6 +66,9 @@ export function startJobs(context: ControllerContext): void {
     return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job), metrics);
   });
 }
+
+const awaitsCount = (pod: Stored<Pod> | undefined): boolean =>
+  pod !== undefined && isPodTerminal(pod) && isTracked(pod);
 
 async function reconcile(workload: Workload<Job>, metrics: JobMetrics): Promise<Outcome | undefined> {
   const { sync, object: job, owner } = workload;
@@ -94,9 +115,16 @@ async function act(workload: Workload<Job>, plan: JobPlan, metrics: JobMetrics):
     const missing = plan.create.length - created.succeeded;
     await workload.writeStatus(missing === 0 ? status : { ...status, active: (status.active ?? 0) - missing });
     metrics.statusWritten(job, status);
+    const count = (indexes: string | undefined): number => parseIndexes(indexes, job.spec.completions ?? 0).size;
+    metrics.indexesFinished(job, 'succeeded', count(status.completedIndexes) - count(job.status?.completedIndexes));
+    metrics.indexesFinished(job, 'failed', count(status.failedIndexes) - count(job.status?.failedIndexes));
   }
   workload.events(plan.events);
-  await forEachConcurrently(plan.release, (pod) => removeFinalizer(workload.sync, pod));
+  await forEachConcurrently(plan.release, async (pod) => {
+    await removeFinalizer(workload.sync, pod);
+    const action = pod.status?.phase === 'Failed' ? matchedAction(job, pod) : undefined;
+    if (action !== undefined) metrics.failureHandled(action);
+  });
   throwIfFailed(created);
 }
 

@@ -26,6 +26,11 @@ export function matchFailurePolicy(job: Job, pod: Pod): FailureAction {
   return { action: 'Count' };
 }
 
+/** The action of the first rule that matches; undefined if none does. */
+export function matchedAction(job: Job, pod: Pod): string | undefined {
+  return job.spec?.podFailurePolicy?.rules.find((rule) => matchRule(rule, pod) !== undefined)?.action;
+}
+
 /** @returns the start of the failure message if the rule matches */
 function matchRule(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   const { namespace, name } = pod.metadata ?? {};

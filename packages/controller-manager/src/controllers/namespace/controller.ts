@@ -15,22 +15,15 @@ import { messageOf, rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { discover, isEvents } from '../../runtime/discovery.ts';
+import { discover, incompleteDiscovery, isEvents } from '../../runtime/discovery.ts';
 import type { Sync } from '../../runtime/sync.ts';
-import {
-  type DeletionResult,
-  groupResource,
-  KUBERNETES_FINALIZER,
-  type NamespaceStep,
-  planNamespace,
-  staleDiscovery,
-} from './plan.ts';
+import { type DeletionResult, groupResource, KUBERNETES_FINALIZER, type NamespaceStep, planNamespace } from './plan.ts';
 
 /** Requeue delay after a terminating namespace changes. */
 const CHANGED_MS = 250;
 /** Requeue delay after an object in a terminating namespace is deleted; it batches deletions. */
 const BATCH_MS = 50;
-const BACKOFF = { baseMs: 500, maxMs: 60_000 };
+const BACKOFF = { maxMs: 60_000 };
 
 /** A `DeletionResult` while it is being collected. */
 interface Progress extends DeletionResult {
@@ -70,7 +63,9 @@ export function startNamespaces(context: ControllerContext): void {
     const earlyMs = (dueMs.get(name) ?? 0) - clock.monotonicMs();
     if (earlyMs > 0) return { requeueAfterMs: earlyMs };
     const result = await deleteContent(sync, failsAsUpstream(context));
-    const failures = [...result.discoveryFailures.map(staleDiscovery), ...result.deletionFailures];
+    const { discoveryFailures, deletionFailures } = result;
+    const failures =
+      discoveryFailures.length === 0 ? deletionFailures : [incompleteDiscovery(discoveryFailures), ...deletionFailures];
     if (failures.length > 0) controller.logFailure(name, new Error(failures.join(', ')));
     const step = planNamespace(namespace, result, rfc3339(clock.now()));
     await act(sync, namespace, step).catch(ignoreErrors(isNotFound));

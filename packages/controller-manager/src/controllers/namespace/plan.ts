@@ -144,4 +144,4 @@ export function groupResource(of: { readonly resource: string; readonly group: s
 }
 
 /** client-go's error for an API that is unavailable. */
-export const staleDiscovery = (api: string): string => `${api}: stale GroupVersion discovery: ${api}`;
+const staleDiscovery = (api: string): string => `${api}: stale GroupVersion discovery: ${api}`;

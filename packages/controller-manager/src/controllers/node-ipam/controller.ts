@@ -2,10 +2,12 @@
 
 import { isConflict, isNotFound, type Node, resources, type Stored } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
+import { nodeRangeMetrics } from '../../metrics/node-ranges.ts';
+import { podCidrs } from '../../routes/pod-cidrs.ts';
 import { batchMs, forEachConcurrently } from '../../runtime/batches.ts';
 import { type ControllerContext, referenceTo } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { parseClusterRanges, planAllocations } from './plan.ts';
+import { parseClusterRanges, planAllocations, usageOf } from './plan.ts';
 
 /** The only key: all nodes are planned together, so that no two get the same CIDR. */
 const ALL_NODES = 'nodes';
@@ -25,6 +27,14 @@ export function startNodeIpam(context: ControllerContext): void {
     recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, `Node ${name} status is now: ${reason}`);
     return new Error(`error syncing '${name}': ${problem}, requeuing`);
   };
+  const taken = (): readonly string[] => [...reserved, ...nodes.list().flatMap(({ spec }) => podCidrs(spec))];
+  const count = nodeRangeMetrics(context.metrics, () => usageOf(ranges, taken()));
+  context.scope.onClose(
+    nodes.onChange(({ kind, object, previous }) => {
+      if (kind !== 'deleted' && previous !== undefined && hasRange(previous)) return;
+      count(kind === 'deleted' ? 'releases' : 'allocations', usageOf(ranges, podCidrs(object.spec)));
+    }),
+  );
   controller.watch(
     nodes,
     ({ object, kind }) => (kind !== 'deleted' && !hasRange(object) ? [ALL_NODES] : []),

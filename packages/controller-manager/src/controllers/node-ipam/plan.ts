@@ -1,5 +1,6 @@
 import type { Node, Stored } from '@wherry/api';
 import { bitsOf, formatIpNumber, type IpBlock, parseIpBlock } from '@wherry/formats';
+import type { RangeUsage } from '../../metrics/node-ranges.ts';
 import { podCidrs } from '../../routes/pod-cidrs.ts';
 import type { NodeMaskSizes } from './mask-sizes.ts';
 
@@ -79,6 +80,18 @@ export function planAllocations(
       podCIDRs.push(formatRange(range, index));
     }
     return { node, podCIDRs };
+  });
+}
+
+/** How many node CIDRs of each range these CIDRs take. */
+export function usageOf(ranges: readonly ClusterRange[], cidrs: readonly string[]): readonly RangeUsage[] {
+  return ranges.map((range) => {
+    const { family, first, prefixLength } = range.block;
+    return {
+      clusterCIDR: `${formatIpNumber(family, first)}/${prefixLength}`,
+      used: new Set(cidrs.flatMap((cidr) => indexesIn(range, cidr))).size,
+      count: Number(range.count),
+    };
   });
 }
 

@@ -17,6 +17,10 @@ export function startPvExpander(context: ControllerContext): void {
   controller.run(1, [claims, volumes], async (key) => {
     const claim = claims.get(key);
     const volume = volumes.get(claim?.spec?.volumeName ?? '');
+    if (claim?.status?.phase === 'Bound' && volume === undefined) {
+      const name = claim.spec?.volumeName;
+      throw new Error(`failed to get PV "${name}": persistentvolumes "${name}" not found`);
+    }
     if (claim === undefined || volume === undefined || !needsExpansion(claim, volume)) return undefined;
     const type = volume.spec?.csi === undefined ? 'Warning' : 'Normal';
     const message = 'waiting for an external controller to expand this PVC';

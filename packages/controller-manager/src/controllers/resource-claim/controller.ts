@@ -25,8 +25,6 @@ import { isPodConsumer, isPodDone, planClaim, planPod } from './plan.ts';
 const WORKERS = 50;
 const POD = 'pod:';
 const CLAIM = 'claim:';
-/** Nothing queues a pod when a quota has room again, so the delay stays short. */
-const BACKOFF = { baseMs: 1_000, maxMs: 60_000 };
 const CONFLICT_RETRY_MS = 100;
 
 type CountCreation = (claim: ResourceClaim, status: 'success' | 'failure') => void;
@@ -40,7 +38,7 @@ export function startResourceClaims(context: ControllerContext): void {
   const { pods } = caches;
   const claims = caches.of(resources.resourceclaims);
   const templates = caches.of(resources.resourceclaimtemplates);
-  const controller = new Controller(context, 'resourceclaim-controller', BACKOFF);
+  const controller = new Controller(context, 'resourceclaim-controller');
   const recorder = context.recorder('resource_claim');
   const creations = context.metrics.counter('resourceclaim_controller_creates_total', 'Attempts to create a claim', [
     'admin_access',

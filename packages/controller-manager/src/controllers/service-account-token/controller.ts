@@ -30,7 +30,7 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   const sign = context.cryptography.tokenSigner(serviceAccountKey);
   const secrets = caches.of(resources.secrets);
   const accounts = caches.of(resources.serviceaccounts);
-  const controller = new Controller(context, name);
+  const controller = new Controller(context, name, { retriesMax: 10 });
   /** Deleted token Secrets, kept until they are removed from their ServiceAccount's `secrets`. */
   const deleted = new Map<string, Stored<Secret>>();
   controller.watch(secrets, (change) => {

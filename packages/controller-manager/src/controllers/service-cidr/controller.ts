@@ -11,7 +11,7 @@ export function startServiceCidrs(context: ControllerContext): void {
   const { caches, clock } = context;
   const ranges = caches.of(resources.servicecidrs);
   const addresses = caches.of(resources.ipaddresses);
-  const controller = new Controller(context, 'service-cidr-controller');
+  const controller = new Controller(context, 'service-cidr-controller', { retriesMax: 15 });
   controller.watch(ranges, () => ranges.list().map(objectKey));
   controller.watch(addresses, ({ kind }) =>
     kind === 'deleted' ? ranges.list().filter(isBeingDeleted).map(objectKey) : [],

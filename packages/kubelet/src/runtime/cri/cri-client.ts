@@ -1,6 +1,8 @@
 // Calls a CRI runtime through its Unix socket. Upstream: staging/src/k8s.io/cri-client/pkg/remote_runtime.go.
+
 import type { Clock, Logger } from '@wherry/daemon';
 import { rpcErrorMessage } from '../../plugins/rpc-error.ts';
+import { failureMessages } from '../plan/call-failures.ts';
 import { RuntimeError, type RuntimeFailure } from '../runtime.ts';
 import { GrpcSocket, grpcCodes } from './grpc-socket.ts';
 import { type CriMethod, criMessages, criMethods, type ResponseOf } from './messages.ts';
@@ -10,25 +12,6 @@ const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 
 /** Upstream's events quote only the runtime's own text for these, and "rpc error: …" for the others. */
 const plainErrors: readonly CriMethod[] = ['CreateContainer', 'StartContainer'];
-
-/** Upstream's log messages, for the calls on which running pods depends. */
-const failureMessages: Partial<Record<CriMethod, string>> = {
-  Version: 'Version from runtime service failed',
-  Status: 'Status from runtime service failed',
-  RunPodSandbox: 'RunPodSandbox from runtime service failed',
-  StopPodSandbox: 'StopPodSandbox from runtime service failed',
-  RemovePodSandbox: 'RemovePodSandbox from runtime service failed',
-  ListPodSandbox: 'ListPodSandbox with filter from runtime service failed',
-  CreateContainer: 'CreateContainer in sandbox from runtime service failed',
-  StartContainer: 'StartContainer from runtime service failed',
-  StopContainer: 'StopContainer from runtime service failed',
-  RemoveContainer: 'RemoveContainer from runtime service failed',
-  ListContainers: 'ListContainers with filter from runtime service failed',
-  ContainerStatus: 'ContainerStatus from runtime service failed',
-  ExecSync: 'ExecSync cmd from runtime service failed',
-  ImageStatus: 'Get ImageStatus from image service failed',
-  PullImage: 'PullImage from image service failed',
-};
 
 export class CriClient implements Disposable {
   readonly #socket: GrpcSocket;

@@ -3,8 +3,10 @@
 
 import type { Clock } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
+import { timed } from '../../metrics/timed.ts';
 import { type Method, methodsOf, PluginClient } from '../../plugins/plugin-client.ts';
 import type { NodeCapabilities } from '../plan/csi-request.ts';
+import type { ObserveCall } from './call-metrics.ts';
 import {
   csiMessages,
   type ExpandRequest,
@@ -40,9 +42,13 @@ const VOLUME_MOUNT_GROUP = 6;
 export class CsiDriver implements Disposable {
   readonly #client: PluginClient;
   readonly #signal: AbortSignal;
+  readonly #clock: Clock;
+  readonly #observe: ObserveCall | undefined;
 
   /** @param signal cancels all calls */
-  constructor(socketPath: string, clock: Clock, signal: AbortSignal) {
+  constructor(socketPath: string, clock: Clock, signal: AbortSignal, observe?: ObserveCall) {
+    this.#clock = clock;
+    this.#observe = observe;
     // With the shared pool, a new socket at the same path would get the connection to the old one.
     const options = { 'grpc.max_reconnect_backoff_ms': RECONNECT_MS_MAX, 'grpc.use_local_subchannel_pool': 1 };
     this.#client = new PluginClient(socketPath, csiMessages, clock, options);
@@ -50,7 +56,8 @@ export class CsiDriver implements Disposable {
   }
 
   #call<T>(method: Method, request: object): Promise<T> {
-    return this.#client.call(method, request, CALL_MS_MAX, this.#signal);
+    const call = (): Promise<T> => this.#client.call(method, request, CALL_MS_MAX, this.#signal);
+    return timed(this.#clock, call, (seconds, failure) => this.#observe?.(method.path, seconds, failure));
   }
 
   info(): Promise<NodeInfo> {

@@ -1,5 +1,6 @@
 // Discovers CSI and DRA drivers by their sockets in the registration directory.
 // Upstream: pkg/kubelet/pluginmanager/pluginwatcher/plugin_watcher.go.
+
 import { type FSWatcher, watch } from 'node:fs';
 import { mkdir, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { isNotFound } from '@wherry/api';
 import { type Clock, KeyedMutex, type Logger, pause, type Scope } from '@wherry/daemon';
 import { exponentialBackoffMs } from '@wherry/formats';
 import { pathForPlugin, realPath } from '../../plugins/node-paths.ts';
+import type { ObserveCall } from './call-metrics.ts';
 import type { CsiDriver } from './driver.ts';
 import type { NodeInfo } from './messages.ts';
 
@@ -36,6 +38,7 @@ export interface PluginRegistryOptions {
   readonly onCsiDriver?: (driver: RegisteredDriver, scope: Scope) => void;
   /** @default that of node:fs */
   readonly watch?: (folder: string, onChange: () => void) => FSWatcher;
+  readonly observeCalls?: (driver: string) => ObserveCall;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly scope: Scope;
@@ -213,7 +216,9 @@ export class PluginRegistry {
       if (!supportedVersions.some((version) => /^v?1\./.test(version))) {
         throw new Error(`driver ${name} supports ${supportedVersions.join(', ')}, and not version 1 of CSI`);
       }
-      const driver = undo.use(new CsiDriver(realPath(own, rootDirectory), clock, signal));
+      const driver = undo.use(
+        new CsiDriver(realPath(own, rootDirectory), clock, signal, this.#options.observeCalls?.(name)),
+      );
       const info = await driver.info();
       if (info.nodeId === '') throw new Error(`driver ${name} has no id for this node`);
       const driverPath = (nodePath: string) => pathForPlugin(nodePath, rootDirectory, own);

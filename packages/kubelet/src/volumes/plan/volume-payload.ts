@@ -37,8 +37,9 @@ export class VolumeInProgress extends VolumePending {}
 export class AttachLimitExceeded extends VolumeError {}
 
 export function isExpectedWait(error: unknown): boolean {
-  // The Node authorizer may learn of a new pod slightly later than its node does.
-  return error instanceof VolumePending || (error instanceof StatusError && error.code === 403);
+  if (error instanceof VolumePending) return true;
+  // The Node authorizer may learn of a new pod slightly later than its node does. A denial by admission is final.
+  return error instanceof StatusError && error.code === 403 && !/ denied (the )?request/.test(error.message);
 }
 
 export const DEFAULT_FILE_MODE = 0o644;

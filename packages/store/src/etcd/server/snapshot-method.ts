@@ -63,7 +63,7 @@ class SnapshotStream implements CallHandler {
       const tookMs = Math.round(clock.monotonicMs() - startedMs);
       logger.info(
         { revision: backup.revision, sizeBytes: backup.sizeBytes, tookMs, whole: this.#call.open },
-        'backup sent',
+        'successfully sent database snapshot to client',
       );
       this.#call.finish(OK);
     } catch (error) {

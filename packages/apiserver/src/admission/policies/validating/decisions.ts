@@ -77,8 +77,9 @@ export class PolicyDecisions {
 
   #applyActions(policy: ValidatingPolicy, binding: Binding, failed: ValidationFailure, seconds: number): void {
     const { message, reason, index, isError, isAnnotation } = failed;
+    // Upstream counts a validation that is false as an `invalid_error` too.
     const observe = (action: EnforcementAction) =>
-      this.#metrics.checked(policy.name, binding.name, seconds, isError, action);
+      this.#metrics.checked(policy.name, binding.name, seconds, true, action);
     if (isError && policy.ignoresFailures) {
       observe('allow');
       return;
