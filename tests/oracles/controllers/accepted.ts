@@ -1,6 +1,6 @@
 /** A difference that stays. Each of its lines must occur in each of its scenarios. */
 interface Accepted {
-  /** Words with which docs/reference/differences.md describes it. */
+  /** Words with which DIFFERENCES.md or the manual describes it. */
   readonly words: string;
   readonly scenarios: readonly string[];
   /** As reports print them, without the change that they follow. */

@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { repository } from '../../harness/repository.ts';
+import { differencesText } from '../differences-text.ts';
 import { allowances } from './accepted.ts';
 import type { Snapshot } from './normalise.ts';
 import { scenarios } from './scenarios/index.ts';
@@ -52,6 +50,6 @@ test('what is allowed names scenarios that exist, and no seed decides their chan
 });
 
 test('the page of differences describes what is allowed', () => {
-  const page = readFileSync(join(repository, 'docs/reference/differences.md'), 'utf8');
+  const page = differencesText('controllers');
   expect([...allowances.accepted, ...allowances.chances].filter(({ words }) => !page.includes(words))).toEqual([]);
 });

@@ -23,14 +23,10 @@ const environment = {
 const type = (line) => run('sh', ['-c', line], { environment, cwd: repository, timeoutMs: 3 * DEADLINE_MS });
 
 const readme = readFileSync(join(repository, 'README.md'), 'utf8');
-const [, upFlags] = /^npm run up --(.*)$/m.exec(readme);
 const tour = readme.split(/^## /m).find((section) => section.startsWith('A tour'));
-// Machines and Compose need Docker, and Vagrant a hypervisor.
-const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) =>
-  /--kubeadm|docker compose|vagrant/.test(block) ? [] : block.split('\n'),
-);
+const lines = [...tour.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) => block.split('\n'));
 // Hollow nodes run nothing that could answer.
-const commands = [`wherry up${upFlags}`, ...lines.filter((line) => !line.startsWith('curl '))];
+const commands = lines.filter((line) => !line.startsWith('curl '));
 
 async function removeClusters() {
   for (const name of ['default', 'ha'])
@@ -63,7 +59,7 @@ test('several API servers are refused, with the way to get them', async () => {
 });
 
 test('the tour is found from its first command to its last', () => {
-  expect([lines[0], lines.at(-1)]).toEqual(['wherry apply -f examples/echo.yaml', 'wherry down --delete']);
+  expect([lines[0], lines.at(-1)]).toEqual([expect.stringMatching(/^wherry up /), 'wherry down --delete']);
 });
 
 test.each(commands)('%s', async (line) => {
