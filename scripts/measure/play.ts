@@ -1,6 +1,8 @@
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Experiment } from '@wherry/lab';
+import { clusterNameFor } from '../../packages/cli/src/lab/experiments.ts';
+import { repository } from '../../tests/harness/repository.ts';
 import { OwnMachine } from '../../tests/lab/own-machine.ts';
 import type { Summary } from './records.ts';
 
@@ -9,29 +11,39 @@ const RUN_MS_MAX = 3_600_000;
 
 let machines = 0;
 
+export interface Played extends Summary {
+  /** The daemons' logs and metrics at the end, and the events, for the evidence oracle. */
+  readonly capture: unknown;
+}
+
 /**
  * Runs an experiment on real processes. It has network namespaces and a Docker engine of its own, so that several
  * can run side by side. Needs root on Linux.
+ * @param experiment a built-in one, or one whose name is the path of a file
  * @param keepIn a folder that gets the run's report and record
  * @throws Error if the run has no result, as when its cluster does not start
  */
-export async function playAlone(experiment: Experiment, flags: readonly string[], keepIn?: string): Promise<Summary> {
+export async function playAlone(
+  { name }: Pick<Experiment, 'name'>,
+  flags: readonly string[],
+  keepIn?: string,
+): Promise<Played> {
   machines += 1;
   const machine = new OwnMachine(`measure-${process.pid}-${machines}`);
+  const cluster = clusterNameFor(basename(name, '.yaml'));
+  await using cleanUp = new AsyncDisposableStack();
   await machine.start();
-  try {
-    const { stdout, stderr } = await machine.attempt(
-      ['lab', 'run', experiment.name, ...flags, '-o', 'json'],
-      RUN_MS_MAX,
-    );
-    if (stdout === '') throw new Error(stderr.trim().slice(-2000));
-    const summary: Summary & { readonly report: string } = JSON.parse(stdout);
-    const folder = dirname(summary.report);
-    if (keepIn !== undefined) cpSync(folder, join(keepIn, basename(folder)), { recursive: true });
-    return summary;
-  } finally {
-    await machine.remove();
-  }
+  cleanUp.defer(() => machine.remove());
+  cleanUp.defer(async () => void (await machine.wherry('down', '--delete', `--name=${cluster}`)));
+
+  const { stdout, stderr } = await machine.attempt(['lab', 'run', name, ...flags, '--keep', '-o', 'json'], RUN_MS_MAX);
+  if (stdout === '') throw new Error(stderr.trim().slice(-2000));
+  const summary: Summary & { readonly report: string } = JSON.parse(stdout);
+  const folder = dirname(summary.report);
+  if (keepIn !== undefined) cpSync(folder, join(keepIn, basename(folder)), { recursive: true });
+  const file = join(folder, 'capture.json');
+  await machine.run(process.execPath, join(repository, 'tests/oracles/evidence/capture-cluster.ts'), cluster, file);
+  return { ...summary, capture: JSON.parse(readFileSync(file, 'utf8')) };
 }
 
 /** Works through the jobs in their order, `atOnce` at a time. */

@@ -6,6 +6,7 @@ import { clusterLayout } from '../../packages/cli/src/state/layout.ts';
 import { logsIn, reportDaemonLogs } from './daemon-logs.ts';
 import { ensureBusybox } from './debian.ts';
 import { eventually } from './eventually.ts';
+import { credentialsIn, type ServerCredentials } from './kubeconfig-credentials.ts';
 import { KubectlUser } from './kubectl-user.ts';
 import { etcdFlags, realEtcd } from './real-etcd.ts';
 import { repository } from './repository.ts';
@@ -145,15 +146,7 @@ export class Cluster extends KubectlUser {
   }
 
   /** Server address and credentials, for requests that kubectl cannot send. */
-  credentials(): { readonly server: string; readonly ca: string; readonly cert: string; readonly key: string } {
-    const text = readFileSync(this.kubeconfig, 'utf8');
-    const value = (name: string): string => new RegExp(`${name}:\\s*"?([^\\s"]+)`).exec(text)?.[1] ?? '';
-    const pem = (name: string): string => Buffer.from(value(`${name}-data`), 'base64').toString('utf8');
-    return {
-      server: value('server'),
-      ca: pem('certificate-authority'),
-      cert: pem('client-certificate'),
-      key: pem('client-key'),
-    };
+  credentials(): ServerCredentials {
+    return credentialsIn(this.kubeconfig);
   }
 }

@@ -128,6 +128,7 @@ function flags(home: string, port: number, configuration: string): readonly stri
     '--enable-bootstrap-token-auth=true',
     '--enable-admission-plugins=NodeRestriction,OwnerReferencesPermissionEnforcement',
     '--allow-privileged',
+    '--logging-format=json',
     `--authentication-config=${configuration}`,
     ...sameApis,
   ];

@@ -23,6 +23,7 @@ const cluster = new Cluster({
   ],
 });
 const home = cluster.path();
+export const logFiles = { official: cluster.path('official.log'), wherry: cluster.path('logs/apiserver-1.jsonl') };
 
 /** Clients of both servers, with the same credentials. */
 export interface Servers {

@@ -35,6 +35,8 @@ export interface Run {
   readonly managerFlags?: readonly string[];
   /** Called with the report of each scenario that has ended: empty when the sides agreed. */
   readonly onReport: (name: string, report: string) => void;
+  /** Called after the last scenario, while the daemons still run. */
+  readonly onEnd?: (sides: readonly [official: Side, wherry: Side]) => Promise<void>;
 }
 
 /** Starts both clusters, plays the scenarios and stops the clusters. Logs and snapshots stay in `.cache`. */
@@ -66,6 +68,7 @@ export async function runScenarios(run: Run): Promise<void> {
     };
     await Promise.all(Array.from({ length: AT_ONCE }, worker));
     await Promise.all(played.map((play) => report(run, play)));
+    await run.onEnd?.(sides);
   } finally {
     for (const stop of stops) stop();
     await Promise.all(started.map((side) => side.close()));

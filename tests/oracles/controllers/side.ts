@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, openSync } from 'node:fs';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { get } from 'node:https';
 import { join } from 'node:path';
@@ -8,7 +8,9 @@ import { createInterface } from 'node:readline';
 import { killChild, spawnChild } from '../../harness/child-process.ts';
 import { ControlPlane } from '../../harness/control-plane.ts';
 import { daemonFile } from '../../harness/daemon-file.ts';
+import { freePorts } from '../../harness/store-processes.ts';
 import { ApiClient } from '../apiserver/api-client.ts';
+import type { Capture } from '../evidence/capture.ts';
 import { type Item, kinds, pathOf, scenarioOf } from './objects.ts';
 
 /** Off in 1.34, on in v1.35. */
@@ -23,6 +25,14 @@ export const officialFlags = [
   `--feature-gates=${gates.map((gate) => `${gate}=true`).join(',')}`,
   '--kube-api-qps=1000',
   '--kube-api-burst=1000',
+  '--logging-format=json',
+];
+
+/** With these, a client of the API server can read a daemon's metrics. */
+export const metricsFlags = (home: string): readonly string[] => [
+  '--authorization-always-allow-paths=/metrics',
+  `--tls-cert-file=${join(home, 'pki/apiserver.crt')}`,
+  `--tls-private-key-file=${join(home, 'pki/apiserver.key')}`,
 ];
 
 /** The objects of one scenario in one cluster. */
@@ -41,6 +51,7 @@ export class Side {
   readonly #plane: ControlPlane;
   readonly #client: ApiClient;
   readonly #children: ChildProcess[] = [];
+  readonly #daemons: { daemon: string; port: number; logFile: string }[] = [];
   readonly #contents = new Map<string, Contents>();
   readonly #closing = new AbortController();
   #failure: Error | undefined;
@@ -53,7 +64,12 @@ export class Side {
   static async start(logs: string, moreFlags: readonly string[], official?: string): Promise<Side> {
     const plane = await ControlPlane.start([]);
     const side = new Side(plane);
-    const common = [`--kubeconfig=${plane.kubeconfig}`, '--leader-elect=false', '--secure-port=0'];
+    const common = [
+      `--kubeconfig=${plane.kubeconfig}`,
+      '--leader-elect=false',
+      '--bind-address=127.0.0.1',
+      ...metricsFlags(plane.home),
+    ];
     const managerFlags = [
       `--root-ca-file=${join(plane.home, 'pki/ca.crt')}`,
       `--service-account-private-key-file=${join(plane.home, 'pki/sa.key')}`,
@@ -73,7 +89,10 @@ export class Side {
         official === undefined
           ? [process.execPath, await daemonFile(daemon)]
           : [join(official, `kube-${daemon}`), ...officialFlags];
-      side.#spawn([...program, ...common, '--bind-address=127.0.0.1', ...flags], `${logs}-${daemon}.log`);
+      const [port] = await freePorts(1);
+      const logFile = `${logs}-${daemon}.log`;
+      side.#spawn([...program, ...common, `--secure-port=${port}`, ...flags], logFile);
+      side.#daemons.push({ daemon, port, logFile });
     }
     for (const kind of Object.keys(kinds)) side.#watch(kind).catch((error: Error) => side.fail(error));
     return side;
@@ -105,6 +124,17 @@ export class Side {
     const answer = await this.#client.send({ method, path, headers, ...(body !== undefined && { body }) });
     if (Math.floor(answer.status / 100) === 2 || tolerated.includes(answer.status)) return JSON.parse(`${answer.body}`);
     throw new Error(`${method} ${path}: ${answer.status} ${answer.body}`);
+  }
+
+  /** The daemons' logs and metrics so far, and the warnings among the events. */
+  async capture(): Promise<Capture> {
+    const daemons = this.#daemons.map(async ({ daemon, port, logFile }) => {
+      const client = new ApiClient(`https://127.0.0.1:${port}`, this.credentials());
+      const { body } = await client.send({ method: 'GET', path: '/metrics' }).finally(() => client.close());
+      return { daemon, log: readFileSync(logFile, 'utf8'), metrics: String(body) };
+    });
+    const { items } = await this.send('GET', `${pathOf('Event')}?fieldSelector=type=Warning`);
+    return { daemons: await Promise.all(daemons), events: items };
   }
 
   fail(error: Error): void {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { DEADLINE_MS } from '../../harness/deadline.ts';
 import { repository } from '../../harness/repository.ts';
-import { play } from './play.ts';
+import { type Capture, evidenceOf, keepAll } from './capture.ts';
 import type { Recording } from './recording.ts';
+import { scenarios } from './scenarios/index.ts';
 import { differingShapes, type Verdict, verdictOf } from './verdict.ts';
 
 export const MISSING_METRICS_FILE = join(repository, 'docs/reference/missing-metrics.txt');
@@ -12,13 +12,20 @@ export interface Comparison extends Verdict {
   readonly families: readonly string[];
 }
 
-/** Plays a scenario on Wherry, until it has shown what the official programs did. */
-export async function compare(recording: Recording, scenario: string): Promise<Comparison> {
-  const isEnough = (evidence) => verdictOf(recording, scenario, evidence).differences.length === 0;
-  const evidence = await play(scenario, { forMsMax: DEADLINE_MS, isEnough });
+/** @param captures of one or more runs of the scenario on Wherry */
+export function comparisonOf(recording: Recording, scenario: string, captures: readonly Capture[]): Comparison {
+  const evidence = evidenceOf(...captures);
   const verdict = verdictOf(recording, scenario, evidence);
   const differences = [...verdict.differences, ...differingShapes(recording, evidence)];
   return { ...verdict, differences, families: [...evidence.families.keys()] };
+}
+
+/** Plays a scenario on Wherry. */
+export async function compare(recording: Recording, scenario: string): Promise<Comparison> {
+  const isEnough = (capture: Capture) => verdictOf(recording, scenario, evidenceOf(capture)).differences.length === 0;
+  const captures = await scenarios[scenario]('wherry', isEnough);
+  keepAll(scenario, captures);
+  return comparisonOf(recording, scenario, [captures.wherry]);
 }
 
 /** @param comparisons of all scenarios */

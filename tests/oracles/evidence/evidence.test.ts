@@ -1,26 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { accepted } from './accepted.ts';
-import { compare, MISSING_METRICS_FILE, missingMetrics } from './compare.ts';
-import { readRecording } from './recording.ts';
-import { scenarios } from './scenarios/index.ts';
+import { acceptedOfDaemons } from './accepted/daemons.ts';
+import { MISSING_METRICS_FILE } from './compare.ts';
+import { testScenarios } from './comparison-tests.ts';
+import { daemonScenarios } from './scenarios/index.ts';
 
-const recording = readRecording();
-const comparisons = [];
-
-test.each(Object.keys(scenarios))('%s shows what the official programs showed', async (name) => {
-  const comparison = await compare(recording, name);
-  comparisons.push(comparison);
-  expect(comparison.differences).toEqual([]);
-});
+const comparisons = testScenarios(Object.keys(daemonScenarios));
 
 test('every accepted difference still occurs', () => {
   const used = new Set(comparisons.flatMap(({ excused }) => [...excused.values()]));
-  expect(accepted.filter((entry) => !used.has(entry))).toEqual([]);
+  expect(acceptedOfDaemons.filter((entry) => !used.has(entry))).toEqual([]);
 });
 
-test('the list of missing metrics is current, and has no stable one', () => {
-  const missing = missingMetrics(recording, comparisons);
-  expect(readFileSync(MISSING_METRICS_FILE, 'utf8')).toBe(missing);
+test('the list of missing metrics has none that is served, and no stable one', () => {
+  const missing = readFileSync(MISSING_METRICS_FILE, 'utf8');
+  const served = new Set(comparisons.flatMap(({ families }) => families));
+  expect(missing.split('\n').filter((name) => served.has(name))).toEqual([]);
   expect(missing).not.toContain('(stable)');
 });

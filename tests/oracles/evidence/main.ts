@@ -1,48 +1,59 @@
-// npm run oracle:evidence -- [scenario…] | --record
+// npm run oracle:evidence -- [--record [--fresh]] [--report] [scenario…]
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { officialPrograms } from '../controllers/run.ts';
-import { type Comparison, compare, MISSING_METRICS_FILE, missingMetrics } from './compare.ts';
-import { OBSERVED_MS, play } from './play.ts';
-import { readRecording, recordingOf, writeRecording } from './recording.ts';
-import { scenarios } from './scenarios/index.ts';
+import { sideBySide } from '../../../scripts/measure/play.ts';
+import { evidenceOf, forget, keepAll, kept, keptCount } from './capture.ts';
+import { type Comparison, compare, comparisonOf, MISSING_METRICS_FILE, missingMetrics } from './compare.ts';
+import { readRecording, recordedScenarios, withScenario, writeRecording } from './recording.ts';
+import { daemonScenarios, healthyOf, scenarios } from './scenarios/index.ts';
 
-const OFFICIAL_RUNS = 3;
 /** A scenario mostly waits. */
-const AT_ONCE = 5;
+const AT_ONCE = 3;
 
-const { positionals, values } = parseArgs({ allowPositionals: true, options: { record: { type: 'boolean' } } });
+const flag = { type: 'boolean' } as const;
+const { positionals, values } = parseArgs({
+  allowPositionals: true,
+  options: { record: flag, fresh: flag, report: flag },
+});
 const all = Object.keys(scenarios);
 const unknown = positionals.find((prefix) => !all.some((name) => name.startsWith(prefix)));
 if (unknown !== undefined) throw new Error(`No scenario begins with "${unknown}". There are: ${all.join(', ')}`);
-if (values.record && positionals.length > 0) throw new Error('--record plays every scenario, and takes no name');
+const recorded = recordedScenarios(readRecording());
+/** An experiment that has no recording yet is chosen only by its whole name. */
+const isChosen = (name: string): boolean =>
+  positionals.includes(name) ||
+  (recorded.includes(name) && (positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix))));
+const chosen = all.filter(isChosen);
 await (values.record ? record() : check());
 
-async function playEach(names: readonly string[], work: (name: string) => Promise<void>): Promise<void> {
-  const waiting = names.values();
-  const worker = async (): Promise<void> => {
-    for (const name of waiting) await work(name);
-  };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
-}
-
 async function record(): Promise<void> {
-  const official = await officialPrograms();
-  if (official === undefined) throw new Error('No official programs: install micromamba');
-  const runs = new Map(all.map((name) => [name, []]));
-  await playEach(Array(OFFICIAL_RUNS).fill(all).flat(), async (name) => {
-    runs.get(name).push(await play(name, { official, forMsMax: OBSERVED_MS }));
-    console.log(`${name}: run ${runs.get(name).length} of ${OFFICIAL_RUNS}`);
+  if (values.fresh) for (const name of chosen) forget(name, 'official');
+  await sideBySide([...new Set([...chosen.flatMap(healthyOf), ...chosen])], AT_ONCE, async (name) => {
+    const runs = name in daemonScenarios ? 3 : 2;
+    while (keptCount(name, 'official') < runs) {
+      keepAll(name, await scenarios[name]('official'));
+      console.log(`${name}: run ${keptCount(name, 'official')} of ${runs}`);
+    }
   });
-  writeRecording(recordingOf(runs));
+  const runsOf = (name: string) => kept(name, 'official').map((capture) => evidenceOf(capture));
+  const healthy = new Map([...new Set(chosen.flatMap(healthyOf))].map((name) => [name, runsOf(name)]));
+  let recording = readRecording();
+  for (const name of chosen) {
+    const healthyRuns = healthyOf(name).flatMap((each) => healthy.get(each));
+    recording = withScenario(recording, name, runsOf(name), healthyRuns);
+  }
+  writeRecording(recording);
 }
 
 async function check(): Promise<void> {
   const recording = readRecording();
-  const names = all.filter((name) => positionals.length === 0 || positionals.some((prefix) => name.startsWith(prefix)));
+  const missing = chosen.find((name) => !recorded.includes(name));
+  if (missing !== undefined) throw new Error(`${missing} has no recording: add --record`);
   const comparisons: Comparison[] = [];
-  await playEach(names, async (name) => {
-    const comparison = await compare(recording, name);
+  await sideBySide(chosen, AT_ONCE, async (name) => {
+    const comparison = values.report
+      ? comparisonOf(recording, name, kept(name, 'wherry'))
+      : await compare(recording, name);
     const { equal, excused, differences } = comparison;
     comparisons.push(comparison);
     console.log([`${name}: ${equal.length} equal, ${excused.size} accepted`, ...differences].join('\n  '));

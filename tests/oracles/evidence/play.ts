@@ -1,36 +1,27 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+// Plays a scenario of one daemon.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { repository } from '../../harness/repository.ts';
-import { scenarios } from './scenarios/index.ts';
-import { type Evidence, Stage } from './stage.ts';
+import { DEADLINE_MS } from '../../harness/deadline.ts';
+import { officialPrograms } from '../controllers/run.ts';
+import type { Capture, Captures, SideName } from './capture.ts';
+import { Stage } from './stage.ts';
 
 /** Longer than the 20 s between two runs of the pod garbage collector, and two of the volume binder's resyncs. */
-export const OBSERVED_MS = 35_000;
-export const logFolder = join(repository, '.cache/evidence-oracle');
+const OBSERVED_MS = 35_000;
 
-export interface Observation {
-  /** The folder of the official programs; Wherry's run without it. */
-  readonly official?: string;
-  readonly forMsMax: number;
-  /** Ends the observation early. */
-  readonly isEnough?: (evidence: Evidence) => boolean;
-}
+/** @param isEnough lets Wherry be observed until it has shown this much, if the scenario has no end of its own */
+export type Player = (side: SideName, isEnough?: (capture: Capture) => boolean) => Promise<Captures>;
 
-/** Plays a scenario on one side. The log of its daemon stays in `logFolder`. */
-export async function play(name: string, { official, forMsMax, isEnough }: Observation): Promise<Evidence> {
-  await using stage = await Stage.open(official);
-  try {
-    await scenarios[name](stage);
-    const endMs = Date.now() + forMsMax;
+export const onStage =
+  (setUp: (stage: Stage) => Promise<void>): Player =>
+  async (side, isEnough) => {
+    const official = side === 'official' ? await officialPrograms() : undefined;
+    if (side === 'official' && official === undefined) throw new Error('No official programs: install micromamba');
+    await using stage = await Stage.open(official);
+    await setUp(stage);
+    const endMs = Date.now() + DEADLINE_MS;
     for (;;) {
-      await sleep(isEnough === undefined ? forMsMax : 2_000);
-      const evidence = await stage.evidence();
-      if (isEnough === undefined || isEnough(evidence) || Date.now() > endMs) return evidence;
+      await sleep(isEnough === undefined ? OBSERVED_MS : 4_000);
+      const capture = await stage.capture();
+      if (isEnough === undefined || isEnough(capture) || Date.now() > endMs) return { [side]: capture };
     }
-  } finally {
-    const file = join(logFolder, `${name}.${official === undefined ? 'wherry' : 'official'}.log`);
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, [...stage.logs.values()].map((read) => read()).join(''));
-  }
-}
+  };

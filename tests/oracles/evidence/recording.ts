@@ -1,9 +1,11 @@
 // What the official programs have shown, and which part of it Wherry must show too.
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { healthyOf } from './scenarios/index.ts';
-import { type Family, familyOf } from './signs.ts';
-import type { Evidence } from './stage.ts';
+import type { Evidence } from './capture.ts';
+import { isLeftToChance, isOfCluster } from './chance.ts';
+import { daemonScenarios, isHealthy, scenarios } from './scenarios/index.ts';
+import { type Family, familyOf, ofAnyRequest } from './signs.ts';
 
 export interface Recording {
   /** By scenario. */
@@ -14,46 +16,55 @@ export interface Recording {
 
 const FILE = join(import.meta.dirname, 'recorded.jsonl');
 
-const failureLabel = /[{,](code=(5..|40[13]|429|<error>)|(result|status)=(error|failure)|rejected=true)[,}]/i;
+const failureLabel = /[{,](code=(5..|40[13]|429|<error>)|(result|status)=(error|fail[\w-]*)|rejected=true)[,}]/i;
 
 /** Scrapes and the official API server's requests to itself move these, whatever the scenario does. */
 const ofEveryRequest = /^(apiserver moves |\S+ moves rest_client_)/;
 
-/** Gauges of what goes on at the moment of a scrape, and a histogram of one random scheduling cycle in ten. */
-const ofChance =
-  /moves (workqueue_(depth|unfinished|longest)|apiserver_(flowcontrol_)?current_|scheduler_(goroutines|inflight|plugin_execution|pending_pods.queue=(active|backoff)))/;
-
-/** @param runs several of each scenario */
-export function recordingOf(runs: ReadonlyMap<string, readonly Evidence[]>): Recording {
-  const families = new Map([...runs.values()].flat().flatMap((run) => [...run.families]));
-  const signs: Record<string, readonly string[]> = {};
-  for (const [name, own] of runs) {
-    const agreed = [...own.map((run) => run.signs).reduce((a, b) => a.intersection(b))];
-    const healthy = new Set(runs.get(healthyOf(name)).flatMap((run) => [...run.signs]));
-    const healthyFamilies = new Set([...healthy].map(familyOf));
-    const isStable = (sign: string) => families.get(`${sign.split(' ')[0]} ${familyOf(sign)}`)?.isStable;
-    const isRoutine = (sign: string) =>
-      ofEveryRequest.test(sign) && healthyFamilies.has(familyOf(sign)) && !failureLabel.test(sign);
-    const isWanted = name === healthyOf(name) ? isStable : (sign: string) => !healthy.has(sign);
-    signs[name] = agreed.filter((sign) => isWanted(sign) && !isRoutine(sign) && !ofChance.test(sign)).sort();
-  }
-  return { signs, families: Object.fromEntries([...families].sort(([a], [b]) => (a < b ? -1 : 1))) };
+/** Replaces the signs of one scenario by those that all its official runs show, and no healthy one does. */
+export function withScenario(
+  recording: Recording,
+  scenario: string,
+  runs: readonly Evidence[],
+  healthyRuns: readonly Evidence[],
+): Recording {
+  const families = { ...recording.families, ...Object.fromEntries(runs.flatMap((run) => [...run.families])) };
+  const signsOf = (run: Evidence) => (isOfCluster(scenario) ? new Set([...run.signs].map(ofAnyRequest)) : run.signs);
+  const agreed = [...runs.map(signsOf).reduce((a, b) => a.intersection(b))];
+  const healthy = new Set(healthyRuns.flatMap((run) => [...signsOf(run)]));
+  const healthyFamilies = new Set([...healthy].map(familyOf).filter((family) => family !== undefined));
+  // A whole cluster's series also differ from the healthy ones by the kinds of objects that the scenario has.
+  const isUsual = (sign: string) => ofEveryRequest.test(sign) || !(scenario in daemonScenarios || isHealthy(scenario));
+  const isRoutine = (sign: string) => isUsual(sign) && healthyFamilies.has(familyOf(sign)) && !failureLabel.test(sign);
+  const isStable = (sign: string) => families[familyOf(sign)]?.isStable;
+  const isWanted = (sign: string) =>
+    isHealthy(scenario) ? isStable(sign) && !failureLabel.test(sign) : !healthy.has(sign);
+  const signs = agreed.filter((sign) => isWanted(sign) && !isRoutine(sign) && !isLeftToChance(scenario, sign)).sort();
+  return { signs: { ...recording.signs, [scenario]: signs }, families };
 }
 
+/** Each sign has one line, with the scenarios that show it. */
 export function writeRecording({ signs, families }: Recording): void {
+  const pairs = Object.keys(scenarios).flatMap((scenario) => signs[scenario].map((sign) => ({ scenario, sign })));
+  const bySign = Map.groupBy(pairs, ({ sign }) => sign);
   const rows = [
-    ...Object.entries(signs).flatMap(([scenario, all]) => all.map((sign) => ({ scenario, sign }))),
-    ...Object.entries(families).map(([family, shape]) => ({ family, ...shape })),
+    ...[...bySign].map(([sign, same]) => ({ sign, scenarios: same.map(({ scenario }) => scenario) })),
+    ...Object.entries(families).map(([family, shape]) => (shape.isStable ? { family, ...shape } : { family })),
   ];
-  writeFileSync(FILE, rows.map((row) => `${JSON.stringify(row)}\n`).join(''));
+  const lines = rows.map((row) => `${JSON.stringify(row)}\n`);
+  writeFileSync(FILE, lines.sort().join(''));
 }
 
 export function readRecording(): Recording {
-  const recording = { signs: {}, families: {} };
+  const recording = { signs: Object.fromEntries(Object.keys(scenarios).map((name) => [name, []])), families: {} };
   for (const line of readFileSync(FILE, 'utf8').trim().split('\n')) {
-    const { scenario, sign, family, ...shape } = JSON.parse(line);
-    if (family === undefined) recording.signs[scenario] = [...(recording.signs[scenario] ?? []), sign];
-    else recording.families[family] = shape;
+    const { sign, scenarios: showing = [], family, ...shape } = JSON.parse(line);
+    if (family !== undefined) recording.families[family] = shape;
+    for (const scenario of showing) recording.signs[scenario]?.push(sign);
   }
   return recording;
 }
+
+/** All but the experiments that nobody has recorded. */
+export const recordedScenarios = ({ signs }: Recording): readonly string[] =>
+  Object.keys(signs).filter((name) => !name.startsWith('experiment/') || signs[name].length > 0);

@@ -6,11 +6,15 @@ export const REFUSAL = 'refused by the oracle';
 /** A message has its counterpart only if that names the cause too. */
 const causes = [REFUSAL, 'connection refused', 'no space left on device', 'deadline exceeded'];
 
+/** A controller has acted on a cache that was behind. */
+const ofRace = /the object has been modified|informer cache is out of date|may specify no more than one CIDR/;
+
 /** @param log JSON lines of klog or of Wherry */
 export function messageSigns(log: string): readonly string[] {
   const lines = log.split('\n').filter((line) => line.startsWith('{') && line.endsWith('}'));
-  return lines.map((line) => {
-    const { msg = '', err = '' } = JSON.parse(line);
+  return lines.flatMap((line) => {
+    const { msg = '', err = '', v = 0 } = JSON.parse(line);
+    if (v > 0 || msg === '' || ofRace.test(line)) return [];
     // Many of upstream's controllers have this one message, and tell who they are by the error's first words.
     const error = msg === 'Unhandled Error' ? `: ${headOf(err.message ?? err)}` : '';
     const cause = causes.find((words) => line.includes(words));
@@ -20,13 +24,23 @@ export function messageSigns(log: string): readonly string[] {
 
 /** The words before the first wrapped error. */
 function headOf(text: string): string {
-  const [head] = text.split(/ ?: |\n/);
+  const [head] = text.split(/(?<!^Eviction manager) ?: |\n/);
   return (
     head
-      // Go's dump of a structure, where Wherry has a uid.
-      .replace(/&garbagecollector.*/, 'UID')
+      // Go's dump of a structure, where Wherry names the object.
+      .replace(/(?<=^error syncing item ).*/, 'UID')
+      // These come once for each controller, resource or version.
+      .replace(/(?<=^Shutting down|^Terminating all watchers|^Adding GroupVersion|^Resetting endpoints).*/, '')
+      // gRPC numbers its channels.
+      .replace(/^\[core\].*\]/, '')
       .replace(/^Event\(.*/, 'Event')
-      .replace(/-[b-df-hj-np-tv-z2-9]{5}"/g, '-*"')
+      // The kubelet's messages end with the names of volumes and cgroups.
+      .replace(
+        /(?<=(started|succeeded|detached) for volume|for projected volume|process(ing| watch) event|^Operation for|^Flexvolume).*/,
+        '',
+      )
+      .replace(/\b[0-9a-f]{13,}\b/g, 'ID')
+      .replace(/-[b-df-hj-np-tv-z2-9]{5,10}(?=-?")/g, '-*')
       .replace(/[0-9a-f]{8}-[0-9a-f-]{27}/g, 'UID')
       .replace(/\b\d[\d.:]*/g, 'N')
       .trim()
@@ -46,8 +60,8 @@ export interface Scrape {
   readonly moved: readonly string[];
 }
 
-/** These name one process or one port. */
-const changingLabels = /^(host|.*_hash|hash|storage_cluster_id)$/;
+/** These name one process, port, pod or member of the store. */
+const changingLabels = /^(host|.*_hash|hash|storage_cluster_id|Local|Remote|To|From|server_id|pod_uid)$/;
 
 /** @param text Prometheus' text format */
 export function readScrape(text: string): Scrape {
@@ -74,15 +88,33 @@ export function readScrape(text: string): Scrape {
   return { families, moved };
 }
 
-export const familyOf = (sign: string): string | undefined => / moves (\w+)/.exec(sign)?.[1];
+const requestLabel = /^(group|version|resource|subresource|scope|verb|method|operation|grpc_(method|service|type))=/;
+
+/**
+ * In a cluster, chance decides which request meets a fault, and whether it times out or is refused. So this drops those
+ * causes from a message, and the labels that tell requests apart from a series.
+ */
+export const ofAnyRequest = (sign: string): string =>
+  sign.replace(/ … (deadline exceeded|connection refused)$/, '').replace(/(?<= moves \w+\{).*(?=\})/, (labels) =>
+    labels
+      .split(',')
+      .filter((label) => !requestLabel.test(label))
+      .join(),
+  );
+
+/** The daemon and the name of a series' metric. */
+export const familyOf = (sign: string): string | undefined => /^\S+ moves \w+/.exec(sign)?.[0].replace(' moves', '');
 
 /** An event is repeated if its object has it more than once, in one record or in several. */
 export function eventSigns(events): readonly string[] {
-  const byObject = Map.groupBy(events, ({ involvedObject, reason }) => `${involvedObject.name} ${reason}`);
+  const byObject = Map.groupBy(
+    events.filter(({ message = '' }) => !ofRace.test(message)),
+    ({ involvedObject, reason }) => `${involvedObject.name} ${reason}`,
+  );
   return [...byObject.values()].flatMap((same) => {
     const { type, reason, involvedObject } = same[0];
     // A controller's objects have generated names.
-    const name = involvedObject.name.replace(/-[b-df-hj-np-tv-z2-9]{5,}|-\d{5,}/g, '-*');
+    const name = (involvedObject.name ?? '').replace(/-[b-df-hj-np-tv-z2-9]{5,}|-\d{5,}/g, '-*');
     const count = same.reduce((sum, event) => sum + (event.series?.count ?? event.count ?? 1), 0);
     const sign = `event ${type} ${reason} of ${involvedObject.kind} ${name}`;
     return [sign, `${sign} ${count > 1 ? 'repeats' : 'comes once'}`];

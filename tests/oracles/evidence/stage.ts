@@ -11,18 +11,11 @@ import { eventually } from '../../harness/eventually.ts';
 import { freePorts, StoreProcesses } from '../../harness/store-processes.ts';
 import { ApiClient } from '../apiserver/api-client.ts';
 import { type Item, kinds, pathOf } from '../controllers/objects.ts';
-import { officialFlags } from '../controllers/side.ts';
-import { eventSigns, type Family, messageSigns, readScrape } from './signs.ts';
+import { metricsFlags, officialFlags } from '../controllers/side.ts';
+import type { Capture, DaemonCapture } from './capture.ts';
 
 /** How a service that a daemon calls fails. */
 export type Trouble = 'down' | 'slow' | 'nonsense';
-
-export interface Evidence {
-  /** Each begins with its daemon, unless it is an event. */
-  readonly signs: ReadonlySet<string>;
-  /** By daemon and name. */
-  readonly families: ReadonlyMap<string, Family>;
-}
 
 export class Stage implements AsyncDisposable {
   /** The logs of the daemons under test. */
@@ -76,13 +69,11 @@ export class Stage implements AsyncDisposable {
     const program =
       this.#official === undefined
         ? [process.execPath, await daemonFile(daemon), '--failures=upstream']
-        : [join(this.#official, `kube-${daemon}`), ...officialFlags, '--logging-format=json'];
+        : [join(this.#official, `kube-${daemon}`), ...officialFlags];
     const child = spawnChild([
       ...program,
       ...[`--kubeconfig=${this.plane.kubeconfig}`, '--leader-elect=false', '--kube-api-qps=1000'],
-      ...['--bind-address=127.0.0.1', `--secure-port=${port}`, '--authorization-always-allow-paths=/metrics'],
-      `--tls-cert-file=${this.path('pki/apiserver.crt')}`,
-      `--tls-private-key-file=${this.path('pki/apiserver.key')}`,
+      ...['--bind-address=127.0.0.1', `--secure-port=${port}`, ...metricsFlags(this.#store.folder)],
       ...flags,
     ]);
     this.#stack.defer(() => killChild(child));
@@ -137,16 +128,13 @@ export class Stage implements AsyncDisposable {
     });
   }
 
-  async evidence(): Promise<Evidence> {
+  async capture(): Promise<Capture> {
     if (this.#failure !== undefined) throw this.#failure;
-    const signs = new Set(eventSigns((await this.send('GET', pathOf('Event'))).items));
-    const families = new Map<string, Family>();
+    const daemons: DaemonCapture[] = [];
     for (const [daemon, client] of this.#scraped) {
-      const scrape = readScrape(await send(client, 'GET', '/metrics'));
-      for (const sign of [...scrape.moved, ...messageSigns(this.logs.get(daemon)())]) signs.add(`${daemon} ${sign}`);
-      for (const [name, family] of scrape.families) families.set(`${daemon} ${name}`, family);
+      daemons.push({ daemon, metrics: await send(client, 'GET', '/metrics'), log: this.logs.get(daemon)() });
     }
-    return { signs, families };
+    return { daemons, events: (await this.send('GET', pathOf('Event'))).items };
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { readRecording } from './recording.ts';
-import { scenarios } from './scenarios/index.ts';
+import { readRecording, recordedScenarios } from './recording.ts';
 import { differingShapes, verdictOf } from './verdict.ts';
 
 const recording = readRecording();
 
-test.each(Object.keys(scenarios))('%s fails for a daemon that shows nothing', (name) => {
+test.each(recordedScenarios(recording))('%s fails for a daemon that shows nothing', (name) => {
   expect(verdictOf(recording, name, { signs: new Set() }).differences).not.toEqual([]);
 });
 

@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Accepted, accepted } from './accepted.ts';
+import type { Accepted } from './accepted/entry.ts';
+import { acceptedIn } from './accepted/index.ts';
+import type { Evidence } from './capture.ts';
 import type { Recording } from './recording.ts';
-import type { Evidence } from './stage.ts';
+import { ofAnyRequest } from './signs.ts';
 
 export interface Verdict {
   readonly equal: readonly string[];
@@ -11,15 +13,17 @@ export interface Verdict {
 }
 
 /** Wherry may show more than the official programs. */
-export function verdictOf(recording: Recording, scenario: string, shown: Evidence, entries = accepted): Verdict {
+export function verdictOf(recording: Recording, scenario: string, shown: Evidence): Verdict {
+  const entries = acceptedIn(scenario);
   const equal: string[] = [];
   const excused = new Map<string, Accepted>();
   const differences: string[] = [];
   const isShown = (words: string) => shown.signs.values().some((sign) => sign.includes(words));
+  const coarse = new Set(shown.signs.values().map(ofAnyRequest));
   for (const sign of recording.signs[scenario]) {
     const entry = entries.find(({ signs, instead }) => signs.test(sign) && (instead === undefined || isShown(instead)));
     // A message may name a cause that the official one did not.
-    if (shown.signs.has(sign) || isShown(`${sign} … `)) equal.push(sign);
+    if (shown.signs.has(sign) || coarse.has(sign) || isShown(`${sign} … `)) equal.push(sign);
     else if (entry === undefined) differences.push(`missing: ${sign}`);
     else excused.set(sign, entry);
   }

@@ -20,6 +20,7 @@ export const place = {
 };
 const folder = testFolder('official-node');
 const at = (name: string): string => join(folder, name);
+export const officialLogFile = at('node.log');
 const sandboxImage = 'wherry/pause:1';
 
 /**
@@ -54,7 +55,7 @@ export async function startOfficialNode(
   await succeed('docker', ['save', '-o', at('images.tar'), sandboxImage, ...images]);
   makeControlGroup();
   await connect(gateway, address);
-  const log = openSync(at('node.log'), 'w');
+  const log = openSync(officialLogFile, 'w');
   const isolated = [`--net=/run/netns/${place.namespace}`, 'unshare', '--mount', '--uts', '--propagation=private'];
   const args = [
     ...isolated,
@@ -155,6 +156,7 @@ const kubeletConfiguration = (pki: string) => ({
   failCgroupV1: false,
   failSwapOn: false,
   oomScoreAdj: 0,
+  logging: { format: 'json' },
   imageGCHighThresholdPercent: 100,
   evictionHard: { 'memory.available': '100Mi', 'nodefs.available': '1%' },
   volumePluginDir: at('volume-plugins'),

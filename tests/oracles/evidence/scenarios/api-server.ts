@@ -95,3 +95,17 @@ export async function loginServicesFail(stage: Stage, trouble: Trouble): Promise
   stage.everySecond(() => get(stage, pathOf('Pod'), { headers: { 'impersonate-user': 'user' } }));
   stage.everySecond(() => post(stage, 'Secret'));
 }
+
+/** Services ask for more cluster IPs and node ports than there are, and for some that are taken. */
+export async function rangesRunOut(stage: Stage): Promise<void> {
+  await stage.testApiServer(['--service-cluster-ip-range=10.96.0.0/29', '--service-node-port-range=30000-30001']);
+  const create = (spec: object) => {
+    const body = { metadata: { generateName: 'a-' }, spec: { ports: [{ port: 80 }], ...spec } };
+    return stage.api.send({ method: 'POST', path: pathOf('Service', 'default'), body });
+  };
+  await eventually('the first address is taken', () => stage.send('GET', `${pathOf('Service', 'default')}/kubernetes`));
+  await create({ clusterIP: '10.96.0.1' });
+  for (const nodePort of [30_000, 30_000, undefined, undefined])
+    await create({ type: 'NodePort', ports: [{ port: 80, nodePort }] });
+  stage.everySecond(() => create({}));
+}

@@ -16,6 +16,7 @@ import type { Stage } from '../stage.ts';
 import { refuse } from './refusal.ts';
 
 const LONG_AGO = '2020-01-01T00:00:00Z';
+const ABSENT_UID = '00000000-0000-4000-8000-000000000000';
 const disks = { name: 'disks' };
 const onNode = { nodeName: 'node' };
 const jobSpec = (more = {}) => ({ template: template('job', 'ready', { restartPolicy: 'Never' }), ...more });
@@ -87,7 +88,7 @@ async function createWork(stage: Stage): Promise<void> {
 }
 
 async function createLeftovers(stage: Stage): Promise<void> {
-  const owner = { apiVersion: 'v1', kind: 'ConfigMap', name: 'gone', uid: '00000000-0000-4000-8000-000000000000' };
+  const owner = { apiVersion: 'v1', kind: 'ConfigMap', name: 'gone', uid: ABSENT_UID };
   await stage.create(
     object('ConfigMap', 'ownerless', {}, { ownerReferences: [owner] }),
     object('Job', 'finished', { spec: jobSpec({ completions: 0, ttlSecondsAfterFinished: 0 }) }),
@@ -105,13 +106,17 @@ async function createLeftovers(stage: Stage): Promise<void> {
   await stage.send('DELETE', `${pathOf('PersistentVolumeClaim', 'default')}/leaving`);
 }
 
-function startManager(stage: Stage, flags: readonly string[] = []): Promise<void> {
+function startManager(
+  stage: Stage,
+  flags: readonly string[] = [],
+  controllers = '*,bootstrapsigner,tokencleaner',
+): Promise<void> {
   return stage.test('controller-manager', [
     `--root-ca-file=${stage.path('pki/ca.crt')}`,
     `--service-account-private-key-file=${stage.path('pki/sa.key')}`,
     `--cluster-signing-cert-file=${stage.path('pki/ca.crt')}`,
     `--cluster-signing-key-file=${stage.path('pki/ca.key')}`,
-    '--controllers=*,bootstrapsigner,tokencleaner',
+    `--controllers=${controllers}`,
     ...['--allocate-node-cidrs=true', '--cluster-cidr=10.244.0.0/16'],
     ...['--node-monitor-period=1s', '--node-monitor-grace-period=1h'],
     ...['--horizontal-pod-autoscaler-sync-period=2s', '--terminated-pod-gc-threshold=1'],
@@ -163,4 +168,42 @@ export async function nodeIsSilent(stage: Stage): Promise<void> {
     stage.send('PATCH', `${leases}/alive`, { spec: { renewTime: new Date().toISOString().replace('Z', '000Z') } }),
   );
   await startManager(stage, ['--node-monitor-grace-period=10s']);
+}
+
+/** An extension API server is gone, which the namespace controller, the garbage collector and the quotas discover. */
+export async function discoveryFails(stage: Stage): Promise<void> {
+  await begin(stage);
+  const spec = {
+    ...{ group: 'extension.example.com', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1 },
+    service: { namespace: 'kube-system', name: 'absent' },
+    insecureSkipTLSVerify: true,
+  };
+  const owner = { apiVersion: 'extension.example.com/v1', kind: 'Thing', name: 'owner', uid: ABSENT_UID };
+  await stage.create(
+    object('APIService', 'v1.extension.example.com', { apiVersion: 'apiregistration.k8s.io/v1', spec }),
+    object('ConfigMap', 'owned', {}, { ownerReferences: [owner] }),
+    object('Namespace', 'leaving'),
+  );
+  await stage.send('DELETE', `${pathOf('Namespace')}/leaving`);
+  await startManager(stage);
+}
+
+/** The controllers that have nothing to do in `controllersWork`: the approver, the cleaner of requests, and the expander. */
+export async function rareWritesAreRefused(stage: Stage): Promise<void> {
+  await begin(stage);
+  const request = {
+    request: certificateRequest('/O=system:nodes/CN=system:node:node'),
+    signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
+    usages: ['digital signature', 'client auth'],
+  };
+  await stage.create(
+    ...['pending', 'denied'].map((name) => object('CertificateSigningRequest', name, { spec: request })),
+  );
+  const denial = { status: { conditions: [{ type: 'Denied', status: 'True', lastUpdateTime: LONG_AGO }] } };
+  await stage.send('PATCH', `${pathOf('CertificateSigningRequest')}/denied/approval`, denial);
+  // It asks for more than it has, and its volume is gone.
+  const growing = claim('growing', '2Gi', { volumeName: 'absent' });
+  await stage.create({ ...growing, status: { phase: 'Bound', capacity: { storage: '1Gi' } } });
+  await refuse(stage, ['CREATE', 'UPDATE', 'DELETE']);
+  await startManager(stage, [], 'csrapproving,csrcleaner,persistentvolume-expander');
 }

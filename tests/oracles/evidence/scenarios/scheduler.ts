@@ -1,7 +1,7 @@
 // The scheduler starts on pods that are waiting.
 import { pathOf } from '../../controllers/objects.ts';
 import { claim, containers, node, object, pod, requesting } from '../../controllers/scenarios/manifests.ts';
-import { storageClass, using } from '../../controllers/scenarios/volumes.ts';
+import { storageClass, using, volume } from '../../controllers/scenarios/volumes.ts';
 import type { Stage, Trouble } from '../stage.ts';
 import { refuse } from './refusal.ts';
 
@@ -109,4 +109,36 @@ export async function extendersFail(stage: Stage, trouble: Trouble): Promise<voi
     );
   }
   await startScheduler(stage, { extenders });
+}
+
+/** One volume is in another zone, one is for a single pod that runs already, and the nodes can attach no further one. */
+export async function volumePluginsRefuse(stage: Stage): Promise<void> {
+  await begin(stage);
+  const zone = (name: string) => ({ labels: { 'topology.kubernetes.io/zone': name } });
+  const drivers = [{ name: 'example.com', nodeID: 'any', allocatable: { count: 1 } }];
+  await stage.create(object('CSINode', 'one', { apiVersion: 'storage.k8s.io/v1', spec: { drivers } }));
+  for (const name of ['one', 'two']) await stage.send('PATCH', `${pathOf('Node')}/${name}`, { metadata: zone('here') });
+  for (const name of ['far', 'single', 'further']) {
+    const accessModes = [name === 'single' ? 'ReadWriteOncePod' : 'ReadWriteOnce'];
+    const bound = claim(name, '1Gi', { accessModes, volumeName: `disks.${name}` });
+    bound.metadata.annotations = { 'pv.kubernetes.io/bind-completed': 'yes' };
+    await stage.create(
+      volume({ name: 'disks' }, name, '1Gi', { accessModes }, zone(name === 'far' ? 'far' : 'here')),
+      bound,
+    );
+  }
+  await stage.create(
+    using('holder', 'single', { nodeName: 'one' }),
+    using('second', 'single'),
+    using('far', 'far'),
+    using('further', 'further', onOne),
+  );
+  await startScheduler(stage);
+}
+
+export async function preemptingExtenderIsDown(stage: Stage): Promise<void> {
+  await begin(stage);
+  await stage.create(...preemption);
+  const urlPrefix = `http://127.0.0.1:${await stage.troubledService('down')}`;
+  await startScheduler(stage, { extenders: [{ urlPrefix, preemptVerb: 'preempt' }] });
 }

@@ -1,24 +1,9 @@
-// The signs of the official programs that Wherry does not show.
+// What is accepted in the scenarios of one daemon.
+import { type Accepted, ofStep, reworded } from './entry.ts';
 
-export interface Accepted {
-  readonly signs: RegExp;
-  readonly reason: string;
-  /** Words of a sign that Wherry must show in the same scenario. */
-  readonly instead?: string;
-}
-
-/** The recorded programs are 1.34, and Wherry has the messages of v1.35's source. */
-const reworded = (signs: RegExp, instead: string): Accepted => ({ signs, instead, reason: 'v1.35 has other words' });
-
-const ofStep = (signs: RegExp, instead: string): Accepted => ({
-  signs,
-  instead,
-  reason: 'Upstream also logs the step that failed. Wherry logs a failure once, with its cause',
-});
-
-export const accepted: readonly Accepted[] = [
+export const acceptedOfDaemons: readonly Accepted[] = [
   reworded(/Unhandled Error: error syncing '/, 'Error processing node work item'),
-  reworded(/Unhandled Error: deletion of namespace/, 'Deletion of namespace failed … refused'),
+  reworded(/Unhandled Error: deletion of namespace/, 'Deletion of namespace failed'),
   reworded(/Unhandled Error: error syncing StatefulSet/, 'Error syncing StatefulSet, requeuing … refused'),
   reworded(/Unhandled Error: kube-[a-z-]+ failed with/, 'Service account work item failed … refused'),
   reworded(/Unhandled Error: pod:default\/\w+ failed with/, 'Work item failed'),
@@ -29,6 +14,8 @@ export const accepted: readonly Accepted[] = [
   ofStep(/logs Error removing protection finalizer from PVC/, 'PVC leaving/default failed with … refused'),
   ofStep(/logs Failed to sync PDB/, 'Error syncing PodDisruptionBudget, requeuing … refused'),
   ofStep(/Unhandled Error: couldn't update status condition/, 'Deletion of namespace failed … refused'),
+  ofStep(/Unhandled Error: unable to get all supported/, 'Deletion of namespace failed'),
+  ofStep(/Unhandled Error: initial discovery check/, 'Unhandled Error: unable to retrieve the complete list'),
   ofStep(/Unhandled Error: pods "job-/, 'syncing job … refused'),
   ofStep(/logs (Failed to taint NoSchedule|Unhandled Error: unable to remove)/, 'Error updating node … refused'),
   ofStep(/logs (Plugin [Ff]ailed|Error selecting node for pod)/, 'Error scheduling pod; retrying'),
@@ -36,14 +23,9 @@ export const accepted: readonly Accepted[] = [
   ofStep(/Unhandled Error: failed calling webhook "open/, 'Failed calling webhook, failing open'),
   ofStep(/apiserver logs Unhandled Error: (Post|couldn't get version)/, 'Failed to make webhook authorizer request'),
   {
-    signs: /logs Operation for "\{volumeName/,
+    signs: /^controller-manager logs Operation for/,
     instead: 'AttachVolume.Attach failed for volume "disks.data" … refused',
     reason: "Wherry retries a node's attachments through its work queue, and has no table of pending operations",
-  },
-  {
-    signs: /Unhandled Error: apiserver received an error that is not/,
-    instead: 'logs request failed',
-    reason: 'Wherry has these words in its one message for a failed request',
   },
   {
     signs: /logs (Event\b|Error finding provisioning plugin|Status after running PostFilter)/,
@@ -63,7 +45,7 @@ export const accepted: readonly Accepted[] = [
   },
   {
     signs:
-      /logs (Adding GroupVersion|OpenAPI AggregationController|no RequestInfo|Unhandled Error: (Error updating APIService|loading OpenAPI))|subresource=\/apis,/,
+      /logs (Adding GroupVersion|OpenAPI AggregationController|no RequestInfo|Unhandled Error: (Error updating APIService|loading OpenAPI))/,
     instead: 'v1.extension.example.com failed with',
     reason:
       'Wherry fetches discovery and OpenAPI within its check of availability, and only from a server that passes it',
@@ -89,22 +71,5 @@ export const accepted: readonly Accepted[] = [
     signs: /event=ForceActivate,queue=active/,
     instead: 'event=ForceActivate,queue=backoff',
     reason: 'After a failed preemption Wherry puts the pod into the back-off queue, and upstream tries again at once',
-  },
-  {
-    signs: /failed with … deadline exceeded/,
-    instead: 'v1.extension.example.com failed with',
-    reason: 'A gap: Wherry says "no answer" of a slow extension API server',
-  },
-  {
-    signs:
-      /^controller-manager moves (attachdetach_controller_total_volumes|storage_operation_duration|node_ipam_controller_)/,
-    reason: "A gap: the controller-manager has no metrics of attachments or of the nodes' ranges",
-  },
-  {
-    signs:
-      /^apiserver moves (authentication_token_cache_|auth\w+_duration_seconds|rest_client_requests_total\{code=<error>)/,
-    instead: 'Failed to make webhook authenticator request',
-    reason:
-      'A gap: the API server does not time authentication and authorization, or count the calls of their webhooks as a client',
   },
 ];

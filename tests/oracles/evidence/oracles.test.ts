@@ -1,0 +1,3 @@
+import { recordedWith, testScenarios } from './comparison-tests.ts';
+
+testScenarios(recordedWith('oracle/'));
