@@ -166,6 +166,7 @@ describe.each([
   // Also with --failures upstream.
   { fixture: '6a494236-encrypted', formatVersion: 2, isEncrypted: true },
   { fixture: '2e5bc7a8', formatVersion: 1, isEncrypted: false },
+  { fixture: '2e5bc7a8-encrypted', formatVersion: 2, isEncrypted: true },
 ])('what $fixture left when it was killed', ({ fixture, formatVersion, isEncrypted }) => {
   const storedVersion = () => JSON.parse(cluster.read('cluster.json')).formatVersion;
   beforeAll(async () => {
@@ -229,9 +230,12 @@ describe('the store of 2e5bc7a8', () => {
   });
 });
 
-it.each(['a9a5644c', '6a494236'])('a playground link of %s is played with its commands and files', async (release) => {
-  const fragment = readFileSync(join(import.meta.dirname, 'release', `${release}.link`), 'utf8').trim();
-  const terminal = await wherry('playground', '--replay', `#${fragment}`);
-  expect(terminal).toContain('$ wherry daemon kill store-1\nstore-1 killed\n');
-  expect(terminal).toContain('$ kubectl get configmap greeting -o yaml\napiVersion: v1\ndata:\n  text: grüß dich\n');
-});
+it.each(['a9a5644c', '6a494236', '2e5bc7a8'])(
+  'a playground link of %s is played with its commands and files',
+  async (release) => {
+    const fragment = readFileSync(join(import.meta.dirname, 'release', `${release}.link`), 'utf8').trim();
+    const terminal = await wherry('playground', '--replay', `#${fragment}`);
+    expect(terminal).toContain('$ wherry daemon kill store-1\nstore-1 killed\n');
+    expect(terminal).toContain('$ kubectl get configmap greeting -o yaml\napiVersion: v1\ndata:\n  text: grüß dich\n');
+  },
+);
