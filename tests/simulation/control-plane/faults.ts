@@ -108,13 +108,20 @@ export class Faults {
     begin();
   }
 
-  #kill(process: SimulatedProcess, ms = this.#between(0, DOWN_MS_MAX)): void {
-    this.#during(
-      process.machine,
-      ms,
-      () => process.kill(),
-      () => process.start(),
-    );
+  /** One of the lab's faults. It is ended from here, so that the target is free for the next one at the same moment. */
+  #ofLab(kind: 'kill' | 'pause' | 'kill-node', target: string, machine: string, ms: number): void {
+    const { faults, world } = this.#parts.cluster;
+    const fail = (error: unknown): void => world.timeline.fail(error);
+    let begun: ReturnType<typeof faults.begin>;
+    const begin = (): void => {
+      begun = faults.begin({ kind, targets: [target], forMs: 2 * NODE_DOWN_MS_MAX });
+      begun.catch(fail);
+    };
+    this.#during(machine, ms, begin, () => void begun.then(({ id }) => faults.end(id)).catch(fail));
+  }
+
+  #kill({ name, machine }: SimulatedProcess, ms = this.#between(0, DOWN_MS_MAX)): void {
+    this.#ofLab('kill', name, machine, ms);
   }
 
   #stop(process: SimulatedProcess): void {
@@ -125,13 +132,8 @@ export class Faults {
     this.#during(process.machine, this.#between(0, DOWN_MS_MAX), () => void process.stop(), restart);
   }
 
-  #pause(process: SimulatedProcess, ms = this.#between(0, CUT_MS_MAX)): void {
-    this.#during(
-      process.machine,
-      ms,
-      () => process.pause(),
-      () => process.resume(),
-    );
+  #pause({ name, machine }: SimulatedProcess, ms = this.#between(0, CUT_MS_MAX)): void {
+    this.#ofLab('pause', name, machine, ms);
   }
 
   #refuse(machine: string, ms = this.#between(0, CUT_MS_MAX)): void {
@@ -161,13 +163,7 @@ export class Faults {
   }
 
   #killNode(node: string): void {
-    const { target } = this.#parts.cluster.faults;
-    this.#during(
-      node,
-      this.#between(0, NODE_DOWN_MS_MAX),
-      () => target.killNode(node),
-      () => target.startNode(node),
-    );
+    this.#ofLab('kill-node', node, node, this.#between(0, NODE_DOWN_MS_MAX));
   }
 
   #cutOffAllNodes(): void {
