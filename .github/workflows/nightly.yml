@@ -11,15 +11,19 @@ permissions:
 jobs:
   full:
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     steps:
       - uses: actions/checkout@v7
         with:
           # The rolling upgrade builds an earlier release from its commit.
           fetch-depth: 0
       - uses: ./.github/actions/linux
-      # The official kubelet of these two suites is set up for cgroup v1, and runners have v2.
-      - run: sudo env "PATH=$PATH" CI=true npm run test:full -- --without oracles/kubelet/changes,oracles/kubelet/cloud-provider
+      # The official kubelet of these suites is set up for cgroup v1, and runners have v2.
+      - run: sudo env "PATH=$PATH" CI=true npm run test:full -- --shard ${{ matrix.shard }}/6 --without oracles/kubelet/changes,oracles/kubelet/cloud-provider
       - uses: ./.github/actions/keep-logs
         if: failure()
 

@@ -35,6 +35,7 @@ const options = {
   serial: { type: 'boolean' },
   oldest: { type: 'boolean' },
   minutes: { type: 'string' },
+  shard: { type: 'string' },
   without: { type: 'string', multiple: true },
   help: { type: 'boolean', short: 'h' },
 } as const;
@@ -53,6 +54,12 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   if (values.minutes !== undefined && !isOldestFirst) return refused('--minutes needs --oldest.');
   const minutes = Number(String(values.minutes ?? Number.POSITIVE_INFINITY));
   if (!(minutes > 0)) return refused('--minutes needs a number above 0.');
+  const [shard = 0, shards = 0] =
+    /^(\d+)\/(\d+)$/
+      .exec(String(values.shard ?? '1/1'))
+      ?.slice(1)
+      .map(Number) ?? [];
+  if (!(shard >= 1 && shard <= shards)) return refused('--shard needs a part and the number of parts, such as 2/6.');
   const excluded = [values.without ?? []].flat().flatMap((list) => String(list).split(','));
   const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => isNamed(suite, name)));
   if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
@@ -69,7 +76,9 @@ export function choose(args: readonly string[], sets: Sets): Choice {
     .flat()
     .filter((suite) => isAmong(suite, excluded))
     .map(({ name }) => name);
-  const kept = queues.map((queue) => queue.filter(({ name }) => !without.includes(name)));
+  const kept = queues.map((queue) =>
+    queue.filter(({ name }, index) => index % shards === shard - 1 && !without.includes(name)),
+  );
   const filled = kept.filter((queue) => queue.length > 0);
   return { kind: 'run', group, queues: filled, isNamed: hasNames, without, isOldestFirst, minutes };
 }
@@ -77,7 +86,7 @@ export function choose(args: readonly string[], sets: Sets): Choice {
 function usage(sets: Sets): string {
   const lines = (Object.keys(commandOf) as Group[]).map((group) => {
     const names = sets[group].flat().map(({ name }) => name);
-    const flags = `${isGate(group) ? '[--serial]' : '[--oldest [--minutes N]]'} [--without suite,…] [suite…]`;
+    const flags = `${isGate(group) ? '[--serial]' : '[--oldest [--minutes N]]'} [--shard I/N] [--without suite,…] [suite…]`;
     return `${commandOf[group]} -- ${group === 'vm' ? '[part…]' : flags}\n  ${names.join(', ')}\n`;
   });
   return `${lines.join('')}
@@ -86,6 +95,7 @@ A suite's name is its place below tests/, and tests/SUITES.md says what each one
 The first two run suites side by side, unless --serial is given, and with a fixed seed.
 The others run one at a time, with a new seed. WHERRY_TEST_SEED=<number> sets the seed.
 They write each suite's latest run to ${RECORD_PATH}. By that record, --oldest runs what failed first, then what
-never ran, then what passed longest ago. With test:full it chooses from the suites of the last three commands.
+never ran, then what passed longest ago. With test:full it also chooses from the parts of test:vm.
+test:long is a part of test:full. --shard 2/6 runs every sixth suite, beginning with the second.
 `;
 }

@@ -7,6 +7,7 @@ import { hermeticEnvironment } from '../../tests/harness/hermetic/environment.ts
 import { LEFT_OUT_FILE } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { SEED_VARIABLE } from '../../tests/harness/seed.ts';
+import { playsAllCases } from '../../tests/harness/some-of.ts';
 import { countsOf, countsOfProgram, duration, type Outcome } from './outcome.ts';
 import { configOf, filesOf, filesOfOthers, type Suite, suitesOf } from './suite.ts';
 import { sets } from './suites.ts';
@@ -53,7 +54,7 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
       [DAEMON_LOGS_FOLDER]: files.daemons,
       [SEED_VARIABLE]: `${seed}`,
     },
-    limitSeconds: 60 * (suite.minutesMax ?? DEFAULT_MINUTES_MAX),
+    limitSeconds: playsAllCases ? Number.POSITIVE_INFINITY : 60 * (suite.minutesMax ?? DEFAULT_MINUTES_MAX),
     signal,
   });
   const seconds = (performance.now() - startMs) / 1000;

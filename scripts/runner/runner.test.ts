@@ -45,15 +45,22 @@ describe('choose', () => {
     expect(choose(['--full', 'long'], sets).queues).toEqual(sets.long);
   });
 
-  it('gives --oldest the suites of test:full, test:long and test:vm', () => {
+  it('puts each suite of test:full into one shard, also those of test:long', () => {
+    const shards = [1, 2, 3].flatMap((shard) => choose(['--full', `--shard=${shard}/3`], sets).queues.flat());
+    expect(shards).toHaveLength(sets.full.flat().length);
+    expect(new Set(shards)).toEqual(new Set([sets.full, sets.long].flat(2)));
+  });
+
+  it('gives --oldest the suites of test:full and test:vm', () => {
     const { queues, minutes } = choose(['--full', '--oldest', '--minutes', '1.5'], sets);
-    expect(queues).toEqual([[...sets.full, ...sets.long, ...sets.vm].flat()]);
+    expect(queues).toEqual([[...sets.full, ...sets.vm].flat()]);
     expect(minutes).toBe(1.5);
   });
 
   it.each([
     [['unti'], 'There is no suite "unti".'],
     [['--without', 'unti'], 'There is no suite "unti".'],
+    [['--full', '--shard=4/3'], '--shard needs a part and the number of parts, such as 2/6.'],
     [['--sistem'], 'There is no flag --sistem.'],
     [['--oldest'], 'The gate has no record, and so no --oldest.'],
     [['--full', '--minutes', '5'], '--minutes needs --oldest.'],

@@ -27,6 +27,8 @@ export interface Suite {
   readonly what: string;
   /** The vitest configuration of a suite that has no single place. */
   readonly config?: string;
+  /** Its part of that configuration. */
+  readonly files?: readonly string[];
   /** In place of vitest: a program and its arguments, which count as one test. */
   readonly program?: readonly string[];
   /** A script and its first arguments. It runs vitest, given as the others, in namespaces that it makes and removes. */
@@ -53,7 +55,7 @@ export type Sets = Readonly<Record<Group, readonly Queue[]>>;
 export const suitesOf = (sets: Sets): readonly Suite[] => [...new Set(Object.values(sets).flat(2))];
 
 /** The suites of which the record has the latest run. */
-export const outsideGate = ({ full, long, vm }: Sets): Queue => [full, long, vm].flat(2);
+export const outsideGate = ({ full, vm }: Sets): Queue => [full, vm].flat(2);
 
 export const isNamed = (suite: Suite, name: string): boolean => name === suite.name || name === suite.formerName;
 
@@ -69,7 +71,8 @@ export function configOf({ name, config }: Suite): string {
 }
 
 /** The files of a suite that is a part of a configuration. It is empty for a suite with its own configuration. */
-export function filesOf({ name }: Suite): readonly string[] {
+export function filesOf({ name, files }: Suite): readonly string[] {
+  if (files !== undefined) return files;
   const place = `tests/${name}`;
   if (exists(`${place}.test.ts`)) return [`${place}.test.ts`];
   if (exists(`${place}/vitest.config.ts`)) return [];

@@ -1,16 +1,16 @@
-import { commandOf, type Group, type Sets, type Suite } from './suite.ts';
+import { commandOf, type Sets, type Suite } from './suite.ts';
 
 export const suitesPagePath = 'tests/SUITES.md';
 
 const HEAD = `# Suites
 
 A suite's name is its place below \`tests\`, and every command but \`test:vm\` takes the name of any suite. [Tests](README.md) says how to run and add
-them. \`npm run reference\` writes this page from \`scripts/runner/suites.ts\`.
+them. \`npm run test:long\` runs the suites that are also called \`long\`. \`npm run reference\` writes this page from \`scripts/runner/suites.ts\`.
 `;
 
 /** One table for each command. */
 export function renderSuitesPage(sets: Sets): string {
-  const tables = (Object.keys(commandOf) as Group[]).map((group) => {
+  const tables = (['test', 'system', 'full', 'vm'] as const).map((group) => {
     const rows = sets[group].flat().map(rowOf);
     return `## ${commandOf[group]}\n\n| Suite | What it tests | Also called |\n|---|---|---|\n${rows.join('')}`;
   });

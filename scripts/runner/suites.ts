@@ -1,6 +1,8 @@
 // The table of suites; suite.ts explains its columns. `npm run reference` writes tests/SUITES.md from it.
+
 import { extrasOfParts, suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
 import { containerd2, podmanFolders, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
+import { largeUnitTests } from './large-unit-tests.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
 
 const nodes = ['docker.io', 'nftables', 'iptables', 'iproute2', 'conntrack', 'busybox-static'];
@@ -14,6 +16,12 @@ const unit: Suite = {
   name: 'unit',
   what: 'the tests beside the code, and the rules of tests/structure',
   config: 'vitest.config.ts',
+};
+const largeUnit: Suite = {
+  name: 'large-unit',
+  what: 'the unit tests that take longest',
+  config: 'vitest.config.ts',
+  files: largeUnitTests,
 };
 const identityOracle: Suite = {
   name: 'oracles/identity',
@@ -111,6 +119,7 @@ const system: readonly Queue[] = [
   ],
   // All but the last need no package, so they run while those of the others are installed.
   [
+    largeUnit,
     ...simulations,
     {
       name: 'oracles/files',
@@ -131,9 +140,17 @@ const system: readonly Queue[] = [
   ],
 ];
 
+const drillSuite = (part: string, what: string): Suite => ({
+  name: `lab/drills/${part}`,
+  formerName: 'lab/drills',
+  what,
+  packages: machines,
+});
+
 /** One queue: many of these assert durations, or run clusters with timers of a few seconds. */
 const full: Queue = [
   unit,
+  largeUnit,
   {
     name: 'slow',
     what: 'every `*.slow.test.ts`: the tests beside the code whose file takes 15 s or more',
@@ -153,7 +170,7 @@ const full: Queue = [
   {
     name: 'simulation/control-plane/replay',
     formerName: 'replay',
-    what: '100 seeds have the same traces in a second process',
+    what: '25 seeds have the same traces in a second process',
   },
   identityOracle,
   {
@@ -192,7 +209,7 @@ const full: Queue = [
   {
     name: 'lab/course/other-browsers',
     formerName: 'other-browsers',
-    what: 'every lesson and challenge in WebKit and Firefox',
+    what: 'a lesson, a challenge and the trace of a link in WebKit and Firefox',
     packages: ['webkit2gtk-driver', 'xvfb', 'firefox-esr'],
   },
   { name: 'lab/exercises', formerName: 'exercises', what: "the book's exercises, and the output of its commands" },
@@ -211,8 +228,13 @@ const full: Queue = [
   {
     name: 'processes/recovery',
     formerName: 'recovery',
-    what: 'interrupted commands, damaged files, a full disk and copied folders',
-    minutesMax: 90,
+    what: 'damaged files and copied folders',
+  },
+  {
+    name: 'processes/recovery/interrupted',
+    formerName: 'recovery',
+    what: 'commands are killed at each write, or find the disk full; the seed chooses which',
+    minutesMax: 60,
   },
   { name: 'processes/mac', what: "the README's tour through the branches for macOS", packages: ['procps'] },
   {
@@ -242,6 +264,13 @@ const full: Queue = [
     name: 'oracles/evidence',
     what: "the logs, metrics and events of failures, against the official programs' recorded ones",
   },
+  { name: 'oracles/evidence/clusters', what: 'the same for five experiments on whole clusters', packages: nodes },
+  {
+    name: 'oracles/evidence/oracles',
+    what: 'the same for cases of the other oracles',
+    packages: [...nodes, 'containerd', 'openssl'],
+    needsKubectl: true,
+  },
   { name: 'lab/faults', formerName: 'lab-faults', what: 'each fault of a daemon takes effect and ends' },
   { name: 'lab/limits', formerName: 'lab-faults', what: 'limits of CPU and memory take effect and end' },
   {
@@ -258,26 +287,30 @@ const full: Queue = [
   {
     name: 'lab/agreement',
     formerName: 'lab-agreement',
-    what: 'ten experiments have the same events in the simulation and on processes',
+    what: 'three of ten experiments have the same events in the simulation and on processes',
   },
   {
     name: 'lab/real-facts',
     formerName: 'lab-real-facts',
-    what: 'experiments on processes show the facts that the official programs showed',
+    what: 'six experiments on processes show the facts that the official programs showed',
     packages: nodes,
-    minutesMax: 150,
+  },
+  {
+    name: 'lab/unsimulated-facts',
+    formerName: 'lab-real-facts',
+    what: 'the same for every experiment that cannot be simulated',
+    packages: nodes,
   },
   {
     name: 'lab/challenges',
     formerName: 'challenges',
     what: "each challenge's check fails, and passes after its solution",
   },
-  {
-    name: 'lab/drills',
-    what: "each drill shows its signs and is repaired by its solution, on Wherry and on upstream's programs",
-    packages: machines,
-    minutesMax: 240,
-  },
+  drillSuite('commands', 'the commands around a drill'),
+  drillSuite('single', 'five drills with one control plane show their signs, and are repaired by their solutions'),
+  drillSuite('replicated', 'two drills with three control planes'),
+  drillSuite('upgrades', 'one drill of an upgrade'),
+  drillSuite('official', "two drills on upstream's programs"),
   {
     name: 'processes/api-servers',
     formerName: 'api-servers',
@@ -391,10 +424,12 @@ const full: Queue = [
   },
   {
     name: 'containers/machines',
-    what: "machines of kubeadm: commands without root, bare ones, three control planes, upstream's programs, compose",
+    what: 'machines of kubeadm: commands without root, bare ones, a cut-off one, compose',
     packages: [...machines, 'chromium'],
-    minutesMax: 60,
   },
+  { name: 'containers/machines/control-planes', what: 'three control planes', packages: [...machines, 'chromium'] },
+  { name: 'containers/machines/released', what: 'a machine of the latest release is resumed', packages: machines },
+  { name: 'containers/machines/official', what: "machines with upstream's programs", packages: machines },
   {
     name: 'containers/machines/vagrant',
     what: 'Vagrant makes three control planes and a bare machine from deploy/vms, with containers as its guests',
@@ -520,15 +555,15 @@ const longSuite = (name: string, what: string): Suite => ({
   minutesMax: Number.POSITIVE_INFINITY,
 });
 
-/** Each is a suite of its own, so that it fits into a run with --minutes. */
+/** The part of `test:full` that `test:long` runs. */
 const long: Queue = [
   longSuite('other-long', 'every other `*.long.test.ts`: 200,000 inputs to the parsers, and 2,000 seeds of the store'),
   longSuite('containers/engines/arm64.long', "the sandbox's program on arm64"),
   longSuite('containers/engines/newer-docker.long', 'a newer Docker with both image stores; needs root'),
   longSuite('containers/runtimes/container-suites.long', 'three suites again on containerd; needs root'),
-  longSuite('lab/bugs.long', 'each `--bug` on real processes'),
+  longSuite('lab/bugs.long', 'two of the `--bug`s on real processes'),
   longSuite('lab/challenges.long', "shortcuts fail each challenge's check"),
-  longSuite('lab/incidents.long', 'the incidents under the fast profile; needs root'),
+  longSuite('lab/incidents.long', 'two incidents under the fast profile; needs root'),
   longSuite('lab/official.long', 'experiments on both control planes; needs root'),
   longSuite('processes/integration/store-large-state.long', 'a store whose values are in files'),
   longSuite('processes/package/installers.long', 'other ways to install the package'),
@@ -547,4 +582,4 @@ const vm: Queue = Object.entries(vmParts).map(([part, what]) => ({
   minutesMax: 120,
 }));
 
-export const sets: Sets = { test, system, full: [full], long: [long], vm: [vm] };
+export const sets: Sets = { test, system, full: [[...full, ...long]], long: [long], vm: [vm] };

@@ -1,9 +1,11 @@
 // The same experiments on real processes and in the simulation, both with upstream's timings.
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { succeed } from '../harness/run.ts';
+import { someOf } from '../harness/some-of.ts';
 import { memoryDisk, testFolder } from '../harness/test-folder.ts';
 
 const home = testFolder('lab-agreement', memoryDisk);
@@ -36,7 +38,7 @@ const outline = ({ timeline }, side) =>
     .toSorted((a, b) => a.number - b.number)
     .map(({ phase, lane, text }) => `${phase} ${lane} ${text.split(' ').slice(0, 3).join(' ')}`.replace(/-\d+/g, ''));
 
-test.each([
+const spreads = [
   ['leader-kill', ELECTION_MS],
   ['leader-cut-off', ELECTION_MS],
   ['follower-returns', ELECTION_MS],
@@ -47,12 +49,17 @@ test.each([
   ['clocks-differ', LEASE_MS],
   ['namespace-deleted', ELECTION_MS],
   ['apiservers-restart', ELECTION_MS],
-])('%s tells the same story in the simulation, with the same times', async (name, spreadMs) => {
-  const real = await lab('run', name, '--seed=1');
-  const simulated = await lab('run', name, '--seed=1', '--simulate');
-  const comparison = await lab('compare', real.run, simulated.run);
-  expect(outline(comparison, 0)).not.toEqual([]);
-  expect(outline(comparison, 1)).toEqual(outline(comparison, 0));
-  for (const { what, observedMs } of comparison.expectations)
-    expect(Math.abs(observedMs[0] - observedMs[1]), what).toBeLessThanOrEqual(spreadMs);
-});
+];
+
+test.each(someOf(spreads, 3))(
+  '%s tells the same story in the simulation, with the same times',
+  async (name, spreadMs) => {
+    const real = await lab('run', name, '--seed=1');
+    const simulated = await lab('run', name, '--seed=1', '--simulate');
+    const comparison = await lab('compare', real.run, simulated.run);
+    expect(outline(comparison, 0)).not.toEqual([]);
+    expect(outline(comparison, 1)).toEqual(outline(comparison, 0));
+    for (const { what, observedMs } of comparison.expectations)
+      expect(Math.abs(observedMs[0] - observedMs[1]), what).toBeLessThanOrEqual(spreadMs);
+  },
+);

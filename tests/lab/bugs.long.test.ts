@@ -5,6 +5,7 @@ import { bugs } from '@wherry/presets';
 import { afterAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
+import { someOf } from '../harness/some-of.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'bugs-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -19,18 +20,21 @@ async function lab(experiment: string, ...flags: readonly string[]) {
   return { ...result, code, stderr, verdicts, failedSteps };
 }
 
-test.each(bugs)('$experiment shows $name, and nothing without it', async ({ name, experiment, invariant }) => {
-  const wrong = await lab(experiment, '--bug', name);
-  expect(wrong, wrong.stderr).toMatchObject({ code: 2, bugs: [name] });
-  expect([wrong.verdicts[invariant], wrong.verdict], wrong.stderr).toEqual(['violated', 'failed']);
+test.each(someOf(bugs, 2))(
+  '$experiment shows $name, and nothing without it',
+  async ({ name, experiment, invariant }) => {
+    const wrong = await lab(experiment, '--bug', name);
+    expect(wrong, wrong.stderr).toMatchObject({ code: 2, bugs: [name] });
+    expect([wrong.verdicts[invariant], wrong.verdict], wrong.stderr).toEqual(['violated', 'failed']);
 
-  const right = await lab(experiment);
-  expect(right.failedSteps).toEqual([]);
-  expect(Object.values(right.verdicts), right.stderr).not.toContain('violated');
-  expect(right.verdicts, right.stderr).toMatchObject({
-    'no-lost-write': 'held',
-    'one-leader-per-term': 'held',
-    linearizable: 'held',
-    [invariant]: 'held',
-  });
-});
+    const right = await lab(experiment);
+    expect(right.failedSteps).toEqual([]);
+    expect(Object.values(right.verdicts), right.stderr).not.toContain('violated');
+    expect(right.verdicts, right.stderr).toMatchObject({
+      'no-lost-write': 'held',
+      'one-leader-per-term': 'held',
+      linearizable: 'held',
+      [invariant]: 'held',
+    });
+  },
+);

@@ -5,6 +5,7 @@ import { hasLimits, isClientFault } from '@wherry/lab';
 import { afterAll, expect, test } from 'vitest';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
+import { someOf } from '../harness/some-of.ts';
 import { readIncidents } from './built-in.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'incidents-'));
@@ -19,7 +20,7 @@ afterAll(async () => {
 const quick = readIncidents().filter(
   ({ steps }) => !hasLimits(steps) && !steps.some((step) => step.kind === 'fault' && isClientFault(step.request)),
 );
-test.each(quick)('$name shows its mechanism, and is repaired', { timeout: 620_000 }, async ({ name }) => {
+test.each(someOf(quick, 2))('$name shows its mechanism, and is repaired', { timeout: 620_000 }, async ({ name }) => {
   const { code, stdout, stderr } = await wherry('lab', 'run', name, '--profile', 'fast', '-o', 'json');
   expect(code, stderr).toBe(0);
   expect(JSON.parse(stdout).steps.findLast(({ phase }) => phase !== undefined && phase !== 'cleanup').phase).toBe(

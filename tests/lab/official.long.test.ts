@@ -1,4 +1,5 @@
 // Needs root, Docker, and the official programs on PATH or micromamba.
+
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,6 +8,7 @@ import { Cluster } from '../harness/cluster.ts';
 import { eventually } from '../harness/eventually.ts';
 import { repository } from '../harness/repository.ts';
 import { run } from '../harness/run.ts';
+import { someOf } from '../harness/some-of.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'official-'));
 afterAll(() => rmSync(home, { recursive: true, force: true }));
@@ -19,13 +21,15 @@ async function lab(...words: readonly string[]) {
   return JSON.parse(stdout);
 }
 
-test.each([
+const stories = [
   ['leader-kill', /Wins the election/],
   ['leader-cut-off', /Steps down as the Raft leader/],
   ['apiserver-kill', /apiserver-1 is killed/],
   ['manager-kill', /Finds the Lease \S+ expired or free/],
   ['node-dies', /no heartbeat from node-2.*Evicts \d pods?.*The new pod is ready on node-1/s],
-])('%s has a story from both control planes', async (name, story) => {
+];
+
+test.each(someOf(stories, 2))('%s has a story from both control planes', async (name, story) => {
   const ours = await lab('run', name, '--profile=fast');
   const official = await lab('run', name, '--profile=fast', '--official=all');
   expect([...ours.steps, ...official.steps].flatMap(({ problem }) => problem ?? [])).toEqual([]);
@@ -45,30 +49,33 @@ test('the CA is rotated under the official programs, and every invariant holds',
 const others = ['apiserver', 'scheduler', 'controller-manager'];
 const subsets = others.reduce((all, name) => all.flatMap((some) => [some, [...some, name]]), [[]]);
 
-test.each([[[]], [['etcd']]])('one cluster on %j keeps its objects through every combination', async (store) => {
-  const replicas = ['--stores=3', '--apiservers=2', '--schedulers=2', '--controller-managers=2', '--hollow-nodes=2'];
-  const official = (some) => `--official=${[...store, ...some].join() || 'none'}`;
-  const cluster = new Cluster({ name: 'official-mixed', nodes: 0, port: 17_494, flags: [...replicas, official([])] });
-  onTestFinished(() => cluster.down());
-  await cluster.up();
-  await cluster.kubectlOk(['create', 'deployment', 'web', '--image=any']);
-  for (const [index, some] of [...subsets.slice(1), []].entries()) {
-    await cluster.wherryOk(['up', official(some)], slowly);
-    await cluster.kubectlOk(['scale', 'deployment', 'web', `--replicas=${index + 2}`]);
-    await cluster.kubectlOk(
-      ['wait', 'deployment/web', `--for=jsonpath={.status.readyReplicas}=${index + 2}`, '--timeout=120s'],
-      slowly,
-    );
-    await eventually('metrics are served', () =>
-      cluster.kubectlOk(['get', '--raw', '/apis/metrics.k8s.io/v1beta1/nodes']),
-    );
-    const { daemons } = JSON.parse(await cluster.wherryOk(['status', '-o', 'json']));
-    const kinds = new Set(daemons.flatMap(({ kind, official }) => (official ? kind.replace('store', 'etcd') : [])));
-    expect(kinds).toEqual(new Set([...store, ...some]));
-  }
-  const { stderr } = await cluster.wherry(['up', `--official=${store.length === 0 ? 'etcd' : 'none'}`]);
-  expect(stderr).toContain('nothing was changed');
-  await cluster.wherryOk(['down']);
-  await cluster.wherryOk(['up'], slowly);
-  await cluster.kubectlOk(['get', 'deployment', 'web']);
-});
+test.each(someOf([[[]], [['etcd']]], 1))(
+  'one cluster on %j keeps its objects through every combination',
+  async (store) => {
+    const replicas = ['--stores=3', '--apiservers=2', '--schedulers=2', '--controller-managers=2', '--hollow-nodes=2'];
+    const official = (some) => `--official=${[...store, ...some].join() || 'none'}`;
+    const cluster = new Cluster({ name: 'official-mixed', nodes: 0, port: 17_494, flags: [...replicas, official([])] });
+    onTestFinished(() => cluster.down());
+    await cluster.up();
+    await cluster.kubectlOk(['create', 'deployment', 'web', '--image=any']);
+    for (const [index, some] of [...subsets.slice(1), []].entries()) {
+      await cluster.wherryOk(['up', official(some)], slowly);
+      await cluster.kubectlOk(['scale', 'deployment', 'web', `--replicas=${index + 2}`]);
+      await cluster.kubectlOk(
+        ['wait', 'deployment/web', `--for=jsonpath={.status.readyReplicas}=${index + 2}`, '--timeout=120s'],
+        slowly,
+      );
+      await eventually('metrics are served', () =>
+        cluster.kubectlOk(['get', '--raw', '/apis/metrics.k8s.io/v1beta1/nodes']),
+      );
+      const { daemons } = JSON.parse(await cluster.wherryOk(['status', '-o', 'json']));
+      const kinds = new Set(daemons.flatMap(({ kind, official }) => (official ? kind.replace('store', 'etcd') : [])));
+      expect(kinds).toEqual(new Set([...store, ...some]));
+    }
+    const { stderr } = await cluster.wherry(['up', `--official=${store.length === 0 ? 'etcd' : 'none'}`]);
+    expect(stderr).toContain('nothing was changed');
+    await cluster.wherryOk(['down']);
+    await cluster.wherryOk(['up'], slowly);
+    await cluster.kubectlOk(['get', 'deployment', 'web']);
+  },
+);

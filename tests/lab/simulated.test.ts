@@ -43,14 +43,11 @@ test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, exper
 
 const plainRuns = new Map();
 
-test.concurrent.each(mitigations.filter(({ experiment }) => !real.includes(experiment)))(
-  '--mitigation $name changes a fact of $experiment',
-  async ({ name, experiment }) => {
-    if (!plainRuns.has(experiment)) plainRuns.set(experiment, simulate(experiment));
-    const plain = await plainRuns.get(experiment);
-    expect(plain.code, plain.stderr).toBe(0);
-    const mitigated = await simulate(experiment, '--mitigation', name);
-    expect(mitigated.stdout, mitigated.stderr).not.toBe('');
-    expect(changedFacts(JSON.parse(plain.stdout), JSON.parse(mitigated.stdout))).not.toEqual([]);
-  },
-);
+test.concurrent.each(mitigations)('--mitigation $name changes a fact of $experiment', async ({ name, experiment }) => {
+  if (!plainRuns.has(experiment)) plainRuns.set(experiment, simulate(experiment));
+  const plain = await plainRuns.get(experiment);
+  expect(plain.code, plain.stderr).toBe(0);
+  const mitigated = await simulate(experiment, '--mitigation', name);
+  expect(mitigated.stdout, mitigated.stderr).not.toBe('');
+  expect(changedFacts(JSON.parse(plain.stdout), JSON.parse(mitigated.stdout))).not.toEqual([]);
+});

@@ -7,6 +7,6 @@ runs:
       shell: bash
     - uses: actions/upload-artifact@v7
       with:
-        name: logs-${{ github.job }}
+        name: logs-${{ github.job }}-${{ strategy.job-index }}
         path: .cache/test-results
         include-hidden-files: true

@@ -1,7 +1,9 @@
-// "Several hosts" of docs/operate/upgrading.md, from the package of a release to that of the checkout.
+// "Several hosts" of docs/operate/upgrading.md, from the package of the latest release to that of the checkout.
+
 import { join } from 'node:path';
 import { getCondition, resources } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { LATEST_RELEASE } from '../../../scripts/release/readiness.ts';
 import { AcknowledgedWriter, clientOf } from '../../harness/acknowledged-writer.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';
@@ -11,7 +13,6 @@ import { defaultTimings, HostsCluster, joinArguments } from './hosts-cluster.ts'
 import { places } from './lan.ts';
 import { pack, tarballOf } from './releases.ts';
 
-const RELEASE = '52e32b72';
 const namespace = 'hosts';
 const cluster = new HostsCluster({ flags: defaultTimings });
 let [tarball, client, writer, loads, before] = [];
@@ -32,7 +33,7 @@ async function readySince() {
 }
 
 beforeAll(async () => {
-  await cluster.build(await tarballOf(RELEASE));
+  await cluster.build(await tarballOf(LATEST_RELEASE));
   tarball = await pack(repository, cluster.home);
   await cluster.start();
   await cluster.allReady();
@@ -56,9 +57,9 @@ afterAll(async () => {
 
 async function upgrade(host) {
   const daemons = cluster.daemonsOf(host);
-  expect((await host.wherry(['--version'])).stdout).toContain(RELEASE);
+  expect((await host.wherry(['--version'])).stdout).toContain(LATEST_RELEASE);
   await host.installPackage(tarball);
-  expect((await host.wherry(['--version'])).stdout).not.toContain(RELEASE);
+  expect((await host.wherry(['--version'])).stdout).not.toContain(LATEST_RELEASE);
   await host.install(daemons, places);
   // As `systemctl restart 'wherry@*'`, which restarts all at once.
   const restart = async (daemon) => {

@@ -1,15 +1,20 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { reportDaemonLogs } from '../../harness/daemon-logs.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { repository } from '../../harness/repository.ts';
 import { type Finished, type RunOptions, run, succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 import { machineEnvironment } from './environment.ts';
+import { loggedErrors, PRINT_SUSPECT_LINES } from './logged-errors.ts';
 
 /** Longer than a kubelet's back-off, a Lease and a node's grace period together. */
 export const SLOW = { timeoutMs: 300_000, everyMs: 1000 };
 const COMMAND_MS_MAX = 1_400_000;
+
+/** As upstream's, a daemon exits when it loses its Lease, and a kubelet that starts before kubeadm has written its files. */
+const expectedErrors = ['leaderelection lost', 'Leaderelection lost', 'command failed'];
 
 export const FIRST = 'control-plane-1';
 export const ETCDCTL =
@@ -23,6 +28,10 @@ type Launcher = (words: readonly string[], options: RunOptions) => Promise<Finis
 export class TestMachines {
   readonly name: string;
   readonly home: string;
+  /** Its daemons may log errors then, but still no bug. */
+  isBrokenOnPurpose = false;
+  /** What a killed run has left is not this run's to judge. */
+  #isOurs = false;
   /** Runs `wherry`. */
   launch: Launcher = (words, options) => run('sh', [join(repository, 'wherry'), ...words], options);
 
@@ -42,6 +51,8 @@ export class TestMachines {
   /** @param line arguments, separated by spaces if it is a string */
   async attempt(line: string | readonly string[], options: RunOptions = {}): Promise<Finished> {
     const words = typeof line === 'string' ? line.split(' ') : line;
+    if (words[0] !== 'down') this.#isOurs = true;
+    else if (this.#isOurs) await this.#reportLogs();
     const environment = { ...this.environment, ...options.environment };
     const finished = await this.launch(words, { timeoutMs: COMMAND_MS_MAX, ...options, environment });
     expect(finished.stderr).not.toMatch(/^ {4}at /m);
@@ -80,6 +91,19 @@ export class TestMachines {
   async deployEcho(): Promise<void> {
     await this.wherry('apply -f -', { input: readFileSync(join(repository, 'examples/echo.yaml'), 'utf8') });
     await this.wherry('rollout status deployment/echo --timeout 5m');
+  }
+
+  async #reportLogs(): Promise<void> {
+    const running = await docker(
+      'ps',
+      '--format={{.Names}}',
+      '--filter=status=running',
+      `--filter=name=wherry-${this.name}-`,
+    );
+    for (const machine of running.match(/^.*-(control-plane|node)-\d+$/gm) ?? []) {
+      const lines = await docker('exec', machine, 'sh', '-c', PRINT_SUSPECT_LINES);
+      reportDaemonLogs(machine, loggedErrors(lines, this.isBrokenOnPurpose), expectedErrors);
+    }
   }
 
   /** The names of its containers, volumes and networks. */

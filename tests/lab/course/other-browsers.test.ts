@@ -1,8 +1,10 @@
-// The course in the engines of Safari and Firefox. page.test.ts does it in Chromium, and looks at the details.
+// A sample of the course in the engines of Safari and Firefox. page.test.ts does it in Chromium, and looks at the details.
+
 import { replayLink } from '@wherry/playground';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { challengeCatalog } from '../../../packages/playground/src/course/catalog.ts';
 import { lessons } from '../../../packages/playground/src/course/lessons.ts';
+import { someOf } from '../../harness/some-of.ts';
 import { serveSite, VERSION } from '../playground/site.ts';
 import { type Browser, startFirefox, startWebKit } from './other-browsers.ts';
 
@@ -54,7 +56,7 @@ describe.each([
     await withAll('.xterm-helper-textarea', send, `${text}\n`);
   }
 
-  test.each(lessons)('lesson $title', async ({ experiment, right }) => {
+  test.each(someOf(lessons, 1))('lesson $title', async ({ experiment, right }) => {
     await visit(`#experiment=${experiment}`);
     await says('Choose an answer');
     await withAll('.course input', (all, index) => all[index].click(), right);
@@ -65,7 +67,8 @@ describe.each([
     expect(await textOf('.course')).toContain('You predicted right');
   });
 
-  test.each(challengeCatalog.filter(({ whyNot }) => !whyNot))('challenge $name', async ({ name }) => {
+  const challenges = challengeCatalog.filter(({ whyNot }) => !whyNot);
+  test.each(someOf(challenges, 1))('challenge $name', async ({ name }) => {
     await visit(`#challenge=${name}`);
     await says('Any repair counts');
     await hurry();

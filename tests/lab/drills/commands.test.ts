@@ -9,6 +9,7 @@ import { testFolder } from '../../harness/test-folder.ts';
 import { exits } from './play.ts';
 
 const machines = new TestMachines('challenge', testFolder('drill-commands'));
+machines.isBrokenOnPurpose = true;
 const context = { root: repository };
 
 beforeAll(() => machines.remove());

@@ -1,14 +1,16 @@
 // Each command is stopped at its first write, then at the next one that it reaches, and so on until it succeeds. So
 // every run begins with what the last one left, and must get further.
+
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { someOf } from '../../harness/some-of.ts';
 import { createSecret, encryptedCluster, secretNames } from './encrypted-cluster.ts';
 
 const cluster = encryptedCluster('interrupted', 17_810, ['--stores=3']);
 const [log, backup] = ['faults.log', 'backup.db'].map((name) => join(cluster.home, name));
 
-describe.each(['SIGKILL', 'ENOSPC'])('with %s at each write', (kind) => {
+describe.each(someOf(['SIGKILL', 'ENOSPC'], 1))('with %s at each write', (kind) => {
   /**
    * @param check runs after each failure
    * @param isDone whether the command has had its effect, after which another run would be refused

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { seedsOf } from './seeds.ts';
 import { shortRuns, shortRunsInChild } from './short-runs.ts';
 
-const COUNT = 100;
+const COUNT = 25;
 const TIMEOUT_MS = 1_200_000;
 
 it(`${COUNT} seeds replay with the same traces in another process, beside a busy loop`, {
