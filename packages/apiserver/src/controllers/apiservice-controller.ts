@@ -87,14 +87,13 @@ async function setAvailability(
   availability: Availability,
   clock: Clock,
 ): Promise<void> {
-  if (
-    availability.reason === 'FailedDiscoveryCheck' ||
-    (availability.status === 'False' && !hasCondition(service, availability))
-  ) {
+  const isNew = !hasCondition(service, availability);
+  // As upstream, a server that does not answer is logged at each check.
+  if (availability.status === 'False' && (isNew || availability.reason === 'FailedDiscoveryCheck')) {
     const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
     server.registry.logger.warn({ err }, 'Unhandled Error');
   }
-  if (hasCondition(service, availability)) return;
+  if (!isNew) return;
   await changeIfPresent(server, resources.apiservices, service.metadata.name, (existing) => {
     if (hasCondition(existing, availability)) return undefined;
     const before = getCondition(existing.status?.conditions, 'Available');

@@ -408,12 +408,9 @@ async function setUpVolumes(
     if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
   }
 
-  const isStuck =
-    failures.length > 0 && state.volumePaths === undefined && state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
-  if (isStuck) logUnmountedVolumes(logger, pod, ready);
-
   state.volumesPending = failures.every((error) => error instanceof VolumePending);
   state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;
+  if (state.volumePaths === undefined && hasWaitedForVolumes(state)) logUnmountedVolumes(logger, pod, ready);
   if (failures.length === 0) state.volumePaths = ready;
   else if (state.volumePaths !== undefined) state.volumePaths = new Map([...state.volumePaths, ...ready]);
   return state.volumePaths;
@@ -437,6 +434,12 @@ async function prepareClaims(
     events.pod(pod, 'Warning', 'FailedPrepareDynamicResources', message);
     return false;
   }
+}
+
+/** True about every two minutes, which is how long upstream's sync waits for volumes before it fails. */
+function hasWaitedForVolumes(state: PodState): boolean {
+  const attempts = Math.ceil(VOLUME_RETRY_MS_MAX / volumeRetryMs(state));
+  return state.volumeFailures > SILENT_PENDING_ATTEMPTS && state.volumeFailures % attempts === 0;
 }
 
 function volumeRetryMs(state: PodState): number {
