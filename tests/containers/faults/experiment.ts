@@ -82,7 +82,7 @@ export class Experiment {
     this.cluster = new Cluster({ name: clusterName, nodes: 3, port: 36543, flags: profiled });
     this.#log = log;
     this.supervisor = new Supervisor(this.cluster, this.daemons, this.engine, log);
-    this.#injector = new Injector(this.daemons, this.engine, this.supervisor);
+    this.#injector = new Injector(this.cluster, this.daemons, this.engine, this.supervisor);
   }
 
   get admin(): ApiClient {

@@ -1,4 +1,7 @@
+import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Cluster } from '../../../harness/cluster.ts';
+import { eventually } from '../../../harness/eventually.ts';
 import type { Engine } from '../engine.ts';
 import type { Fault, FaultTarget } from '../plan/fault.ts';
 import type { Daemons } from './daemons.ts';
@@ -15,13 +18,15 @@ export interface Injected {
 
 const ROLE_MS_MAX = 10_000;
 
-/** Injects faults into running processes, using only signals. */
+/** Injects the lab's faults into daemons. The lab breaks only an engine that `wherry` has started, so this one gets signals. */
 export class Injector {
+  readonly #cluster: Cluster;
   readonly #daemons: Daemons;
   readonly #engine: Engine;
   readonly #supervisor: Supervisor;
 
-  constructor(daemons: Daemons, engine: Engine, supervisor: Supervisor) {
+  constructor(cluster: Cluster, daemons: Daemons, engine: Engine, supervisor: Supervisor) {
+    this.#cluster = cluster;
     this.#daemons = daemons;
     this.#engine = engine;
     this.#supervisor = supervisor;
@@ -33,17 +38,21 @@ export class Injector {
     const startMs = Date.now();
     if (victim === undefined) return { fault, victim, startMs, endMs: startMs };
     onStart(victim.name);
-    if (fault.action === 'kill') {
-      this.#supervisor.hold(victim.name);
-      process.kill(victim.pid, 'SIGKILL');
-      await sleep(fault.forMs);
-      this.#supervisor.release(victim.name);
-    } else {
-      process.kill(victim.pid, 'SIGSTOP');
-      await sleep(fault.forMs);
-      process.kill(victim.pid, 'SIGCONT');
-    }
+    this.#supervisor.hold(victim.name);
+    await (fault.target === 'engine' ? this.#breakEngine(fault, victim.pid) : this.#breakDaemon(fault, victim.name));
+    this.#supervisor.release(victim.name);
     return { fault, victim: victim.name, startMs, endMs: Date.now() };
+  }
+
+  async #breakDaemon({ action, forMs }: Fault, name: string): Promise<void> {
+    await this.#cluster.wherryOk(['fault', 'add', action, name, `--for=${Math.max(1, Math.round(forMs))}ms`]);
+    await eventually(`${name} runs again`, () => assert.equal(this.#daemons.named(name).state, 'running'));
+  }
+
+  async #breakEngine({ action, forMs }: Fault, pid: number): Promise<void> {
+    process.kill(pid, action === 'kill' ? 'SIGKILL' : 'SIGSTOP');
+    await sleep(forMs);
+    if (action === 'pause') process.kill(pid, 'SIGCONT');
   }
 
   /** Waits briefly for a leader, since the previous fault may have removed it. */
