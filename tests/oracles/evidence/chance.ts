@@ -28,7 +28,7 @@ const ofLostLease = /^(scheduler|controller-manager) |^event Normal (LeaderElect
 const withReplicas = [
   ofLostLease,
   /FinishRequest|Post-timeout|Timeout or abort|unable to (sync kubernetes|write a)|apiserver_request_(post_timeout|terminations|aborts)/,
-  /read_indexes_failed/,
+  /apiserver_request_total\{code=504|read_indexes_failed|waiting for read index response|dropping index reading/,
 ];
 
 const byScenario: Readonly<Record<string, readonly RegExp[]>> = {

@@ -162,7 +162,16 @@ export class Scheduler {
         return;
       }
 
-      const preemption = await preemptor.preemptWithExtenders(info, attempt, cycle.profile, extenders, signal);
+      const preemption = await preemptor
+        .preemptWithExtenders(info, attempt, cycle.profile, extenders, signal)
+        .catch((error: unknown) => {
+          rethrowBrokenInvariant(error);
+          signal.throwIfAborted();
+          // As upstream, the pod stays unschedulable, and is not tried again before the cluster changes.
+          const message = `preemption: ${messageOf(error)}`;
+          logger.warn({ pod: info.key, status: message }, 'Status after running PostFilter plugins for pod');
+          return { kind: 'failed', message } as const;
+        });
       this.#refuse(state, attempt, () => preemption);
       // Events that arrived while the pod was in flight could not requeue it.
       if (queue.eventCount !== eventCount) queue.retry(info.key, clock.monotonicMs());
@@ -212,7 +221,7 @@ export class Scheduler {
     });
   }
 
-  #refuse(state: CycleState, attempt: Refused, preempt: () => Preemption | undefined): void {
+  #refuse(state: CycleState, attempt: Refused, preempt: () => Preemption | FailedPreemption | undefined): void {
     const { queue, failures, claims, metrics, clock } = this.#options;
     const { queued } = state;
     const { info } = queued;
@@ -230,10 +239,10 @@ export class Scheduler {
     queue.refused(queued, attempt.plugins, clock.monotonicMs());
     const onPoint = metrics.timePoints(info.schedulerName);
     const preemption = preempt();
-    onPoint('PostFilter', preemption?.kind === 'evict' ? 'Success' : 'Unschedulable');
+    onPoint('PostFilter', postFilterStatus(preemption));
     const { devices } = state.cycle.profile;
     const ofClaims = devices && attempt.preFilterMessage === undefined ? claims?.deallocate(info, devices) : undefined;
-    const ofPreemption = preemption?.kind === 'none' ? preemption.message : undefined;
+    const ofPreemption = preemption?.kind === 'evict' ? undefined : preemption?.message;
     const message = fitErrorMessage(
       attempt,
       ofPreemption?.replace(DYNAMIC_RESOURCES_MESSAGE, ofClaims ?? DYNAMIC_RESOURCES_MESSAGE),
@@ -245,7 +254,8 @@ export class Scheduler {
         preemption: { nodeName: preemption.nodeName, victims: preemption.victims.map(({ key }) => key) },
       }),
     });
-    failures.report(info, 'Unschedulable', message, [...attempt.plugins], nominationOf(info, preemption));
+    const nomination = preemption?.kind === 'failed' ? undefined : nominationOf(info, preemption);
+    failures.report(info, 'Unschedulable', message, [...attempt.plugins], nomination);
   }
 
   #record(
@@ -278,4 +288,17 @@ function nominationOf({ pod }: PodInfo, preemption: Preemption | undefined): str
   if (preemption?.kind === 'evict') return preemption.nodeName;
   const isNominated = (pod.status?.nominatedNodeName ?? '') !== '';
   return isNominated && preemption?.isEligible !== false ? '' : undefined;
+}
+
+/** An extender has not answered which victims it accepts. */
+interface FailedPreemption {
+  readonly kind: 'failed';
+  readonly message: string;
+}
+
+function postFilterStatus(
+  preemption: Preemption | FailedPreemption | undefined,
+): 'Success' | 'Error' | 'Unschedulable' {
+  if (preemption?.kind === 'failed') return 'Error';
+  return preemption?.kind === 'evict' ? 'Success' : 'Unschedulable';
 }

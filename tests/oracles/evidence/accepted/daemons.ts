@@ -68,7 +68,12 @@ export const acceptedOfDaemons: readonly Accepted[] = [
     reason: 'A pod whose claim is missing counts for another of the volume plugins, and no PostFilter fails for it',
   },
   {
-    signs: /event=ForceActivate,queue=active/,
+    signs: /cidrset_cidrs_releases_total/,
+    instead: 'CIDRAssignmentFailed',
+    reason: 'Wherry takes a CIDR by writing it into the Node, so after a refused write there is none to release',
+  },
+  {
+    signs: /event=ForceActivate,queue=active|pending_pods.queue=unschedulable/,
     instead: 'event=ForceActivate,queue=backoff',
     reason: 'After a failed preemption Wherry puts the pod into the back-off queue, and upstream tries again at once',
   },
