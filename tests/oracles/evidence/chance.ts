@@ -37,6 +37,8 @@ const byScenario: Readonly<Record<string, readonly RegExp[]>> = {
   // Wherry's API server has one watch, which need not be on that member.
   'experiment/follower-returns': [/watch chan error/],
   'experiment/leader-cut-off': [/watch chan error/],
+  // The last renewal is due at the moment of the deadline. If it starts first, upstream's rate limiter refuses its read.
+  'experiment/store-quota': [/error retrieving resource lock/],
   // A container that ran for longer than its back-off restarts at once.
   'experiment/crash-loop': [/BackOff of Pod lab-unhealthy/],
 };
