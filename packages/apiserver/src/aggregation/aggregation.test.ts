@@ -167,6 +167,20 @@ describe('aggregation', () => {
     for (const name of ['authorization', 'x-login', 'x-more-a']) expect(last?.headers[name]).toBeUndefined();
   });
 
+  it('calls an available server stale until its resources are known, as after a restart', async () => {
+    const merged = api.server.aggregation.discovery;
+    using lastOf = vi.spyOn(merged, 'lastOf').mockReturnValue(undefined);
+    using setRemote = vi.spyOn(merged, 'setRemote');
+    await api.request('PATCH', `${apiServices}/v1alpha1.wardle.example.com`, {
+      body: { spec: { versionPriority: 300 } },
+      contentType: 'application/merge-patch+json',
+    });
+    const empty = () => setRemote.mock.calls.flat(2).find(({ resources }) => resources.length === 0);
+    expect(await vi.waitUntil(empty, 60_000)).toMatchObject({ isStale: true });
+    lastOf.mockRestore();
+    await vi.waitUntil(() => !setRemote.mock.lastCall[0][0].isStale, 60_000);
+  });
+
   it('merges discovery, and keeps the stale resources of an unavailable server', async () => {
     const aggregated = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
     const theirs = async () => (await api.request('GET', '/apis', { headers: aggregated })).json.items?.at(-1);

@@ -59,7 +59,10 @@ async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSi
   for (const { isAvailable } of extensions) {
     if (!isAvailable) aggregation.onDiscoveryRefused?.();
   }
-  discovery.setRemote(extensions.map((extension) => lastKnown(extension, !extension.isAvailable)));
+  // Controllers take a current list without resources to mean that there is nothing to delete.
+  const isCurrent = (extension: ExtensionServer): boolean =>
+    extension.isAvailable && discovery.lastOf(extension)?.isStale === false;
+  discovery.setRemote(extensions.map((extension) => lastKnown(extension, !isCurrent(extension))));
 
   const checked = await Promise.all(
     extensions.map(async (extension) => ({ extension, ...(await checkExtension(extension, servers, client, signal)) })),
