@@ -118,8 +118,7 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
   };
   const refresh = async (pod: BoundPod): Promise<void> => {
     const { failures } = await setUp(pod, clock.monotonicMs());
-    for (const err of failures)
-      logger.warn({ err, pod: pod.metadata.name }, 'cannot bring the volumes of a pod up to date');
+    for (const err of failures) logger.warn({ err, pod: pod.metadata.name }, 'Operation for volume failed');
   };
   const release = async (podUid: string): Promise<void> => {
     timers.get(podUid)?.cancel();

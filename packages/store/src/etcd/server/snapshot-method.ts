@@ -63,7 +63,9 @@ class SnapshotStream implements CallHandler {
       const tookMs = Math.round(clock.monotonicMs() - startedMs);
       logger.info(
         { revision: backup.revision, sizeBytes: backup.sizeBytes, tookMs, whole: this.#call.open },
-        'successfully sent database snapshot to client',
+        this.#call.open
+          ? 'successfully sent database snapshot to client'
+          : 'the client left before the snapshot was sent',
       );
       this.#call.finish(OK);
     } catch (error) {
