@@ -45,7 +45,8 @@ export class Injector {
   }
 
   async #breakDaemon({ action, forMs }: Fault, name: string): Promise<void> {
-    await this.#cluster.wherryOk(['fault', 'add', action, name, `--for=${Math.max(1, Math.round(forMs))}ms`]);
+    const flags = [`--name=${this.#cluster.name}`, `--for=${Math.max(1, Math.round(forMs))}ms`];
+    await this.#cluster.wherryOk(['fault', 'add', action, name, ...flags]);
     await eventually(`${name} runs again`, () => assert.equal(this.#daemons.named(name).state, 'running'));
   }
 
