@@ -13,7 +13,6 @@ export const acceptedOfDaemons: readonly Accepted[] = [
   ofStep(/logs (CIDR assignment for node|Failed to update node PodCIDR)/, 'Error processing node work item … refused'),
   ofStep(/logs Error removing protection finalizer from PVC/, 'PVC leaving/default failed with … refused'),
   ofStep(/logs Failed to sync PDB/, 'Error syncing PodDisruptionBudget, requeuing … refused'),
-  ofStep(/Unhandled Error: couldn't update status condition/, 'Deletion of namespace failed … refused'),
   ofStep(/Unhandled Error: unable to get all supported/, 'Deletion of namespace failed'),
   ofStep(/Unhandled Error: initial discovery check/, 'Unhandled Error: unable to retrieve the complete list'),
   ofStep(/Unhandled Error: pods "job-/, 'syncing job … refused'),
@@ -21,7 +20,6 @@ export const acceptedOfDaemons: readonly Accepted[] = [
   ofStep(/logs (Plugin [Ff]ailed|Error selecting node for pod)/, 'Error scheduling pod; retrying'),
   ofStep(/logs Could not add DisruptionTarget/, 'Error occurred during async preemption … refused'),
   ofStep(/Unhandled Error: failed calling webhook "open/, 'Failed calling webhook, failing open'),
-  ofStep(/apiserver logs Unhandled Error: (Post|couldn't get version)/, 'Failed to make webhook authorizer request'),
   {
     signs: /^controller-manager logs Operation for/,
     instead: 'AttachVolume.Attach failed for volume "disks.data" … refused',
