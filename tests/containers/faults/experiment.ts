@@ -96,6 +96,10 @@ export class Experiment {
   }
 
   async setUp(): Promise<void> {
+    // The kubelets and proxies of a killed run are in namespaces of their own, so only their records tell of them.
+    for (const { pid, state } of this.daemons.all()) {
+      if (state !== 'gone') process.kill(pid, 'SIGKILL');
+    }
     rmSync(clusterHome, { recursive: true, force: true });
     await this.engine.start();
     await this.engine.answers();
