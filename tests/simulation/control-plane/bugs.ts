@@ -1,5 +1,5 @@
 import { registerHooks } from 'node:module';
-import { ApiClient, LeaderElector, OwnWrites } from '@wherry/client';
+import { ApiClient, LeaderElector, OwnWrites, WorkQueue } from '@wherry/client';
 import { PodControl } from '../../../packages/controller-manager/src/clients/pod-control.ts';
 import { Cluster } from '../../../packages/scheduler/src/cluster/cluster.ts';
 import { VolumeReserver } from '../../../packages/scheduler/src/scheduling/volume-reserver.ts';
@@ -24,11 +24,11 @@ function wrong<T extends object, K extends keyof T>(
   };
 }
 
-/** Changes the text of a file as it is loaded, for a bug in a private member. */
-function edited(file: string, edits: Readonly<Record<string, string>>): () => void {
+/** Changes the text of the node lifecycle controller as it is loaded, because its methods are private. */
+function reverted(edits: Readonly<Record<string, string>>): () => void {
   const load = (url, context, nextLoad) => {
     const loaded = nextLoad(url, context);
-    if (!url.endsWith(file)) return loaded;
+    if (!url.endsWith('/node-lifecycle/controller.ts')) return loaded;
     let source = String(loaded.source);
     for (const [fixed, before] of Object.entries(edits)) {
       if (!source.includes(fixed)) throw new Error(`Cannot plant the bug: ${url} no longer has "${fixed}"`);
@@ -85,7 +85,15 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'a key that changes while it is worked on is not looked at again',
-    plant: edited('/work-queue.ts', { 'if (entry !== undefined && !this.#closed) this.#enqueue(entry);': '' }),
+    plant: wrong(
+      WorkQueue.prototype,
+      'add',
+      (right) =>
+        function (this: WorkQueue, key) {
+          const isBeingProcessed = this.addedMs(key) !== undefined;
+          if (!isBeingProcessed) right.call(this, key);
+        },
+    ),
   },
   {
     name: 'a pod of a Job is counted, and still held',
@@ -101,7 +109,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: "an outage of the API counts against the nodes' grace period",
-    plant: edited('/node-lifecycle/controller.ts', {
+    plant: reverted({
       'await this.#discountOutage(signal);': '',
       'monotonicMs: this.#monitoredMs,': 'monotonicMs,',
     }),
@@ -109,7 +117,7 @@ export const bugs: readonly Bug[] = [
   },
   {
     name: 'a silent node is tainted under the zone states of the pass before',
-    plant: edited('/node-lifecycle/controller.ts', {
+    plant: reverted({
       "({ metadata }) => !unready.has(metadata?.name ?? '')":
         "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
       'if (!this.#unready.has(node.metadata.name)) return taints;': '',
