@@ -146,7 +146,8 @@ export class StatusManager {
     const entry = this.#entries.get(uid);
     const current = this.#current(uid);
     if (entry === undefined || entry.removed || current === undefined) return;
-    const { namespace, name, nodeName } = entry;
+    // `finished` is read now: a pod that finishes during this write has a newer status, which must precede its deletion.
+    const { namespace, name, nodeName, finished } = entry;
     const { uidInApi } = this.#options;
     const apiUid = uidInApi === undefined ? uid : uidInApi(`${namespace}/${name}`, uid);
     // A new mirror causes a sync of its pod, which sets the status again.
@@ -169,7 +170,7 @@ export class StatusManager {
         const seen = this.#current(uid);
         if (seen === undefined || written.revision > seen.revision) entry.written = written;
       }
-      if (!entry.finished || this.#current(uid)?.deleted !== true) return;
+      if (!finished || this.#current(uid)?.deleted !== true) return;
       await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid } });
       entry.removed = true;
     } catch (error) {
