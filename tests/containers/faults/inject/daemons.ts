@@ -1,5 +1,10 @@
 import { basename, dirname } from 'node:path';
-import { daemonStatuses, isLeader, SAMPLE_TIMEOUT_MS } from '../../../../packages/cli/src/daemons/health.ts';
+import {
+  daemonStatuses,
+  isLeader,
+  requestHealth,
+  SAMPLE_TIMEOUT_MS,
+} from '../../../../packages/cli/src/daemons/health.ts';
 import { observeDaemons } from '../../../../packages/cli/src/daemons/records.ts';
 import { type ClusterLayout, clusterLayout } from '../../../../packages/cli/src/state/layout.ts';
 
@@ -35,9 +40,10 @@ export class Daemons {
     return daemon;
   }
 
-  /** Whether the daemon's health check passes. */
+  /** Whether the daemon's health check passes, also if another process than the recorded one serves it. */
   async isWell(name: string): Promise<boolean> {
-    return !(await this.unhealthy()).includes(name);
+    const { probe } = this.all().find((daemon) => daemon.name === name);
+    return (await requestHealth(probe, SAMPLE_TIMEOUT_MS))?.status === 200;
   }
 
   /** The running daemons of a kind that report being leader. */
