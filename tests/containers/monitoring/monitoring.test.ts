@@ -148,7 +148,9 @@ it('promtool accepts each exposition', async () => {
     // 3 is for advice on names, and upstream's own do not all follow it.
     const advice = stderr
       .split('\n')
-      .filter((line) => line !== '' && !/suffix|base unit|abbreviated|type '/.test(line));
+      .filter((line) => line !== '' && !/suffix|base unit|abbreviated|type '/.test(line))
+      // Upstream's label is clusterCIDR.
+      .filter((line) => !/^node_ipam_controller_\w+ label names should be written in 'snake_case'/.test(line));
     expect({ url, advice, isAccepted: code === 0 || code === 3 }).toEqual({ url, advice: [], isAccepted: true });
   }
 });
