@@ -116,9 +116,3 @@ export function isCollectable(resource: DiscoveredResource): boolean {
   const needed = ['delete', 'list', 'watch'];
   return !isEvents(resource) && needed.every((verb) => resource.verbs.includes(verb));
 }
-
-/** client-go's error for the group versions whose discovery has failed. */
-export function incompleteDiscovery(failed: readonly string[]): string {
-  const problems = failed.map((api) => `${api}: stale GroupVersion discovery: ${api}`);
-  return `unable to retrieve the complete list of server APIs: ${problems.join(', ')}`;
-}

@@ -1,9 +1,10 @@
 import { type Resource, resources, resourceTable, type Stored } from '@wherry/api';
 import { type Change, type Informer, InformerCache, type InformerFactory } from '@wherry/client';
 import { routineClock } from '@wherry/daemon';
+import { incompleteDiscovery } from '../status/incomplete-discovery.ts';
 import { metadataOnly } from './caches.ts';
 import { Controller, type RuntimeContext } from './controller.ts';
-import { type DiscoveredResource, discover, incompleteDiscovery, isCollectable } from './discovery.ts';
+import { type DiscoveredResource, discover, isCollectable } from './discovery.ts';
 
 /** The discovery period, as upstream. */
 const RESYNC_MS = 30_000;

@@ -15,8 +15,9 @@ import { messageOf, rfc3339 } from '@wherry/formats';
 import { forEachConcurrently } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { Controller } from '../../runtime/controller.ts';
-import { discover, incompleteDiscovery, isEvents } from '../../runtime/discovery.ts';
+import { discover, isEvents } from '../../runtime/discovery.ts';
 import type { Sync } from '../../runtime/sync.ts';
+import { incompleteDiscovery } from '../../status/incomplete-discovery.ts';
 import { type DeletionResult, groupResource, KUBERNETES_FINALIZER, type NamespaceStep, planNamespace } from './plan.ts';
 
 /** Requeue delay after a terminating namespace changes. */

@@ -1,5 +1,6 @@
 // Upstream: pkg/controller/namespace/deletion/status_condition_utils.go.
 import type { Namespace, NamespaceCondition } from '@wherry/api';
+import { incompleteDiscovery } from '../../status/incomplete-discovery.ts';
 
 /** The finalizer in spec that holds a namespace until it is empty. */
 export const KUBERNETES_FINALIZER = 'kubernetes';
@@ -57,7 +58,7 @@ function findings(result: DeletionResult): readonly Finding[] {
           type: 'NamespaceDeletionDiscoveryFailure',
           bad: true,
           reason: 'DiscoveryFailed',
-          message: `Discovery failed for some groups, ${discoveryFailures.length} failing: unable to retrieve the complete list of server APIs: ${discoveryFailures.map(staleDiscovery).join(', ')}`,
+          message: `Discovery failed for some groups, ${discoveryFailures.length} failing: ${incompleteDiscovery(discoveryFailures)}`,
         }
       : {
           type: 'NamespaceDeletionDiscoveryFailure',
@@ -142,6 +143,3 @@ function mergeConditions(
 export function groupResource(of: { readonly resource: string; readonly group: string }): string {
   return `${of.resource}.${of.group}`;
 }
-
-/** client-go's error for an API that is unavailable. */
-const staleDiscovery = (api: string): string => `${api}: stale GroupVersion discovery: ${api}`;
