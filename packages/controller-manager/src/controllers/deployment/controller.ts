@@ -24,6 +24,7 @@ import { controllerKey, ownerKeys } from '../../runtime/owner-keys.ts';
 import { actionKey, type Sync } from '../../runtime/sync.ts';
 import { REVISION } from './annotations.ts';
 import type { DeploymentAction } from './draft.ts';
+import { PatchedReplicaSets } from './patched-replica-sets.ts';
 import { type DeploymentPlan, planDeployment } from './plan.ts';
 import { sameTemplate } from './replica-sets.ts';
 import { planRollback } from './rollback.ts';
@@ -34,7 +35,10 @@ export function startDeployments(context: ControllerContext): void {
   const deployments = caches.of(resources.deployments);
   const replicaSets = caches.of(resources.replicasets);
   const controller = new Controller(context, 'deployment-controller', { retriesMax: 15 });
-  const reconciler = workloadReconciler(resources.deployments, context.recorder('deployment-controller'), reconcile);
+  const patched = new PatchedReplicaSets();
+  const reconciler = workloadReconciler(resources.deployments, context.recorder('deployment-controller'), (workload) =>
+    reconcile(workload, patched),
+  );
   controller.watchPrimary(deployments);
   controller.watch(replicaSets, (change) => ownerKeys(change, 'Deployment', deployments, ({ spec }) => spec?.selector));
   // Recreate waits until the last old pod is deleted, which the ReplicaSet's status does not show.
@@ -46,7 +50,7 @@ export function startDeployments(context: ControllerContext): void {
   controller.run(options.concurrent.deployment, [deployments, replicaSets, caches.pods], reconciler);
 }
 
-async function reconcile(workload: Workload<Deployment>): Promise<Outcome | undefined> {
+async function reconcile(workload: Workload<Deployment>, patched: PatchedReplicaSets): Promise<Outcome | undefined> {
   const { sync, object: deployment, owner } = workload;
   const claimed = claim(owner, deployment.spec.selector, workload.candidates(resources.replicasets));
   if (claimed.adopt.length + claimed.release.length > 0) {
@@ -70,8 +74,12 @@ async function reconcile(workload: Workload<Deployment>): Promise<Outcome | unde
     nowMs,
     now: rfc3339(nowMs),
   });
+  if (await patched.isCacheBehind(sync, claimed.owned, plan.actions)) {
+    sync.controller.queue.add(sync.key);
+    return undefined;
+  }
   workload.events(plan.events);
-  await act(workload, plan).finally(() => sync.logPlan([deployment, ...claimed.owned], plan.why));
+  await act(workload, plan, patched).finally(() => sync.logPlan([deployment, ...claimed.owned], plan.why));
   return { requeueAfterMs: plan.requeueAfterMs };
 }
 
@@ -84,7 +92,11 @@ async function adoptAndRelease(workload: Workload, { adopt, release }: Claim<Sto
   await forEachConcurrently(release, (set) => patch(set, 'release', releasePatch(owner, set.metadata.uid)));
 }
 
-async function act(workload: Workload<Deployment>, { actions, status, revision }: DeploymentPlan): Promise<void> {
+async function act(
+  workload: Workload<Deployment>,
+  { actions, status, revision }: DeploymentPlan,
+  patched: PatchedReplicaSets,
+): Promise<void> {
   const { sync, object: deployment } = workload;
   for (const action of actions) {
     switch (action.kind) {
@@ -92,6 +104,7 @@ async function act(workload: Workload<Deployment>, { actions, status, revision }
         if (!(await createReplicaSet(workload, action.replicaSet))) return;
         break;
       case 'update':
+        patched.note(sync, action.replicaSet);
         await updateReplicaSet(sync, action);
         break;
       case 'delete':
