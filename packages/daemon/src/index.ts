@@ -118,4 +118,4 @@ export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';
 export { checkSignature, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, withoutRenegotiation } from './tls/options.ts';
 export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
-export { readEtcdBundle } from './tls/verify-peer.ts';
+export { readEtcdBundle, readPeerCertificates } from './tls/verify-peer.ts';

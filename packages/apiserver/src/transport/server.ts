@@ -15,6 +15,7 @@ import {
   closerOf,
   endOfTurn,
   type Logger,
+  readPeerCertificates,
   refusePlainHttp,
   serverOptions,
   type TlsPolicy,
@@ -103,6 +104,7 @@ export class HttpServer {
     });
     // After the 'request' listener, whose addition makes Node install its compatibility layer.
     useNativeStreams(server, options, sender, drain.signal);
+    server.prependListener('secureConnection', readPeerCertificates);
     server.prependListener('tlsClientError', refusePlainHttp);
     server.on('tlsClientError', (error) => {
       options.onHandshakeError();

@@ -1,9 +1,13 @@
+import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
+import { createCertificate, encodePem } from '@wherry/formats';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { TlsClient } from '../host/verify-server.ts';
 import { testAuthority } from '../testing/certificates.ts';
+import { newPrivateKey, signerOf } from '../tls/keys.ts';
 import { Health } from './health.ts';
 import { createMetrics } from './metrics.ts';
 import { type OpsServer, startOpsServer } from './ops-server.ts';
@@ -41,6 +45,40 @@ it('serves TLS and plain HTTP on one port to loopback, without credentials', asy
     expect((await text(socket)).match(/HTTP\/1.1 \d+/g)).toEqual(['HTTP/1.1 200', 'HTTP/1.1 200']);
   }
 });
+
+/** Go accepts such a certificate. Its signature is wrong too, which a handshake does not notice. */
+function pairWithEmptyKeyUsage() {
+  const key = newPrivateKey();
+  const signer = signerOf(key);
+  const template = {
+    serialNumber: Buffer.alloc(16, 1),
+    subject: { commonName: 'odd', organizations: [] },
+    publicKey: signer.publicKey,
+    usages: ['digital signature'],
+    names: {},
+    notBeforeMs: 0,
+    notAfterMs: 0,
+  };
+  const { raw } = new X509Certificate(createCertificate(template, signer));
+  raw.write('040403020700', raw.indexOf('040403020780', 'hex'), 'hex');
+  return { key, cert: encodePem('CERTIFICATE', raw) };
+}
+
+it.each(['client', 'server'])(
+  "keeps a connection although OpenSSL finds the %s's certificate invalid",
+  async (side) => {
+    const ordinary = await (await testAuthority()).issue('daemon');
+    const odd = pairWithEmptyKeyUsage();
+    const tls = { ...(side === 'server' ? odd : ordinary), requestsCertificates: true };
+    const server = await startOpsServer({ host: '127.0.0.1', port: 0, health: new Health(), metrics: undefined, tls });
+    onTestFinished(() => server.close());
+    const client = new TlsClient({ ...(side === 'client' ? odd : ordinary), insecureSkipTlsVerify: true });
+    const socket = client.connect({ host: '127.0.0.1', port: server.address.port });
+    // The server has then ended its handshake without a request to read.
+    socket.once('session', () => socket.write('GET /livez HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n'));
+    expect(await text(socket)).toMatch(/^HTTP\/1.1 200/);
+  },
+);
 
 describe('startOpsServer', () => {
   let server: OpsServer;

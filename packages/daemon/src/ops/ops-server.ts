@@ -5,6 +5,7 @@ import { formatHostPort, messageOf } from '@wherry/formats';
 import { refusePlainHttp } from '../tls/alert.ts';
 import { type OwnCertificate, serverOptions } from '../tls/options.ts';
 import type { TlsPolicy } from '../tls/policy.ts';
+import { readPeerCertificates } from '../tls/verify-peer.ts';
 import type { Health } from './health.ts';
 import { closerOf, listenHost, listenOn } from './listen.ts';
 import type { Metrics } from './metrics.ts';
@@ -78,6 +79,7 @@ function tlsServer(tls: NonNullable<OpsServerOptions['tls']>, listener: RequestL
     { ...optionsOf(tls), ...(tls.requestsCertificates && { requestCert: true }) },
     listener,
   );
+  server.prependListener('secureConnection', readPeerCertificates);
   server.prependListener('tlsClientError', refusePlainHttp);
   tls.follow?.((pair) => server.setSecureContext(optionsOf(pair)));
   return server;

@@ -1,4 +1,5 @@
 // Gets a peer's certificates from Node, which does not give them as they were sent, and verifies them as Go does.
+import type { Socket } from 'node:net';
 import type { DetailedPeerCertificate, TLSSocket } from 'node:tls';
 import * as tls from 'node:tls';
 import {
@@ -80,10 +81,7 @@ export function verifyPeer(
   host: string | undefined,
   nowMs: number,
 ): readonly Certificate[] | undefined {
-  const connection = getOrInsert(connections, socket, () => {
-    const [leaf, ...intermediates] = linkedChain(socket);
-    return { leaf, intermediates, isComplete: false };
-  });
+  const connection = connectionOf(socket);
   if (connection.leaf === undefined) return undefined;
   const leaf = parseCertificate(connection.leaf);
   const key = connection.leaf.toString('latin1');
@@ -112,6 +110,22 @@ export function verifyPeer(
   } finally {
     connection.isComplete = true;
   }
+}
+
+/**
+ * A listener of `secureConnection`, for a server that verifies a client only at its requests. OpenSSL leaves an error
+ * behind for a certificate that it finds invalid, and Node ends the connection with that error at the next read.
+ * Reading the certificate clears it.
+ */
+export function readPeerCertificates(socket: Socket): void {
+  if (socket instanceof tls.TLSSocket) connectionOf(socket);
+}
+
+function connectionOf(socket: TLSSocket): Connection {
+  return getOrInsert(connections, socket, () => {
+    const [leaf, ...intermediates] = linkedChain(socket);
+    return { leaf, intermediates, isComplete: false };
+  });
 }
 
 /** The earliest end in a chain. */

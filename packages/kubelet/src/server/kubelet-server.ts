@@ -14,6 +14,7 @@ import {
   listenHost,
   listenOn,
   openExtraListeners,
+  readPeerCertificates,
   serverOptions,
   type TlsPolicy,
 } from '@wherry/daemon';
@@ -92,6 +93,7 @@ export class KubeletServer {
         this.#answer(request, response).catch((error: unknown) => this.#fail(response, error));
       },
     );
+    this.#server.prependListener('secureConnection', readPeerCertificates);
     this.#close = closerOf(this.#server);
     if (options.certificates !== undefined) this.#selectCertificateByAddress(options.certificates);
     this.#tunnels.on('headers', (headers) => {

@@ -4,7 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { type Authorities, callerOf } from '@wherry/client';
-import { closerOf, listenOn, serverOptions } from '@wherry/daemon';
+import { closerOf, listenOn, readPeerCertificates, serverOptions } from '@wherry/daemon';
 import { HEADER_BYTES_MAX } from '@wherry/formats';
 import { respond, type Serving } from './routes.ts';
 
@@ -31,6 +31,7 @@ export class MetricsServer {
         void this.#answer(request, response);
       },
     );
+    this.#server.prependListener('secureConnection', readPeerCertificates);
     this.close = closerOf(this.#server);
   }
 
