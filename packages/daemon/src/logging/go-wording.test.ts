@@ -1,5 +1,5 @@
-import { goErrorText } from '@wherry/daemon';
 import { expect, it } from 'vitest';
+import { goErrorText } from './go-wording.ts';
 
 it.each([
   [{ code: 'ECONNREFUSED', address: '10.0.0.1', port: 443 }, 'dial tcp 10.0.0.1:443: connect: connection refused'],
