@@ -86,7 +86,10 @@ async function spawnDockerd(context: Context, facts: HostFacts): Promise<Process
  */
 export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<readonly string[]> {
   if (missingCapabilities.length === 0) return [];
-  await writeAtomically(WRAPPER, runtimeWrapper(missingCapabilities), 0o755);
+  const wrapper = runtimeWrapper(missingCapabilities);
+  // Writers in different PID namespaces would remove each other's temporary files.
+  const isCurrent = existsSync(WRAPPER) && (await readFile(WRAPPER, 'utf8')) === wrapper;
+  if (!isCurrent) await writeAtomically(WRAPPER, wrapper, 0o755);
   return [`--add-runtime=${RUNTIME_NAME}=${WRAPPER}`, `--default-runtime=${RUNTIME_NAME}`];
 }
 
