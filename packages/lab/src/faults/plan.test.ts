@@ -75,6 +75,7 @@ test.each([
   [{ kind: 'clock', targets: ['store-1'] }, 'needs --skew or --rate'],
   [{ kind: 'pause', targets: ['store-3'] }, '"store-3" does not run'],
   [{ kind: 'pause', targets: ['store-9'] }, 'There is no "store-9" in this cluster: it has store-1, '],
+  [{ kind: 'pause', targets: ['proxy-leader'] }, 'no proxy says that it leads'],
   [{ kind: 'unplug', targets: ['store-1'] }, '"store-1" is not a node'],
   [{ kind: 'cut', targets: ['store-1', 'store-1'] }, '"store-1" has no daemon other than "store-1"'],
   [{ kind: 'cut', targets: ['scheduler', 'store'] }, 'have no connection'],

@@ -44,6 +44,9 @@ function matchTarget(members: readonly Member[], name: string): readonly Member[
     return [member.name, member.kind, member.node, member.machine].includes(name);
   });
   if (found.length > 0) return role?.[2] === 'follower' ? found.slice(0, 1) : found;
+  if (role?.[2] === 'leader' && members.some(({ kind }) => kind === role[1])) {
+    throw new Error(`There is no "${name}" at the moment: no ${role[1]} says that it leads`);
+  }
   const names = members.map((member) => member.name).join(', ');
   throw new Error(`There is no "${name}" in this cluster: it has ${names === '' ? 'no daemons' : names}`);
 }

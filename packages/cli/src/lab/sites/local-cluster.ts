@@ -1,6 +1,8 @@
 import { isLimit, isLimitStep, killsEngine, type Member, planFault, rejectSecondLimit, targetedPod } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
+import { isLeader } from '../../daemons/health.ts';
 import { limitsOf } from '../../daemons/limits.ts';
+import { findDaemon } from '../../daemons/records.ts';
 import { killEngine, requireOwnEngine, restartEngine } from '../../engine/crash.ts';
 import { dockerHost } from '../../engine/provider.ts';
 import { runNft } from '../../nodes/nft.ts';
@@ -12,6 +14,7 @@ import { labCluster } from './lab-cluster.ts';
 import { beginLimit, endLimit, requireCgroups, withCgroup } from './limit-faults.ts';
 import { checkOfficialFault } from './official-faults.ts';
 import { breakPod, planOnPod, restorePod } from './pod-faults.ts';
+import { withLeadersFor } from './roles.ts';
 import type { FaultSite } from './site.ts';
 import { asUserError } from './user-error.ts';
 
@@ -20,6 +23,10 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
   // Faults are undone after Ctrl-C too, and no step must stop halfway.
   const context = { ...caller, signal: new AbortController().signal };
   const cluster = labCluster(context, layout);
+  const leads = async (name: string): Promise<boolean> => {
+    const daemon = findDaemon(layout, name);
+    return daemon !== undefined && (await isLeader(daemon.record.spec.probe));
+  };
   return {
     name: layout.name,
     folder: layout.folder,
@@ -43,7 +50,7 @@ export function ownSite(caller: Context, layout: ClusterLayout): FaultSite {
       if (killsEngine(request)) requireOwnEngine(context);
       // containerd has no fault hooks, and no connections to other daemons that could be cut.
       const isFromOutside = request.kind === 'kill' || request.kind === 'pause' || isLimit(request.kind);
-      const members = (await cluster.members())
+      const members = (await withLeadersFor(request.targets, await cluster.members(), leads))
         .filter(({ kind }) => isFromOutside || kind !== 'containerd')
         .map((member) => ({ ...member, unbreakablePeers: unbreakablePeers(member, config?.runtime) }));
       const steps = asUserError(() => planFault(request, members, dockerHost(context).replace('unix://', ''), id));
