@@ -302,6 +302,12 @@ const full: Queue = [
     packages: nodes,
   },
   {
+    name: 'lab/floods',
+    formerName: 'lab-real-facts',
+    what: 'the experiments that flood a real API server; they need all cores',
+    packages: nodes,
+  },
+  {
     name: 'lab/challenges',
     formerName: 'challenges',
     what: "each challenge's check fails, and passes after its solution",
