@@ -43,8 +43,10 @@ export function startCronJobs(context: ControllerContext): void {
     ({ key }) => [key],
     (_, { object, previous }) => delayAfterChangeMs(object, previous, context.clock.now()),
   );
-  controller.watch(jobs, ({ object }) => [
+  controller.watch(jobs, ({ kind, key, object }) => [
     controllerKey(object, 'CronJob'),
+    // Another owner's Job may have had the name of a run that is due. Upstream retries such a run with a back-off.
+    kind === 'deleted' ? /^(.+)-\d+$/.exec(key)?.[1] : undefined,
     ...cronJobs.byIndex(BY_ACTIVE_JOB, object.metadata.uid).map(objectKey),
   ]);
   controller.run(options.concurrent.cronJob, [cronJobs, jobs], reconciler);
