@@ -251,6 +251,9 @@ const resizes: Cases = {
   ]),
 };
 
+/** Without a time the condition is stale at once, and the disruption controller's reset races with the next step. */
+const disrupted = setCondition('DisruptionTarget', 'True', '2100-01-01T00:00:00Z');
+
 const ends: Cases = {
   'change-grace-twice': pod(ignoring, {}, { terminationGracePeriodSeconds: 3000 }, [
     ready,
@@ -290,7 +293,7 @@ const ends: Cases = {
   ]),
   'change-deadline-of-ended': pod('true', {}, {}, [ended, quiet, deadline]),
   'change-ready-by-another': pod(serve, {}, {}, [ready, up, setCondition('Ready', 'False'), ready]),
-  'change-disruption-then-delete': pod(serve, {}, {}, [ready, up, setCondition('DisruptionTarget', 'True'), deleted]),
+  'change-disruption-then-delete': pod(serve, {}, {}, [ready, up, disrupted, deleted]),
 };
 
 // Without the volume, whose mount upstream may still be backing off from when the ConfigMap is back.

@@ -116,7 +116,7 @@ export const debug = (name: string, script: string, fields: Fields = {}): Step =
   patch: { spec: { ephemeralContainers: [container(name, script, fields)] } },
   subresource: 'ephemeralcontainers',
 });
-export const setCondition = (type: string, status: string): Step => ({
-  patch: { status: { conditions: [{ type, status }] } },
+export const setCondition = (type: string, status: string, lastTransitionTime?: string): Step => ({
+  patch: { status: { conditions: [{ type, status, lastTransitionTime }] } },
   subresource: 'status',
 });
