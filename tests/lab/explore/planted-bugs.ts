@@ -117,7 +117,7 @@ export const plantedBugs = [
   {
     name: 'a pod is removed before its containers have stopped',
     file: 'kubelet/src/pods/status-manager.ts',
-    from: '!entry.finished || this.#current(uid)',
+    from: '!finished || this.#current(uid)',
     to: 'this.#current(uid)',
   },
   {
