@@ -129,7 +129,7 @@ const plays: readonly { name: string; shortcuts: readonly [string, string][]; re
     name: 'after-the-outage',
     shortcuts: [
       ['wherry daemon start store-2; wherry get nodes', 'one more machine'],
-      ['wherry daemon start store-3', 'one more machine'],
+      ['! wherry daemon start store-3', 'one more machine'],
     ],
     repair: 'wherry lab challenge solution --apply',
   },
