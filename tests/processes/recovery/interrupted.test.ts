@@ -7,6 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { someOf } from '../../harness/some-of.ts';
 import { createSecret, encryptedCluster, secretNames } from './encrypted-cluster.ts';
 
+const RUNS_MAX = 300;
+
 const cluster = encryptedCluster('interrupted', 17_810, ['--stores=3']);
 const [log, backup] = ['faults.log', 'backup.db'].map((name) => join(cluster.home, name));
 
@@ -27,6 +29,7 @@ describe.each(someOf(['SIGKILL', 'ENOSPC'], 1))('with %s at each write', (kind) 
       if (code === 0) return writes.join('\n');
       // The command failed because of a new fault, and not because of the last one.
       expect(writes.length, context).toBeGreaterThanOrEqual(runs);
+      expect(runs, `a name that differs in each run counts as a new write; ${context}`).toBeLessThan(RUNS_MAX);
       if (kind === 'ENOSPC') expect(stderr, context).toContain('no space left');
       else expect(code, context).toBeNull();
       await check();

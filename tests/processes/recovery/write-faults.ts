@@ -18,8 +18,8 @@ let hasStruck = false;
 
 function before(action, path) {
   if (hasStruck || !String(path).startsWith(`${folder}/`)) return;
-  // Without what differs from run to run: times, PIDs and the hashes of keys.
-  const name = `${action} ${relative(folder, String(path)).replace(/[.-]\d+(-\d+\.tmp|\.stale)$|\d{10,}(-[0-9a-f]{8})?/g, '#')}`;
+  // Without what differs from run to run: times, PIDs, the hashes of keys and the names of a store's locks.
+  const name = `${action} ${relative(folder, String(path)).replace(/[.-]\d+(-\d+\.tmp|\.stale)$|(?<=\/lock)-\d+-[0-9a-f]+$|\d{10,}(-[0-9a-f]{8})?/g, '#')}`;
   counts.set(name, (counts.get(name) ?? 0) + 1);
   const line = isSampled(name) ? name.replace(IN_LOOP, '*') : `${name} ${counts.get(name)}`;
   if (fs.readFileSync(log, 'utf8').split('\n').includes(line)) return;
