@@ -1,4 +1,4 @@
-import { resources } from '@wherry/api';
+import { internalError, resources } from '@wherry/api';
 import { afterEach, expect, it } from 'vitest';
 import { job } from '../../testing/objects.ts';
 import { World } from '../../testing/world.ts';
@@ -19,4 +19,16 @@ it('ignores a Job with a different managedBy, and its pods', async () => {
   await world.run(1_000);
   expect(world.api.list(resources.pods).map((one) => one.metadata?.finalizers)).toEqual([[TRACKING_FINALIZER]]);
   expect(world.api.list(resources.jobs)[0]?.status).toEqual(status);
+});
+
+it('waits a second after a failed creation, although it has written the status', async () => {
+  world = new World('job-controller');
+  let attempts = 0;
+  world.api.fail = (call) => (call.startsWith('POST pods') && ++attempts === 1 ? internalError('broken') : undefined);
+  const spec = { parallelism: 1, completions: 1, template: { spec: { restartPolicy: 'Never', containers: [] } } };
+  await world.client.create(resources.jobs, { metadata: { name: 'j', namespace: 'ns' }, spec });
+  await world.run(900, 100);
+  expect(attempts).toBe(1);
+  await world.run(500, 100);
+  expect(attempts).toBe(2);
 });

@@ -31,6 +31,11 @@ import { isTracked } from './tracking.ts';
 
 /** Back-off after a failed reconcile, as upstream. */
 const BACKOFF = { baseMs: 1_000, maxMs: 60_000, retryRate: undefined };
+/**
+ * Upstream's SyncJobBatchPeriod. Here it applies only after a failed creation: the pod may exist nevertheless, and the
+ * Job's own status must not cause another attempt before the cache could show it.
+ */
+const STATUS_DELAY_MS = 1_000;
 /** The value of spec.managedBy for this controller. */
 const MANAGED_BY = 'kubernetes.io/job-controller';
 
@@ -42,7 +47,14 @@ export function startJobs(context: ControllerContext): void {
   const controller = new Controller(context, 'job-controller', BACKOFF);
   const recorder = context.recorder('job-controller');
   const metrics = jobMetrics(context);
-  controller.watchPrimary(jobs);
+  /** The keys whose latest reconcile could not create a pod. */
+  const failedToCreate = new Set<string>();
+  controller.watch(
+    jobs,
+    ({ key }) => [key],
+    (key, { object, previous }) =>
+      failedToCreate.has(key) && object.metadata.generation === previous?.metadata.generation ? STATUS_DELAY_MS : 0,
+  );
   controller.watch(caches.pods, (change) => {
     const keys = ownerKeys(change, 'Job', jobs, (job) => job.spec?.selector);
     const { metadata } = change.object;
@@ -58,19 +70,24 @@ export function startJobs(context: ControllerContext): void {
     }),
   );
   controller.run(options.concurrent.job, [jobs, caches.pods], async (key, sync) => {
+    failedToCreate.delete(key);
     const job = jobs.get(key);
     const live = job !== undefined && !isFinished(job);
     const isManaged = (job?.spec?.managedBy ?? MANAGED_BY) === MANAGED_BY;
     await releaseOrphans(sync, live || !isManaged ? job : undefined);
     if (!hasSpec<Job>(job) || !live || !isManaged) return undefined;
-    return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job), metrics);
+    return reconcile(new Workload<Job>(sync, recorder, resources.jobs, job), metrics, () => failedToCreate.add(key));
   });
 }
 
 const awaitsCount = (pod: Stored<Pod> | undefined): boolean =>
   pod !== undefined && isPodTerminal(pod) && isTracked(pod);
 
-async function reconcile(workload: Workload<Job>, metrics: JobMetrics): Promise<Outcome | undefined> {
+async function reconcile(
+  workload: Workload<Job>,
+  metrics: JobMetrics,
+  onFailedCreate: () => void,
+): Promise<Outcome | undefined> {
   const { sync, object: job, owner } = workload;
   const { caches, clock } = sync.context;
   const { completionMode, selector } = job.spec;
@@ -90,7 +107,7 @@ async function reconcile(workload: Workload<Job>, metrics: JobMetrics): Promise<
   const plan = planJob({ job, owner, pods: claimed.owned, nowMs, now: rfc3339(nowMs) });
   let result = 'error';
   try {
-    await act(workload, plan, metrics);
+    await act(workload, plan, metrics, onFailedCreate);
     result = 'success';
   } finally {
     sync.logPlan([job, ...claimed.owned], plan.why);
@@ -99,13 +116,19 @@ async function reconcile(workload: Workload<Job>, metrics: JobMetrics): Promise<
   return { requeueAfterMs: plan.requeueAfterMs };
 }
 
-async function act(workload: Workload<Job>, plan: JobPlan, metrics: JobMetrics): Promise<void> {
+async function act(
+  workload: Workload<Job>,
+  plan: JobPlan,
+  metrics: JobMetrics,
+  onFailedCreate: () => void,
+): Promise<void> {
   await forEachConcurrently(plan.deleteCounted, (pod) => podControl.delete(workload, pod));
   await forEachConcurrently(plan.deleteUncounted, async (pod) => {
     await removeFinalizer(workload.sync, pod);
     await podControl.delete(workload, pod);
   });
   const created = await podControl.createAll(workload, plan.create);
+  if (created.succeeded < created.attempted) onFailedCreate();
   const { status } = plan;
   const job = workload.object;
   const planned = status === undefined ? job : { ...job, status };
