@@ -14,6 +14,7 @@ import {
 } from '@wherry/api';
 import type { Outcome } from '@wherry/client';
 import { messageOf, pick, rfc3339 } from '@wherry/formats';
+import { PatchedReplicaSets } from '../../clients/patched-replica-sets.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
 import { adoptionPatch, type Claim, claim, releasePatch } from '../../pods/ownership.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
@@ -24,7 +25,6 @@ import { controllerKey, ownerKeys } from '../../runtime/owner-keys.ts';
 import { actionKey, type Sync } from '../../runtime/sync.ts';
 import { REVISION } from './annotations.ts';
 import type { DeploymentAction } from './draft.ts';
-import { PatchedReplicaSets } from './patched-replica-sets.ts';
 import { type DeploymentPlan, planDeployment } from './plan.ts';
 import { sameTemplate } from './replica-sets.ts';
 import { planRollback } from './rollback.ts';

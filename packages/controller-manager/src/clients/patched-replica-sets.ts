@@ -1,6 +1,11 @@
 import { objectKey, type ReplicaSet, resources } from '@wherry/api';
-import type { Sync } from '../../runtime/sync.ts';
-import type { DeploymentAction } from './draft.ts';
+import type { Sync } from '../runtime/sync.ts';
+
+/** A write of a Deployment's plan. */
+interface Action {
+  readonly kind: 'create' | 'update' | 'delete';
+  readonly replicaSet: ReplicaSet;
+}
 
 /**
  * Remembers the cached ReplicaSets for which a patch was sent. If a later plan reads the same version, the patch has
@@ -17,11 +22,7 @@ export class PatchedReplicaSets {
   }
 
   /** Asks the API server about each doubtful patch. If one has taken effect, the key waits until the cache shows it. */
-  async isCacheBehind(
-    sync: Sync,
-    cached: readonly ReplicaSet[],
-    [first]: readonly DeploymentAction[],
-  ): Promise<boolean> {
+  async isCacheBehind(sync: Sync, cached: readonly ReplicaSet[], [first]: readonly Action[]): Promise<boolean> {
     if (first === undefined) return false;
     // Another patch of the same version conflicts by itself, and that ends the plan.
     const doubtful = cached.filter((replicaSet) => this.#versions.has(replicaSet) && !patches(first, replicaSet));
@@ -37,6 +38,6 @@ export class PatchedReplicaSets {
   }
 }
 
-function patches(action: DeploymentAction, replicaSet: ReplicaSet): boolean {
+function patches(action: Action, replicaSet: ReplicaSet): boolean {
   return action.kind === 'update' && objectKey(action.replicaSet) === objectKey(replicaSet);
 }
