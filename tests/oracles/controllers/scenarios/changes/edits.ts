@@ -53,8 +53,13 @@ export const apart = (changes: readonly Change[], ...names: string[]): Change[] 
 export const stranger = object('ConfigMap', 'stranger');
 const absent = { apiVersion: 'v1', kind: 'ConfigMap', name: 'absent', uid: '00000000-0000-0000-0000-000000000000' };
 
-/** Without an owner, with another controller, and with an owner that does not exist. */
-export const reowned = (target: string) =>
+/**
+ * Without an owner, with another controller, and with an owner that does not exist.
+ * @param isAdoptable makes that owner the controller, since an adoption would race with the garbage collector
+ */
+export const reowned = (target: string, { isAdoptable = false } = {}) =>
   fields(target, {
-    metadata: each({ ownerReferences: null }, ownedBy('ConfigMap', 'stranger'), { ownerReferences: [absent] }),
+    metadata: each({ ownerReferences: null }, ownedBy('ConfigMap', 'stranger'), {
+      ownerReferences: [isAdoptable ? { ...absent, controller: true } : absent],
+    }),
   });

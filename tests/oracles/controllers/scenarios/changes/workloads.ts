@@ -26,7 +26,7 @@ const templates = each(
 /** Of a pod that a controller made. */
 const podChanges = (target: string) => [
   ...labels(target, { app: each(null, 'other'), extra: 'a' }),
-  ...reowned(target),
+  ...reowned(target, { isAdoptable: true }),
   ...states(target, 'unready', 'exit-0', 'exit-1'),
   ...deleted(target, 'Held'),
 ];
