@@ -3,6 +3,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findSystemProgram, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
+import { readIfExists } from '@wherry/pki';
 import type { Context } from '../context/context.ts';
 import { waitForExit } from '../daemons/stop.ts';
 import { waitWhileProgressing } from '../daemons/wait-for-progress.ts';
@@ -88,7 +89,7 @@ export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<
   if (missingCapabilities.length === 0) return [];
   const wrapper = runtimeWrapper(missingCapabilities);
   // Writers in different PID namespaces would remove each other's temporary files.
-  const isCurrent = existsSync(WRAPPER) && (await readFile(WRAPPER, 'utf8')) === wrapper;
+  const isCurrent = (await readIfExists(WRAPPER)) === wrapper;
   if (!isCurrent) await writeAtomically(WRAPPER, wrapper, 0o755);
   return [`--add-runtime=${RUNTIME_NAME}=${WRAPPER}`, `--default-runtime=${RUNTIME_NAME}`];
 }
