@@ -118,7 +118,12 @@ export function verifyPeer(
  * Reading the certificate clears it.
  */
 export function readPeerCertificates(socket: Socket): void {
-  if (socket instanceof tls.TLSSocket) connectionOf(socket);
+  if (!(socket instanceof tls.TLSSocket)) return;
+  try {
+    connectionOf(socket);
+  } catch {
+    // Here the error would end the process. `verifyPeer` reads again, and reports it for the request.
+  }
 }
 
 function connectionOf(socket: TLSSocket): Connection {
