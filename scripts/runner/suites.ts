@@ -298,7 +298,7 @@ const full: Queue = [
   {
     name: 'lab/unsimulated-facts',
     formerName: 'lab-real-facts',
-    what: 'the same for every experiment that cannot be simulated',
+    what: 'the same for the experiments that cannot be simulated, without the floods',
     packages: nodes,
   },
   {
