@@ -93,7 +93,7 @@ const expression = fc.letrec<{ part: string }>((tie) => ({
     fc
       .tuple(
         fc.constantFrom(
-          ...'A+B A==B A<B A/B A%B A&&B A[B] [A,B] {A:B} A?B:A dyn(A) int(A) A.?a A.size() A.map(x,B) A.all(x,B) A.matches(B) A.findAll(B) A.replace(B,B) A.split(B) A.join(B) A.format([B]) A.indexOf(B) A.slice(B,B) A.flatten() A.sort() A.distinct() quantity(A) duration(A)'.split(
+          ...'A+B A==B A<B A/B A%B A&&B A[B] [A,B] {A:B} A?B:A dyn(A) int(A) A.?a A.size() A.map(x,B) A.all(x,B) A.matches(B) A.findAll(B) A.replace(B,B) A.split(B) A.join(B) A.format([B]) A.indexOf(B) A.slice(B,B) A.flatten() A.sort() A.distinct() A.sum() A.orValue(B) A-B quantity(A) duration(A)'.split(
             ' ',
           ),
         ),

@@ -70,7 +70,8 @@ function checkStringArgument({ name, target, arguments: args }: Call): readonly 
   const rule = ownValue(STRING_ARGUMENTS, name);
   if (rule === undefined) return [];
   const text = args[target === undefined ? rule.at : rule.at - 1];
-  if (text?.kind !== 'literal' || typeof text.value !== 'string' || rule.isValid(text.value)) return [];
+  if (text?.kind !== 'literal') return [];
+  if (typeof text.value === 'string' ? rule.isValid(text.value) : text.value !== null) return [];
   return [{ message: `invalid ${name} argument`, offset: text.offset }];
 }
 

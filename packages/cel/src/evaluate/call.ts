@@ -3,8 +3,8 @@ import { callCostFor } from '../cost/actual.ts';
 import { resultSurcharge, surchargeFor } from '../cost/surcharge.ts';
 import type { Overload } from '../functions/declaration.ts';
 import type { Call } from '../syntax/expression.ts';
-import { isDynamic, parametersOf, type Type } from '../types/type.ts';
-import { Failure, isOfType, ListValue, MapValue, NO_OVERLOAD, Optional, Uint, type Value } from '../values/value.ts';
+import { Failure, ListValue, MapValue, NO_OVERLOAD, Optional, Uint, type Value } from '../values/value.ts';
+import { dispatch } from './dispatch.ts';
 import type { Step } from './frame.ts';
 import { fieldOf, type Planner, selectOptional } from './plan.ts';
 
@@ -35,14 +35,21 @@ export function planCall(planner: Planner, call: Call): Step {
       return indexed(first, second, optionalIndexValue);
     case '_?._':
       return indexed(first, second, selectOptional);
+    case 'or':
+    case 'orValue':
+      return (frame) => {
+        const optional = first(frame);
+        if (!(optional instanceof Optional)) return optional;
+        if (optional.value === undefined) return second(frame);
+        return call.name === 'or' ? optional : optional.value;
+      };
     default: {
-      const types = args.map((argument) => planner.checked.types.get(argument) as Type);
       const isLiteral = args.map(({ kind }) => kind === 'literal');
       return invoke(
         resolved?.overloads[0]?.name ?? call.name,
         steps,
         isLiteral,
-        dispatch(resolved?.overloads ?? [], types),
+        dispatch(resolved?.overloads ?? [], isLiteral),
       );
     }
   }
@@ -114,18 +121,3 @@ function invoke(name: string, steps: readonly Step[], isLiteral: readonly boolea
     return result;
   };
 }
-
-/** Selects the overload at runtime, unless the checker found exactly one and all argument types are concrete. */
-function dispatch(overloads: readonly Overload[], types: readonly Type[]): Overload['call'] {
-  const [only] = overloads;
-  if (only !== undefined && overloads.length === 1 && types.every(isConcrete)) return only.call;
-  return (...args) => {
-    for (const overload of overloads) {
-      if (overload.parameters.every((type, position) => isOfType(args[position] as Value, type)))
-        return overload.call(...args);
-    }
-    return NO_OVERLOAD;
-  };
-}
-
-const isConcrete = (type: Type): boolean => !isDynamic(type) && parametersOf(type).every(isConcrete);

@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apiserver/pkg/cel/library/lists.go; cel-go, ext/lists.go, ext/sets.go.
 
 import { compare, equal } from '../values/equality.ts';
-import { ArrayList, Duration, Failure, ListValue, NO_OVERLOAD, Uint, type Value } from '../values/value.ts';
+import { ArrayList, Duration, Failure, ListValue, NO_OVERLOAD, typeNameOf, Uint, type Value } from '../values/value.ts';
 import { ValueSet } from '../values/value-set.ts';
 import { operators } from './arithmetic.ts';
 import { declare, type Overload } from './declaration.ts';
@@ -35,6 +35,7 @@ function sum(type: string, zero: Value): (list: ListValue) => Value {
   return (list) => {
     let total = zero;
     for (const value of list) {
+      if (typeNameOf(value) !== typeNameOf(zero)) return NO_OVERLOAD;
       total = plus(total, value);
       if (total instanceof Failure) return total;
     }

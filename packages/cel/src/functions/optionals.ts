@@ -24,9 +24,6 @@ export const optionalFunctions: readonly Overload[] = declare({
   '(optional(A)).hasValue(): bool': ({ value }: Optional) => value !== undefined,
   '(optional(A)).value(): A': ({ value }: Optional) =>
     value === undefined ? new Failure('optional.none() dereference') : value,
-  '(optional(A)).or(optional(A)): optional(A)': (one: Optional, other: Optional) =>
-    one.value === undefined ? other : one,
-  '(optional(A)).orValue(A): A': ({ value }: Optional, other: Value) => (value === undefined ? other : value),
   'optional.unwrap(list(optional(A))): list(A)': unwrap,
   '(list(optional(A))).unwrapOpt(): list(A)': unwrap,
   '(list(A)).first(): optional(A)': (list: ListValue) => wrap(list.size === 0 ? undefined : list.at(0)),
@@ -43,6 +40,8 @@ export const checkerOnlyOverloads: readonly Overload[] = declare({
   '_[?_](optional(list(V)), int): optional(V)': () => null,
   '_[?_](map(K, V), K): optional(V)': () => null,
   '_[?_](optional(map(K, V)), K): optional(V)': () => null,
+  '(optional(A)).or(optional(A)): optional(A)': () => null,
+  '(optional(A)).orValue(A): A': () => null,
   '_&&_(bool, bool): bool': () => null,
   '_||_(bool, bool): bool': () => null,
   '_?_:_(bool, A, A): A': () => null,
