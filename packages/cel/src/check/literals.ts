@@ -71,7 +71,8 @@ function checkStringArgument({ name, target, arguments: args }: Call): readonly 
   if (rule === undefined) return [];
   const text = args[target === undefined ? rule.at : rule.at - 1];
   if (text?.kind !== 'literal') return [];
-  if (typeof text.value === 'string' ? rule.isValid(text.value) : text.value !== null) return [];
+  const isMalformed = typeof text.value === 'string' && !rule.isValid(text.value);
+  if (text.value !== null && !isMalformed) return [];
   return [{ message: `invalid ${name} argument`, offset: text.offset }];
 }
 
