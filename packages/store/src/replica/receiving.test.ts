@@ -1,6 +1,6 @@
 import { seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { put } from '../mvcc/txn.ts';
@@ -20,15 +20,19 @@ const message = { kind: 'installSnapshot', from: 2 as NodeId, to: memberId, term
 let disk: SimulatedDisk;
 let files: SimulatedSlabFiles;
 let broken: NodeJS.ErrnoException | undefined;
+let nextSync: Promise<void> | undefined;
 let events: PeerEvents | undefined;
 let failures: unknown[];
 let replica: Replica;
 
-beforeEach(async () => {
+async function startMember(options = {}) {
   broken = undefined;
   failures = [];
   const delay = async () => {
     if (broken !== undefined) throw broken;
+    const sync = nextSync;
+    nextSync = undefined;
+    await sync;
   };
   disk = new SimulatedDisk({ random: () => 0, delay });
   files = new SimulatedSlabFiles();
@@ -38,11 +42,12 @@ beforeEach(async () => {
   const peers = { ...noPeers, start };
   const onFatal = (error: unknown) => failures.push(error);
   replica = await startReplica(
-    { ...replicaDefaults, clusterId: 1, memberId, voters },
+    { ...replicaDefaults, clusterId: 1, memberId, voters, ...options },
     { disk, files, clock: stallFreeClock, peers, random: seededRandom(1), logger: silentLogger, onFatal },
   );
-});
+}
 
+beforeEach(() => startMember());
 afterEach(() => replica.close());
 
 async function* chunks(asked: () => void = () => undefined): AsyncIterable<Buffer> {
@@ -101,4 +106,19 @@ it('a disk failure while a snapshot arrives stops the member', async () => {
   broken = Object.assign(new Error('EIO: i/o error, fsync'), { code: 'EIO' });
   await expect(events?.snapshot(message, chunks())).rejects.toThrow('EIO');
   expect(failures).toEqual([broken]);
+});
+
+it('a member that waits for its disk installs a snapshot that is complete during a write to the WAL', async () => {
+  await replica.close();
+  await startMember({ waitsForDisk: true });
+  const walSync = Promise.withResolvers<void>();
+  nextSync = walSync.promise;
+  // The member must store the new term.
+  events?.message({ kind: 'heartbeat', from: message.from, to: memberId, term: message.term, commit: 0, round: 0 });
+  await vi.waitUntil(() => nextSync === undefined);
+  await events?.snapshot(message, chunks());
+  walSync.resolve();
+  await vi.waitUntil(() => replica.applied === snapshot.index || failures.length > 0);
+  expect(failures).toEqual([]);
+  expect(replica.mvcc.revision).toBe(21);
 });

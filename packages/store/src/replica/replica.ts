@@ -110,7 +110,7 @@ export class Replica {
       stop: this.#stop.signal,
       guard: (work) => this.#guard(work),
       startReadBatch: () => this.#reads.startBatch(),
-      isHeldUp: () => options.waitsForDisk && this.#writer.isWriting,
+      isHeldUp: () => options.waitsForDisk && this.#writer.isWriting && !this.#snapshotTransfers.hasReceived,
       handleOutput: (output) => this.#handleOutput(output),
       afterOutputs: () => this.#afterOutputs(),
     });

@@ -27,6 +27,11 @@ export class SnapshotTransfers {
     this.#parts = parts;
   }
 
+  /** Whether the core is deciding on a received snapshot. Its output must be taken at once, or the state is discarded. */
+  get hasReceived(): boolean {
+    return this.#received !== undefined;
+  }
+
   /** Starts taking a snapshot. Entries before `keepFrom` are dropped afterwards. */
   take(state: State, meta: SnapshotMeta, keepFrom: LogIndex): void {
     const { snapshots, stop, step, fatal, full } = this.#parts;
