@@ -145,7 +145,7 @@ describe('the framed protocol', () => {
     stranger.write(frame(5, 99, Buffer.alloc(0)));
     stranger.write(frame(5 + REQUEST_BYTES_MAX + 1, 2, Buffer.alloc(REQUEST_BYTES_MAX + 1)));
     stranger.write(frame(5, 10, Buffer.alloc(0)));
-    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', '0.4.0'])
+    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', '0.5.0'])
       await expect.poll(() => Buffer.concat(heard).toString('latin1')).toContain(answer);
     expect(member.replica?.mvcc.revision).toBe(1);
   });
