@@ -26,6 +26,7 @@ export interface ReplicaOptions extends Pick<RaftConfig, 'preVote' | 'checkQuoru
   readonly quotaBytes: number;
   /**
    * Whether Raft's output waits while the log is written, as in etcd's loop. Heartbeats then wait for a slow disk too.
+   * Only the output that follows a received snapshot does not wait.
    * @default false
    */
   readonly waitsForDisk: boolean;

@@ -1,6 +1,6 @@
 import { seededRandom, silentLogger } from '@wherry/daemon';
 import { stallFreeClock } from '@wherry/daemon/testing';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import { SnapshotSource } from '../mvcc/snapshot.ts';
 import { put } from '../mvcc/txn.ts';
@@ -20,7 +20,7 @@ const message = { kind: 'installSnapshot', from: 2 as NodeId, to: memberId, term
 let disk: SimulatedDisk;
 let files: SimulatedSlabFiles;
 let broken: NodeJS.ErrnoException | undefined;
-let nextSync: Promise<void> | undefined;
+let nextSync: (() => Promise<void>) | undefined;
 let events: PeerEvents | undefined;
 let failures: unknown[];
 let replica: Replica;
@@ -32,7 +32,7 @@ async function startMember(options = {}) {
     if (broken !== undefined) throw broken;
     const sync = nextSync;
     nextSync = undefined;
-    await sync;
+    await sync?.();
   };
   disk = new SimulatedDisk({ random: () => 0, delay });
   files = new SimulatedSlabFiles();
@@ -112,13 +112,16 @@ it('a member that waits for its disk installs a snapshot that is complete during
   await replica.close();
   await startMember({ waitsForDisk: true });
   const walSync = Promise.withResolvers<void>();
-  nextSync = walSync.promise;
+  const syncStarted = Promise.withResolvers<void>();
+  nextSync = () => {
+    syncStarted.resolve();
+    return walSync.promise;
+  };
   // The member must store the new term.
   events?.message({ kind: 'heartbeat', from: message.from, to: memberId, term: message.term, commit: 0, round: 0 });
-  await vi.waitUntil(() => nextSync === undefined);
+  await syncStarted.promise;
   await events?.snapshot(message, chunks());
   walSync.resolve();
-  await vi.waitUntil(() => replica.applied === snapshot.index || failures.length > 0);
   expect(failures).toEqual([]);
   expect(replica.mvcc.revision).toBe(21);
 });
