@@ -72,16 +72,12 @@ function timelines() {
 
 const figures = comparison.expectations.map(({ what, wanted, observedMs, observed, held }) => [
   what,
-  ...held.map((good, side) =>
-    good === null
-      ? '-'
-      : make(
-          'span',
-          { class: good ? 'good' : 'bad' },
-          `${good ? '✓' : '✗'} ${observedMs[side] === null ? observed[side] : time(observedMs[side])}`,
-        ),
-  ),
-  wanted,
+  ...held.map((good, side) => {
+    if (good === null) return '-';
+    const text = observedMs[side] === null ? observed[side] : time(observedMs[side]);
+    return wanted === '' ? text : make('span', { class: good ? 'good' : 'bad' }, `${good ? '✓' : '✗'} ${text}`);
+  }),
+  wanted || 'only measured',
 ]);
 function yesOrNo(value) {
   if (value === null) return '-';

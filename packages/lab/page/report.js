@@ -125,6 +125,8 @@ function incident() {
 
 const observed = ({ observedMs, observedText }) => (observedMs === undefined ? observedText : time(observedMs));
 
+const figure = (each) => (each.wanted === '' ? observed(each) : verdict(each.held, observed(each), observed(each)));
+
 function expectations() {
   if (run.expectations.length === 0) return [load()];
   const rows = run.expectations.map((each) =>
@@ -132,8 +134,8 @@ function expectations() {
       'tr',
       {},
       make('td', {}, each.what),
-      make('td', { class: 'figure', 'data-name': 'Here' }, verdict(each.held, observed(each), observed(each))),
-      make('td', { 'data-name': 'Expected' }, each.wanted),
+      make('td', { class: 'figure', 'data-name': 'Here' }, figure(each)),
+      make('td', { 'data-name': 'Expected' }, each.wanted || 'only measured'),
       make('td', { 'data-name': 'Upstream' }, ...upstreamFigures(each)),
     ),
   );

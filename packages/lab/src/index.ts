@@ -18,6 +18,7 @@ export { readDrill } from './drills/read-drill.ts';
 export { drillOfSeed } from './drills/seed.ts';
 export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
 export { allSteps, type Experiment, hasLimits, missingFlags } from './experiments/experiment.ts';
+export { describeValues, type GivenValues } from './experiments/parameters.ts';
 export { readExperiment } from './experiments/read-experiment.ts';
 export { BadExperiment } from './experiments/read-file.ts';
 export { experimentSchema } from './experiments/schema.ts';
@@ -67,7 +68,14 @@ export { compareRuns, describePrograms } from './report/compare.ts';
 export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';
 export { splitArguments, substituteVariables } from './run/command-line.ts';
 export { describeFault, describeStep } from './run/describe.ts';
-export { describeObserved, formatMeasured, isAsExpected, isTime, isWithinBounds } from './run/evaluate.ts';
+export {
+  describeObserved,
+  formatMeasured,
+  isAsExpected,
+  isMeasurement,
+  isTime,
+  isWithinBounds,
+} from './run/evaluate.ts';
 export { OpenRun } from './run/open-run.ts';
 export { type DoneStep, describeHits, type FaultTarget, injectAgain, perform, undo } from './run/perform-fault.ts';
 export { restartExitedDaemons } from './run/restart-exited.ts';

@@ -1,4 +1,4 @@
-import { collect } from '@wherry/kubectl';
+import { collect, collectArray } from '@wherry/kubectl';
 import { Option } from 'commander';
 import { clusterEvenIfDamaged, openCluster, targetOf } from '../clusters/open.ts';
 import type { CommandDefinition } from '../context/context.ts';
@@ -52,6 +52,7 @@ export const labCommands: CommandDefinition = (parent, context) => {
       ).conflicts(['cluster', 'kubeconfig', 'official', 'keep']),
     )
     .option('--seed <number>', 'seed of the random waits, and with --simulate of everything, to repeat an earlier run')
+    .option('--set <name=value>', 'give a parameter of the experiment a value; can be repeated', collectArray)
     .option('--cluster <name>', 'use this running cluster instead of creating one')
     .addOption(
       new Option(

@@ -31,7 +31,7 @@ export async function compare(
   const figures = expectations.map(({ what, observed, held, wanted }) => [
     what,
     ...observed.map((text, side) => (text === null ? '-' : `${text}${held[side] ? '' : ' ✗'}`)),
-    wanted,
+    wanted || 'only measured',
   ]);
   out(
     table(

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { Failure } from '@wherry/kubectl/failure';
-import { BadExperiment, type Experiment, readExperiment } from '@wherry/lab';
+import { BadExperiment, describeValues, type Experiment, type GivenValues, readExperiment } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { readLabFile } from '../host/lab-file.ts';
 
@@ -25,27 +25,42 @@ function builtInFiles(context: Checkout): readonly string[] {
 
 /** The built-in experiments, in order. */
 export function allExperiments(context: Checkout): readonly Experiment[] {
-  return builtInFiles(context).map((path) => readExperimentFile(path));
+  return builtInFiles(context).map((path) => experimentOf(builtInFile(path)));
 }
 
 export const isExperimentFile = (name: string): boolean => EXTENSION.test(name);
 
-/**
- * @param name a built-in experiment, or a file path
- * @param isSized whether its cluster will be made as the file says
- */
-export function findExperiment(context: Context, name: string, isSized = false): Experiment {
+/** The text of an experiment, before its parameters have values. */
+export interface ExperimentFile {
+  /** The file name without its extension. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** @param name a built-in experiment, or a file path */
+export function findExperimentFile(context: Checkout, name: string): ExperimentFile {
   if (isExperimentFile(name)) {
     const path = resolve(name);
     if (!existsSync(path)) throw new Failure(`There is no file ${path}`);
-    return readExperimentFile(path, isSized);
+    return { name: nameOf(path), text: readLabFile(path) };
   }
   const all = builtInFiles(context);
   const found = all.find((path) => nameOf(path) === name);
-  if (found !== undefined) return readExperimentFile(found);
+  if (found !== undefined) return builtInFile(found);
   throw new Failure(
     `There is no experiment "${name}": there are ${all.map(nameOf).join(', ')}. The name of a file must end in .yaml, .yml or .json`,
   );
+}
+
+const builtInFile = (path: string): ExperimentFile => ({ name: nameOf(path), text: readLabFile(path) });
+
+/**
+ * An experiment with the defaults of its parameters.
+ * @param name a built-in experiment, or a file path
+ * @param isSized whether its cluster will be made as the file says
+ */
+export function findExperiment(context: Checkout, name: string, isSized = false): Experiment {
+  return experimentOf(findExperimentFile(context, name), isSized);
 }
 
 /** A file's name may have characters that a cluster's may not. */
@@ -54,10 +69,13 @@ export function clusterNameFor(experiment: string): string {
   return `lab-${plain}`.slice(0, 30).replace(/-+$/, '');
 }
 
-function readExperimentFile(path: string, isSized = false): Experiment {
+/** @throws Failure for a mistake in the file, or a value that does not fit its place */
+export function experimentOf({ name, text }: ExperimentFile, isSized = false, given: GivenValues = {}): Experiment {
   try {
-    return readExperiment(nameOf(path), readLabFile(path), isSized);
+    return readExperiment(name, text, isSized, given);
   } catch (error) {
-    throw error instanceof BadExperiment ? new Failure(error.message, { cause: error }) : error;
+    if (!(error instanceof BadExperiment)) throw error;
+    const values = Object.keys(given).length === 0 ? '' : ` (with ${describeValues(given)})`;
+    throw new Failure(`${error.message}${values}`);
   }
 }

@@ -1,5 +1,12 @@
 import { table, wrapAfter } from '@wherry/kubectl';
-import { describeObserved, describePrograms, describeStep, type Experiment, experimentSchema } from '@wherry/lab';
+import {
+  describeObserved,
+  describePrograms,
+  describeStep,
+  describeValues,
+  type Experiment,
+  experimentSchema,
+} from '@wherry/lab';
 import { bugs, mitigations } from '@wherry/presets';
 import type { Context } from '../context/context.ts';
 import { allExperiments, findExperiment } from './experiments.ts';
@@ -45,14 +52,15 @@ export function listMitigations({ terminal }: Context, output: 'json' | undefine
 }
 
 export function show(context: Context, name: string): void {
-  const { title, learn, incident, steps, expect } = findExperiment(context, name, true);
+  const { title, learn, incident, parameters, steps, expect } = findExperiment(context, name, true);
   const { out } = context.terminal;
   const read = incident?.read === undefined ? '' : `What was read of it: ${incident.read.trim()}\n`;
   const origin =
     incident && `The real incident: ${incident.where}, ${incident.source}\n${read}${incident.differences.trim()}`;
-  out([title, learn, origin, 'Steps:'].filter(Boolean).join('\n\n'));
+  const defaults = parameters && `Parameters, which --set changes: ${describeValues(parameters)}`;
+  out([title, learn, origin, defaults, 'Steps:'].filter(Boolean).join('\n\n'));
   for (const line of steps.flatMap(stepLines)) out(`  ${line}`);
-  if (expect.length > 0) out('\nExpected, and what upstream says:');
+  if (expect.length > 0) out('\nExpected or measured, and what upstream says:');
   for (const each of withMeasured(context.root, name, expect))
     out(`  ${[each.what, upstreamText(each)].filter(Boolean).join(': ')}`);
   const runs = officialRuns(context.root, name);

@@ -1,6 +1,6 @@
 // What `wherry lab run` prints about each step and each check: into a pipe, or with --verbose.
 import { formatDuration } from '@wherry/formats';
-import { describeObserved, isAsExpected, type RunResult, type StepResult } from '@wherry/lab';
+import { describeObserved, isAsExpected, isMeasurement, type RunResult, type StepResult } from '@wherry/lab';
 import type { Context } from '../context/context.ts';
 import { upstreamText } from './measured.ts';
 
@@ -29,6 +29,9 @@ export function invariantLines(invariant: RunResult['invariants'][number]): read
 export function expectationLine(expectation: RunResult['expectations'][number]): string {
   const { what, wanted, held } = expectation;
   const upstream = upstreamText(expectation);
+  if (isMeasurement(expectation)) {
+    return `• ${what}: ${describeObserved(expectation)}${upstream && ` (upstream: ${upstream})`}`;
+  }
   return `${held ? '✓' : '✗'} ${what}: ${describeObserved(expectation)} (${wanted}${upstream && `; upstream: ${upstream}`})`;
 }
 

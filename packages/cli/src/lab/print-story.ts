@@ -4,6 +4,7 @@ import {
   counted,
   type Experiment,
   isAsExpected,
+  isMeasurement,
   pointOf,
   type RunResult,
   roughly,
@@ -32,6 +33,7 @@ export function storyText(result: RunResult, options: StoryOptions): string {
     [wrapAfter('', pointOf(result, story), width)],
     happenings(story, width),
     teaching(result, width),
+    measurements(result),
     checks(result, width),
     suggestions(result, options, width),
   ];
@@ -65,6 +67,11 @@ function teaching({ learn, held }: RunResult, width: number): readonly string[] 
   return [held ? 'What it teaches' : 'What the experiment expects', paragraphs.join('\n\n')];
 }
 
+function measurements({ expectations }: RunResult): readonly string[] {
+  const lines = expectations.filter(isMeasurement).map((each) => `  ${expectationLine(each)}`);
+  return lines.length === 0 ? [] : ['What was measured', ...lines];
+}
+
 /** Each check that failed, and one line for those that held. */
 function checks(result: RunResult, width: number): readonly string[] {
   const { steps, expectations, invariants, verdict, simulated, seed } = result;
@@ -75,7 +82,8 @@ function checks(result: RunResult, width: number): readonly string[] {
   ];
 
   const held =
-    expectations.filter((each) => each.held).length + invariants.filter((each) => each.verdict === 'held').length;
+    expectations.filter((each) => each.held && !isMeasurement(each)).length +
+    invariants.filter((each) => each.verdict === 'held').length;
   const outcome = verdict === 'inconclusive' ? 'is inconclusive, because the host was overloaded' : verdict;
   const how = simulated ? `simulated, seed ${seed}` : `seed ${seed}`;
   const line = `The run ${outcome} (${how}). ${counted(held, 'check')} held; --verbose lists them.`;

@@ -30,12 +30,13 @@ import { readContainerRecord } from '../container/record.ts';
 import type { Context } from '../context/context.ts';
 import { rejectDisplaced } from '../daemons/origin.ts';
 import { requireOwnEngine } from '../engine/crash.ts';
+import { quoted } from '../host/shell-quote.ts';
 import { LOOPBACK } from '../specs/addresses.ts';
 import { holdsCluster, namesIn } from '../state/folder-contents.ts';
 import { type ClusterLayout, clusterLayout, commandFor } from '../state/layout.ts';
 import { chosenComponents, type OfficialFlags, officialVersions } from '../state/official.ts';
 import { readConfig, requireConfig } from '../state/stored-config.ts';
-import { clusterNameFor, findExperiment, isExperimentFile } from './experiments.ts';
+import { clusterNameFor, experimentOf, findExperiment, findExperimentFile, isExperimentFile } from './experiments.ts';
 import { beginFault, endFault } from './fault-lifecycle.ts';
 import { foreignCluster, noFaults, worksAnywhere } from './foreign-cluster.ts';
 import { hostCpus } from './host-cpus.ts';
@@ -55,6 +56,7 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
   readonly yes?: true;
   readonly profile: 'upstream' | 'fast';
   readonly seed?: string;
+  readonly set?: readonly string[];
   readonly simulate?: true;
   readonly cluster?: string;
   readonly kubeconfig?: string;
@@ -71,7 +73,9 @@ export interface RunFlags extends OfficialFlags, FailureChanges {
 /** `wherry lab run`: creates a cluster for the run, unless one is named. */
 export async function runLab(context: Context, given: string, flags: RunFlags): Promise<void> {
   const name = flags.simulate ? given : onRealProcesses(context, given);
-  const written = findExperiment(context, name, flags.cluster === undefined && flags.kubeconfig === undefined);
+  const values = Object.fromEntries((flags.set ?? []).map((each) => each.split(/=(.*)/s, 2)));
+  const isSized = flags.cluster === undefined && flags.kubeconfig === undefined;
+  const written = experimentOf(findExperimentFile(context, name), isSized, values);
   const { failures, mitigations } = changeFailures(written.cluster, flags);
   const experiment = {
     ...inMode(written, { failures, mitigations }),
@@ -140,6 +144,7 @@ async function runHere(context: Context, experiment: Experiment, run: RunRequest
     const { forward } = await import('../container/forward.ts');
     const more = [...(own ? ['--own-cluster'] : []), ...(flags.output === undefined ? [] : ['-o', flags.output])];
     if (flags.verbose) more.push('--verbose');
+    more.push(...(flags.set ?? []).map((each) => `--set=${each}`));
     const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(run.seed), ...more, '--', run.name];
     const command = { words, changes: 'runs', ...(isExperimentFile(run.name) ? { reads: run.name } : {}) } as const;
     throw new Exit(
@@ -316,7 +321,7 @@ async function report(
   terminal.out(`${experiment.title}\n`);
   const observed = await play({
     seed,
-    command: `wherry lab run ${name} ${where} --seed ${seed}`,
+    command: `wherry lab run ${name} ${where}${(flags.set ?? []).map((each) => ` --set ${quoted(each)}`).join('')} --seed ${seed}`,
     node: process.version,
     signal: context.signal,
     onStep: (step) => {

@@ -4,6 +4,7 @@ import type { InvariantId } from '../checks/invariants.ts';
 import type { ApiLoadRequest } from '../clients/request.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { FaultRequest } from '../faults/request.ts';
+import type { ParameterValues } from './parameters.ts';
 
 /** How many of each component an experiment needs. The default is one of each daemon and no nodes. */
 export interface ClusterSize {
@@ -158,7 +159,7 @@ export interface MetricQuery {
   readonly daemon: string;
 }
 
-/** Bounds on what is measured between two named steps. */
+/** What is measured between two named steps. Without a bound it is a measurement, which cannot fail. */
 export interface Expectation extends Partial<MetricQuery> {
   readonly what: string;
   /** Absent only for the `value` of a metric, which is read at `to`. */
@@ -193,6 +194,8 @@ export interface Experiment {
   /** The file name without its extension. */
   readonly name: string;
   readonly title: string;
+  /** The values with which the file was read. Absent if it has no parameters. */
+  readonly parameters?: ParameterValues;
   /** What broke and why, in a run that passes. */
   readonly summary?: string;
   /** What it teaches, in a few plain sentences. */

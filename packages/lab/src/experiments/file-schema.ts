@@ -73,3 +73,22 @@ export function withOldNames(schema: Schema): Schema {
     ...(either.length > 0 && { allOf: either.map((keys) => ({ oneOf: keys.map((key) => ({ required: [key] })) })) }),
   };
 }
+
+const withPlaceholder: Schema = { type: 'string', pattern: '\\{\\{.+\\}\\}' };
+
+/** The schema for editors, in which a text with `{{name}}` may stand for any single value. */
+export function withPlaceholders(schema: Schema): Schema {
+  const { properties, items, oneOf, type } = schema;
+  if (oneOf !== undefined) {
+    return { anyOf: oneOf.map(withPlaceholders) };
+  }
+  if (items !== undefined) {
+    return { ...schema, items: withPlaceholders(items) };
+  }
+  if (properties !== undefined) {
+    const entries = Object.entries(properties).map(([key, each]) => [key, withPlaceholders(each)]);
+    return { ...schema, properties: Object.fromEntries(entries) };
+  }
+  const takesAnyText = type === 'string' && schema['pattern'] === undefined;
+  return type === 'object' || takesAnyText ? schema : { anyOf: [schema, withPlaceholder] };
+}

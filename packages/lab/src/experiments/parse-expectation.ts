@@ -43,8 +43,6 @@ export function parseExpectation(raw: RawExpectation, path: Path, errorAt: Error
   if (stray !== undefined) throw errorAt([...path, stray], `the measure "${measure}" takes no "${stray}"`);
   if (keys.includes('metric') && raw.metric === undefined) throw errorAt(path, 'this expectation needs "metric"');
   if (measure !== 'value' && raw.from === undefined) throw errorAt(path, 'this expectation needs "from"');
-  if (atLeast === undefined && atMost === undefined)
-    throw errorAt(path, 'this expectation needs "atLeast" or "atMost"');
   const bound = (key: 'atLeast' | 'atMost'): ProfileTime | undefined => {
     const one = (value: string | number) => {
       const found = read(String(value));

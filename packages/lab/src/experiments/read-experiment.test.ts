@@ -101,7 +101,6 @@ test.each([
   ['atMost: 2s', 'atMost: 2s\n    measure: errorRate', 'line 26: "atMost" must be a percentage such as 5%'],
   ['atMost: 2s', 'atMost: 2s\n    atLeast: 3s', 'line 27: "atLeast" is more than "atMost"'],
   ['atMost: 2s', 'atMost: 2s\n    of: many', 'line 27: the measure "time" takes no "of"'],
-  ['    atMost: 2s\n', '', 'line 23: this expectation needs "atLeast" or "atMost"'],
 ])('with %j replaced by %j, one message gives line and reason', (right, wrong, problem) => {
   for (const lineEnd of ['\n', '\r\n']) {
     const read = () => readExperiment('mine', whole.replace(right, wrong).replaceAll('\n', lineEnd));

@@ -1,9 +1,12 @@
-import { withoutUndefined } from '@wherry/formats';
+import { isObject, omit, withoutUndefined } from '@wherry/formats';
+import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 import { checkNames } from './check-names.ts';
 import { defaultClusterSize, type Experiment } from './experiment.ts';
+import { fillParameters } from './fill-parameters.ts';
+import { chooseValues, type GivenValues, type ParameterValues } from './parameters.ts';
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
 import { parseSteps, type RawStep } from './parse-steps.ts';
-import { readFile } from './read-file.ts';
+import { type ErrorAt, readFile } from './read-file.ts';
 import { experimentFile } from './schema.ts';
 
 /** An experiment as written in a file, after `readFile` has checked it against `experimentFile`. */
@@ -19,14 +22,16 @@ export interface RawExperiment
  * Parses and validates an experiment file.
  * @param name the file name without its extension
  * @param isSized whether its cluster will be made as the file says; an existing one may have more daemons
+ * @param given the values of parameters that do not keep their defaults
  * @throws BadExperiment with the line of the first mistake
  */
-export function readExperiment(name: string, text: string, isSized = false): Experiment {
-  const { content, errorAt } = readFile<RawExperiment>(name, text, experimentFile);
+export function readExperiment(name: string, text: string, isSized = false, given: GivenValues = {}): Experiment {
+  const { content, parameters, errorAt } = readRawExperiment(name, text, given);
   const { title, summary, description = '', incident, allowDataLoss, expectViolations, expect = [] } = content;
   const experiment = {
     name,
     title,
+    ...(Object.keys(parameters).length > 0 && { parameters }),
     learn: description.trim(),
     cluster: { ...defaultClusterSize, ...content.cluster },
     steps: parseSteps(content.steps, ['steps'], errorAt),
@@ -35,4 +40,26 @@ export function readExperiment(name: string, text: string, isSized = false): Exp
   };
   checkNames(experiment, isSized, errorAt);
   return experiment;
+}
+
+/**
+ * The content of a file, with the values in place of its parameters.
+ * @throws BadExperiment
+ */
+export function readRawExperiment(
+  name: string,
+  text: string,
+  given: GivenValues = {},
+): { readonly content: RawExperiment; readonly parameters: ParameterValues; readonly errorAt: ErrorAt } {
+  let parameters: ParameterValues = {};
+  const prepare = (parsed: unknown, errorAt: ErrorAt): unknown => {
+    const document = restoreBraces(parsed);
+    if (!isObject(document)) {
+      return document;
+    }
+    parameters = chooseValues(document['parameters'], given, errorAt);
+    return fillParameters(omit(document, 'parameters'), parameters, errorAt);
+  };
+  const { content, errorAt } = readFile<RawExperiment>(name, hideBraces(text), experimentFile, prepare);
+  return { content, parameters, errorAt };
 }

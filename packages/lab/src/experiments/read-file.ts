@@ -4,6 +4,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import { suggest } from '../faults/suggest.ts';
 import { renamed, type Schema } from './file-schema.ts';
 import { keysOfAnyOldStep } from './old-names.ts';
+import { scalarOf } from './parameters.ts';
 import { lineOf } from './yaml-line.ts';
 
 /** Checks single values. Its messages about alternatives name every way in which each fails, so structure is checked here. */
@@ -18,8 +19,18 @@ export class BadExperiment extends Error {
 export type Path = readonly (string | number)[];
 export type ErrorAt = (path: Path, problem: string) => BadExperiment;
 
+/** A parameter's value. The schema of its place decides whether it is a number, a boolean or text. */
+export class UntypedValue {
+  readonly text: string;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+}
+
 /**
  * Parses a YAML file, checks it against a schema, and replaces old names by the present ones.
+ * @param prepare changes the parsed document before it is checked
  * @returns the content, and a maker of errors with line numbers for further checks
  * @throws BadExperiment for the first mistake
  */
@@ -27,6 +38,7 @@ export function readFile<T>(
   name: string,
   text: string,
   schema: Schema,
+  prepare: (document: unknown, errorAt: ErrorAt) => unknown = (document) => document,
 ): { readonly content: T; readonly errorAt: ErrorAt } {
   const errorAt: ErrorAt = (path, problem) => new BadExperiment(`${name}: line ${lineOf(text, path)}: ${problem}`);
   let documents: readonly unknown[];
@@ -47,7 +59,8 @@ export function readFile<T>(
   const [, line, key] = /line (\d+): key (.*) already set/.exec(readYaml(text).repeatedKeys ?? '') ?? [];
   if (key !== undefined) throw new BadExperiment(`${name}: line ${line}: ${key} is given twice; is a "- " missing?`);
   const ignoredStepKeys = isObject(documents[0]) && 'learn' in documents[0] ? keysOfAnyOldStep : [];
-  return { content: check(schema, documents[0], [], { errorAt, ignoredStepKeys }) as T, errorAt };
+  const document = prepare(documents[0], errorAt);
+  return { content: check(schema, document, [], { errorAt, ignoredStepKeys }) as T, errorAt };
 }
 
 interface Reading {
@@ -56,6 +69,7 @@ interface Reading {
 }
 
 function check(schema: Schema, value: unknown, path: Path, reading: Reading): unknown {
+  if (value instanceof UntypedValue) return check(schema, typedFor(schema, value.text), path, reading);
   const { errorAt } = reading;
   const { oneOf, properties, items, enum: values } = schema;
   if (oneOf !== undefined) return check(choose(oneOf, value, path, errorAt), value, path, reading);
@@ -83,6 +97,13 @@ function check(schema: Schema, value: unknown, path: Path, reading: Reading): un
   if (ajv.validate(schema, value)) return value;
   const needsQuotes = schema.description === 'text' && value !== null && value !== '';
   throw mustBe(needsQuotes ? 'text (put it in quotes)' : (schema.description ?? 'valid'));
+}
+
+function typedFor(schema: Schema, text: string): unknown {
+  const scalar = scalarOf(text);
+  const takesScalar = ({ type, enum: values = [] }: Schema) =>
+    (type === 'integer' ? 'number' : (type ?? typeof values[0])) === typeof scalar;
+  return (schema.oneOf ?? [schema]).some(takesScalar) ? scalar : text;
 }
 
 function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path, reading: Reading): unknown {

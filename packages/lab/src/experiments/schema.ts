@@ -5,7 +5,19 @@ import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
 import { faultNames, standardFaultName } from '../faults/request.ts';
 import { daemonFlagKeys, stepPhases } from './experiment.ts';
-import { flag, integer, listOf, matching, number, type Schema, shape, text, withOldNames } from './file-schema.ts';
+import {
+  flag,
+  integer,
+  listOf,
+  matching,
+  number,
+  type Schema,
+  shape,
+  text,
+  withOldNames,
+  withPlaceholders,
+} from './file-schema.ts';
+import { PARAMETER_NAME, PARAMETERS_MAX } from './parameters.ts';
 import { measureNames } from './parse-expectation.ts';
 
 const DURATION = '(\\d+(\\.\\d+)?(ms|s|m|h))+$';
@@ -152,12 +164,21 @@ const expectation = shape(
   ['name', 'to'],
 );
 
+const parameters = {
+  type: 'object',
+  description: 'the default of each parameter, by its name',
+  propertyNames: { pattern: `^${PARAMETER_NAME}$` },
+  additionalProperties: { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] },
+  maxProperties: PARAMETERS_MAX,
+};
+
 export const experimentFile = shape(
   'experiment',
   {
     title: text,
     summary: text,
     description: text,
+    parameters,
     incident: shape(
       'incident',
       { where: text, source: matching('^https?://', 'a URL'), read: text, differences: text },
@@ -175,6 +196,6 @@ export const experimentFile = shape(
 /** The JSON Schema of an experiment file. `wherry lab schema` prints it for editors. */
 export const experimentSchema = {
   $schema: 'https://json-schema.org/draft/2020-12/schema',
-  ...withOldNames(experimentFile),
+  ...withPlaceholders(withOldNames(experimentFile)),
   title: 'An experiment of the failure lab',
 };

@@ -12,3 +12,15 @@ export class SubstitutionLimit {
     return `with {{${name}}}, the substituted values have more than ${SUBSTITUTED_CHARACTERS_MAX} characters in all`;
   }
 }
+
+/**
+ * Hides what an `apply` step would replace in a parameter's value: `$n`, `$padding` and `{{name}}`. The first character
+ * of each becomes `{{U+0024}}` or `{{U+007B}}`, which `revealInObject` undoes when the step runs.
+ */
+export function protectInObject(value: string): string {
+  return value.replace(/\$(?=n|padding|$)|\{(?=\{|$)/g, (found) => (found === '$' ? '{{U+0024}}' : '{{U+007B}}'));
+}
+
+export function revealInObject(text: string): string {
+  return text.replace(/\{\{U\+00(24|7B)\}\}/g, (_, code: string) => (code === '24' ? '$' : '{'));
+}

@@ -5,9 +5,8 @@ import type { Random } from '@wherry/daemon';
 import { isObject, omit } from '@wherry/formats';
 import { defaultClusterSize, type Experiment } from '../experiments/experiment.ts';
 import type { RawStep } from '../experiments/parse-steps.ts';
-import { type RawExperiment, readExperiment } from '../experiments/read-experiment.ts';
-import { BadExperiment, readFile } from '../experiments/read-file.ts';
-import { experimentFile } from '../experiments/schema.ts';
+import { type RawExperiment, readExperiment, readRawExperiment } from '../experiments/read-experiment.ts';
+import { BadExperiment } from '../experiments/read-file.ts';
 import { drawCluster } from './clusters.ts';
 import { type Plan, Rounds } from './generate.ts';
 import { Script } from './script.ts';
@@ -30,7 +29,7 @@ export function readGivenFile(name: string, text: string): GivenFile {
     throw new BadExperiment(
       `${name}: there is no place for a fault: after each step, a fault or a measured time of the file is going on`,
     );
-  return { content: readFile<RawExperiment>(name, text, experimentFile).content, gaps };
+  return { content: readRawExperiment(name, text).content, gaps };
 }
 
 /** @returns undefined if no document has a `kind` */

@@ -1,4 +1,4 @@
-import { SubstitutionLimit } from '../experiments/substitution.ts';
+import { revealInObject, SubstitutionLimit } from '../experiments/substitution.ts';
 
 type Variables = ReadonlyMap<string, string>;
 
@@ -24,7 +24,7 @@ export function substituteVariables(text: string, variables: Variables): string 
  */
 export function substituteInObject<T extends object>(object: T, variables: Variables): T {
   const limit = new SubstitutionLimit();
-  const replace = (text: string): string => substitute(text, variables, limit, (name) => `{{${name}}}`);
+  const replace = (text: string): string => revealInObject(substitute(text, variables, limit, (name) => `{{${name}}}`));
   return JSON.parse(JSON.stringify(object, (_, value) => (typeof value === 'string' ? replace(value) : value)));
 }
 

@@ -98,3 +98,11 @@ test.each([
   const hosts = [undefined, { overloaded: false }, { overloaded: true }];
   expect(hosts.map((host) => runVerdict(run, host))).toEqual([calm, calm, overloaded]);
 });
+
+test('without a bound it is a measurement, which holds even if its value never comes', () => {
+  const { atMost: _, ...measurement } = expected;
+  const measured = (to: string) => evaluateRun({ expect: [{ ...measurement, to }] }, 'upstream', moments, well);
+  expect(measured('back')).toMatchObject({ held: true, expectations: [{ observedMs: 500, wanted: '' }] });
+  expect(measured('never').held).toBe(true);
+  expect(measured('never').expectations.map(describeObserved)).toEqual(['never']);
+});

@@ -81,7 +81,9 @@ function checkExpectation(
   const description = { what, measure, wanted: wanted.join(', '), upstream, source };
   const fromMs = moments.get(from);
   const toMs = moments.get(to);
-  if (fromMs === undefined || toMs === undefined) return { ...description, held: false };
+  // A measurement has no bound to miss, even if its value never comes.
+  const holdsWithoutValue = isMeasurement(description);
+  if (fromMs === undefined || toMs === undefined) return { ...description, held: holdsWithoutValue };
   try {
     if (toMs < fromMs) throw new Error(`"${to}" came before "${from}"`);
     const exact = measureBetween(expectation, fromMs, toMs, observed);
@@ -89,9 +91,12 @@ function checkExpectation(
     const held = isWithinBounds(expectation, profile, value);
     return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };
   } catch (error) {
-    return { ...description, problem: messageOf(error), held: false };
+    return { ...description, problem: messageOf(error), held: holdsWithoutValue };
   }
 }
+
+/** Whether the expectation has no bound. */
+export const isMeasurement = ({ wanted }: Pick<ExpectationResult, 'wanted'>): boolean => wanted === '';
 
 export function isWithinBounds({ atLeast, atMost }: Expectation, profile: 'upstream' | 'fast', value: number): boolean {
   return value >= timeFor(atLeast ?? value, profile) && value <= timeFor(atMost ?? value, profile);

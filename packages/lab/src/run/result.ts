@@ -1,4 +1,5 @@
 import type { ClusterFailures, Expectation, Incident, StepPhase } from '../experiments/experiment.ts';
+import type { ParameterValues } from '../experiments/parameters.ts';
 import type { Exit, Facts } from '../facts/facts.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { TimelineEvent } from '../record/event.ts';
@@ -8,6 +9,8 @@ import type { HostLoad } from '../record/host-load.ts';
 export interface RunResult extends ClusterFailures {
   readonly experiment: string;
   readonly title: string;
+  /** The value of each parameter, if the experiment has any. */
+  readonly parameters?: ParameterValues;
   /** The experiment's own. `pointOf` decides whether it describes this run. */
   readonly summary?: string;
   readonly learn: string;
@@ -83,6 +86,8 @@ export interface Curve {
 
 export interface StepResult {
   readonly what: string;
+  /** The step's `name` in the file. Absent in old records. */
+  readonly name?: string;
   readonly note?: string;
   /** Where the experiment puts it in the story. */
   readonly phase?: StepPhase;
@@ -132,7 +137,7 @@ export interface ExpectationResult {
   readonly observed?: number;
   /** Why nothing was measured although both steps completed. */
   readonly problem?: string;
-  /** The bounds for the run's profile, as text: `at most 2 s`. */
+  /** The bounds for the run's profile, as text: `at most 2 s`. Empty for a measurement, which always holds. */
   readonly wanted: string;
   /** Empty if the experiment gives none, like `source`. */
   readonly upstream: string;

@@ -233,7 +233,7 @@ class Run {
 
   async #result(startedMs: number, server: string): Promise<RunResult> {
     const { profile, seed, command, node, clock } = this.#options;
-    const { name, title, summary, learn, incident } = this.#experiment;
+    const { name, title, summary, learn, incident, parameters } = this.#experiment;
     const { writer, watchers } = this.#checker;
     const endedMs = clock.now();
     const observations = this.#observations.all;
@@ -288,6 +288,7 @@ class Run {
     ];
     return {
       ...run,
+      ...(parameters && { parameters }),
       ...(summary && { summary }),
       ...(incident && { incident }),
       steps: this.#steps,
@@ -346,7 +347,7 @@ class Run {
 
   #recordStep(result: StepResult, step?: Step): void {
     const isOrigin = step?.as !== undefined && step.as === this.#experiment.expect[0]?.from;
-    const recorded = { ...result, ...(isOrigin && { isOrigin }) };
+    const recorded = { ...result, ...(step?.as !== undefined && { name: step.as }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
     this.#options.onStep(recorded);
   }

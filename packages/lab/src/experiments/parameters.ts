@@ -1,0 +1,90 @@
+// The parameters of an experiment file, and their values in one run.
+import { isObject } from '@wherry/formats';
+import { suggest } from '../faults/suggest.ts';
+
+type ErrorAt = (path: readonly string[], problem: string) => Error;
+
+export type ParameterValue = string | number | boolean;
+/** By name. `String(value)` is the text that was given. */
+export type ParameterValues = Readonly<Record<string, ParameterValue>>;
+/** Values as they are typed after `--set`, by name. */
+export type GivenValues = Readonly<Record<string, string>>;
+
+export const PARAMETER_NAME = '[A-Za-z][\\w-]{0,39}';
+export const PARAMETERS_MAX = 50;
+
+/** `{{folder}}` is the cluster's folder, and the others are columns of a study's table. */
+const reservedNames = ['folder', 'seed', 'verdict'];
+
+/**
+ * The defaults in the key `parameters`, each replaced by the given value if there is one.
+ * @throws BadExperiment for a bad default, and for a value of a parameter that the file lacks
+ */
+export function chooseValues(declared: unknown, given: GivenValues, errorAt: ErrorAt): ParameterValues {
+  const defaults = readDefaults(declared, errorAt);
+  const names = Object.keys(defaults);
+  const unknown = Object.keys(given).find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    const advice = names.length === 0 ? '; the file has no "parameters"' : suggest(unknown, names);
+    throw errorAt(['parameters'], `there is no parameter "${unknown}"${advice}`);
+  }
+
+  const values = { ...defaults };
+  for (const [name, text] of Object.entries(given)) {
+    const scalar = scalarOf(text);
+    const isLikeDefault = typeof scalar === typeof defaults[name] && String(scalar) === text;
+    values[name] = isLikeDefault ? scalar : text;
+  }
+  return values;
+}
+
+function readDefaults(declared: unknown, errorAt: ErrorAt): ParameterValues {
+  if (declared === undefined) {
+    return {};
+  }
+  if (!isObject(declared) || Object.keys(declared).length > PARAMETERS_MAX) {
+    const problem = `"parameters" must be a mapping of at most ${PARAMETERS_MAX} names to their defaults, such as { outage: 10s }`;
+    throw errorAt(['parameters'], problem);
+  }
+
+  const defaults: Record<string, ParameterValue> = {};
+  for (const [name, value] of Object.entries(declared)) {
+    const path = ['parameters', name];
+    if (!new RegExp(`^${PARAMETER_NAME}$`).test(name)) {
+      throw errorAt(path, `the name "${name}" must be a letter, and then up to 39 letters, digits, "-" or "_"`);
+    }
+    if (reservedNames.includes(name)) {
+      throw errorAt(path, `a parameter cannot be called "${name}", because the lab uses that name`);
+    }
+    if (typeof value !== 'string' && typeof value !== 'number' && typeof value !== 'boolean') {
+      throw errorAt(path, `the default of "${name}" must be one value: a text, a number, true or false`);
+    }
+    defaults[name] = value;
+  }
+  return defaults;
+}
+
+/** The number or the boolean that a text spells, or else the text. */
+export function scalarOf(text: string): ParameterValue {
+  if (text === 'true' || text === 'false') {
+    return text === 'true';
+  }
+  return /^-?\d{1,15}(\.\d+)?$/.test(text) ? Number(text) : text;
+}
+
+/** For example `deadline=5s, stores=3`. A value with unusual characters is in quotes. */
+export function describeValues(values: ParameterValues): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}=${describeValue(value)}`)
+    .join(', ');
+}
+
+/** A value as one word that is safe to print on a terminal. */
+export function describeValue(value: ParameterValue): string {
+  const text = String(value);
+  if (/^[^\s"\p{C},]+$/u.test(text)) {
+    return text;
+  }
+  const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return JSON.stringify(text).replace(/\p{Cc}/gu, escaped);
+}
