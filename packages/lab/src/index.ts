@@ -66,7 +66,7 @@ export { eventsOfLogs } from './record/log-event.ts';
 export { readLogs } from './record/read-logs.ts';
 export { compareRuns, describePrograms } from './report/compare.ts';
 export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';
-export { splitArguments, substituteVariables } from './run/command-line.ts';
+export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export {
   describeObserved,

@@ -24,7 +24,8 @@ import { Recorder } from './recorder.ts';
 import { reportWaits } from './report-waits.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
-import { pollUntil, type StepOptions, StepRunner } from './step-runner.ts';
+import { pollUntil } from '../steps/polling.ts';
+import { type StepOptions, StepRunner } from './step-runner.ts';
 
 const REQUEST_MS_MAX = 10_000;
 const WARM_WRITES = 20;

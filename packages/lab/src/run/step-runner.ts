@@ -11,24 +11,17 @@ import { observedClients } from '../facts/observed-transport.ts';
 import type { FaultRequest } from '../faults/request.ts';
 import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
-import { CHECK_EVERY_MS } from '../models/model-checker.ts';
-import { splitArguments, substituteInObject, substituteVariables } from './command-line.ts';
-import { type ConditionContext, checkCondition, NeverHolds } from './conditions.ts';
+import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
+import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
 import { describeStep } from './describe.ts';
-import { applyAll, findObject } from './objects.ts';
+import { applyAll, findObject } from '../steps/objects.ts';
+import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
 import { reportWaits, type WaitOptions } from './report-waits.ts';
 import type { Outage, StepResult } from './result.ts';
 
-const POLL_MS = 50;
-/** Polls become rarer while a step lasts. They measure its time to this share of it, and at least to `POLL_MS_MAX`. */
-const POLL_SHARE = 0.02;
-const POLL_MS_MAX = 2_000;
-const REAL_POLL_MS_MAX = 500;
-/** Each real command is a process, so polling one without a pause would take a whole core. */
-const REAL_COMMAND_PAUSE_MS = 500;
 const OUTPUT_CHARACTERS_MAX = 4_000;
 const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
@@ -293,40 +286,4 @@ export class StepRunner {
       ledBefore: this.#ledBefore,
     });
   }
-}
-
-/**
- * Polls until `check` returns true.
- * @throws Error with the last observed state on timeout
- */
-export async function pollUntil(
-  check: () => Promise<true | string>,
-  msMax: number,
-  options: Pick<StepOptions, 'clock' | 'signal' | 'slowsDown'>,
-  pauseMsMin = 0,
-): Promise<void> {
-  const { clock, signal } = options;
-  const startedMs = clock.now();
-  for (;;) {
-    // An error during a fault only means that the condition does not hold yet.
-    const answer = await check().catch((error: unknown) => {
-      if (error instanceof NeverHolds) throw error;
-      return messageOf(error);
-    });
-    if (answer === true) return;
-    if (clock.now() > startedMs + msMax) throw new Error(`not within ${msMax} ms: ${answer}`);
-    await clock.sleep(Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), signal);
-  }
-}
-
-function pollMs(waitedMs: number, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number {
-  const msMax = slowsDown === true ? POLL_MS_MAX : REAL_POLL_MS_MAX;
-  return Math.min(msMax, Math.max(POLL_MS, waitedMs * POLL_SHARE));
-}
-
-function pollMsMin(condition: Condition, { slowsDown }: Pick<StepOptions, 'slowsDown'>): number {
-  // It lists a dozen resources.
-  if ('settled' in condition) return POLL_MS_MAX;
-  if ('converged' in condition) return CHECK_EVERY_MS;
-  return 'run' in condition && slowsDown !== true ? REAL_COMMAND_PAUSE_MS : 0;
 }

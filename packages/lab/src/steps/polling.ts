@@ -1,0 +1,56 @@
+import type { Clock } from '@wherry/daemon';
+import { messageOf } from '@wherry/formats';
+import type { Condition } from '../experiments/experiment.ts';
+import { CHECK_EVERY_MS } from '../models/model-checker.ts';
+import { NeverHolds } from './conditions.ts';
+
+const POLL_MS = 50;
+/** Polls become rarer while a step lasts: they pause for this share of its time, and at most for `POLL_MS_MAX`. */
+const POLL_SHARE = 0.02;
+const POLL_MS_MAX = 2_000;
+const REAL_POLL_MS_MAX = 500;
+/** Each real command is a process, so polling one without a pause would take a whole core. */
+const REAL_COMMAND_PAUSE_MS = 500;
+
+export interface PollOptions {
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
+  readonly slowsDown?: boolean;
+}
+
+/**
+ * Polls until `check` returns true.
+ * @throws Error with the last observed state on timeout
+ */
+export async function pollUntil(
+  check: () => Promise<true | string>,
+  msMax: number,
+  options: PollOptions,
+  pauseMsMin = 0,
+): Promise<void> {
+  const { clock, signal } = options;
+  const startedMs = clock.now();
+  for (;;) {
+    // An error during a fault only means that the condition does not hold yet.
+    const answer = await check().catch((error: unknown) => {
+      if (error instanceof NeverHolds) throw error;
+      return messageOf(error);
+    });
+    if (answer === true) return;
+    if (clock.now() > startedMs + msMax) throw new Error(`not within ${msMax} ms: ${answer}`);
+    await clock.sleep(Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), signal);
+  }
+}
+
+export function pollMs(waitedMs: number, { slowsDown }: Pick<PollOptions, 'slowsDown'>): number {
+  const msMax = slowsDown === true ? POLL_MS_MAX : REAL_POLL_MS_MAX;
+  return Math.min(msMax, Math.max(POLL_MS, waitedMs * POLL_SHARE));
+}
+
+export function pollMsMin(condition: Condition, { slowsDown }: Pick<PollOptions, 'slowsDown'>): number {
+  // It lists a dozen resources.
+  if ('settled' in condition) return POLL_MS_MAX;
+  if ('converged' in condition) return CHECK_EVERY_MS;
+  return 'run' in condition && slowsDown !== true ? REAL_COMMAND_PAUSE_MS : 0;
+}
