@@ -116,7 +116,7 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
         <>
           <div>
             {node === undefined ? button('Kill', 'kill', [name]) : button('Kill node', 'kill-node', [node])}
-            {node !== undefined && button('Unplug', 'unplug', [node])}
+            {node !== undefined && button('Disconnect', 'unplug', [node])}
             {button(`Pause${suffix}`, 'pause', [name])}
             <Choice label="for" options={durations} value={duration} set={setDuration} />
           </div>
@@ -125,7 +125,7 @@ export function DaemonActions({ daemon, node }: { daemon: DaemonView; node?: str
           ) : (
             <div>
               {node === undefined && button('Kill machine', 'kill-node', [machine])}
-              {node === undefined && button('Unplug machine', 'unplug', [machine])}
+              {node === undefined && button('Disconnect machine', 'unplug', [machine])}
               {button('Pause machine', 'pause', [machine])}
             </div>
           )}
@@ -168,13 +168,13 @@ function PodActions({ pod: { key, name }, node }: { pod: Item; node: Item | unde
       {isReal ? (
         <div>
           {button('Pause', 'pause')}
-          {button('Cut', 'unplug')}
+          {button('Disconnect', 'unplug')}
           {button('Slow', 'slow-cpu', { percent: cpu.replace(' %', '') })}
           {noSlowCpu === undefined && <Choice label="CPU" options={cpuShares} value={cpu} set={setCpu} />}
           <Choice label="for" options={durations} value={duration} set={setDuration} />
         </div>
       ) : (
-        <p class="soft">Only a pod on a real node of this machine has processes to pause, cut or slow.</p>
+        <p class="soft">Only a pod on a real node of this machine has processes to pause, disconnect or slow.</p>
       )}
       {isReal && noSlowCpu !== undefined && <p class="soft">Slowing a pod needs a real cluster: {noSlowCpu}.</p>}
       {own.map((fault) => (

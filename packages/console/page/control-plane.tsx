@@ -22,12 +22,12 @@ function presentStatus({ state, backingOff, healthy, leader, kind, raft }: Daemo
   return { status: role ?? (elects ? leaseRole : ''), tone: 'good' };
 }
 
-/** The kinds of the faults that are aimed at a daemon or a node. */
+/** The names of the faults that are aimed at a daemon or a node. */
 export function FaultTags({ target }: { target: string }) {
   const faults = usePage().view.faults.filter(({ targets }) => targets.includes(target));
-  return faults.map(({ id, kind }) => (
+  return faults.map(({ id, kind, name = kind }) => (
     <span key={id} class="tag">
-      {kind}
+      {name}
     </span>
   ));
 }

@@ -27,7 +27,7 @@ steps:
   - assert: { event: '^store.*: (candidate|leader) in term', logged: false }
     for: 3s
     phase: recovery
-    note: No member has started a new term.
+    note: No member starts a new term.
 expect:
   - name: writes that fail
     measure: errorRate

@@ -48,7 +48,7 @@ steps:
   - assert: { pods: app=lab-db, ready: 1 }
     for: 25s # longer than the 20 s between two checks of the pod garbage collector
     phase: impact
-    note: The pod on node-2 is evicted, and not replaced.
+    note: The pod on node-2 stays Terminating, and is not replaced.
   - stop: unplugged
     name: back
   - until: { pods: app=lab-db, ready: 2 }

@@ -41,7 +41,7 @@ steps:
   - assert: { run: get pods -l app=lab-spread, matches: '(Running[^]*){2}' }
     for: 45s
     phase: reaction
-    note: Evictions have stopped. At the normal rate, all three nodes would have lost their pods by now.
+    note: Evictions stop, although at the normal rate all three nodes would lose their pods within half a minute.
   - stop: silent
     name: back
   - until: { pods: app=lab-spread, ready: 4 }

@@ -22,7 +22,7 @@ steps:
   - assert: { object: serviceaccounts/made-meanwhile/default, exists: false }
     for: { upstream: 8s, fast: 1s }
     phase: impact
-    note: A namespace that was created meanwhile still has no service account.
+    note: A namespace that was created meanwhile has no service account.
   - until: { leader: controller-manager, changed: true }
     name: led
   - until: { object: serviceaccounts/made-meanwhile/default, exists: true }

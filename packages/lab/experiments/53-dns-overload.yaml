@@ -133,7 +133,7 @@ steps:
     for: 8s
     name: stable
     phase: recovery
-    note: The new DNS pod has carried the same load for 8 s without a restart.
+    note: The new DNS pod carries the same load without a restart.
   - stop: users
     phase: cleanup
   - run: delete deployment,pod,service -l lab=dns --wait=false

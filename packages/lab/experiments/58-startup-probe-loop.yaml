@@ -47,7 +47,7 @@ steps:
   - assert: { pods: app=lab-prometheus, ready: 0 }
     for: 12s
     phase: impact
-    note: Prometheus has been restarted and is still not ready, although more than the 10 s have passed.
+    note: Prometheus has been restarted, and does not become ready in the 10 s that it needs.
   - run: set env deployment/lab-prometheus CHANGE-
     phase: reaction
     note: An operator reverts the change.

@@ -21,7 +21,7 @@ steps:
   - assert: { writes: stopped }
     for: 10s
     phase: impact
-    note: Writes are still stopped, although two of three members are healthy and connected.
+    note: Writes stay stopped, although two of three members are healthy and connected.
   - stop: deaf
   - until: { writes: acknowledged }
     name: heard

@@ -51,7 +51,7 @@ steps:
   - assert: { object: nodes/node-1, exists: false }
     for: 25s # longer than two of the kubelet's status updates
     phase: impact
-    note: The kubelet runs, and has not registered again.
+    note: The kubelet runs, and does not register again.
   - fault: kill
     target: kubelet
     for: 1m

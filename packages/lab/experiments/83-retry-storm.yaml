@@ -60,7 +60,7 @@ steps:
     for: 45s
     name: still
     phase: impact
-    note: The server has been back for three quarters of a minute, and most informers still have no list.
+    note: The server is back, and most informers get no list.
   - stop: agents
     phase: recovery
     note: An operator stops the clients.

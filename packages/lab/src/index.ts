@@ -44,6 +44,7 @@ export {
   faultNames,
   isFaultName,
   standardFaultName,
+  standardFaultNames,
   targetedPod,
 } from './faults/request.ts';
 export { editDistance, suggest } from './faults/suggest.ts';
@@ -66,7 +67,6 @@ export { eventsOfLogs } from './record/log-event.ts';
 export { readLogs } from './record/read-logs.ts';
 export { compareRuns, describePrograms } from './report/compare.ts';
 export { type PageAssets, renderComparison, renderLive, renderReport } from './report/render-report.ts';
-export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { describeFault, describeStep } from './run/describe.ts';
 export {
   describeObserved,
@@ -82,6 +82,7 @@ export { restartExitedDaemons } from './run/restart-exited.ts';
 export type { Outage, RunResult, StepResult } from './run/result.ts';
 export { playExperiment, type RunOptions } from './run/run-experiment.ts';
 export type { Faults } from './run/step-runner.ts';
+export { splitArguments, substituteVariables } from './steps/command-line.ts';
 export { listed } from './story/bands.ts';
 export { tellObserved } from './story/observed.ts';
 export { overloadCaveat, pointOf, sentenceOf } from './story/point.ts';

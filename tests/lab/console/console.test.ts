@@ -167,7 +167,8 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   expect(await cluster.wherryOk(['fault', 'list', '--name', cluster.name])).toMatch(/kill store-2 +wherry console/);
   await select('pods/default/web');
   await shows('.inspector pre', 'nodeName: hollow-node-1');
-  for (const fault of ['cut', 'kill']) await command('undo', 'Undo', page.locator('header .fault', { hasText: fault }));
+  for (const fault of ['partition', 'kill'])
+    await command('undo', 'Undo', page.locator('header .fault', { hasText: fault }));
   await shows('main .notice', 'Select anything');
   await page.keyboard.press('Escape');
   await press('Activity');

@@ -42,7 +42,7 @@ const evidence = {
   'manager-kill': /detection · (1\d|2[0-4])\.\d scontroller-manager-\d finds the Lease/,
   'leader-frozen': /refuses a Binding for pod default\/lab-contested-\d+ with 409/,
   'node-dies': /recovery · 3[3-8]\d\.\d sThe new pod is ready on node-1/,
-  'node-cut-off': /evicts 1 pod.*evicted, and not replaced/,
+  'node-cut-off': /evicts 1 pod.*Terminating, and is not replaced/,
   'namespace-deleted': /The pod is Terminating, and the Services stay/,
   'quorum-lost': /The API acknowledged no write.*The application answered all/,
 };

@@ -66,10 +66,10 @@ Targets:
 
 Examples:
   wherry fault add pause scheduler-leader --for 20s
-  wherry fault add cut store-leader store-followers --for 30s
+  wherry fault add partition store-leader store-followers --for 30s
   wherry fault add delay apiserver store --delay 200ms --jitter 50ms
-  wherry fault add cut kubelet-node-1 docker
+  wherry fault add partition kubelet-node-1 docker
   wherry fault add limit-cpu apiserver --percent 20 --for 5m
   wherry fault add lose-response agent/my-operator --resource configmaps --times 1
-  wherry fault add unplug worker-2 --compose
-  wherry fault add cut host 192.0.2.12,192.0.2.13 --host`;
+  wherry fault add disconnect-node worker-2 --compose
+  wherry fault add partition host 192.0.2.12,192.0.2.13 --host`;

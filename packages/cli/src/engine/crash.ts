@@ -33,6 +33,6 @@ export function requireOwnEngine(context: Context): ProcessIdentity {
   const identity = host === DEFAULT_DOCKER_HOST ? readStarted(context) : undefined;
   if (identity !== undefined) return identity;
   throw new Failure(
-    `Cannot kill the Docker engine at ${host}: none runs there that wherry itself started. The fault "cut kubelet docker" and the experiment "engine-hangs" work with any engine`,
+    `Cannot kill the Docker engine at ${host}: none runs there that wherry itself started. The fault "partition kubelet docker" and the experiment "engine-hangs" work with any engine`,
   );
 }

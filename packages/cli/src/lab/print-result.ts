@@ -7,9 +7,11 @@ import { upstreamText } from './measured.ts';
 /** How many problems are printed for each invariant. */
 const PROBLEMS_SHOWN_MAX = 10;
 
-export function stepLine({ what, startedMs, endedMs, problem, ignoredProblem }: StepResult): string {
+export function stepLine({ what, startedMs, endedMs, momentMs, problem, ignoredProblem }: StepResult): string {
   if (ignoredProblem !== undefined) return `  - ${what} (optional): ${ignoredProblem}`;
-  const took = formatDuration(endedMs - startedMs);
+  // A condition has taken until its event, which a poll sees later.
+  const doneMs = what.startsWith('until ') ? (momentMs ?? endedMs) : endedMs;
+  const took = formatDuration(Math.max(0, doneMs - startedMs));
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${problem}`;
 }
 

@@ -36,12 +36,14 @@ export async function restartExited(context: Context, cluster: string, name: str
   if (!isOutOfMemory && (code === KILLED_CODE || record.spec.isRestarted !== true)) return false;
   let reason = isOutOfMemory ? OOM_KILLED : await exitReason(layout, name);
   let ranMs = context.clock.now() - Date.parse(record.startedAt);
+  // This process began when the daemon ended, and has taken a while to load.
+  let endedMs = Math.floor(performance.timeOrigin);
   for (;;) {
     const delayMs = restartDelayMs(record.lastExit, ranMs);
     const lastExit: DaemonExit = { code, reason, atMs: context.clock.now(), delayMs };
     record = { ...record, lastExit };
     await writeRecord(layout, record);
-    await log(context, layout, record, { level: levels.error, code, reason, delayMs, msg: EXITED_MESSAGE });
+    await log(context, layout, record, { level: levels.error, code, reason, delayMs, msg: EXITED_MESSAGE }, endedMs);
     await context.clock.sleep(delayMs, context.signal);
     try {
       return await startInTurn(context, layout, name);
@@ -49,6 +51,7 @@ export async function restartExited(context: Context, cluster: string, name: str
       if (context.signal.aborted || ownRecord(context, layout, name) === undefined) throw error;
       reason = messageOf(error);
       ranMs = 0;
+      endedMs = context.clock.now();
     }
   }
 }
@@ -82,7 +85,13 @@ async function start(context: Context, layout: ClusterLayout, name: string): Pro
 }
 
 /** Adds a line to the daemon's log, in the format of Wherry's daemons. */
-function log(context: Context, layout: ClusterLayout, { spec }: DaemonRecord, fields: object): Promise<void> {
-  const time = new Date(context.clock.now()).toISOString();
+function log(
+  context: Context,
+  layout: ClusterLayout,
+  { spec }: DaemonRecord,
+  fields: object,
+  atMs = context.clock.now(),
+): Promise<void> {
+  const time = new Date(atMs).toISOString();
   return appendFile(logPath(layout, spec.name), `${JSON.stringify({ time, component: spec.kind, ...fields })}\n`);
 }

@@ -1,4 +1,4 @@
-import { type DoneStep, describeFault, type FaultRequest, type Member } from '@wherry/lab';
+import { type DoneStep, describeFault, type FaultRequest, type Member, standardFaultName } from '@wherry/lab';
 import type { FaultView } from '../view/view.ts';
 
 interface Fault extends Pick<FaultView, 'id' | 'owner' | 'endsAtMs'> {
@@ -27,6 +27,7 @@ export function faultView(fault: Fault, daemons: readonly Pick<Member, 'name' | 
   return {
     id,
     kind: request.kind,
+    name: standardFaultName(request.kind),
     text: describeFault(request),
     owner,
     beganAtMs: endsAtMs - request.forMs,

@@ -11,13 +11,14 @@ const runners = { informer: runInformer, poller: runPoller, heartbeat: runHeartb
 
 /** The clients of a `clients` step. */
 export class ApiLoad {
-  readonly tally = new Tally();
+  readonly tally: Tally;
   readonly #stop = new AbortController();
   readonly #crowd: Crowd;
   readonly #connections: Pick<Transport, 'close'>[] = [];
   readonly #running: Promise<void>[] = [];
 
   constructor(options: Omit<Crowd, 'tally' | 'signal'>) {
+    this.tally = new Tally(options.request.clients, options.clock);
     this.#crowd = { ...options, tally: this.tally, signal: this.#stop.signal };
   }
 

@@ -1,3 +1,5 @@
+import type { Clock } from '@wherry/daemon';
+
 const OUTCOMES_MAX = 1_000_000;
 
 export interface RequestOutcome {
@@ -18,6 +20,12 @@ export interface Totals {
   readonly failed: number;
 }
 
+/** `succeeding`: the latest attempt of every client succeeded. `failing`: that of more than half of them failed. */
+export interface ClientsState {
+  readonly are: 'succeeding' | 'failing' | 'mixed';
+  readonly sinceMs: number;
+}
+
 const TOO_MANY_REQUESTS = 429;
 
 /** The requests of a `clients` step. Watches count only by their status. */
@@ -28,11 +36,27 @@ export class Tally {
   waiting = 0;
   /** Number of responses, by status code. */
   readonly #answers = new Map<number, number>();
+  /** When each status code came first. */
+  readonly #firstAnswerMs = new Map<number, number>();
   /** Whether the latest attempt of each client succeeded; absent before its first has ended. */
   readonly #latest = new Map<number, boolean>();
+  readonly #clients: number;
+  readonly #clock: Pick<Clock, 'now'>;
+  #succeeding = 0;
+  #state: ClientsState;
   #served = 0;
   #waitedMs = 0;
   #failed = 0;
+
+  constructor(clients: number, clock: Pick<Clock, 'now'>) {
+    this.#clients = clients;
+    this.#clock = clock;
+    this.#state = { are: 'mixed', sinceMs: clock.now() };
+  }
+
+  get state(): ClientsState {
+    return this.#state;
+  }
 
   get totals(): Totals {
     const rejected = this.answered(TOO_MANY_REQUESTS);
@@ -49,17 +73,36 @@ export class Tally {
     return this.#answers.get(status) ?? 0;
   }
 
+  firstAnsweredMs(status: number): number | undefined {
+    return this.#firstAnswerMs.get(status);
+  }
+
   /** How many clients' latest attempt succeeded, or failed. */
   clientsThat(succeeded: boolean): number {
-    return [...this.#latest.values()].filter((each) => each === succeeded).length;
+    return succeeded ? this.#succeeding : this.#latest.size - this.#succeeding;
   }
 
   noteAnswer(status: number): void {
     this.#answers.set(status, this.answered(status) + 1);
+    if (!this.#firstAnswerMs.has(status)) {
+      this.#firstAnswerMs.set(status, this.#clock.now());
+    }
   }
 
   noteClient(index: number, succeeded: boolean): void {
+    this.#succeeding += Number(succeeded) - Number(this.#latest.get(index) ?? false);
     this.#latest.set(index, succeeded);
+    const are = this.#clientsAre();
+    if (are !== this.#state.are) {
+      this.#state = { are, sinceMs: this.#clock.now() };
+    }
+  }
+
+  #clientsAre(): ClientsState['are'] {
+    if (this.#succeeding === this.#clients) {
+      return 'succeeding';
+    }
+    return this.clientsThat(false) > this.#clients / 2 ? 'failing' : 'mixed';
   }
 
   /** @param status of a request that failed, if it had one */

@@ -11,7 +11,15 @@ import type { LabCluster, Member } from './lab-cluster.ts';
 export interface ExperimentCluster
   extends Pick<
     LabCluster,
-    'folder' | 'members' | 'daemons' | 'command' | 'metrics' | 'storeHashes' | 'storedObjects' | 'storedHistory'
+    | 'folder'
+    | 'members'
+    | 'daemons'
+    | 'isStarting'
+    | 'command'
+    | 'metrics'
+    | 'storeHashes'
+    | 'storedObjects'
+    | 'storedHistory'
   > {
   /** A new connection of the administrator. The caller closes it. */
   connect(options?: ConnectOptions): Promise<Transport>;

@@ -42,6 +42,8 @@ export interface LabCluster {
   members(): Promise<readonly Member[]>;
   /** Like `members`, without asking the daemons anything. Without it, a run does not notice exits. */
   readonly daemons?: () => readonly DaemonState[];
+  /** Whether a daemon runs and is not healthy yet. Without it, no step waits for a daemon that was restarted. */
+  readonly isStarting?: (member: string) => Promise<boolean>;
   /** Kills the daemon without a graceful shutdown. */
   kill(member: string): Promise<void>;
   /** Gives a stopped store member a new peer address without telling the other members. */

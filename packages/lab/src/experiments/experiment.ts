@@ -66,7 +66,7 @@ export function missingFlags(
 
 /** A condition that a step polls. */
 export type Condition =
-  /** `acknowledged`: a write succeeded since the step began. `stopped`: none has for two seconds. */
+  /** `acknowledged`: a write succeeded since the step before. `stopped`: none has for two seconds. */
   | { readonly writes: 'acknowledged' | 'stopped' }
   /** This kind of daemon has a leader. `changed`: whether the leader changed since the latest fault began. */
   | { readonly leader: string; readonly changed?: boolean }
@@ -100,6 +100,9 @@ export type Condition =
   /** `succeeding`: the latest attempt of every client succeeded. `failing`: that of more than half of them failed. */
   | { readonly clients: string; readonly are: 'succeeding' | 'failing' };
 
+/** The condition that has this key. */
+export type ConditionOn<Key extends string> = Extract<Condition, Record<Key, unknown>>;
+
 /** The parts of a run's story. */
 export const phases = ['fault', 'detection', 'reaction', 'impact', 'recovery'] as const;
 export type Phase = (typeof phases)[number];
@@ -112,7 +115,7 @@ export type StepPhase = (typeof stepPhases)[number];
 export type ProfileTime = number | { readonly upstream: number; readonly fast: number };
 
 interface AnyStep {
-  /** The step's `name` in the file. It names the time at which the step completes, for use in expectations. */
+  /** The step's `name` in the file. It names the step's moment, for use in expectations. */
   readonly as?: string;
   readonly note?: string;
   readonly phase?: StepPhase;

@@ -1,6 +1,7 @@
 import type { ApiObject } from '@wherry/api';
 import { messageOf, parseDuration, withoutUndefined } from '@wherry/formats';
 import type { ClientOptions } from '../faults/client-faults.ts';
+import { FAULT_MS_MAX } from '../faults/flags.ts';
 import { checkRequest, type FaultRequest, faultCalled } from '../faults/request.ts';
 import type { Condition, ProfileTime, Step, StepPhase } from './experiment.ts';
 import { parseClients, type RawClients } from './parse-clients.ts';
@@ -122,7 +123,8 @@ function parseFault(step: RawStep, name: string): FaultRequest {
   const request: FaultRequest = {
     ...fault,
     targets: typeof target === 'string' ? [target] : target,
-    forMs: durationMs(String(step.for)),
+    // Every fault ends with the run, or with a `stop` step.
+    forMs: step.for === undefined ? FAULT_MS_MAX : durationMs(String(step.for)),
     ...(delay === undefined ? {} : { delayMs: durationMs(delay) }),
     ...(jitter === undefined ? {} : { jitterMs: durationMs(jitter) }),
     ...(skew === undefined ? {} : { skewMs: durationMs(skew) }),

@@ -67,7 +67,6 @@ test.each([
   ['fault: delay', 'fault: dealy', 'line 7: "fault" cannot be "dealy"; did you mean "delay"?'],
   ['fault: delay', 'fualt: delay', 'line 7: there is no step "fualt"; did you mean "fault"?'],
   ['    delay: 200ms\n', '', 'line 7: A fault "delay" needs "delay"'],
-  ['    for: 30s\n', '', 'line 7: this step needs "for"'],
   ['for: 30s', 'for: 30', 'line 9: "for" must be a duration with a unit, such as 500ms, 30s or 1m30s, not 30'],
   ['times: 2', 'times: 2\n    times: 3', 'line 15: "times" is given twice'],
   ['Something.', 'Note: this', 'line 3: bad indentation of a mapping entry; put text that contains ": " in quotes'],
@@ -179,4 +178,9 @@ test.each([
     if (isAccepted) read.not.toThrow();
     else read.toThrow(`the step "${to}" comes before "${from}"`);
   }
+});
+
+test('a fault without "for" lasts as long as any fault may', () => {
+  const { steps } = readExperiment('mine', 'title: a\nsteps: [{ fault: pause, target: store }]');
+  expect(steps).toMatchObject([{ request: { kind: 'pause', forMs: 3_600_000 } }]);
 });

@@ -3,7 +3,7 @@ import { invariantIds } from '../checks/invariants.ts';
 import { patterns } from '../clients/request.ts';
 import { FACT_PATTERN } from '../facts/names.ts';
 import { REQUESTS_MAX } from '../faults/client-faults.ts';
-import { faultNames, standardFaultName } from '../faults/request.ts';
+import { standardFaultNames } from '../faults/request.ts';
 import { daemonFlagKeys, stepPhases } from './experiment.ts';
 import {
   flag,
@@ -70,11 +70,11 @@ const simpleSteps = [
   stepKind({ wait: { oneOf: [duration, listOf(duration, 2, 2)] } }),
   stepKind(
     {
-      fault: { title: 'fault', enum: Object.keys(faultNames).map(standardFaultName) },
+      fault: { title: 'fault', enum: standardFaultNames },
       target: { oneOf: [text, listOf(text, 1, 2)] },
-      for: duration,
     },
     {
+      for: duration,
       delay: duration,
       jitter: duration,
       percent: number(0, 100),

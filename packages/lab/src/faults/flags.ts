@@ -1,6 +1,6 @@
 import { parseDuration } from '@wherry/formats';
 import { REQUESTS_MAX } from './client-faults.ts';
-import { checkRequest, type FaultRequest, faultCalled, faultNames } from './request.ts';
+import { checkRequest, type FaultRequest, faultCalled, standardFaultNames } from './request.ts';
 
 /** The flags of `fault add`, not yet parsed. */
 export interface FaultFlags {
@@ -21,13 +21,13 @@ export interface FaultFlags {
   readonly expire?: true;
 }
 
-const FAULT_MS_MAX = 3_600_000;
+export const FAULT_MS_MAX = 3_600_000;
 
 /** @throws Error for an unknown kind or invalid flags */
 export function parseFaultFlags(kind: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
   const fault = faultCalled(kind);
   if (fault === undefined) {
-    throw new Error(`There is no fault "${kind}": there are ${Object.keys(faultNames).join(', ')}`);
+    throw new Error(`There is no fault "${kind}": there are ${standardFaultNames.join(', ')}`);
   }
   const forMs = parseDurationFlag('--for', flags.for);
   if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Error('--for must be more than 0 and at most 1h');

@@ -53,7 +53,7 @@ test.each([
   ],
   [{ kind: 'kill-node', targets: ['store'] }, inCompose, '"store" is not a node'],
   [{ kind: 'cut', targets: ['store', 'store-1'] }, inCompose, '"store-1" has no running daemon other than "store"'],
-  [{ kind: 'unplug', targets: ['host'] }, onHost, 'only kill, pause, cut and drop'],
+  [{ kind: 'unplug', targets: ['host'] }, onHost, 'only kill, pause, partition and packet-loss'],
   [{ kind: 'cut', targets: ['192.0.2.1', '192.0.2.2'] }, onHost, 'one must be "host"'],
   [
     { kind: 'cut', targets: ['host', '::1; flush ruleset'] },

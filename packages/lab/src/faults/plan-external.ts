@@ -2,7 +2,7 @@ import type { Member } from '../cluster/lab-cluster.ts';
 import { withBalancer } from './links.ts';
 import type { PacketLoss } from './packet-loss.ts';
 import type { FaultStep } from './plan.ts';
-import { checkRequest, type FaultRequest } from './request.ts';
+import { checkRequest, type FaultRequest, standardFaultName } from './request.ts';
 import { running, select } from './select.ts';
 
 /** The target name for the machine that the command runs on. */
@@ -34,7 +34,11 @@ export function planInCompose(request: FaultRequest, members: readonly Member[],
     case 'drop':
       return betweenContainers(request, members, fault);
     default:
-      throw unsupportedFault(request, 'in docker-compose', 'kill, pause, kill-node, unplug, cut and drop');
+      throw unsupportedFault(
+        request,
+        'in docker-compose',
+        'kill, pause, kill-node, disconnect-node, partition and packet-loss',
+      );
   }
 }
 
@@ -55,14 +59,14 @@ export function planOnHost(request: FaultRequest, members: readonly Member[], fa
       const others = (first === HOST ? second : first).split(',');
       if (!targets.includes(HOST) || !others.every((other) => ipAddress.test(other))) {
         throw new Error(
-          `Cannot ${kind} between "${first}" and "${second}": one must be "${HOST}", the other a comma-separated list of IP addresses`,
+          `Cannot inject a fault "${standardFaultName(kind)}" between "${first}" and "${second}": one must be "${HOST}", the other a comma-separated list of IP addresses`,
         );
       }
       const oneDirection = first === HOST ? { to: others } : { from: others };
       return [lossStep(request, HOST, { fault, ...(oneWay ? oneDirection : { from: others, to: others }) })];
     }
     default:
-      throw unsupportedFault(request, 'on a standalone host', 'kill, pause, cut and drop');
+      throw unsupportedFault(request, 'on a standalone host', 'kill, pause, partition and packet-loss');
   }
 }
 
@@ -104,7 +108,7 @@ export function planOnMachines(
       const receivers = machinesOf(select(members, second)).filter((machine) => !senders.includes(machine));
       if (receivers.length === 0)
         throw new Error(
-          `Cannot ${kind} between "${first}" and "${second}": they must be on different machines that run`,
+          `Cannot inject a fault "${standardFaultName(kind)}" between "${first}" and "${second}": they must be on different machines that run`,
         );
       // Among several control planes, the balancer would lead around a cut of them all. So it is on their side.
       const servers = machines.filter((machine) => machine.kind === 'control-plane');
@@ -121,7 +125,11 @@ export function planOnMachines(
       return lossBetween(request, whole(senders), whole(receivers), fault);
     }
     default:
-      throw unsupportedFault(request, 'on machines', 'kill, pause, kill-node, unplug, cut and drop');
+      throw unsupportedFault(
+        request,
+        'on machines',
+        'kill, pause, kill-node, disconnect-node, partition and packet-loss',
+      );
   }
 }
 
@@ -153,5 +161,5 @@ function lossStep({ percent }: FaultRequest, member: string, loss: PacketLoss): 
 
 const unsupportedFault = ({ kind }: FaultRequest, where: string, possible: string): Error =>
   new Error(
-    `Cannot inject a fault "${kind}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
+    `Cannot inject a fault "${standardFaultName(kind)}" ${where}: only ${possible} are supported. The others need a cluster of "wherry up --enable-fault-injection"`,
   );

@@ -97,7 +97,7 @@ test('only members of the store can move', () => {
 });
 
 test.each([
-  ['kill', 'pods/default/web', {}, 'only pause, unplug, slow-cpu can'],
+  ['kill', 'pods/default/web', {}, 'only pause, disconnect-node, slow-cpu can'],
   ['pause', 'pod/web', {}, 'want one pod'],
   ['pause', 'pods/default/a,pods/default/b', {}, 'want one pod'],
   ['slow-cpu', 'store-1', { percent: 5 }, 'want one pod'],

@@ -5,7 +5,7 @@ import { readMemory } from './limits.ts';
 /** A fault as given to `wherry fault add`, or in a step of an experiment. */
 export interface FaultRequest extends ClientOptions {
   readonly kind: FaultName;
-  /** The standard name, if the fault was requested by it. */
+  /** The standard name, if the fault was requested by it. Output has that name in any case. */
   readonly alias?: string;
   /** Names of daemons, kinds, nodes or leaders (see `select`), a pod (see `targetedPod`), or a client of the API. */
   readonly targets: readonly string[];
@@ -128,15 +128,15 @@ export const faultAliases = {
   'change-address': 'move',
 } as const satisfies Readonly<Record<string, FaultName>>;
 
+/** What all output for people calls a fault. */
 export const standardFaultName = (kind: string): string =>
   Object.entries(faultAliases).find(([, each]) => each === kind)?.[0] ?? kind;
 
+export const standardFaultNames: readonly string[] = Object.keys(faultNames).map(standardFaultName);
+
 /** The rows of `wherry fault kinds`. */
 export const describeFaultKinds = (): readonly (readonly [kind: string, what: string])[] =>
-  Object.entries(faultNames).map(([name, { what }]) => {
-    const standardName = standardFaultName(name);
-    return [name, standardName === name ? what : `${what} (also "${standardName}")`];
-  });
+  Object.entries(faultNames).map(([kind, { what }]) => [standardFaultName(kind), what]);
 
 /** Finds a fault by either of its names. */
 export function faultCalled(name: string): Pick<FaultRequest, 'kind' | 'alias'> | undefined {
@@ -182,7 +182,7 @@ function parseValue(value: string): unknown {
  * @throws Error when a target or option is missing, or does not apply to the fault
  */
 export function checkRequest(request: FaultRequest, spell = (flag: string) => flag): void {
-  const fault = request.alias ?? request.kind;
+  const fault = standardFaultName(request.kind);
   const description: FaultDescription = faultNames[request.kind];
   const count = request.targets.length;
   if (count !== description.targets) {
@@ -203,7 +203,9 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
   if (clientFaultsOf(request).length > 0) return;
   const hasPod = request.targets.some((target) => /(^|,)pods?\//.test(target));
   if (hasPod && !podFaults.includes(request.kind))
-    throw new Error(`A fault "${fault}" cannot be made on a pod: only ${podFaults.join(', ')} can`);
+    throw new Error(
+      `A fault "${fault}" cannot be made on a pod: only ${podFaults.map(standardFaultName).join(', ')} can`,
+    );
   if ((hasPod || request.kind === 'slow-cpu') && targetedPod(request) === undefined)
     throw new Error(`Cannot read "${request.targets[0]}": want one pod, such as pods/default/web`);
   if (request.memory !== undefined) readMemory(request.memory);

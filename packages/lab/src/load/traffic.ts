@@ -45,6 +45,31 @@ export class Traffic {
     return this.visits.slice(-RECENT).filter(({ answer }) => answer === undefined).length;
   }
 
+  /** When the first request was sent of those that have all succeeded; undefined if the last one failed. */
+  get succeedingSinceMs(): number | undefined {
+    const bySending = this.visits.toSorted((a, b) => a.sentMs - b.sentMs);
+    const lastFailure = bySending.findLastIndex(({ answer }) => answer === undefined);
+    return bySending[lastFailure + 1]?.sentMs;
+  }
+
+  /** When the first of the latest failures was sent. Twenty answers in a row separate them from earlier ones. */
+  get failingSinceMs(): number | undefined {
+    let sinceMs: number | undefined;
+    let answersInRow = 0;
+    for (const { sentMs, answer } of this.visits.toSorted((a, b) => b.sentMs - a.sentMs)) {
+      if (answer === undefined) {
+        sinceMs = sentMs;
+        answersInRow = 0;
+        continue;
+      }
+      answersInRow++;
+      if (sinceMs !== undefined && answersInRow === RECENT) {
+        break;
+      }
+    }
+    return sinceMs;
+  }
+
   async #sendRequests(send: Visit, intervalMs: number): Promise<void> {
     const inFlight = new Set<Promise<unknown>>();
     while (await pause(this.#clock, intervalMs, this.#stop.signal)) {

@@ -1,7 +1,7 @@
 import { formatDuration } from '@wherry/formats';
 import type { ApiLoadRequest } from '../clients/request.ts';
 import { type Condition, type Step, timeFor } from '../experiments/experiment.ts';
-import type { FaultRequest } from '../faults/request.ts';
+import { type FaultRequest, standardFaultName } from '../faults/request.ts';
 
 /** A one-line description of a step, for the terminal and the report. */
 export function describeStep(step: Step): string {
@@ -66,7 +66,7 @@ const NAMED_MAX = 4;
 const shortList = (names: readonly string[]): string =>
   names.length <= NAMED_MAX ? names.join(', ') : `${names.slice(0, 2).join(', ')} … ${names.at(-1)} (${names.length})`;
 
-export function describeFault({ kind, alias = kind, targets, ...rest }: FaultRequest): string {
+export function describeFault({ kind, targets, ...rest }: FaultRequest): string {
   const {
     delayMs,
     jitterMs,
@@ -98,7 +98,7 @@ export function describeFault({ kind, alias = kind, targets, ...rest }: FaultReq
     after === undefined ? '' : ` after ${after} ${after === 1 ? 'write' : 'writes'}`,
     expire === true ? ', then 410' : '',
   ];
-  return `${alias} ${targets.join(oneWay === true ? ' → ' : ' ')}${details.join('')}`;
+  return `${standardFaultName(kind)} ${targets.join(oneWay === true ? ' → ' : ' ')}${details.join('')}`;
 }
 
 function describeCondition(condition: Condition): string {

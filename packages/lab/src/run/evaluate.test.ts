@@ -106,3 +106,9 @@ test('without a bound it is a measurement, which holds even if its value never c
   expect(measured('never').held).toBe(true);
   expect(measured('never').expectations.map(describeObserved)).toEqual(['never']);
 });
+
+test('a later step whose condition was true before has taken no time', () => {
+  const afterMs = new Map([['killed', 1500]]);
+  const { expectations } = judged({ from: 'back', to: 'killed' }, 'upstream', { afterMs });
+  expect(expectations).toMatchObject([{ observedMs: 0, held: true }]);
+});

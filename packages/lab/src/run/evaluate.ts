@@ -15,6 +15,8 @@ export const DEFAULT_DAEMON = 'apiserver';
 
 /** What was observed during a run. */
 export interface Observations {
+  /** By step name, the first time that counts as after the step. */
+  readonly afterMs?: ReadonlyMap<string, number>;
   readonly longestPauseMs: (fromMs: number, toMs: number) => number;
   /** The requests of a named step, or the background writes. */
   readonly requests: (step: string | undefined) => readonly RequestOutcome[];
@@ -85,8 +87,10 @@ function checkExpectation(
   const holdsWithoutValue = isMeasurement(description);
   if (fromMs === undefined || toMs === undefined) return { ...description, held: holdsWithoutValue };
   try {
-    if (toMs < fromMs) throw new Error(`"${to}" came before "${from}"`);
-    const exact = measureBetween(expectation, fromMs, toMs, observed);
+    // A later step's condition may have been true already. It has then taken no time.
+    const isInOrder = toMs >= fromMs || (observed.afterMs?.get(to) ?? toMs) >= fromMs;
+    if (!isInOrder) throw new Error(`"${to}" came before "${from}"`);
+    const exact = measureBetween(expectation, fromMs, Math.max(fromMs, toMs), observed);
     const value = isTime(measure) ? Math.round(exact) : exact;
     const held = isWithinBounds(expectation, profile, value);
     return { ...description, ...(isTime(measure) ? { observedMs: value } : { observed: value }), held };

@@ -2,13 +2,11 @@
 import type { Member } from '../cluster/lab-cluster.ts';
 import type { Exit } from '../facts/facts.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { EXITED } from './exits.ts';
+import { EXITED, LAST_LINES_MS } from './exits.ts';
 import type { Outage } from './result.ts';
 
 /** Longer than any request of a daemon can be in flight. */
 const DOUBT_MS = 120_000;
-/** A process that crashes ends within this time of logging its error. */
-const LAST_LINES_MS = 1_000;
 /** A store member that an administrator has removed exits with these words at every start, as etcd does. */
 const REMOVED = 'has been permanently removed from the cluster';
 const writePath = ['store', 'apiserver', 'balancer'];

@@ -35,3 +35,26 @@ test.each([
   const exits = ownExits(absencesOf(states), { outages: [], steps: [], events: [], ...causes });
   expect(exits.map(({ atMs, restartedMs }) => [atMs, restartedMs])).toEqual(expected);
 });
+
+const line = (text, atMs, more) => ({ lane: 'scheduler-1', kind: 'other', text, atMs, ...more });
+const restarting = line('restarting after a back-off', 3700);
+
+test.each([
+  ['its last line', [line('leaderelection lost', 1200), logged, restarting], [1200, 3700]],
+  ['a last line before the last poll that saw it', [line('stopped', 990)], [990, 4000]],
+  ['a fatal error', [line('cannot start', 1300, { isError: true })], [1300, 4000]],
+  [
+    "the restarter's line, after a line like any other",
+    [line('bound a pod', 1100), { ...logged, atMs: 1600 }],
+    [1600, 4000],
+  ],
+  [
+    "the restarter's line, if it ran out of memory",
+    [line('failed', 1100, { isError: true }), { ...logged, atMs: 1600, details: ['reason: OOMKilled'] }],
+    [1600, 4000],
+  ],
+  ['the poll, if the log does not tell', [line('bound a pod', 1100)], [2000, 4000]],
+])('an exit is dated by %s', (_, events, expected) => {
+  const [{ atMs, restartedMs }] = ownExits(absencesOf('rr--r'), { outages: [], steps: [], events });
+  expect([atMs, restartedMs]).toEqual(expected);
+});

@@ -5,6 +5,9 @@ import type { Outage, StepResult } from './result.ts';
 
 /** Logged for a daemon that will be restarted after a back-off, whether it has crashed or has stopped in order. */
 export const EXITED = 'exited by itself';
+const RESTARTING = 'restarting after a back-off';
+/** A process ends within this time of saying so, or of logging a fatal error. */
+export const LAST_LINES_MS = 1_000;
 
 /** The faults and commands that end a process from outside. A store member whose disk fails exits by itself. */
 const endingKinds = ['kill', 'stop', 'down', 'move', 'kill-node', 'power-loss'];
@@ -39,11 +42,56 @@ export function ownExits(absences: readonly Absence[], { outages, steps, events 
     logged.find(({ lane, atMs }) => lane === daemon && atMs >= fromMs && atMs <= backMs);
   return absences
     .filter((absence) => logLineOf(absence) !== undefined || !(ended.has(absence) || wasStopped(absence)))
-    .map((absence) => ({
-      daemon: absence.daemon,
-      kind: absence.kind,
-      atMs: absence.goneMs,
-      ...(absence.backMs !== undefined && { restartedMs: absence.backMs }),
-      ...(logLineOf(absence)?.details?.includes('reason: OOMKilled') && { isOutOfMemory: true }),
-    }));
+    .map((absence) => {
+      const { daemon, kind, fromMs, goneMs, backMs } = absence;
+      const restartedMs =
+        backMs === undefined ? undefined : (loggedRestartMs(events, daemon, fromMs, backMs) ?? backMs);
+      return {
+        daemon,
+        kind,
+        atMs: loggedEndMs(events, daemon, fromMs, goneMs) ?? goneMs,
+        ...(restartedMs !== undefined && { restartedMs }),
+        ...(isOutOfMemory(logLineOf(absence)) && { isOutOfMemory: true }),
+      };
+    });
+}
+
+const isOutOfMemory = (exit: TimelineEvent | undefined): boolean =>
+  exit?.details?.includes('reason: OOMKilled') === true;
+
+/**
+ * When a process ended, by its log: at its last line if that tells of its end, or else at the line that its restarter adds.
+ * @param aliveMs when it was last seen
+ * @param goneMs when it was seen to be gone
+ * @returns undefined if the log does not tell
+ */
+export function loggedEndMs(
+  events: readonly TimelineEvent[],
+  daemon: string,
+  aliveMs: number,
+  goneMs: number,
+): number | undefined {
+  const lines = events.filter(
+    ({ lane, kind, atMs }) =>
+      lane === daemon && kind !== 'request' && atMs >= aliveMs - LAST_LINES_MS && atMs <= goneMs,
+  );
+  const exit = lines.at(-1)?.text === EXITED ? lines.pop() : undefined;
+  const last = lines.at(-1);
+  const isTold = last !== undefined && tellsOfEnd(last) && !isOutOfMemory(exit);
+  return isTold ? last.atMs : exit?.atMs;
+}
+
+const tellsOfEnd = ({ text, isError }: TimelineEvent): boolean =>
+  isError === true || ['stopping', 'stopped', 'leaderelection lost'].includes(text);
+
+/** The last time in a period at which a daemon was started after its back-off. */
+export function loggedRestartMs(
+  events: readonly TimelineEvent[],
+  daemon: string,
+  fromMs: number,
+  toMs: number,
+): number | undefined {
+  const isRestart = ({ lane, text, atMs }: TimelineEvent) =>
+    lane === daemon && text === RESTARTING && atMs >= fromMs && atMs <= toMs;
+  return events.findLast(isRestart)?.atMs;
 }

@@ -39,3 +39,8 @@ test.each([
   const found = commandOutages(steps, members, 9);
   expect(found.map(({ kind, members: hit, fromMs, toMs }) => `${kind} ${hit} ${fromMs}-${toMs}`)).toEqual(wanted);
 });
+
+test('an outage has the standard name of its fault, and the short kind', () => {
+  const request = { kind: 'cut', targets: ['store-1', 'store-3'], forMs: 1 };
+  expect(faultOutage(request, [], members, 0)).toMatchObject({ what: 'partition store-1 store-3', kind: 'cut' });
+});

@@ -41,6 +41,11 @@ export class Recorder {
     return withoutOwnRequests([...this.#read.values()].flatMap(({ events }) => events));
   }
 
+  /** The leaders at the start and the events logged since, in the order of time. */
+  async inOrder(): Promise<readonly TimelineEvent[]> {
+    return [...this.#leaders, ...(await this.logged())].sort((a, b) => a.atMs - b.atMs);
+  }
+
   /** All events since `start` plus the lab's `own` events, sorted and linked to their causes. */
   async stop(own: readonly TimelineEvent[]): Promise<readonly TimelineEvent[]> {
     const events = [...this.#leaders, ...own, ...(await this.logged())];

@@ -93,6 +93,8 @@ export interface StepResult {
   readonly phase?: StepPhase;
   readonly startedMs: number;
   readonly endedMs: number;
+  /** When it counts, if not at its end: the start of a fault, its end for `stop`, and for `until` the time of the event. */
+  readonly momentMs?: number;
   /** Why the step failed. */
   readonly problem?: string;
   /** Why an optional step failed. It then has no `problem`. */

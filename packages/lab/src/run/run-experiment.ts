@@ -14,17 +14,18 @@ import type { LostWriteWindow } from '../load/numbered-writer.ts';
 import { Pace } from '../load/pace.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Cpus, measureLoad } from '../record/host-load.ts';
+import { pollUntil } from '../steps/polling.ts';
 import { CurveSampler } from './curves.ts';
 import { DEFAULT_DAEMON, evaluateRun, runVerdict } from './evaluate.ts';
 import { ownExits } from './exits.ts';
 import { InvariantChecker, NAMESPACE } from './invariant-checker.ts';
 import type { Scrape } from './metrics.ts';
+import { ObjectChanges } from './object-changes.ts';
 import { commandOutages } from './outages.ts';
 import { Recorder } from './recorder.ts';
 import { reportWaits } from './report-waits.ts';
 import type { Outage, RunResult, StepResult } from './result.ts';
 import { leaderSpans, nodeSpans, podSpans } from './spans.ts';
-import { pollUntil } from '../steps/polling.ts';
 import { type StepOptions, StepRunner } from './step-runner.ts';
 
 const REQUEST_MS_MAX = 10_000;
@@ -36,7 +37,8 @@ const RECOVERY_MS_MAX = 90_000;
 const AFTERWARDS_MS = 5_000;
 
 /** The options of the steps that a run provides itself. */
-type OwnOptions = 'client' | 'lastWriteMs' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
+type OwnOptions =
+  'client' | 'acknowledgedMs' | 'record' | 'events' | 'observed' | 'observations' | 'onStep' | 'onMoment' | 'pace';
 
 /** A program that acts on the cluster itself, after the experiment's steps. */
 export interface OutsideScript {
@@ -76,6 +78,7 @@ class Run {
   readonly #client: ApiClient;
   readonly #checker: InvariantChecker;
   readonly #recorder: Recorder;
+  readonly #changes: ObjectChanges;
   readonly #runner: StepRunner;
   readonly #observations: Observations;
   readonly #absences: AbsenceObserver;
@@ -115,16 +118,18 @@ class Run {
     };
     this.#checker = new InvariantChecker(cluster, transport, clock, circumstances);
     this.#recorder = new Recorder(cluster);
+    this.#changes = new ObjectChanges(this.#checker, client, clock);
     this.#runner = new StepRunner({
       ...options,
       client,
       pace,
       containers: this.#checker.containers,
       models: this.#checker.models,
-      lastWriteMs: () => this.#lastWriteMs(),
+      acknowledgedMs: this.#checker.writer.acknowledgedMs,
+      record: { events: () => this.#recorder.inOrder(), outages: () => this.#outages(), changes: this.#changes },
       events: () => this.#recorder.logged(),
       observations,
-      observed: () => this.#observedSoFar(),
+      observed: (fromMs) => this.#observedFrom(fromMs),
       onMoment: (name) => this.#scrapeAt(name),
       onStep: (result, step) => this.#recordStep(result, step),
     });
@@ -165,6 +170,7 @@ class Run {
       ended.abort();
       await this.#checker.stopLoad();
       await this.#checker.watchers.stop();
+      await this.#changes.stop();
       this.#checker.models?.stop();
       await during('end the faults', this.#runner.stopAll());
       // Best effort: the cluster may no longer respond.
@@ -191,6 +197,7 @@ class Run {
 
   async #warmUp(): Promise<void> {
     await this.#checker.start();
+    await this.#changes.start(this.#experiment.steps);
     this.#members = await this.#options.cluster.members();
     await this.#until(async () => this.#checker.writer.acknowledged >= WARM_WRITES || 'no writes yet', READY_MS_MAX);
   }
@@ -218,16 +225,17 @@ class Run {
     return ownExits(this.#absences.absences, { outages: this.#outages(), steps: this.#steps, events });
   }
 
-  async #observedSoFar(): Promise<readonly Observation[]> {
+  async #observedFrom(fromMs: number): Promise<readonly Observation[]> {
     const events = await this.#recorder.logged();
-    return allObservations({ observations: this.#observations.all, exits: this.#exits(events), events });
+    const observations = this.#observations.firstFrom(fromMs);
+    return allObservations({ observations, exits: this.#exits(events), events });
   }
 
   #allowedLoss(): LostWriteWindow | undefined {
     const { allowDataLoss } = this.#experiment;
     if (allowDataLoss === undefined) return undefined;
     const fromMs = this.#runner.moments.get(allowDataLoss.from);
-    const toMs = this.#runner.moments.get(allowDataLoss.to);
+    const toMs = this.#runner.afterMs.get(allowDataLoss.to);
     if (fromMs === undefined || toMs === undefined) return undefined;
     return { fromMs, toMs, revisionGoesBack: allowDataLoss.revisionGoesBack };
   }
@@ -244,6 +252,7 @@ class Run {
     const visits = [...this.#runner.traffic.values()].flatMap((traffic) => traffic.visits);
     const members = this.#runner.members ?? this.#members;
     const outcome = evaluateRun(this.#experiment, profile, this.#runner.moments, {
+      afterMs: this.#runner.afterMs,
       longestPauseMs: (fromMs, toMs) => writer.longestGapMs(fromMs, toMs),
       requests: (step) => this.#requestsOf(step),
       scrape: (daemon, step) => this.#scrapes.get(`${daemon}@${step}`) ?? new Error(`${daemon} was not read`),

@@ -13,13 +13,15 @@ import { FULL_RATE_MS, type Pace } from '../load/pace.ts';
 import { Traffic } from '../load/traffic.ts';
 import { splitArguments, substituteInObject, substituteVariables } from '../steps/command-line.ts';
 import { type ConditionContext, checkCondition } from '../steps/conditions.ts';
-import { describeStep } from './describe.ts';
 import { applyAll, findObject } from '../steps/objects.ts';
 import { pollMs, pollMsMin, pollUntil } from '../steps/polling.ts';
+import { dateCondition, type RunRecord } from './date-condition.ts';
+import { describeStep } from './describe.ts';
 import { faultOutage } from './outages.ts';
 import type { DoneStep } from './perform-fault.ts';
 import { planSteps } from './plan-steps.ts';
 import { reportWaits, type WaitOptions } from './report-waits.ts';
+import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { Outage, StepResult } from './result.ts';
 
 const OUTPUT_CHARACTERS_MAX = 4_000;
@@ -27,16 +29,26 @@ const kindsWithLeader = ['store', 'scheduler', 'controller-manager'];
 
 /** Starts and ends faults. A fault ends with this process at the latest. */
 export interface Faults {
-  begin(request: FaultRequest): Promise<{ readonly id: string; readonly steps: readonly DoneStep[] }>;
+  begin(request: FaultRequest): Promise<BegunFault>;
+  /** Does nothing if the fault has ended. */
   end(id: string): Promise<void>;
 }
 
+interface BegunFault {
+  readonly id: string;
+  readonly steps: readonly DoneStep[];
+  /** When its first step began, if planning it took time. */
+  readonly startedAt?: number;
+}
+
 export interface StepOptions
-  extends Pick<ConditionContext, 'lastWriteMs' | 'events' | 'observed' | 'containers' | 'models'>,
+  extends Pick<ConditionContext, 'acknowledgedMs' | 'events' | 'observed' | 'containers' | 'models'>,
     WaitOptions {
   readonly cluster: ExperimentCluster;
   readonly client: ApiClient;
   readonly faults: Faults;
+  /** Without it, a condition is dated by the poll that saw it. */
+  readonly record?: RunRecord;
   /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
   readonly slowsDown?: boolean;
   readonly pace?: Pace;
@@ -59,6 +71,8 @@ export interface StepOptions
 /** One step while it runs. */
 interface Attempt {
   readonly startedMs: number;
+  /** When the step before was over. That is earlier than `startedMs` if a poll saw it late, or `stop` waited. */
+  readonly sinceMs: number;
   readonly signal: AbortSignal;
   /** What its latest command printed. */
   output?: string | undefined;
@@ -66,8 +80,10 @@ interface Attempt {
 
 /** Runs steps against a cluster. Faults, clients and traffic that they start go on until a `stop` step or `stopAll`. */
 export class StepRunner {
-  /** When each named step completed; for a fault, when it began. */
+  /** When each named step completed. A fault has its start, `stop` the fault's end, and `until` the time of its event. */
   readonly moments = new Map<string, number>();
+  /** By step name, the first time that counts as after the step. Unlike moments, these times keep the order of the steps. */
+  readonly afterMs = new Map<string, number>();
   /** By step name. Those that were stopped stay, because their requests are evaluated at the end. */
   readonly clients = new Map<string, ApiLoad>();
   readonly traffic = new Map<string, Traffic>();
@@ -78,12 +94,14 @@ export class StepRunner {
   /** What `{{name}}` stands for in commands. */
   readonly variables: Map<string, string>;
   readonly #options: StepOptions;
-  /** How to stop what is active, by step name or fault ID. */
-  readonly #active = new Map<string, () => Promise<void>>();
+  /** How to stop what is active, by step name or fault ID. A fault returns the time of its end. */
+  readonly #active = new Map<string, () => Promise<number> | Promise<void>>();
+  readonly #restarted: RestartedDaemons;
   readonly #ledBefore = new Map<string, string>();
 
   constructor(options: StepOptions) {
     this.#options = options;
+    this.#restarted = new RestartedDaemons(this.outages, options);
     this.variables = new Map([['folder', options.cluster.folder]]);
   }
 
@@ -104,30 +122,43 @@ export class StepRunner {
 
   async #runInOrder(steps: readonly Step[], signal: AbortSignal): Promise<StepResult | undefined> {
     const { clock, beforeStep, onStep, onMoment, pace } = this.#options;
+    let sinceMs = clock.now();
     for (const step of steps) {
       const held = beforeStep?.(step);
-      if (held !== undefined) await held;
+      if (held !== undefined) {
+        await held;
+        sinceMs = clock.now();
+      }
       signal.throwIfAborted();
-      const attempt: Attempt = { startedMs: clock.now(), signal };
+      if (needsApi(step)) await this.#restarted.untilServing(signal);
+      const attempt: Attempt = { startedMs: clock.now(), sinceMs, signal };
       let problem: string | undefined;
+      let momentMs: number | undefined;
       pace?.quicken();
       try {
         if (step.as !== undefined && step.kind === 'fault') await onMoment?.(step.as);
-        const atMs = await reportWaits(describeStep(step), this.#perform(step, attempt), this.#options);
-        if (step.as !== undefined) this.moments.set(step.as, atMs ?? clock.now());
+        momentMs = await reportWaits(describeStep(step), this.#perform(step, attempt), this.#options);
+        if (step.as !== undefined) this.#noteMoment(step.as, step, momentMs ?? clock.now(), sinceMs);
         if (step.as !== undefined && step.kind !== 'fault') await onMoment?.(step.as);
       } catch (error) {
         signal.throwIfAborted();
         problem = messageOf(error);
       }
+      sinceMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(sinceMs, momentMs);
       const { startedMs, output } = attempt;
       const failure = step.optional === true ? { ignoredProblem: problem } : { problem };
-      const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, output });
+      const more = withoutUndefined({ note: step.note, phase: step.phase, ...failure, output, momentMs });
       const result: StepResult = { what: describeStep(step), startedMs, endedMs: clock.now(), ...more };
       onStep(result, step);
       if (result.problem !== undefined) return result;
     }
     return undefined;
+  }
+
+  #noteMoment(name: string, { kind }: Step, momentMs: number, sinceMs: number): void {
+    this.moments.set(name, momentMs);
+    // The event that a step has waited for is not after that step.
+    this.afterMs.set(name, Math.max(sinceMs, kind === 'until' ? momentMs + 1 : momentMs));
   }
 
   /** @returns the step's moment, if that is not its end */
@@ -144,9 +175,11 @@ export class StepRunner {
         break;
       case 'fault':
         return this.#beginFault(step.request, step.as);
-      case 'stop':
-        await this.#stop(step.step);
-        break;
+      case 'stop': {
+        const endedMs = await this.#stop(step.step);
+        if (step.optional !== true) await this.#restarted.untilServingIfUnhindered(signal);
+        return endedMs;
+      }
       case 'apply': {
         const objects = step.objects.map((each) => substituteInObject(each, this.variables));
         await applyAll(client, { ...step, objects }, clock, signal);
@@ -186,13 +219,7 @@ export class StepRunner {
         break;
       }
       case 'until':
-        await pollUntil(
-          () => this.#check(step.condition, attempt),
-          timeFor(step.withinMs, profile),
-          { ...this.#options, signal },
-          pollMsMin(step.condition, this.#options),
-        );
-        break;
+        return this.#until(step, attempt);
       case 'assert':
         do {
           const answer = await this.#check(step.condition, attempt);
@@ -204,6 +231,27 @@ export class StepRunner {
         await this.#runInParallel(step.branches, signal);
     }
     return undefined;
+  }
+
+  /** @returns when the condition became true; undefined if no event tells */
+  async #until({ condition, withinMs, as }: Step & { kind: 'until' }, attempt: Attempt): Promise<number | undefined> {
+    const { clock, profile, pace, record } = this.#options;
+    const isMeasured = as !== undefined;
+    let missedMs: number | undefined;
+    const check = async (): Promise<true | string> => {
+      const checkedMs = clock.now();
+      // A load that has slowed down would find out late.
+      if (isMeasured && 'writes' in condition) pace?.quicken();
+      const answer = await this.#check(condition, attempt);
+      if (answer !== true) missedMs = checkedMs;
+      return answer;
+    };
+    const needsPromptPolls = isMeasured && ('run' in condition || 'converged' in condition);
+    const hasChanged = needsPromptPolls ? record?.changes.hasChanged : undefined;
+    const polling = { ...this.#options, signal: attempt.signal, hasChanged };
+    await pollUntil(check, timeFor(withinMs, profile), polling, pollMsMin(condition, this.#options));
+    const sighting = { sinceMs: attempt.sinceMs, missedMs, seenMs: clock.now() };
+    return record && dateCondition(condition, sighting, this.#context(attempt), record);
   }
 
   async #startClients(name: string, request: ApiLoadRequest): Promise<void> {
@@ -239,23 +287,26 @@ export class StepRunner {
       const leader = members.find((member) => member.kind === kind && member.leader);
       if (leader !== undefined) this.#ledBefore.set(kind, leader.name);
     }
-    const atMs = clock.now();
-    const { id, steps } = await faults.begin(request);
+    const askedMs = clock.now();
+    const { id, steps, startedAt: atMs = askedMs } = await faults.begin(request);
     const planned = steps.map((done) => done.step);
     const outage = { ...faultOutage(request, planned, members, atMs) };
     this.outages.set(id, outage);
     this.#active.set(name ?? id, async () => {
       await faults.end(id);
       outage.toMs = Math.min(outage.toMs, clock.now());
+      return outage.toMs;
     });
     return atMs;
   }
 
-  async #stop(name: string): Promise<void> {
+  /** @returns for a fault, when it ended */
+  async #stop(name: string): Promise<number | undefined> {
     const stop = this.#active.get(name);
     if (stop === undefined) throw new Error(`"${name}" is not running`);
-    await stop();
+    const endedMs = await stop();
     this.#active.delete(name);
+    return endedMs ?? undefined;
   }
 
   async #runAndMatch({ command, fails, matches, saveAs }: Step & { kind: 'run' }, attempt: Attempt): Promise<void> {
@@ -276,14 +327,18 @@ export class StepRunner {
   }
 
   #check(condition: Condition, attempt: Attempt): Promise<true | string> {
-    return checkCondition(condition, attempt.startedMs, {
+    return checkCondition(condition, attempt.sinceMs, this.#context(attempt));
+  }
+
+  #context(attempt: Attempt): ConditionContext {
+    return {
       ...this.#options,
       clients: this.clients,
       traffic: this.traffic,
       variables: this.variables,
-      moments: this.moments,
+      afterMs: this.afterMs,
       cluster: { members: () => this.#options.cluster.members(), command: (words) => this.#command(words, attempt) },
       ledBefore: this.#ledBefore,
-    });
+    };
   }
 }

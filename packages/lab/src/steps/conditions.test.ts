@@ -10,7 +10,7 @@ test.each([
   [{ fact: 'a write hung', since: 'later' }, 'the step "later" has not completed'],
   [{ fact: 'scheduler exited', seen: false }, true],
 ])('%j', async (condition, answer) => {
-  const moments = new Map(Object.entries({ killed: 1000, healed: 3000 }));
+  const afterMs = new Map(Object.entries({ killed: 1000, healed: 3000 }));
   const observed = async () => [{ fact: 'a write hung', atMs: 2000 }];
-  expect(await checkCondition(condition, 0, { clock: new VirtualClock(), moments, observed })).toBe(answer);
+  expect(await checkCondition(condition, 0, { clock: new VirtualClock(), afterMs, observed })).toBe(answer);
 });

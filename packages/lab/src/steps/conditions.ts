@@ -1,17 +1,17 @@
-import { type ApiObject, isPodReady, objectKey, type Pod, resources } from '@wherry/api';
+import { type ApiObject, type Pod, resources } from '@wherry/api';
 import { type ApiClient, unlessNotFound, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
 import { strayContainers } from '../checks/container-runs.ts';
-import { settledResources, unmetSpecs } from '../checks/settled.ts';
+import { settledResources } from '../checks/settled.ts';
 import type { ApiLoad } from '../clients/api-load.ts';
 import type { ContainerRuns, ExperimentCluster } from '../cluster/experiment-cluster.ts';
-import type { Condition } from '../experiments/experiment.ts';
+import type { Condition, ConditionOn } from '../experiments/experiment.ts';
 import type { Observation } from '../facts/observations.ts';
 import type { Traffic } from '../load/traffic.ts';
 import type { ModelChecker } from '../models/model-checker.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { splitArguments, substituteVariables } from './command-line.ts';
-import { containsFields } from './contains-fields.ts';
+import { judgeEndpoints, judgeNode, judgeObject, judgePods, slicesOf, unmetSpecsOf } from './judge-objects.ts';
 import { findObject } from './objects.ts';
 
 /** Writes count as stopped after this long without an acknowledgement. */
@@ -22,19 +22,19 @@ const REQUEST_TIMEOUT_MS = 5_000;
 export interface ConditionContext {
   readonly cluster: Pick<ExperimentCluster, 'members' | 'command'>;
   readonly client: ApiClient;
-  /** When the last background write was acknowledged. */
-  readonly lastWriteMs?: () => number;
+  /** When each background write was acknowledged, in order. */
+  readonly acknowledgedMs?: readonly number[];
   readonly clock: Clock;
   /** The leader of each kind when the latest fault began. */
   readonly ledBefore: ReadonlyMap<string, string>;
   readonly clients: ReadonlyMap<string, Pick<ApiLoad, 'clients' | 'tally'>>;
-  readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures'>>;
+  readonly traffic: ReadonlyMap<string, Pick<Traffic, 'recentFailures' | 'succeedingSinceMs' | 'failingSinceMs'>>;
   /** The events logged since the run began. */
   readonly events?: () => Promise<readonly TimelineEvent[]>;
-  /** What has happened since the run began. */
-  readonly observed?: () => Promise<readonly Observation[]>;
-  /** When each named step completed. */
-  readonly moments?: ReadonlyMap<string, number>;
+  /** What has happened from a time on. A fact has at least its first such time. */
+  readonly observed?: (fromMs: number) => Promise<readonly Observation[]>;
+  /** By step name, the first time that counts as after the step. */
+  readonly afterMs?: ReadonlyMap<string, number>;
   readonly containers?: Pick<ContainerRuns, 'runs'> | undefined;
   readonly variables: ReadonlyMap<string, string>;
   /** Only a simulated run has them. */
@@ -44,7 +44,10 @@ export interface ConditionContext {
 /** Ends the wait for a condition before its time is over. */
 export class NeverHolds extends Error {}
 
-/** @returns true if the condition holds, otherwise a description of the actual state */
+/**
+ * @param sinceMs when the step before was over
+ * @returns true if the condition holds, otherwise a description of the actual state
+ */
 export function checkCondition(
   condition: Condition,
   sinceMs: number,
@@ -61,8 +64,11 @@ async function check(
 ): Promise<true | string> {
   const { cluster, client } = context;
   if ('writes' in condition) {
-    const last = context.lastWriteMs?.();
-    if (last === undefined) throw new Error('the condition "writes" needs the background writes of an experiment');
+    const { acknowledgedMs } = context;
+    if (acknowledgedMs === undefined) {
+      throw new Error('the condition "writes" needs the background writes of an experiment');
+    }
+    const last = acknowledgedMs.at(-1) ?? 0;
     if (condition.writes === 'acknowledged') return last > sinceMs || 'no write was acknowledged since';
     return context.clock.now() - last > SILENCE_MS || 'writes are acknowledged';
   }
@@ -75,35 +81,17 @@ async function check(
     const found = (await cluster.members()).find(({ name }) => name === condition.daemon);
     return found?.state === condition.state || `${condition.daemon} is ${found?.state ?? 'unknown'}`;
   }
-  if ('node' in condition) {
-    const { status } = await client.get(resources.nodes, condition.node, { signal });
-    const ready = status?.conditions?.find(({ type }) => type === 'Ready')?.status;
-    return (ready === 'True') === condition.ready || `${condition.node} has Ready ${ready}`;
-  }
+  if ('node' in condition) return judgeNode(condition, await client.get(resources.nodes, condition.node, { signal }));
   if ('pods' in condition) {
-    const { namespace = 'default', onNode, notOnNode } = condition;
-    const { items } = await client.list(resources.pods, { namespace, labelSelector: condition.pods, signal });
-    const ready = items
-      .filter(isPodReady)
-      .filter(
-        ({ spec, metadata }) =>
-          metadata.deletionTimestamp === undefined &&
-          (onNode === undefined || spec?.nodeName === onNode) &&
-          (notOnNode === undefined || spec?.nodeName !== notOnNode),
-      );
-    return ready.length === condition.ready || `${ready.length} of ${items.length} pods are ready there`;
+    const { namespace = 'default', pods: labelSelector } = condition;
+    const { items } = await client.list(resources.pods, { namespace, labelSelector, signal });
+    return judgePods(condition, items);
   }
   if ('settled' in condition) return checkSettled(condition.settled, context, signal);
   if ('converged' in condition) return checkConverged(context);
   if ('endpoints' in condition) {
-    const [namespace = '', name = ''] = condition.endpoints.split('/');
-    const labelSelector = `kubernetes.io/service-name=${name}`;
-    const { items } = await client.list(resources.endpointslices, { namespace, labelSelector, signal });
-    const ready = items
-      .flatMap(({ endpoints }) => endpoints ?? [])
-      .filter(({ conditions }) => conditions?.ready !== false)
-      .flatMap(({ addresses }) => addresses);
-    return ready.length === condition.count || `${ready.length} addresses`;
+    const { items } = await client.list(resources.endpointslices, { ...slicesOf(condition.endpoints), signal });
+    return judgeEndpoints(condition, items);
   }
   if ('run' in condition) {
     const { output } = await cluster.command(splitArguments(substituteVariables(condition.run, context.variables)));
@@ -116,11 +104,9 @@ async function check(
   }
   if ('event' in condition) {
     if (context.events === undefined) throw new Error('the condition "event" needs the record of an experiment');
-    const pattern = new RegExp(condition.event);
-    const found = (await context.events())
-      .map(({ lane, text }) => `${lane}: ${text}`)
-      .find((line) => pattern.test(line));
-    return (found !== undefined) === condition.logged || (found ?? 'no daemon has logged it');
+    const found = firstMatching(await context.events(), condition.event);
+    if (found === undefined) return !condition.logged || 'no daemon has logged it';
+    return condition.logged || eventLine(found);
   }
   if ('fact' in condition) return checkFact(condition, context);
   if ('clients' in condition) {
@@ -130,24 +116,42 @@ async function check(
     if ('status' in condition) return tally.answered(condition.status) > 0 || tally.summary;
     const succeeding = tally.clientsThat(true);
     const failing = tally.clientsThat(false);
-    const holds = condition.are === 'succeeding' ? succeeding === clients : failing > clients / 2;
+    const holds = tally.state.are === condition.are;
     return holds || `of ${clients} clients ${succeeding} succeed and ${failing} fail (${tally.summary})`;
   }
   const { resource, name, ...where } = await findObject(client, condition.object, signal);
   const found = await unlessNotFound(client.get(resource, name, { ...where, signal }));
-  if (condition.exists === false) return found === undefined || `${condition.object} exists`;
-  if (found === undefined) return `${condition.object} does not exist`;
-  return containsFields(found, condition.contains ?? {}) || `${condition.object} has other values`;
+  return judgeObject(condition, found);
+}
+
+const eventLine = ({ lane, text }: TimelineEvent): string => `${lane}: ${text}`;
+
+export function firstMatching(events: readonly TimelineEvent[], pattern: string): TimelineEvent | undefined {
+  const expression = new RegExp(pattern);
+  return events.find((event) => expression.test(eventLine(event)));
+}
+
+/**
+ * What has happened after a named step, or since the run began.
+ * @returns undefined if that step has not completed
+ */
+export async function observedSince(
+  step: string | undefined,
+  { observed, afterMs }: ConditionContext,
+): Promise<readonly Observation[] | undefined> {
+  if (observed === undefined) throw new Error('the condition "fact" needs the record of an experiment');
+  const fromMs = step === undefined ? 0 : afterMs?.get(step);
+  if (fromMs === undefined) return undefined;
+  return (await observed(fromMs)).filter(({ atMs }) => atMs >= fromMs);
 }
 
 async function checkFact(
-  { fact, seen = true, since }: Extract<Condition, { fact: string }>,
-  { observed, moments }: ConditionContext,
+  { fact, seen = true, since }: ConditionOn<'fact'>,
+  context: ConditionContext,
 ): Promise<true | string> {
-  if (observed === undefined) throw new Error('the condition "fact" needs the record of an experiment');
-  const fromMs = since === undefined ? 0 : moments?.get(since);
-  if (fromMs === undefined) return `the step "${since}" has not completed`;
-  const facts = new Set((await observed()).filter(({ atMs }) => atMs >= fromMs).map((each) => each.fact));
+  const observations = await observedSince(since, context);
+  if (observations === undefined) return `the step "${since}" has not completed`;
+  const facts = new Set(observations.map((each) => each.fact));
   return facts.has(fact) === seen || `seen: ${[...facts].sort().join(', ') || 'nothing'}`;
 }
 
@@ -163,18 +167,15 @@ async function checkSettled(
   { client, containers }: ConditionContext,
   signal: AbortSignal,
 ): Promise<true | string> {
-  const byKind = new Map<string, readonly ApiObject[]>();
+  const objects: ApiObject[] = [];
   for (const resource of settledResources) {
     const fieldSelector = resource === resources.namespaces ? `metadata.name=${namespace}` : '';
     const { items } = await client.list(resource, { ...(resource.namespaced && { namespace }), fieldSelector, signal });
-    byKind.set(resource.kind, items);
+    objects.push(...items.map((item) => ({ ...item, kind: resource.kind })));
   }
-  const list = <T extends ApiObject>(kind: string) => (byKind.get(kind) ?? []) as readonly T[];
   const runs = containers?.runs.filter(({ identity }) => identity.startsWith(`${namespace}/`)) ?? [];
-  const unmet = [
-    ...unmetSpecs({ list, get: (kind, key) => list(kind).find((object) => objectKey(object) === key) }),
-    ...strayContainers(runs, list<Pod>('Pod')),
-  ];
+  const pods = objects.filter(({ kind }) => kind === 'Pod') as Pod[];
+  const unmet = [...unmetSpecsOf(objects), ...strayContainers(runs, pods)];
   return unmet.length === 0 || unmet.slice(0, UNMET_SHOWN_MAX).join('; ');
 }
 

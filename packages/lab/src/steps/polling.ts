@@ -17,6 +17,8 @@ export interface PollOptions {
   readonly signal: AbortSignal;
   /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
   readonly slowsDown?: boolean;
+  /** Ends a pause early, within `POLL_MS` of a change. */
+  readonly hasChanged?: ((sinceMs: number) => boolean) | undefined;
 }
 
 /**
@@ -29,9 +31,10 @@ export async function pollUntil(
   options: PollOptions,
   pauseMsMin = 0,
 ): Promise<void> {
-  const { clock, signal } = options;
+  const { clock } = options;
   const startedMs = clock.now();
   for (;;) {
+    const checkedMs = clock.now();
     // An error during a fault only means that the condition does not hold yet.
     const answer = await check().catch((error: unknown) => {
       if (error instanceof NeverHolds) throw error;
@@ -39,7 +42,19 @@ export async function pollUntil(
     });
     if (answer === true) return;
     if (clock.now() > startedMs + msMax) throw new Error(`not within ${msMax} ms: ${answer}`);
-    await clock.sleep(Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), signal);
+    await pauseAfter(checkedMs, Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), options);
+  }
+}
+
+async function pauseAfter(checkedMs: number, ms: number, { clock, signal, hasChanged }: PollOptions): Promise<void> {
+  if (hasChanged === undefined) {
+    return clock.sleep(ms, signal);
+  }
+  for (let leftMs = ms; leftMs > 0; leftMs -= POLL_MS) {
+    await clock.sleep(Math.min(leftMs, POLL_MS), signal);
+    if (hasChanged(checkedMs)) {
+      return;
+    }
   }
 }
 

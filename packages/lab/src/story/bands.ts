@@ -1,4 +1,5 @@
 import { isLimit } from '../faults/limits.ts';
+import { standardFaultName } from '../faults/request.ts';
 import type { Outage } from '../run/result.ts';
 
 /** An outage as one lane shows it. */
@@ -21,7 +22,7 @@ const states: Readonly<Record<string, string>> = {
   move: 'killed, to return at a new address',
   'kill-node': 'killed with its node',
   'power-loss': 'without power',
-  unplug: 'unplugged with its node',
+  unplug: 'disconnected with its node',
 };
 
 export const listed = (names: readonly string[]): string =>
@@ -32,7 +33,7 @@ export function bandsOf(outage: Outage): readonly Band[] {
   if (isLimit(kind)) return members.map((lane) => ({ lane, label: what, isLimit: true, fromMs, toMs }));
   if (sides === undefined) return members.map((lane) => ({ lane, label: states[kind] ?? what, fromMs, toMs }));
   const [first, second] = sides;
-  const effect = (verb: string) => (kind === 'cut' ? `cannot ${verb}` : `${kind} on the link with`);
+  const effect = (verb: string) => (kind === 'cut' ? `cannot ${verb}` : `${standardFaultName(kind)} on the link with`);
   const [sends, receives] = oneWay ? [effect('send to'), effect('hear')] : [effect('reach'), effect('reach')];
   return [
     ...first.map((lane) => ({ lane, label: `side A: ${sends} ${listed(second)}`, side: 'A' as const, fromMs, toMs })),

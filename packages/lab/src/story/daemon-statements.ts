@@ -2,13 +2,16 @@ import type { TimelineEvent } from '../record/event.ts';
 import { listed } from './bands.ts';
 import {
   causesIn,
+  closeInTime,
   counted,
   isWithin,
   kindOf,
   type Period,
+  REPEATS_MAX,
   roughly,
   type Statement,
   type StoryRecord,
+  withDuration,
 } from './statement.ts';
 
 /** Turns the first event whose text matches into a statement, or for a recovery the last. */
@@ -17,7 +20,11 @@ interface Rule {
   readonly pattern: RegExp;
   readonly label?: string;
   readonly when?: (event: TimelineEvent, run: StoryRecord, period: Period) => boolean;
-  /** @param all every event of the period that matches */
+  /** What an event is about. With it, later events about other things are told too, each at its own time. */
+  readonly subject?: (event: TimelineEvent) => string;
+  /** Whether no two events share a statement. */
+  readonly isNeverMerged?: true;
+  /** @param all the event, and in a rule with a `subject` those that follow it closely */
   readonly say: (match: readonly string[], event: TimelineEvent, all: readonly TimelineEvent[]) => string;
 }
 
@@ -33,6 +40,24 @@ const actions = ({ details = [] }: TimelineEvent): readonly string[] =>
 
 const countActions = (events: readonly TimelineEvent[], start: string): number =>
   new Set(events.flatMap(actions).filter((action) => action.startsWith(start))).size;
+
+const itsText = ({ text }: TimelineEvent): string => text;
+
+/** The key of a plan: a node, or `namespace/name`. */
+const itsKey = ({ text }: TimelineEvent): string => /^\S+ (\S+): /.exec(text)?.[1] ?? '';
+
+/** Upstream's messages end in the node's name. */
+const itsNode = (event: TimelineEvent): string =>
+  event.text.startsWith('node-lifecycle-controller ') ? itsKey(event) : (event.text.split(' ').at(-1) ?? '');
+
+const nodesOf = (events: readonly TimelineEvent[]): readonly string[] => [...new Set(events.map(itsNode))];
+
+/** @param silence for how long the first node was silent */
+function sayNotReady(silence: string | undefined, all: readonly TimelineEvent[]): string {
+  const [node, ...others] = nodesOf(all);
+  const more = others.length === 0 ? '' : ` The same happens to ${listed(others)}.`;
+  return `Has had no heartbeat from ${node} for ${silence}, and marks it NotReady.${more}`;
+}
 
 const mentions =
   (text: string) =>
@@ -56,10 +81,10 @@ const follows =
 const officialRules: readonly Rule[] = [
   {
     phase: 'detection',
-    pattern: /^Node hasn't been updated: (\S+)/,
+    pattern: /^Node hasn't been updated: /,
     label: 'NotReady',
-    say: ([, node], event) =>
-      `Has had no heartbeat from ${node} for ${field(event, 'duration')?.replace(/(\.\d)\d+/, '$1')}, and marks it NotReady.`,
+    subject: itsNode,
+    say: (_, event, all) => sayNotReady(field(event, 'duration')?.replace(/(\.\d)\d+/, '$1'), all),
   },
   {
     phase: 'reaction',
@@ -70,6 +95,7 @@ const officialRules: readonly Rule[] = [
   {
     phase: 'reaction',
     pattern: /^Updating ready status of pod to false/,
+    subject: itsText,
     say: (_, __, all) => `Marks ${counted(new Set(all.map(({ text }) => text)).size, 'pod')} not ready.`,
   },
   {
@@ -83,6 +109,7 @@ const officialRules: readonly Rule[] = [
     pattern: /^Deleting pod: /,
     label: 'eviction',
     when: (event) => field(event, 'controller') === 'taint-eviction-controller',
+    subject: itsText,
     say: (_, __, all) => `Evicts ${counted(new Set(all.map(({ text }) => text)).size, 'pod')} because of a taint.`,
   },
   {
@@ -132,23 +159,24 @@ const rules: readonly Rule[] = [
     phase: 'detection',
     pattern: /^leaderelection lost/,
     label: 'exits',
-    say: (_, __, all) => {
-      const [, ...others] = new Set(all.map(({ lane }) => lane));
-      const more = others.length === 0 ? '' : ` The same happens to ${listed(others)}.`;
-      return `Has not renewed its Lease in time, and exits.${more}`;
-    },
+    subject: ({ lane, atMs }) => `${lane} ${atMs}`,
+    isNeverMerged: true,
+    say: () => 'Has not renewed its Lease in time, and exits.',
   },
   {
     phase: 'detection',
     pattern: /^starting anew/,
     label: 'restarts',
+    subject: ({ lane }) => lane,
+    isNeverMerged: true,
     say: (_, event) => `Gives up and restarts: ${field(event, 'reason')}.`,
   },
   {
     phase: 'detection',
-    pattern: /^node-lifecycle-controller (\S+): no heartbeat for (\d+) ms/,
+    pattern: /^node-lifecycle-controller \S+: no heartbeat for (\d+) ms/,
     label: 'NotReady',
-    say: ([, node, ms]) => `Has had no heartbeat from ${node} for ${roughly(Number(ms))}, and marks it NotReady.`,
+    subject: itsNode,
+    say: ([, ms], _, all) => sayNotReady(roughly(Number(ms)), all),
   },
   {
     phase: 'detection',
@@ -188,6 +216,7 @@ const rules: readonly Rule[] = [
     phase: 'reaction',
     pattern: /^scheduler (\S+): priority (\d+) preempts/,
     label: 'preemption',
+    subject: itsKey,
     say: ([, pod, priority], _, all) => {
       const more = all.length > 1 ? `, and preempts ${counted(all.length - 1, 'more time')}` : '';
       return `Preempts to make room for ${pod} with priority ${priority}${more}: ${counted(countActions(all, 'delete '), 'pod')} deleted in all.`;
@@ -201,18 +230,20 @@ const rules: readonly Rule[] = [
   },
   {
     phase: 'reaction',
-    pattern: /^node-lifecycle-controller (\S+): (no heartbeat|Ready is (Unknown|False))/,
+    pattern: /^node-lifecycle-controller \S+: (no heartbeat|Ready is (Unknown|False))/,
     label: 'taint',
     when: (event) => countActions([event], 'taint ') > 0,
-    say: ([, node], _, all) => {
+    subject: itsNode,
+    say: (_, __, all) => {
       const pods = countActions(all, 'mark-not-ready ');
-      return `Taints ${node}${pods === 0 ? '' : `, and marks ${counted(pods, 'pod')} not ready`}.`;
+      return `Taints ${listed(nodesOf(all))}${pods === 0 ? '' : `, and marks ${counted(pods, 'pod')} not ready`}.`;
     },
   },
   {
     phase: 'reaction',
     pattern: /^taint-eviction-controller \S+: (.*)/,
     label: 'eviction',
+    subject: itsKey,
     say: ([, why], _, all) => `Evicts ${counted(countActions(all, 'delete '), 'pod')}: ${why}.`,
   },
   {
@@ -247,11 +278,16 @@ export function daemonStatements(
     return { phase, atMs, lane, text, event: run.events.indexOf(event), ...(label !== undefined && { label }) };
   };
   const told = new Set<TimelineEvent>();
-  const statements = rules.flatMap(({ phase, pattern, label, when, say }) => {
+  const statements = rules.flatMap((rule) => {
+    const { phase, pattern, label, when, say } = rule;
     const all = events.filter((event) => pattern.test(event.text) && (when?.(event, run, period) ?? true));
     for (const event of all) told.add(event);
-    const one = phase === 'recovery' ? all.at(-1) : all[0];
-    return one === undefined ? [] : [statement(phase, one, say(pattern.exec(one.text) ?? [], one, all), label)];
+    return groupsToTell(rule, all).map((group) => {
+      const [first] = group;
+      const timesMs = group.map(({ atMs }) => atMs);
+      const text = withDuration(say(pattern.exec(first.text) ?? [], first, group), timesMs);
+      return statement(phase, first, text, label);
+    });
   });
 
   const warning = events.find(({ kind, text }) => kind === 'problem' && text !== 'fault injection is enabled');
@@ -284,6 +320,28 @@ export function daemonStatements(
   for (const [first] of [...byController.values()].slice(0, FOLLOWERS_MAX))
     if (first !== undefined) statements.push(statement('reaction', first, describePlan(first)));
   return statements;
+}
+
+type Group = readonly [TimelineEvent, ...TimelineEvent[]];
+
+/** The events of each statement that a rule makes. */
+function groupsToTell({ phase, subject, isNeverMerged }: Rule, all: readonly TimelineEvent[]): readonly Group[] {
+  const singles = all.map((event): Group => [event]);
+  if (subject === undefined) {
+    return phase === 'recovery' ? singles.slice(-1) : singles.slice(0, 1);
+  }
+  const told = new Set<string>();
+  const groups: Group[] = [];
+  for (const group of isNeverMerged ? singles : closeInTime(all, ({ atMs }) => atMs)) {
+    const [first, ...rest] = group.filter((event) => !told.has(subject(event)));
+    if (first !== undefined) {
+      groups.push([first, ...rest]);
+    }
+    for (const event of group) {
+      told.add(subject(event));
+    }
+  }
+  return groups.slice(0, REPEATS_MAX);
 }
 
 /** A plan's last action other than a status update, which the scheduler's patch of a pod is too. The kubelet's earlier ones only prepare for it. */

@@ -2,7 +2,7 @@
 import type { StepResult } from '../run/result.ts';
 import type { Period, Statement, StoryRecord } from './statement.ts';
 
-/** Whether the step only waits for something, so that its moment is its end. */
+/** Whether the step only waits for something, and does nothing itself. */
 export const onlyWaits = ({ what }: StepResult): boolean =>
   /^(until|for|wherry wait|wherry rollout status) /.test(what);
 
@@ -24,11 +24,25 @@ export const setupNotes = (run: StoryRecord): string =>
     .flatMap(({ phase, note }) => (phase === 'setup' ? (note ?? []) : []))
     .join(' ');
 
+/** A statement about a step, with the end of what it describes. */
+export interface MarkedStatement {
+  readonly statement: Statement;
+  readonly untilMs: number;
+}
+
 /** The steps that have a phase of the story, and passed. */
-export function stepStatements(run: StoryRecord): readonly Statement[] {
+export function stepStatements(run: StoryRecord): readonly MarkedStatement[] {
   return passed(run).flatMap((step) => {
-    const { phase, what, note = what, startedMs, endedMs } = step;
+    const { phase, what, note, startedMs, endedMs, momentMs } = step;
     if (phase === undefined || phase === 'setup' || phase === 'cleanup') return [];
-    return [{ phase, atMs: onlyWaits(step) ? endedMs : startedMs, lane: 'lab', text: note }];
+    const told = { phase, lane: 'lab', text: note ?? what };
+    const duration = /^for (\S+): /.exec(what)?.[1];
+    if (duration !== undefined) {
+      // What a step asserts is already true at its start.
+      const text = note === undefined ? what : `${note.replace(/\.?\s*$/, '.')} This holds for ${duration}.`;
+      return [{ statement: { ...told, text, atMs: startedMs }, untilMs: endedMs }];
+    }
+    const atMs = momentMs ?? (onlyWaits(step) ? endedMs : startedMs);
+    return [{ statement: { ...told, atMs }, untilMs: atMs }];
   });
 }

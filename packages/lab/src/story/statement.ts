@@ -42,6 +42,35 @@ export const isWithin = ({ fromMs, toMs }: Period, atMs: number): boolean => atM
 
 export const roughly = (ms: number): string => formatDuration(Math.round(ms < 1000 ? ms : Math.round(ms / 100) * 100));
 
+/** Events at most this far apart may be told in one statement. */
+const CLOSE_MS = 1_000;
+/** How often an episode tells the same kind of event, at different times. */
+export const REPEATS_MAX = 6;
+
+/**
+ * Splits a series wherever it pauses.
+ * @param items in the order of time
+ */
+export function closeInTime<T>(items: readonly T[], timeOf: (item: T) => number): readonly (readonly [T, ...T[]])[] {
+  const groups: [T, ...T[]][] = [];
+  let lastMs = Number.NEGATIVE_INFINITY;
+  for (const item of items) {
+    if (timeOf(item) - lastMs <= CLOSE_MS) {
+      groups.at(-1)?.push(item);
+    } else {
+      groups.push([item]);
+    }
+    lastMs = timeOf(item);
+  }
+  return groups;
+}
+
+/** A sentence about a group of events, with the time that they took unless that is short. */
+export function withDuration(sentence: string, timesMs: readonly number[]): string {
+  const tookMs = (timesMs.at(-1) ?? 0) - (timesMs[0] ?? 0);
+  return tookMs > CLOSE_MS ? `${sentence} This takes ${roughly(tookMs)}.` : sentence;
+}
+
 export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** `store-2` gives `store`. */

@@ -415,3 +415,65 @@ test('what works again before the last impact that the experiment names is no re
   expect(told(run(2000))).toContain('recovery 3000 writes: Writes are acknowledged again.');
   expect(told(run(6000))).toContain('reaction 3000 writes: Writes are acknowledged again.');
 });
+
+const exits = (atMs, lane) => logs(atMs, lane, 'leader', 'leaderelection lost');
+const silent = (atMs, node, ...pods) =>
+  plan(
+    atMs,
+    'manager',
+    `node-lifecycle-controller ${node}: no heartbeat for 4000 ms`,
+    undefined,
+    ...pods.map((pod) => `mark-not-ready pods/x/${pod}`),
+    `taint nodes/${node}`,
+  );
+const evicts = (atMs, pod) =>
+  plan(atMs, 'manager', `taint-eviction-controller x/${pod}: late`, undefined, `delete pods/x/${pod}`);
+const readyAgain = (node, atMs) => [
+  span(`node ${node}`, 'NotReady', 1500, atMs, false),
+  span(`node ${node}`, 'Ready', atMs, 10_000),
+];
+
+test.each([
+  [
+    'exits',
+    { events: [exits(2000, 'manager-1'), exits(2600, 'scheduler-1')] },
+    [
+      'detection 2000 manager-1: Has not renewed its Lease in time, and exits.',
+      'detection 2600 scheduler-1: Has not renewed its Lease in time, and exits.',
+    ],
+  ],
+  [
+    'nodes',
+    { events: [silent(2000, 'a', 'p'), silent(2010, 'b', 'q'), silent(7000, 'a'), silent(7000, 'c', 'r')] },
+    [
+      'detection 2000 manager: Has had no heartbeat from a for 4s, and marks it NotReady. The same happens to b.',
+      'reaction 2000 manager: Taints a, b, and marks 2 pods not ready.',
+      'detection 7000 manager: Has had no heartbeat from c for 4s, and marks it NotReady.',
+      'reaction 7000 manager: Taints c, and marks 1 pod not ready.',
+    ],
+  ],
+  [
+    'evictions',
+    { events: [evicts(2000, 'p'), evicts(2800, 'q'), evicts(3600, 'r'), evicts(7000, 's')] },
+    ['reaction 2000 manager: Evicts 3 pods: late. This takes 1.6s.', 'reaction 7000 manager: Evicts 1 pod: late.'],
+  ],
+  [
+    'nodes that return',
+    { spans: [...readyAgain('a', 2000), ...readyAgain('b', 2100), ...readyAgain('c', 7000)] },
+    ['recovery 2000 node a: Ready again: a, b.', 'recovery 7000 node c: Ready again: c.'],
+  ],
+])('only what is close in time shares a statement: %s', (_, run, wanted) => {
+  const outages = [outage('kill', ['store-1'], 1000, 10_000)];
+  expect(told({ ...run, outages }, 'detection', 'reaction', 'recovery')).toEqual(wanted);
+});
+
+test('a condition is told at its event, and an assertion at its start', () => {
+  const steps = [
+    { ...step('until bad', 1000, 3000, 'impact', 'Bad.'), momentMs: 2200 },
+    step('for 4s: bad', 3000, 7000, 'impact', 'It stays bad'),
+  ];
+  expect(told({ steps }).filter((line) => line.includes(' lab: '))).toEqual([
+    'impact 2200 lab: Bad.',
+    'impact 3000 lab: It stays bad. This holds for 4s.',
+  ]);
+});

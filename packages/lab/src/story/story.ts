@@ -3,8 +3,19 @@ import type { Outage, StepResult } from '../run/result.ts';
 import { describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
 import { readStatements, trafficStatements, violationStatements, writeStatements } from './impact.ts';
-import { mainPeriod, onlyWaits, setupNotes, stepStatements } from './marked-steps.ts';
-import { causesIn, isWithin, kindOf, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
+import { type MarkedStatement, mainPeriod, onlyWaits, setupNotes, stepStatements } from './marked-steps.ts';
+import {
+  causesIn,
+  closeInTime,
+  isWithin,
+  kindOf,
+  type Period,
+  REPEATS_MAX,
+  roughly,
+  type Statement,
+  type StoryRecord,
+  withDuration,
+} from './statement.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
 export interface Episode extends Period {
@@ -127,13 +138,16 @@ function readyStatements(run: StoryRecord, period: Period, reactions: readonly S
     .flatMap(({ event = -1 }) => run.events[event]?.details ?? [])
     .flatMap((line) => /^(?:create|bind) pods\/\S+\/(\S+)/.exec(line)?.[1] ?? []);
   const pod = ready.find(({ lane, what }) => what.startsWith('ready') && created.includes(lane.replace('pod ', '')));
-  const [node] = nodes.toSorted((a, b) => a.fromMs - b.fromMs);
-  const names = [...new Set(nodes.map(({ lane }) => lane.replace('node ', '')))];
   const statements: Statement[] = [];
   if (pod)
     statements.push({ phase: 'recovery', atMs: pod.fromMs, lane: pod.lane, text: `The new pod is ${pod.what}.` });
-  if (node)
-    statements.push({ phase: 'recovery', atMs: node.fromMs, lane: node.lane, text: `Ready again: ${listed(names)}.` });
+  const inOrder = nodes.toSorted((a, b) => a.fromMs - b.fromMs);
+  for (const group of closeInTime(inOrder, ({ fromMs }) => fromMs).slice(0, REPEATS_MAX)) {
+    const names = [...new Set(group.map(({ lane }) => lane.replace('node ', '')))];
+    const timesMs = group.map(({ fromMs }) => fromMs);
+    const text = withDuration(`Ready again: ${listed(names)}.`, timesMs);
+    statements.push({ phase: 'recovery', atMs: group[0].fromMs, lane: group[0].lane, text });
+  }
   return statements;
 }
 
@@ -162,8 +176,12 @@ function twoLeaders({ spans }: StoryRecord, period: Period): readonly Statement[
 }
 
 /** Until the last impact that the experiment names, a part that works again is only a reaction. */
-function withoutEarlyRecovery(observed: readonly Statement[], marked: readonly Statement[]): readonly Statement[] {
-  const isEarly = ({ atMs }: Statement) => marked.some((each) => each.phase === 'impact' && each.atMs > atMs);
+function withoutEarlyRecovery(
+  observed: readonly Statement[],
+  marked: readonly MarkedStatement[],
+): readonly Statement[] {
+  const isEarly = ({ atMs }: Statement) =>
+    marked.some(({ statement, untilMs }) => statement.phase === 'impact' && untilMs > atMs);
   return observed.map((each) => (each.phase === 'recovery' && isEarly(each) ? { ...each, phase: 'reaction' } : each));
 }
 
@@ -192,13 +210,13 @@ function episode(
   const depth = (a: Statement, b: Statement) => causesOf(a).length - causesOf(b).length;
   // A fault begins or ends in the millisecond in which the step before it has seen something. That step comes first.
   const marked = stepStatements(run).filter(
-    ({ atMs }) => (isFirst ? atMs >= period.fromMs : atMs > period.fromMs) && atMs <= period.toMs,
+    ({ untilMs }) => (isFirst ? untilMs >= period.fromMs : untilMs > period.fromMs) && untilMs <= period.toMs,
   );
   // That writes go on is no news while every daemon is well.
   const writes = writeStatements(run, period).filter(({ isOverall }) => !isOverall || run.outages.length > 0);
   const statements = [
     ...given.filter(({ phase }) => phase === 'fault'),
-    ...marked,
+    ...marked.map(({ statement }) => statement),
     ...given.filter(({ phase }) => phase !== 'fault'),
     ...withoutEarlyRecovery(daemons, marked),
     ...repairStatements(run, period),

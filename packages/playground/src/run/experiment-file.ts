@@ -1,6 +1,6 @@
 import { readDocuments, toYaml } from '@wherry/client';
 import { formatDuration, ownValue, withoutUndefined } from '@wherry/formats';
-import { BadExperiment, type FaultRequest, readExperiment, targetedPod } from '@wherry/lab';
+import { BadExperiment, type FaultRequest, readExperiment, standardFaultName, targetedPod } from '@wherry/lab';
 import type { ChangingCommand } from '@wherry/simulation/lab';
 import { builtInText } from '../course/files.ts';
 import type { Change } from './draft.ts';
@@ -90,10 +90,11 @@ function stepsOf(change: Change, earlier: readonly Step[]): readonly Step[] {
 
 /** Another member may lead a real cluster, so a single member is named by its role. */
 function faultSteps(id: string, request: FaultRequest, leader: string | undefined): readonly Step[] {
-  const { kind, alias = kind, targets, forMs, delayMs, jitterMs, skewMs, percent, rate, oneWay, field } = request;
+  const { kind, targets, forMs, delayMs, jitterMs, skewMs, percent, rate, oneWay, field } = request;
+  const name = standardFaultName(kind);
   const pod = targetedPod(request);
   if (pod !== undefined)
-    return onAnyPod(`fault add ${alias} ${targets[0]} --for ${formatDuration(forMs)}`, pod.namespace);
+    return onAnyPod(`fault add ${name} ${targets[0]} --for ${formatDuration(forMs)}`, pod.namespace);
   const byRole = (name: string): string => (name === leader ? 'store-leader' : 'store-follower');
   const isSingle = leader !== undefined && targets.join().match(/store-\d/g)?.length === 1;
   const duration = (ms: number | undefined) => (ms === undefined ? undefined : formatDuration(ms));
@@ -107,7 +108,7 @@ function faultSteps(id: string, request: FaultRequest, leader: string | undefine
     oneWay,
     field,
   };
-  return [{ fault: alias, target, for: formatDuration(forMs), name: `fault-${id}`, ...withoutUndefined(more) }];
+  return [{ fault: name, target, for: formatDuration(forMs), name: `fault-${id}`, ...withoutUndefined(more) }];
 }
 
 function commandSteps({ args, files }: ChangingCommand): readonly Step[] {

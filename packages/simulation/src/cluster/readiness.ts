@@ -29,6 +29,12 @@ export async function unreadiness({ name, host, log, state }: SimulatedProcess):
   return answer === undefined || answer.status === 200 ? undefined : `${name} is not ready: ${answer.body}`;
 }
 
+/** Whether it runs, and waiting may make it ready. */
+export async function isStarting(process: SimulatedProcess): Promise<boolean> {
+  const problem = process.state === 'running' ? await unreadiness(process) : undefined;
+  return problem !== undefined && !problem.includes(ALARM);
+}
+
 /** @throws Error at once if the daemon has ended */
 export async function untilReady(clock: Clock, process: SimulatedProcess): Promise<void> {
   // A process runs its first code in the next moment.

@@ -32,7 +32,7 @@ Targets:
 
 Examples:
   fault add pause scheduler-leader --for 20s
-  fault add cut store-leader store-followers --for 30s
+  fault add partition store-leader store-followers --for 30s
   fault add delay apiserver store --delay 200ms --jitter 50ms
   fault add kill-node node-2 --for 10m
   fault add limit-cpu apiserver --percent 20 --for 5m

@@ -2,6 +2,7 @@ import type { Files } from '@wherry/kubectl/portable';
 import type { DaemonState, ExperimentCluster } from '@wherry/lab';
 import type { SimulatedCluster } from '../cluster/cluster.ts';
 import { reach } from '../cluster/reach.ts';
+import { isStarting } from '../cluster/readiness.ts';
 import { serviceCertificate } from '../daemons/keys.ts';
 import type { SimulatedProcess } from '../process/process.ts';
 import { internalsOf } from './internals.ts';
@@ -17,6 +18,7 @@ export function experimentCluster(cluster: SimulatedCluster, signal: AbortSignal
     folder: '/simulated',
     members: () => cluster.members(),
     daemons: () => [...cluster.processes.values()].map(stateOf),
+    isStarting: (member) => isStarting(cluster.process(member)),
     command: (words) => runCommand(cluster, words, signal, files),
     connect: async ({ server } = {}) => cluster.transport(server?.addresses[0]),
     async metrics(member) {

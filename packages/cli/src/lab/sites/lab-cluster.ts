@@ -17,6 +17,7 @@ import { dockerHost } from '../../engine/provider.ts';
 import { signalProcess, stateOf } from '../../host/process-identity.ts';
 import { memoryBytesOf } from '../../host/process-memory.ts';
 import { restartDaemon } from '../../lifecycle/restart-daemon.ts';
+import { diagnoseDaemon, isStoreAlarm } from '../../lifecycle/wait.ts';
 import { CLUSTER_LABEL } from '../../nodes/network.ts';
 import { plugNode } from '../../nodes/node-link.ts';
 import { select } from '../../operations/daemon.ts';
@@ -51,6 +52,11 @@ export function labCluster(context: Context, layout: ClusterLayout): LabCluster 
     folder: layout.folder,
     members: () => members(context, layout),
     daemons: () => observeDaemons(layout).map(stateOfDaemon),
+    async isStarting(member) {
+      const daemon = findDaemon(layout, member);
+      const problem = daemon?.state === 'running' ? await diagnoseDaemon(layout, daemon) : undefined;
+      return problem !== undefined && !isStoreAlarm(problem);
+    },
     async kill(member) {
       const daemon = findDaemon(layout, member);
       if (daemon !== undefined) await killDaemon(context, daemon);

@@ -1,5 +1,5 @@
 import { Failure } from '@wherry/kubectl/failure';
-import { allSteps, type Experiment, type FaultRequest, isClientFault } from '@wherry/lab';
+import { allSteps, type Experiment, type FaultRequest, isClientFault, standardFaultName } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { componentOfKind, type OfficialComponent, officialComponents } from '../../state/official.ts';
 
@@ -24,7 +24,7 @@ export function checkOfficialFault(
   request: FaultRequest,
   official: readonly OfficialComponent[],
 ): void {
-  const { kind, alias } = request;
+  const { kind } = request;
   const targets = isClientFault(request) ? ['apiserver'] : request.targets;
   const component = targets
     .flatMap((target) => target.split(','))
@@ -36,7 +36,7 @@ export function checkOfficialFault(
     );
   }
   if (component === undefined || fromOutside.includes(kind)) return;
-  const refusal = `Cannot inject the fault "${alias ?? kind}" on the official ${officialComponents[component].program}`;
+  const refusal = `Cannot inject the fault "${standardFaultName(kind)}" on the official ${officialComponents[component].program}`;
   if (kind !== 'cut' && kind !== 'drop') {
     throw new Failure(
       `${refusal}: only Wherry's daemons can inject it, and from outside there are kill, pause, partition, packet-loss, limit-cpu and limit-memory`,

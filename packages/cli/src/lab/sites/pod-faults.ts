@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Pod, resources } from '@wherry/api';
 import { describeError, Failure } from '@wherry/kubectl/failure';
-import { beginLoss, endLoss, type FaultRequest, type PodStep } from '@wherry/lab';
+import { beginLoss, endLoss, type FaultRequest, type PodStep, standardFaultName } from '@wherry/lab';
 import type { Context } from '../../context/context.ts';
 import { signalProcess } from '../../host/process-identity.ts';
 import { withAdminClient } from '../../lifecycle/wait.ts';
@@ -23,7 +23,8 @@ export async function planOnPod(
   { namespace, name }: { readonly namespace: string; readonly name: string },
   id: string,
 ): Promise<PodStep> {
-  const refusal = (reason: string) => new Failure(`Cannot inject the fault "${kind}" on ${pod}: ${reason}`);
+  const refusal = (reason: string) =>
+    new Failure(`Cannot inject the fault "${standardFaultName(kind)}" on ${pod}: ${reason}`);
   const { metadata, spec }: Pod = await withAdminClient(layout, (client) =>
     client.get(resources.pods, name, { namespace, signal: AbortSignal.timeout(REQUEST_MS_MAX) }),
   ).catch((error: unknown) => {
@@ -44,7 +45,7 @@ export async function planOnPod(
     if (quotas.length === 0) throw refusal(`none of its containers may use more than ${percent} % of a core anyway`);
     return { act: 'slowPod', pod, uid, quotas };
   }
-  if (spec?.hostNetwork === true) throw refusal("it uses its node's network, so unplug the node");
+  if (spec?.hostNetwork === true) throw refusal("it uses its node's network, so disconnect the node");
   return { act: 'unplugPod', pod, uid, loss: { fault: id, device: 'eth0' } };
 }
 
@@ -98,6 +99,6 @@ async function inPodNetwork(context: Context, { pod, uid }: PodStep, script: str
   const [sandbox] = podProcesses(uid);
   if (sandbox === undefined) return;
   if (readlinkSync(`/proc/${sandbox.pid}/ns/net`) === readlinkSync('/proc/self/ns/net'))
-    throw new Failure(`Cannot unplug ${pod}: it uses this machine's network`);
+    throw new Failure(`Cannot disconnect ${pod}: it uses this machine's network`);
   await runNft(context, script, sandbox.pid);
 }

@@ -1,0 +1,110 @@
+import { type ApiClient, withTimeout } from '@wherry/client';
+import type { Clock } from '@wherry/daemon';
+import type { ExperimentCluster } from '../cluster/experiment-cluster.ts';
+import type { Step } from '../experiments/experiment.ts';
+import { isLimit } from '../faults/limits.ts';
+import type { Pace } from '../load/pace.ts';
+import { objectQuery } from '../steps/object-query.ts';
+import { passWrites } from './excuses.ts';
+import { endsProcess } from './outages.ts';
+import type { Outage } from './result.ts';
+
+const SERVING_MS_MAX = 60_000;
+/** Shorter, because a daemon may be unable to serve until another fault has ended. */
+const HINDERED_MS_MAX = 10_000;
+const REQUEST_MS_MAX = 5_000;
+const POLL_MS = 100;
+
+interface Options {
+  readonly cluster: Pick<ExperimentCluster, 'isStarting' | 'daemons'>;
+  readonly client: ApiClient;
+  readonly faults: { end(id: string): Promise<void> };
+  readonly clock: Clock;
+  readonly pace?: Pace;
+}
+
+/** Whether the step fails unless its first request is served. One that is optional may fail. */
+export function needsApi(step: Step): boolean {
+  if (step.optional === true) {
+    return false;
+  }
+  if (step.kind === 'assert') {
+    return 'run' in step.condition || objectQuery(step.condition) !== undefined;
+  }
+  return ['apply', 'certificate', 'delete', 'run', 'traffic'].includes(step.kind);
+}
+
+/** Waits for the daemons that the end of a fault has started again. At its limit the run goes on, and its steps decide. */
+export class RestartedDaemons {
+  readonly #outages: ReadonlyMap<string, Outage>;
+  readonly #options: Options;
+  /** The IDs of the faults for whose daemons a step has waited. */
+  readonly #awaited = new Set<string>();
+
+  /** @param outages by fault ID */
+  constructor(outages: ReadonlyMap<string, Outage>, options: Options) {
+    this.#outages = outages;
+    this.#options = options;
+  }
+
+  /** Does not wait in the middle of several faults, where the time of the next step may be the point. */
+  async untilServingIfUnhindered(signal: AbortSignal): Promise<void> {
+    if (this.#hindrances().length === 0) {
+      await this.untilServing(signal);
+    }
+  }
+
+  async untilServing(signal: AbortSignal): Promise<void> {
+    const { clock, faults, pace } = this.#options;
+    const ended = [...this.#outages].filter(
+      ([id, outage]) => endsProcess(outage) && outage.toMs <= clock.now() && !this.#awaited.has(id),
+    );
+    if (ended.length === 0) {
+      return;
+    }
+    for (const [id] of ended) {
+      // A fault whose time is over may not have been undone yet.
+      await faults.end(id);
+    }
+
+    const names = ended.flatMap(([, { members }]) => members);
+    const isHindered = this.#hindrances().some(({ kind }) => !isLimit(kind));
+    const endMs = clock.now() + (isHindered ? HINDERED_MS_MAX : SERVING_MS_MAX);
+    while (!(await this.#serve(names)) && clock.now() < endMs) {
+      // The next step may measure when writes were acknowledged again.
+      pace?.quicken();
+      await clock.sleep(POLL_MS, signal);
+    }
+    for (const [id] of ended) {
+      this.#awaited.add(id);
+    }
+  }
+
+  /** The faults in effect on the daemons that every request passes. */
+  #hindrances(): readonly Outage[] {
+    const nowMs = this.#options.clock.now();
+    return [...this.#outages.values()].filter(({ members, toMs }) => toMs > nowMs && passWrites(members));
+  }
+
+  async #serve(names: readonly string[]): Promise<boolean> {
+    const { cluster } = this.#options;
+    for (const name of names) {
+      if (await cluster.isStarting?.(name)) {
+        return false;
+      }
+    }
+    const servers = cluster.daemons?.().filter(({ kind }) => kind === 'apiserver') ?? [];
+    const isApiAffected = passWrites(names) && servers.some(({ state }) => state === 'running');
+    return !isApiAffected || this.#isApiReady();
+  }
+
+  /** An API server finds a store that is back only at its next attempt to connect, and so does a balancer with a server. */
+  async #isApiReady(): Promise<boolean> {
+    const { client, clock } = this.#options;
+    const request = (signal: AbortSignal) => client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
+    return withTimeout(clock, REQUEST_MS_MAX, request).then(
+      ({ status }) => status === 200,
+      () => false,
+    );
+  }
+}
